@@ -22,16 +22,17 @@ fn a_poison_message_gets_the_limit_of_the_lesson() {
 
 #[test]
 fn every_client_survives_the_stated_outage_and_no_much_longer_one() {
-    for (group, client) in [
-        ("orderly, max-reconsume-times 1", ""),
-        ("orderly, max-reconsume-times 1, suspend 5s", ""),
-        ("concurrent, max-reconsume-times 1", ""),
-        ("fifo, retry-max-times 1", "grpc push"),
-        ("fifo, retry-max-times 1", "simple in a loop, invisible-duration 20s"),
+    for (model, group, client) in [
+        ("5.5", "orderly, max-reconsume-times 1", ""),
+        ("5.5", "orderly, max-reconsume-times 1, suspend 5s", ""),
+        ("5.5", "concurrent, max-reconsume-times 1", ""),
+        ("5.5", "fifo, retry-max-times 1", "grpc push"),
+        ("5.3", "fifo, retry-max-times 1", "grpc push"),
+        ("5.5", "fifo, retry-max-times 1", "simple in a loop, invisible-duration 20s"),
     ] {
         let with_outage = |ms: i64| {
             format!(
-                "model 5.5\ntopic t FIFO 1 queue\ngroup g reads t {group}\nproducer p\n\
+                "model {model}\ntopic t FIFO 1 queue\ngroup g reads t {group}\nproducer p\n\
                  consumer c in g {client}\nat 9s g fails 100%\nat 10s p sends A1\n\
                  at {}ms g fails 0%\nrun until 30m\n",
                 10_000 + ms
@@ -42,10 +43,14 @@ fn every_client_survives_the_stated_outage_and_no_much_longer_one() {
         let outage_ms = step.retry_limit.expect(&report).outage_ms;
         assert!(outage_ms >= 600_000, "{report}");
 
-        for (ms, processed) in [(outage_ms - 1_000, 1), (2 * outage_ms, 0)] {
+        for (ms, dead_letters) in [(outage_ms - 1_000, 0), (2 * outage_ms, 1)] {
             let changed = source_with_change(&with_outage(ms), step.change.as_ref().unwrap(), 0);
             let figures = diagnosed(&changed.unwrap()).0.summary.total();
-            assert_eq!(figures.processed, processed, "{group} {client}: {ms} ms");
+            assert_eq!(figures.dead_letters, dead_letters, "{model} {group} {client}: {ms} ms");
+
+            // Without renewal, the consumer goes on retrying earlier deliveries of a dead letter.
+            let processed = u32::from(dead_letters == 0 || model == "5.3");
+            assert_eq!(figures.processed, processed, "{model} {group} {client}: {ms} ms");
         }
     }
 }

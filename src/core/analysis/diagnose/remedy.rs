@@ -47,7 +47,7 @@ pub struct Remedy {
 pub struct RetryLimit {
     /// The number of retries.
     pub retries: u32,
-    /// The sum of the waits before them, in ms.
+    /// The time from the first attempt to the last retry, in ms.
     pub outage_ms: Ms,
 }
 

@@ -81,11 +81,27 @@ fn wait_ms(world: &World, id: GroupId, retry: u32) -> Option<Ms> {
     }
 }
 
+/// Returns the earliest time of a retry after the first attempt, given that of the previous one.
+///
+/// An ordered gRPC push consumer keeps the message between retries. Unless the proxy renews its
+/// invisible time, the broker delivers it again meanwhile, and each delivery counts as an attempt.
+fn retry_at_ms(world: &World, group: GroupId, retry: u32, previous_ms: Ms) -> Option<Ms> {
+    let model = &world.shared.model;
+    let at_ms = previous_ms + wait_ms(world, group, retry)?;
+
+    let consumer = world.clients.iter().rfind(|process| process.group() == group)?;
+    let is_push = consumer.grpc().is_some_and(|client| client.kind == GrpcKind::Push);
+    if is_push && world.shared.group(group).pop.orderly && !model.proxy_renews() {
+        return Some(at_ms.min(Ms::from(retry).saturating_mul(model.default_invisible_time_ms)));
+    }
+    Some(at_ms)
+}
+
 /// Returns the lowest limit that outlasts [`OUTAGE_MS`].
 fn outlasting_limit(world: &World, group: GroupId) -> Option<u32> {
     let mut total_ms = 0;
     for retry in 1..=MAX_RETRIES {
-        total_ms += wait_ms(world, group, retry)?;
+        total_ms = retry_at_ms(world, group, retry, total_ms)?;
         if total_ms >= OUTAGE_MS {
             return Some(retry);
         }
@@ -177,7 +193,9 @@ impl Scope<'_> {
             Kind::RetryLimit => {
                 let retries = u32::try_from(value).ok()?;
                 let outage_ms = |group: &GroupId| -> Option<Ms> {
-                    (1..=retries).map(|retry| wait_ms(self.run.world, *group, retry)).sum()
+                    (1..=retries).try_fold(0, |at_ms, retry| {
+                        retry_at_ms(self.run.world, *group, retry, at_ms)
+                    })
                 };
                 let outage_ms = self.groups.iter().filter_map(outage_ms).min()?;
                 Some(RetryLimit { retries, outage_ms })
