@@ -64,6 +64,7 @@ crate::catalogue! {
         delay_not_applied(time: &str) = "Its delay of {time} was ignored: arbitrary delays require a 5.x broker.", "{time} 的延迟被忽略：定时消息需要 5.x Broker。";
         shutdown_did_not_wait(client: &str, wait: &str) = "{client} shut down while listener calls were still running: awaitTerminationMillisWhenShutdown, the time that shutdown waits for them, is {wait}. The committed consumer offset stayed at the oldest of those calls, so the messages from there on were delivered again.", "{client} 停止时监听器仍在运行，而停止过程最多只等待 {wait}（awaitTerminationMillisWhenShutdown）。已提交的消费位点停在其中最早的一条消息上，此后的消息因此被重新投递。";
         shutdown_cannot_wait(client: &str, release: &str) = "{client} shut down while listener calls were still running, and the client of RocketMQ {release} does not wait for them. The committed consumer offset stayed at the oldest of those calls, so the messages from there on were delivered again.", "{client} 停止时监听器仍在运行，而 RocketMQ {release} 的客户端不会等待调用结束。已提交的消费位点停在其中最早的一条消息上，此后的消息因此被重新投递。";
+        stale_offset(client: &str, other: &str, why: &str) = "{why} {other} took the queue over, but {client} did not learn of that. It went on from its own old offset and repeated messages that {other} had processed.", "{why}{other} 接管了队列，但 {client} 并不知情，仍从自己的旧位点继续消费，重复处理了 {other} 已处理的消息。";
         not_reported(client: &str, why: &str) = "{why} The progress of {client} did not reach the broker, so the messages were delivered again.", "{why}{client} 的消费进度未能到达 Broker，消息因此被重新投递。";
         hung(client: &str) = "{client} was hung.", "{client} 进程假死。";
         keeps_failing(msg: &str, failures: u32, limit: u32) = "The listener has failed {failures} ‹time|times› for {msg} and never succeeded. The retry limit allows {limit} ‹attempt|attempts›.", "监听器处理 {msg} 已失败 {failures} 次，从未成功。重试上限允许尝试 {limit} 次。";
@@ -174,6 +175,9 @@ impl Speaker<'_> {
             Cause::ProgressNotReported { client, by } => {
                 let why = by.map_or_else(|| text.hung(self.client(client)), |by| self.held_by(by));
                 text.not_reported(self.client(client), &why)
+            }
+            Cause::StaleOffset { client, other, by } => {
+                text.stale_offset(self.client(client), self.client(other), &self.held_by(by))
             }
             Cause::CommittedAfterRollback { msg } => text.committed_after_rollback(&self.msg(msg)),
             Cause::RetriesExhausted { group, msg, attempts } => {

@@ -1,5 +1,5 @@
-//! A consumer that resumes after a hang and works on another's queue or repeats finished messages.
-//! The invariant checks, guarantees and diagnosis all report it.
+//! A consumer that resumes after a hang or a partition and works on another's queue or repeats
+//! finished messages. The invariant checks, guarantees and diagnosis all report it.
 
 use lockstep_analysis::diagnose::Diagnosis;
 use lockstep_analysis::diagnose::Problem;
@@ -8,6 +8,7 @@ use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::violation::violation_report;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
+use super::reported_cases::{case, diagnosed};
 use crate::helpers::{find, findings, played, with};
 
 const BACK: &str = "\
@@ -61,4 +62,18 @@ fn duplicates_after_a_hang_are_diagnosed_with_the_offset_rollback() {
     // A consumer that resumes before its queue is taken repeats nothing.
     let short = TWICE.replace("at 190s", "at 15s");
     assert!(!findings(&short).iter().any(|f| matches!(f.problem, Problem::Returned { .. })));
+}
+
+#[test]
+fn duplicates_after_a_partition_are_blamed_on_the_stale_offset() {
+    let skew = "at 3s p1 sends Z1 Z2\nat 30s clock of broker 70s ahead\n";
+    let long_call = format!("{skew}at 1s Z1 takes 100s once\n");
+    for more in ["", skew, &long_call] {
+        let (diagnosis, report) = diagnosed(&(case("healed-partition") + more));
+        let stale = diagnosis.issues.iter().find(|issue| issue.code() == "stale-offset");
+        // The other two are repeated by c1, because c2 could not commit them.
+        let duplicates = diagnosis.summary.total().duplicates;
+        assert_eq!(stale.expect(&report).symptoms[0].total, duplicates - 2, "{report}");
+        assert!(report.contains("c1 took the queue over, but c2 did not learn"), "{report}");
+    }
 }

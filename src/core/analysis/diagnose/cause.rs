@@ -150,6 +150,8 @@ pub enum Cause {
     KeepsFailing { group: GroupId, msg: MsgId, failures: u32, limit: Option<u32> },
     /// The answer to a transaction check gave `msg` the opposite result to the `local` transaction.
     TransactionMismatch { msg: MsgId, local: Decision },
+    /// `client` kept a queue while `by` cut it off, and later repeated what `other` had processed.
+    StaleOffset { client: ClientId, other: ClientId, by: Held },
 }
 
 impl Cause {
@@ -218,6 +220,7 @@ impl Cause {
             Self::Unknown => "unknown",
             Self::KeepsFailing { .. } => "keeps-failing",
             Self::TransactionMismatch { .. } => "transaction-mismatch",
+            Self::StaleOffset { .. } => "stale-offset",
         })
     }
 

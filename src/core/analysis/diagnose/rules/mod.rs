@@ -179,6 +179,7 @@ const RULES: &[Rule] = &[
     delays::levels_changed,
     takeover::consume_timeout,
     takeover::hang,
+    takeover::stale_offset,
     takeover::held_offset,
     takeover::shutdown_did_not_wait,
     takeover::offset_beyond_end,

@@ -24,13 +24,15 @@ impl Case<'_> {
     /// Returns the fact with which the consumer of the second call took its queue, and the offset.
     pub(super) fn queue_added(&self) -> Option<(u32, u32)> {
         let (_, second) = self.calls?;
-        let mut positions = self
-            .observer
-            .run
-            .ledger
-            .newest_in(Category::Position(second.queue), second.start as usize);
+        self.queue_added_for(&second)
+    }
+
+    /// Returns the fact with which the consumer of a call took its queue, and the offset.
+    fn queue_added_for(&self, call: &Call) -> Option<(u32, u32)> {
+        let mut positions =
+            self.observer.run.ledger.newest_in(Category::Position(call.queue), call.start as usize);
         positions.find_map(|index| match self.observer.fact(index) {
-            Fact::QueueAdded { client, offset, .. } if client == second.client => {
+            Fact::QueueAdded { client, offset, .. } if client == call.client => {
                 Some((index, offset))
             }
             _ => None,
@@ -155,6 +157,23 @@ pub(super) fn hang(case: &Case<'_>) -> Option<Attribution> {
         (is_taken_over || is_cause)
             .then(|| Attribution::of(Cause::ProgressNotReported { client, by: None }, [hang.fact]))
     })
+}
+
+/// The second consumer was cut off when the first took its queue. It never gave the queue up, so it
+/// went on from its own position, whatever the first had committed.
+pub(super) fn stale_offset(case: &Case<'_>) -> Option<Attribution> {
+    let (first, second) = case.duplicate().filter(|(a, b)| a.queue == b.queue)?;
+    let (kept, _) = case.queue_added()?;
+    let (taken, _) = case.queue_added_for(&first).filter(|(taken, _)| *taken > kept)?;
+
+    let taken_ms = case.observer.at_ms(taken);
+    let mut outages = case.context.outages(second.queue.broker, Some(second.client));
+    let (period, by) = outages.find(|(period, by)| {
+        matches!(by, Held::Cut { .. }) && (period.from_ms..=period.until_ms).contains(&taken_ms)
+    })?;
+
+    let cause = Cause::StaleOffset { client: second.client, other: first.client, by };
+    Some(Attribution::of(cause, [period.fact, taken]))
 }
 
 /// Returns the fact in which a resumed consumer moved the consumer offset of an occurrence's queue
@@ -318,6 +337,11 @@ pub(super) fn unreachable(case: &Case<'_>) -> Option<Attribution> {
 pub(super) fn queue_reassigned(case: &Case<'_>) -> Option<Attribution> {
     let (first, second) = case.duplicate().filter(|(a, b)| a.queue == b.queue)?;
     let ((added, _), observer) = (case.queue_added()?, case.observer);
+    // A consumer that has had the queue all along did not start from the other's offset.
+    if case.queue_added_for(&first).is_some_and(|(taken, _)| taken > added) {
+        return None;
+    }
+
     let is_dropped = |fact: &Fact| {
         matches!(*fact, Fact::QueueDropped { client, queue, reason: DropReason::Reallocated | DropReason::Unrouted }
             if (client, queue) == (first.client, first.queue))
