@@ -74,6 +74,7 @@ crate::catalogue! {
         unknown_limit = "The inputs do not show whether a retry limit applies.", "从输入中看不出是否有重试上限。";
         broadcasting_limit = "The effect of a retry limit in broadcasting mode is not checked.", "没有检查重试上限在广播模式下的效果。";
         has_no_limit = "An orderly listener retries without limit. That keeps the order, but a message that keeps failing blocks its queue for good.", "顺序监听器会无限重试。这能保持顺序，但一条持续失败的消息会永久阻塞所在的队列。";
+        restore_selector = "The template's selector ignores the key. Remove the call to `setMessageQueueSelector`, or pass it `new SelectMessageQueueByHash()`.", "该模板的队列选择器忽略了分区键。请删除对 `setMessageQueueSelector` 的调用，或改为传入 `new SelectMessageQueueByHash()`。";
         stream_limit = "This binder passes no retry limit. Catch the failures that cannot succeed in the listener, or use a binder that passes one and set `consumer.push.maxReconsumeTimes`: its default of 0 skips a failing message, and 600 outlasts an outage of at least ten minutes. A 5.x broker must be 5.1.1 or later.", "该版本的 Binder 不会传递重试上限。请在监听器中捕获不可能成功的失败，或改用会传递上限的 Binder 并设置 `consumer.push.maxReconsumeTimes`：默认值 0 会跳过失败的消息，600 可撑过至少 10 分钟的故障。5.x 的 Broker 须为 5.1.1 及以上。";
         unknown_subscription = "The inputs do not show what this consumer subscribes to.", "从输入中看不出该消费者订阅了什么。";
         unknown_group_name = "The name of this consumer's group is unknown, so it may share a group with others.", "该消费者所属消费组的名称未知，它可能与其他消费者同组。";

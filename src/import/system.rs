@@ -273,6 +273,8 @@ pub(crate) struct Send {
     pub has_one_key: bool,
     /// Whether it passes a key that differs for every message.
     pub has_changing_key: bool,
+    /// Whether its selector ignores the key.
+    pub has_keyless_selector: bool,
     pub key: KeyParts,
     pub context: Context,
     pub tag: Tag,
@@ -295,6 +297,7 @@ impl Send {
             is_async: Known::read(false, at),
             has_one_key: false,
             has_changing_key: false,
+            has_keyless_selector: false,
             key: KeyParts::default(),
             context: Context::default(),
             tag: Tag::None,

@@ -80,6 +80,7 @@ impl<'a> Traffic<'a> {
             is_async: Known::assumed(false, None),
             has_one_key: false,
             has_changing_key: false,
+            has_keyless_selector: false,
             key: KeyParts::default(),
             context: Context::default(),
             tag: Tag::Unknown,

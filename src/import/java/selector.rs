@@ -195,6 +195,7 @@ pub(super) fn by_selector<'a>(
         .map(|(_, routing)| routing))
     {
         Some(Routing::RoundRobin) => {
+            send.has_keyless_selector = true;
             scope.reader.note(Status::Assumed, Some(at), scope.reader.text.random_selector())
         }
         Some(routing) => {

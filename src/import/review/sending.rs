@@ -131,6 +131,8 @@ impl Reviewer<'_> {
                 .into(),
             change: if send.is_transaction {
                 text.avoid_transaction().into()
+            } else if send.api == Api::Starter && send.has_keyless_selector {
+                text.restore_selector().into()
             } else {
                 self.with_caveat(send, text.pass_key(ordered_send(send)))
             },

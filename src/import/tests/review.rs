@@ -212,3 +212,14 @@ fn scenario_says_what_is_not_the_users() {
     let code = SAFE.replace("store.save(m);", "pool.execute(() -> store.save(m));");
     read(&[&code]).has_line(&["about", "are examples", "shelf hands its work"]);
 }
+
+#[test]
+fn template_with_a_random_selector_is_told_to_replace_the_selector() {
+    let init = "void init() { mq.setMessageQueueSelector(new SelectMessageQueueByRandom()); }";
+    let source = SAFE.replace("void change", &format!("{init} void change"));
+    let result = read(&[&source]);
+    let fault = result.reviews[0].checks.iter().find(|check| check.verdict == NotSafe).unwrap();
+    assert!(fault.change.as_ref().unwrap().contains("setMessageQueueSelector"), "{fault:?}");
+
+    assert_eq!(read(&[&source.replace("ByRandom", "ByHash")]).reviews[0].verdict, Safe);
+}
