@@ -140,6 +140,7 @@ crate::catalogue! {
         reset_in_pause(group: &str, client: &str) = "The broker only forwarded the offset reset for {group} to the consumers. {client}, which owned the queue, terminated during the pause that follows a reset, before committing the new offset, so the reset was lost.", "Broker 只把 {group} 的位点重置请求转发给消费者，自身不修改位点。持有队列的 {client} 收到请求后暂停消费，还没提交新位点就退出了，因此重置未生效。";
         reset_unheard(group: &str, client: &str) = "The broker only forwarded the offset reset for {group} to the consumers. {client}, which owned the queue, either did not receive the request or terminated before applying it, so the reset was lost.", "Broker 只把 {group} 的位点重置请求转发给消费者，自身不修改位点。持有队列的 {client} 未收到请求，或在执行前已退出，因此重置未生效。";
         lost(group: &str, messages: u32) = "{messages} ‹message was|messages were› lost before being consumed by {group}.", "有 {messages} 条消息在 {group} 消费完成之前丢失。";
+        stands_uncommitted(msg: &str, group: &str, why: &str) = "{group} has not committed {msg}. {why}", "{group} 尚未提交 {msg}。{why}";
         stands(msg: &str, group: &str, waited: &str, why: &str) = "{msg} has been waiting {waited} to be consumed by {group}. {why}", "{msg} 已等待 {waited}，仍未被 {group} 消费。{why}";
     }
 }
@@ -378,6 +379,12 @@ impl Speaker<'_> {
                 reason: ref reason @ Reason::Stranded { .. },
                 ..
             } => text.stands_stranded(&msg(m), &group(g), &self.reason(Some(m), reason)),
+            Problem::Stands {
+                msg: m,
+                group: g,
+                reason: ref reason @ Reason::Uncommitted { .. },
+                ..
+            } => text.stands_uncommitted(&msg(m), &group(g), &self.reason(Some(m), reason)),
             Problem::Stands { msg: m, group: g, ref reason, waited_ms } => {
                 text.stands(&msg(m), &group(g), &left(waited_ms), &self.reason(Some(m), reason))
             }

@@ -24,7 +24,7 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("Make the listener of {group} idempotent: record a business key in the same transaction as its work, and skip keys that are already recorded.", "让 {group} 的监听器幂等：在业务事务中记录业务唯一键，跳过已记录的键。"),
             ("Messages are still delivered again, and each needs a lookup.", "消息仍会重复投递，且每条消息都需要一次查询。")),
         Kind::GracefulShutdown => (
-            ("Stop consumers with SIGTERM and shut the client down, which hands over their queues.", "用 SIGTERM 停止消费者并关闭客户端，使其交出队列。"),
+            ("Stop consumers with SIGTERM and shut the client down, instead of killing them.", "用 SIGTERM 停止消费者并关闭客户端，不要强制终止进程。"),
             ("This does not help when a process or its host really crashes.", "进程或主机真正崩溃时，此方法无效。")),
         Kind::AwaitTermination => (
             ("Set `awaitTerminationMillisWhenShutdown` to {value} in {group}.", "把 {group} 的 `awaitTerminationMillisWhenShutdown` 设为 {value}。"),

@@ -322,3 +322,16 @@ fn wait_behind_a_failing_message_is_not_blamed_on_the_missing_renewal() {
     assert!(!codes(&diagnosis).contains(&"invisible-time-not-renewed"), "{report}");
     assert!(report.contains("An earlier message, A2, failed"), "{report}");
 }
+
+#[test]
+fn a_broadcasting_consumer_is_not_said_to_hand_over_queues() {
+    let (_, report) = diagnosed(&case("broadcasting-crash"));
+    let advice = report.lines().find(|line| line.contains("SIGTERM")).expect(&report);
+    assert!(!advice.contains("queues"), "{advice}");
+}
+
+#[test]
+fn an_uncommitted_message_is_not_said_to_await_consumption() {
+    let (_, report) = diagnosed(&case("never-committed"));
+    assert!(report.contains("Cause: billing has not committed A1. c1 processed"), "{report}");
+}
