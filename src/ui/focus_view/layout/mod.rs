@@ -2,27 +2,23 @@
 
 mod boxes;
 mod callout;
-mod horizontal;
-mod items;
-mod live;
+mod controls;
 mod metrics;
+mod panel;
 mod paths;
 mod picture;
 mod room;
 mod ruler;
 mod strip;
 mod text;
+mod tiles;
 mod transit;
-mod vertical;
-mod wires;
 
 pub(crate) use boxes::Area;
-pub(crate) use live::Slot;
+pub(crate) use controls::Slot;
 pub(crate) use metrics::{is_vertical, Metrics};
 pub(crate) use paths::leg_path;
-#[cfg(test)]
-pub(crate) use picture::Anchor;
-pub(crate) use picture::{Align, Glyph, Item, Picture, Shape, Style};
+pub(crate) use picture::{Align, Anchor, Glyph, Item, Picture, Shape, Style};
 pub(crate) use text::{truncated, width};
 
 use super::scene::{Cue, Scene, Status};
@@ -60,15 +56,7 @@ impl Picture {
             Metrics::new(viewport.size, viewport.is_slide, is_short, &scene.events),
             scene.group,
         );
-        if !picture.metrics.is_vertical {
-            horizontal::place(&context, &mut picture);
-        } else if cue.live.is_some() {
-            vertical::place_live(&context, &mut picture);
-        } else {
-            vertical::place(&context, &mut picture);
-        }
-        wires::draw(&context, &mut picture);
-        vertical::count_hidden_consumers(&context, &mut picture);
+        tiles::place(&context, &mut picture);
         transit::draw(&context, &mut picture);
         callout::draw(&context, &mut picture);
         picture

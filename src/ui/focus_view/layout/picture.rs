@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, Produc
 use lockstep_sim::world::subject::Subject;
 
 use super::boxes::Area as _;
-use super::live::Slot;
+use super::controls::Slot;
 use super::metrics::Metrics;
 use super::text::{truncated, width};
 use crate::ui::focus_view::scene::{Chip, ShelfKind, Status, Target, Tone, Words};

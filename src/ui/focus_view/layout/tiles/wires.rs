@@ -4,9 +4,9 @@
 use lockstep_sim::base::ids::ClientId;
 use lockstep_view::stage::SlotState;
 
-use super::boxes::Area as _;
-use super::picture::{Anchor, Picture, Shape};
-use super::{Context, Slot};
+use crate::ui::focus_view::layout::boxes::Area as _;
+use crate::ui::focus_view::layout::picture::{Anchor, Picture, Shape};
+use crate::ui::focus_view::layout::{Context, Slot};
 use crate::ui::focus_view::scene::{Chip, Face, Lane, Link};
 use crate::ui::stage::layout::Rect;
 use crate::ui::stage::route::Point;

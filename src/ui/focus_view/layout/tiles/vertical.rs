@@ -1,10 +1,10 @@
 //! The layout for phones: bands from the producer at the top to Processed at the bottom. A band has
 //! two columns, so that a queue, its lock and its owner can share one.
 
-use super::boxes::{strongest, Area as _};
-use super::picture::{Align, Anchor, Picture, Shape, Style};
-use super::{ruler, Context, Slot};
 use crate::i18n::processed::ProcessedText;
+use crate::ui::focus_view::layout::boxes::{strongest, Area as _};
+use crate::ui::focus_view::layout::picture::{Align, Anchor, Picture, Shape, Style};
+use crate::ui::focus_view::layout::{ruler, Context, Slot};
 use crate::ui::focus_view::scene::{Consumer, Lane, Rank, Row, Scene, Words, IN_USE, TROUBLED};
 use crate::ui::stage::layout::Rect;
 

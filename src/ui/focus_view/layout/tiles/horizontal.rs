@@ -2,11 +2,11 @@
 //!
 //! Column widths depend only on the whole run, so they do not change between steps.
 
-use super::boxes::{choose, stack, strongest, Area as _};
-use super::picture::{Align, Anchor, Picture, Shape, Style};
-use super::text::width;
-use super::{ruler, Context, Metrics, Slot};
 use crate::i18n::processed::ProcessedText;
+use crate::ui::focus_view::layout::boxes::{choose, stack, strongest, Area as _};
+use crate::ui::focus_view::layout::picture::{Align, Anchor, Picture, Shape, Style};
+use crate::ui::focus_view::layout::text::width;
+use crate::ui::focus_view::layout::{ruler, Context, Metrics, Slot};
 use crate::ui::focus_view::scene::{
     Consumer, Lane, Row, ShelfKind, Words, OPEN_ROOM, TROUBLED, UNUSED,
 };

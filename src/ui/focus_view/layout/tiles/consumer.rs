@@ -1,0 +1,168 @@
+//! The tile of a consumer, and its tasks.
+
+use lockstep_scenario::PlaygroundControl;
+use lockstep_sim::base::ids::ClientId;
+use lockstep_sim::world::subject::Subject;
+
+use crate::ui::focus_view::layout::panel::ringed;
+use crate::ui::focus_view::layout::{
+    strip, Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Slot, Style,
+};
+use crate::ui::focus_view::scene::{Consumer, Sign, Status, Task, Tone};
+use crate::ui::stage::layout::Rect;
+
+impl Metrics {
+    pub(crate) fn task_height(&self) -> f64 {
+        self.token.1.max(2.0 * self.line()) + self.gap() + 1.0
+    }
+
+    /// Width of a task whose text is beside its token.
+    pub(crate) fn task_width(&self) -> f64 {
+        self.token.0 + 3.0 * self.gap() + self.px * 7.2
+    }
+}
+
+impl Context<'_> {
+    /// Draws a consumer's card and returns the area for its tasks, unless it has none to show.
+    /// `shown` is the number of tasks that get room; the others are counted.
+    pub(crate) fn consumer(
+        &self,
+        picture: &mut Picture,
+        consumer: &Consumer,
+        rect: Rect,
+        shown: usize,
+    ) -> Option<Rect> {
+        let metrics = picture.metrics;
+        let class = match consumer.id {
+            None => "zone is-absent",
+            Some(_) if consumer.has_ended => "zone is-ended",
+            Some(_) => "zone",
+        };
+        self.panel(picture, class, rect, consumer.id.map(Subject::Client), consumer.rank);
+        picture.is_dim |= consumer.id.is_none();
+        consumer.ids.iter().for_each(|id| picture.anchor(Anchor::Consumer(*id), rect));
+        let mut rest = rect.inner(metrics.gap(), 0.0);
+        let needed = (consumer.final_tasks + 1) as f64 * (metrics.task_height() + metrics.gap());
+        let is_live = self.cue.live.is_some();
+        let is_roomy = rect.h >= needed && !metrics.is_vertical && !is_live;
+        rest.take_top(if is_roomy { metrics.pad() } else { 0.0 });
+        let mut title = rest
+            .take_top(self.consumer_title_height(metrics) + metrics.gap())
+            .inner(metrics.gap(), 0.0);
+        // The playground has a switch for the listener type.
+        let has_switch = self.cue.live.as_ref().is_some_and(|live| live.has_listener);
+        let is_usual = has_switch && consumer.status.tone == Tone::Quiet;
+        let status = if is_usual { &self.no_status } else { &consumer.status };
+        let status = self.with_hidden(status, consumer.tasks.len().saturating_sub(shown));
+        if is_live {
+            title = self.consumer_button(picture, consumer, title);
+        }
+        let name = self.with_role(metrics, self.text.consumer(), &consumer.name);
+        Self::title(picture, title, &name, &status);
+        rest.take_bottom(metrics.gap());
+        if consumer.has_no_queue {
+            picture.label(rest, Style::Note, Align::Middle, self.text.no_queue());
+        }
+        if consumer.has_crashed && consumer.tasks.is_empty() {
+            let side = rest.h.min(rest.w).min(metrics.token.1 * 1.6);
+            picture.add(Shape::Glyph(Glyph::Cross, Tone::Waiting), rest.centred(side, side));
+        }
+        (!consumer.tasks.is_empty()).then_some(rest)
+    }
+
+    pub(crate) fn consumer_title_height(&self, metrics: Metrics) -> f64 {
+        match self.cue.live {
+            Some(_) if metrics.is_vertical => metrics.control(),
+            Some(_) => metrics.control() + metrics.gap(),
+            None => metrics.title(),
+        }
+    }
+
+    /// Adds the number of hidden tasks to a consumer's usual status.
+    fn with_hidden(&self, status: &Status, hidden: usize) -> Status {
+        if hidden == 0 || status.tone != Tone::Quiet {
+            return status.clone();
+        }
+        let counts = [self.text.more_tasks(hidden), format!("+{hidden}")];
+        let joined = status
+            .words
+            .iter()
+            .flat_map(|words| counts.iter().map(|count| self.stage.joined(&words.text, count)));
+        Status::new(Tone::Quiet, joined.chain(counts.clone()))
+    }
+
+    /// Places the button of a consumer at the end of its title line, and returns the rest.
+    pub(crate) fn consumer_button(
+        &self,
+        picture: &mut Picture,
+        consumer: &Consumer,
+        mut line: Rect,
+    ) -> Rect {
+        let (metrics, Some(id)) = (picture.metrics, consumer.id) else { return line };
+        let (slot, control) = if consumer.has_ended {
+            (Slot::Restart(id), PlaygroundControl::Restart)
+        } else {
+            (Slot::Crash(id), PlaygroundControl::Crash)
+        };
+        if !self.allows(control) {
+            return line;
+        }
+        let w = metrics.px * 6.3;
+        let rest = line.take_left(line.w + metrics.gap() / 2.0 - w);
+        picture.anchor(Anchor::Control(slot), Rect { w, ..line }.centred(w, metrics.control()));
+        Rect { w: rest.w - metrics.gap(), ..rest }
+    }
+
+    pub(crate) fn task(
+        &self,
+        picture: &mut Picture,
+        (id, index): (ClientId, usize),
+        task: &Task,
+        rect: Rect,
+    ) {
+        let metrics = picture.metrics;
+        self.panel(picture, "card", rect, Some(Subject::Client(id)), task.rank);
+        picture.anchor(Anchor::Task(id, index), rect);
+        let (w, h) = metrics.token;
+        let mut rest = rect.inner(metrics.gap(), 0.0);
+        let (sign, title, note, align) = if rect.w + 0.5 >= metrics.task_width() {
+            let sign = rest.take_left(w).centred(w, h);
+            rest.take_left(metrics.gap() + 2.0);
+            let lines = if task.title.is_empty() { 1.0 } else { 2.0 };
+            let mut text = Rect {
+                w: rest.w + metrics.gap() / 2.0,
+                ..rest.centred(rest.w, lines * metrics.line())
+            };
+            (sign, text.take_top((lines - 1.0) * metrics.line()), text, Align::Start)
+        } else {
+            let mut all = rest.centred(rect.w - 4.0, h + 2.0 * metrics.line());
+            let (title, note) = (all.take_top(metrics.line()), all.take_bottom(metrics.line()));
+            (all.centred(w, h), title, note, Align::Middle)
+        };
+        match &task.sign {
+            Sign::Vacant => picture.add(Shape::Panel("vacancy", h * 0.17), sign),
+            Sign::Message(chip) => {
+                strip::token(picture, self.cue, chip, sign);
+                picture.anchor(Anchor::Held(id, chip.name.msg), sign);
+            }
+            Sign::Paused(from_ms, until_ms) => {
+                let side = w.min(h) * 0.8;
+                ringed(
+                    picture,
+                    sign.centred(side, side),
+                    Some((*from_ms, *until_ms)),
+                    Glyph::Pause,
+                );
+            }
+            Sign::Waiting => {
+                picture.add(
+                    Shape::Glyph(Glyph::Hourglass, Tone::Waiting),
+                    sign.centred(h / 2.0, h / 2.0),
+                );
+            }
+        }
+        let style = if task.note.tone == Tone::Alert { Style::Alert } else { Style::Strong };
+        picture.label(title, style, align, &task.title);
+        picture.status(note, align, &task.note);
+    }
+}

@@ -1,0 +1,141 @@
+//! The tile of a queue, and its lock.
+
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::stage::{SlotState, TokenState};
+
+use crate::ui::focus_view::layout::panel::ringed;
+use crate::ui::focus_view::layout::strip::Cell;
+use crate::ui::focus_view::layout::{
+    strip, width, Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Style,
+};
+use crate::ui::focus_view::scene::{Chip, Face, Lane, Lock};
+use crate::ui::stage::layout::Rect;
+
+impl Metrics {
+    /// Height of a queue's panel, without the line below its tokens.
+    pub(crate) fn lane_height(&self, lane: &Lane) -> f64 {
+        let tokens = self.token.1 + 2.0 * self.rail();
+        self.title() + self.gap() + if lane.strip.final_len > 0 { tokens } else { 0.0 }
+    }
+}
+
+impl Context<'_> {
+    pub(crate) fn lane(&self, picture: &mut Picture, lane: &Lane, rect: Rect) {
+        let metrics = picture.metrics;
+        self.panel(picture, "card", rect, Some(Subject::Queue(lane.queue)), lane.rank);
+        picture.anchor(Anchor::Lane(lane.queue), rect);
+        let is_slim = lane.strip.final_len == 0;
+        let has_line = !is_slim && rect.h + 0.5 >= metrics.lane_height(lane) + metrics.line();
+        let content_h = metrics.lane_height(lane) + if has_line { metrics.line() } else { 0.0 };
+        let spare = (rect.h - content_h).max(0.0) / 3.0;
+        let mut rest =
+            rect.inner(0.0, metrics.gap() / 2.0 + if is_slim { spare * 1.5 } else { spare });
+        Self::title(
+            picture,
+            rest.take_top(metrics.title()).inner(metrics.inset(), 0.0),
+            &lane.title,
+            &lane.status,
+        );
+        let below = rest.take_bottom(if has_line { metrics.line() } else { 0.0 });
+        let cells = strip::window(picture, &lane.strip, rest, strip::ONE_LINE);
+        let mut deleted = cells.iter().filter(|cell| cell.position < lane.strip.deleted);
+        if let Some(first) = deleted.next() {
+            let last = deleted.next_back().unwrap_or(first);
+            let stretch = Rect { w: last.rect.right() - first.rect.x, ..first.rect };
+            picture.add(Shape::Panel("deleted", stretch.h * 0.17), stretch);
+            let words = [self.text.slot_deleted().into(), "×".into()];
+            picture.text(stretch, Style::Note, Align::Middle, &words);
+        }
+        strip::draw(picture, self.cue, &lane.strip, &cells);
+        for Cell { position, rect, chip } in &cells {
+            picture.anchor(Anchor::Slot(lane.queue, *position), *rect);
+            if let Some(chip) = chip {
+                picture.anchor(Anchor::Stored(chip.name.msg), *rect);
+            }
+            let line =
+                Rect { x: rect.x, w: rect.w, ..below }.inner(-metrics.gap() / 2.0 + 1.0, 0.0);
+            let words = match chip {
+                _ if self.cue.parts.offsets && *position < lane.strip.len => {
+                    vec![position.to_string().into()]
+                }
+                Some(Chip { face: Face::Slot(SlotState::Done), .. }) => {
+                    // Neighbouring words must not run together.
+                    let px = Style::Note.measuring_px(metrics.px);
+                    let has_room = width(self.text.slot_done(), px) + metrics.gap() <= line.w;
+                    vec![if has_room { self.text.slot_done() } else { self.text.slot_done_short() }
+                        .into()]
+                }
+                Some(chip) => vec![self.state_word(lane, chip).into()],
+                None => continue,
+            };
+            // Small tokens have room for an offset, but not for the usual states.
+            let word_w = width(self.text.slot_away(), Style::Note.measuring_px(metrics.px));
+            if has_line && (self.cue.parts.offsets || word_w <= line.w) {
+                picture.text(line, Style::Note, Align::Middle, &words);
+            }
+        }
+        let markers = [
+            (lane.pull, "marker is-pull"),
+            (lane.has_offset.then_some(lane.next), "marker"),
+            (lane.reset, "marker is-alert"),
+        ];
+        for (offset, class) in
+            markers.into_iter().filter(|_| self.cue.parts.offsets && lane.strip.len > 0)
+        {
+            let at = |cell: &Cell<'_>| match offset?.checked_sub(cell.position)? {
+                0 => Some(cell.rect.x - metrics.gap() / 2.0),
+                1 => Some(cell.rect.right() + metrics.gap() / 2.0),
+                _ => None,
+            };
+            if let Some((x, token)) = cells.iter().find_map(|cell| Some((at(cell)?, cell.rect))) {
+                let bar = Rect { x: x - 1.5, w: 3.0, ..token }.inner(0.0, -metrics.rail() / 2.0);
+                picture.add(Shape::Panel(class, 1.5), bar);
+            }
+        }
+    }
+
+    /// Returns the lifecycle state of an unprocessed message in one word.
+    fn state_word(&self, lane: &Lane, chip: &Chip) -> &'static str {
+        match chip.face {
+            Face::Slot(SlotState::Dead) => self.text.slot_dead(),
+            Face::Slot(SlotState::Passed) => self.stage.passed_over(),
+            Face::Slot(_) => self.text.slot_away(),
+            Face::Token(TokenState::Retry(_)) | Face::Failed => self.text.slot_retry(),
+            Face::Token(TokenState::Blocked) => self.stage.blocked(),
+            // Until the broker revives the message, the projection extends its time by 1 ms.
+            Face::Token(TokenState::Invisible { until_ms, .. })
+                if until_ms <= self.scene.now_ms + 1 =>
+            {
+                self.text.lock_expired()
+            }
+            Face::Token(TokenState::Invisible { .. }) => self.stage.invisible(),
+            Face::Token(_) if lane.is_held_back => self.text.queued(),
+            Face::Token(_) => self.text.slot_ready(),
+        }
+    }
+
+    /// Draws a lock as a ring, with its lease and owner in `text`.
+    pub(crate) fn lock(
+        &self,
+        picture: &mut Picture,
+        (lane, lock): (&Lane, &Lock),
+        ring: Rect,
+        mut text: Rect,
+        align: Align,
+    ) {
+        picture.subject = Some(Subject::Lock(lane.queue));
+        picture.anchor(Anchor::Lock(lane.queue), ring);
+        let glyph = match lock.lease {
+            _ if lock.is_order_block => Glyph::Clock,
+            Some(_) => Glyph::Locked,
+            None => Glyph::Unlocked,
+        };
+        ringed(picture, ring, lock.lease, glyph);
+        let line = picture.metrics.line();
+        for status in [&lock.left, &lock.note] {
+            if text.h + 0.5 >= line {
+                picture.status(text.take_top(line), align, status);
+            }
+        }
+    }
+}
