@@ -169,6 +169,12 @@ pub enum Part {
     DeadLetters,
     /// Marks on the messages that an earlier consumer group has processed too.
     Repeats,
+    /// The pull position of a queue, beside its consumer offset.
+    Pulls,
+    /// The pending or empty receive call of a gRPC consumer.
+    Receives,
+    /// The time that a gRPC consumer waited for its message.
+    Pauses,
 }
 
 /// A further position of an exercise's switch.

@@ -99,7 +99,10 @@ fn declared_message(frame: &Frame, layout: &Layout) -> Option<(f64, f64)> {
 fn named_topic(frame: &Frame, layout: &Layout) -> Option<(f64, f64)> {
     let beat = frame.beat.and_then(|beat| frame.scenario.program.beats.get(beat));
     let beat = beat.filter(|_| frame.asked.is_none() && frame.selection.is_none());
-    let beat = beat.filter(|_| frame.scenario.focus(frame.beat, None).is_none());
+    if frame.scenario.focus(frame.beat, None).is_some_and(crate::state::lesson::focus::has_subject)
+    {
+        return None;
+    }
     let text = beat.map_or("", |beat| beat.text.get(Lang::En));
     let names = |name: &str| pieces(text).any(|(word, _)| word == name);
     let of_lanes = || {

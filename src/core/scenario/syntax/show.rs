@@ -40,6 +40,9 @@ pub(crate) const PARTS: &[(&str, Part)] = &[
     ("delay-levels", Part::DelayLevels),
     ("dead-letters", Part::DeadLetters),
     ("repeats", Part::Repeats),
+    ("pulls", Part::Pulls),
+    ("receives", Part::Receives),
+    ("pauses", Part::Pauses),
 ];
 
 /// The content of a `show` line.

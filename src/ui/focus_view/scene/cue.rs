@@ -54,31 +54,31 @@ pub(crate) struct Parts {
 }
 
 impl Parts {
-    /// Returns the parts of a step: those that it declares, that the run uses or that it mentions.
+    /// Returns the parts of a step: those that it declares, and those that the run uses.
     fn of(scenario: &Scenario, outline: &Outline, step: Option<(u32, &[&Text])>) -> Self {
         let declared = |part| scenario.presentation().part(step?.0, part);
-        let mentions = |wanted: &[&str]| {
-            let texts = step.into_iter().flat_map(|(_, texts)| texts);
-            let mut words = texts.flat_map(|text| words(text.get(Lang::En)));
-            words.any(|word| wanted.iter().any(|wanted| word.eq_ignore_ascii_case(wanted)))
+
+        // The library's lessons declare their parts. Users' files may rely on their words.
+        let texts = match step {
+            Some((_, texts)) if scenario.id.is_empty() => texts,
+            _ => &[],
         };
-        let hash = declared(Part::Hash).unwrap_or_else(|| mentions(&["hash", "hashes"]));
+        let shows = |part, is_used: bool| {
+            declared(part).unwrap_or_else(|| is_used || is_mentioned(part, texts))
+        };
+
+        let hash = shows(Part::Hash, false);
         Self {
-            keys: declared(Part::RoutingKeys).unwrap_or(hash),
+            keys: shows(Part::RoutingKeys, hash),
             hash,
-            locks: declared(Part::Locks).unwrap_or_else(|| {
-                outline.has_lock_conflict
-                    || mentions(&["lock", "locks", "locked", "lease", "invisible"])
-            }),
-            offsets: declared(Part::Offsets).unwrap_or_else(|| {
-                outline.has_offset_jump || mentions(&["offset", "offsets", "lag"])
-            }),
-            delay_levels: declared(Part::DelayLevels).unwrap_or(true),
-            dead_letters: declared(Part::DeadLetters).unwrap_or(outline.has_dead_letters),
-            pulls: mentions(&["pull", "pulls"]),
-            receives: mentions(&["receive", "receives", "poll"]),
-            pauses: mentions(&["pause"]),
-            repeats: declared(Part::Repeats) == Some(true),
+            locks: shows(Part::Locks, outline.has_lock_conflict),
+            offsets: shows(Part::Offsets, outline.has_offset_jump),
+            delay_levels: shows(Part::DelayLevels, true),
+            dead_letters: shows(Part::DeadLetters, outline.has_dead_letters),
+            pulls: shows(Part::Pulls, false),
+            receives: shows(Part::Receives, false),
+            pauses: shows(Part::Pauses, false),
+            repeats: shows(Part::Repeats, false),
             threads: declared(Part::Threads),
         }
     }
@@ -94,6 +94,22 @@ impl Parts {
             ..self
         }
     }
+}
+
+/// Whether the English version of a text has a word that implies a part.
+fn is_mentioned(part: Part, texts: &[&Text]) -> bool {
+    let wanted: &[&str] = match part {
+        Part::Hash => &["hash", "hashes"],
+        Part::Locks => &["lock", "locks", "locked", "lease", "invisible"],
+        Part::Offsets => &["offset", "offsets", "lag"],
+        Part::Pulls => &["pull", "pulls"],
+        Part::Receives => &["receive", "receives", "poll"],
+        Part::Pauses => &["pause"],
+        _ => return false,
+    };
+
+    let mut words = texts.iter().flat_map(|text| words(text.get(Lang::En)));
+    words.any(|word| wanted.iter().any(|wanted| word.eq_ignore_ascii_case(wanted)))
 }
 
 /// The instructions of one stop for the diagram.

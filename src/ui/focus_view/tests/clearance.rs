@@ -48,7 +48,7 @@ fn crossed_texts(picture: &Picture) -> Vec<String> {
 fn no_callout_or_wire_covers_a_text_in_any_lesson() {
     let (mut found, mut callouts) = (Vec::new(), 0);
     for (id, text) in LESSONS {
-        let mut player = Player::new(text);
+        let mut player = Player::with_id(id, text);
         for stop in stops(&player.scenario.program, true) {
             for locale in Locale::ALL {
                 let (scene, cue) = player.scene(stop, locale);

@@ -38,7 +38,7 @@ pub(super) fn faults(picture: &Picture) -> Vec<String> {
 fn every_step_of_every_lesson_shows_its_subject_and_nothing_overlaps() {
     let (mut found, mut subjects) = (Vec::new(), 0);
     for (id, text) in LESSONS {
-        let mut player = Player::new(text);
+        let mut player = Player::with_id(id, text);
         let mut columns = [None; VIEWPORTS.len()];
         for stop in stops(&player.scenario.program, true) {
             for locale in Locale::ALL {

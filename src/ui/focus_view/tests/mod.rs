@@ -41,14 +41,18 @@ struct Player {
 
 impl Player {
     fn new(text: &str) -> Self {
-        let scenario = Scenario::read("", text).unwrap();
+        Self::with_id("", text)
+    }
+
+    fn with_id(id: &str, text: &str) -> Self {
+        let scenario = Scenario::read(id, text).unwrap();
         let program = &scenario.program;
         let session = Session::new(program.seed, program.model.clone(), program.journal());
         Self { outline: Outline::of(&session, program.until_ms), scenario, session }
     }
 
     fn lesson(id: &str) -> Self {
-        Self::new(LESSONS.iter().find(|lesson| lesson.0 == id).unwrap().1)
+        Self::with_id(id, LESSONS.iter().find(|lesson| lesson.0 == id).unwrap().1)
     }
 
     fn scene(&mut self, (stop, now_ms): (Stop, i64), locale: Locale) -> (Scene, Cue) {

@@ -28,7 +28,7 @@ fn state(face: Face) -> Option<SlotState> {
 fn both_screens_give_each_message_the_same_state_at_every_step() {
     let (mut found, mut compared) = (Vec::new(), 0);
     for (id, text) in LESSONS {
-        let mut player = Player::new(text);
+        let mut player = Player::with_id(id, text);
         for stop in stops(&player.scenario.program, true) {
             let (scene, _) = player.scene(stop, Locale::En);
             let (session, mut history) = (&player.session, History::default());

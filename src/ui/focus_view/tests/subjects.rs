@@ -188,3 +188,16 @@ fn a_phone_shows_the_owner_of_each_lock_beside_the_steps_subject() {
     let picture = Picture::of(&scene, &cue, VIEWPORTS[2], Locale::En);
     assert_texts(&texts(&picture), &["held by c1", "c1", "held by c2", "c2", "c3"], &[]);
 }
+
+#[test]
+fn a_word_of_a_caption_adds_a_part_only_in_a_users_file() {
+    let text = "topic t 1 queue\ngroup g reads t orderly\nbeat 2s The lock is free.\n";
+    let has_locks = |id, text: &str| {
+        let (_, cue) = Player::with_id(id, text).scene((Stop::Step(0), 2_000), Locale::En);
+        cue.parts.locks
+    };
+
+    assert!(has_locks("", text));
+    assert!(!has_locks("lesson", text));
+    assert!(has_locks("lesson", &format!("{text}show locks\n")));
+}
