@@ -7,7 +7,6 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 
 use crate::i18n::offline::OfflineText;
@@ -19,22 +18,20 @@ use crate::state::msg::Msg;
 use crate::ui::actions::{ActionsDialog, LastActionNote};
 use crate::ui::comparison::{CompareMenu, ComparisonView};
 use crate::ui::course::Challenges;
-use crate::ui::focus_view::{Controls, Details, Exercise, Metrics, Slot, Takeaway};
+use crate::ui::focus_view::{install_rows, Controls, ControlsProps, Exercise, Overlay, Takeaway};
 use crate::ui::keys::Legend;
 use crate::ui::picker::Picker;
 use crate::ui::presenter::{PresenterStage, SlidePicker};
-use crate::ui::stage::layout::Rect;
 use crate::ui::stage::Stage;
 use crate::ui::verdicts::Verdicts;
 
-pub(crate) enum Part {
+pub(crate) enum Part<'a> {
     /// The help, the action menu and the comparison menu.
     Dialogs,
     LastAction,
-    /// The card of a selection, beside these edges.
-    Details(Subject, [f64; 4]),
-    /// The playground's controls, at their places in a diagram.
-    Controls(Vec<(Slot, Rect)>, Metrics),
+    Overlay(Overlay<'a>),
+    /// The controls, at their places in a diagram.
+    Controls(ControlsProps),
     Challenges,
     Exercise,
     Takeaway,
@@ -70,27 +67,28 @@ pub(crate) fn cancel_pending_dialog(frame: &Frame) -> Option<Msg> {
     }
 }
 
-type Render = fn(Part, &Rc<Frame>, &Callback<Msg>) -> Html;
+type Render = fn(Part<'_>, &Rc<Frame>, &Callback<Msg>) -> Html;
 
 thread_local! {
     static RENDER: OnceCell<Render> = const { OnceCell::new() };
 }
 
 /// Renders a part if the chunk has arrived.
-pub(crate) fn lazy(part: Part, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
+pub(crate) fn lazy(part: Part<'_>, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
     let render = RENDER.with(|render| render.get().copied());
     render.map(|render| render(part, frame, on)).unwrap_or_default()
 }
 
 /// Makes the parts available. Only the chunk may call this.
 pub(crate) fn install() {
+    install_rows();
     RENDER.with(|cell| {
         // Otherwise the optimizer sees the cell's only value and makes `lazy` call it directly.
         cell.get_or_init(|| std::hint::black_box(render));
     });
 }
 
-fn render(part: Part, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
+fn render(part: Part<'_>, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
     let (frame, on) = (frame.clone(), on.clone());
     match part {
         Part::Dialogs => html! {<>
@@ -99,8 +97,8 @@ fn render(part: Part, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
             <CompareMenu {frame} {on} />
         </>},
         Part::LastAction => html! { <LastActionNote {frame} on_second={on.clone()} {on} /> },
-        Part::Details(subject, beside) => html! { <Details {frame} {subject} {beside} {on} /> },
-        Part::Controls(slots, metrics) => html! { <Controls {frame} {slots} {metrics} /> },
+        Part::Overlay(overlay) => overlay.view(&frame, &on),
+        Part::Controls(props) => html! { <Controls ..props /> },
         Part::Challenges => html! { <Challenges locale={frame.locale} /> },
         Part::Exercise => html! { <Exercise {frame} /> },
         Part::Takeaway => html! { <Takeaway {frame} /> },

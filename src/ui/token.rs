@@ -164,7 +164,7 @@ pub(crate) fn shape_lettered(
     if has_ground(look.state) {
         inner.rect("ground", "token-ground", body, rx);
     }
-    inside(&mut inner, look, &whole);
+    inside(&mut inner, look, &whole, lettering.is_some());
     // Use an inline style, because the style sheet would override a `fill` attribute.
     let stripes = matches!(look.state, TokenState::Retry(_)).then(|| look.hue.stripes());
     inner.styled_rect("body", "token-body", body, rx, stripes);
@@ -272,15 +272,18 @@ fn state_class(state: TokenState) -> &'static str {
 }
 
 /// Draws the interior: progress band, hatching or cross.
-fn inside(draw: &mut Draw, look: &Look, whole: &Rect) {
+fn inside(draw: &mut Draw, look: &Look, whole: &Rect, is_lettered: bool) {
     let height = whole.h;
     match look.state {
         TokenState::InFlight(span) | TokenState::Invisible(span) => {
             let drains = matches!(look.state, TokenState::Invisible(_));
             let scale = (height / 30.0).max(0.75);
-            // A large token keeps its band at the edge, clear of its two lines of text.
-            let (band, inset) =
-                if height > 42.0 { (height * 0.075, 0.5) } else { (3.2 * scale, 2.6 * scale) };
+            // A token with large text keeps its band at the edge.
+            let (band, inset) = if is_lettered || height > 42.0 {
+                ((height * 0.075).max(3.0), 0.5)
+            } else {
+                (3.2 * scale, 2.6 * scale)
+            };
             let d = ring_path(whole, inset + band / 2.0);
             draw.stroke("track", "band-track", d.clone(), band);
             draw.band("band", "band", d, band, (span, drains));

@@ -194,7 +194,7 @@ test('an embed keeps a stalled queue in view', async ({ page }) => {
   await page.setViewportSize({ width: 600, height: 340 });
   await page.goto(`./?embed#x=${encodeURIComponent(source)}&t=4500`);
   await expect(diagram(page).getByText('q7', { exact: true })).toBeInViewport();
-  await expect(diagram(page)).toContainText('more queues');
+  await expect(page.getByRole('button', { name: 'More above' })).toBeVisible();
 });
 
 test('with reduced motion a token is only ever drawn at a station', async ({ page }) => {

@@ -10,7 +10,8 @@ const CLICKS = 8;
 const CONTROLS = ':is(.live-controls, .live-phone-sending) button:not([aria-disabled="true"]), .live-skip';
 
 /** Returns a sentence for each control that is too small, cut off or covered by another. Runs in the page. */
-function controlFaults({ text, touch }) {
+function controlFaults(sizes) {
+  const { text, touch } = { ...sizes, ...sizes[document.querySelector('.diagram').dataset.detail] };
   const found = [];
   const all = [...document.querySelectorAll(':is(.live-controls, .live-footer, .live-task) :is(button, .select)')];
   const controls = all.filter((control) => control.checkVisibility() && !control.closest('.live-sentence'));

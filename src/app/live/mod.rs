@@ -5,7 +5,7 @@ mod entry;
 
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::{GroupId, Ms};
+use lockstep_sim::base::ids::{GroupId, Ms, TopicId};
 use lockstep_sim::protocol::command::Command;
 use lockstep_view::compare::Side;
 use yew::prelude::*;
@@ -41,6 +41,8 @@ pub(super) struct LiveState {
     /// The run's generation, the time and the language of the last complete report.
     reported: Option<(u32, Ms, Locale)>,
     reported_real_ms: f64,
+    /// The consumer group and the topic of the last report.
+    reported_choice: (usize, Option<TopicId>),
     /// Controls that were used during a seek.
     waiting: Vec<Control>,
 }
@@ -58,6 +60,7 @@ impl LiveState {
             origin,
             reported: None,
             reported_real_ms: 0.0,
+            reported_choice: (0, None),
             waiting: Vec::new(),
         }
     }
@@ -79,6 +82,7 @@ impl Root {
             scenario: &self.play.scenario,
             text: self.play.text(),
             group: GroupId(self.state.group as u16),
+            topic: self.state.topic,
             locale: self.settings.locale,
             is_playing: self.play.clock.playing(),
         };
@@ -212,6 +216,7 @@ impl Root {
             let position = (present.generation, present.run.world.now_ms(), present.locale);
             live.reported = report.sentence.is_some().then_some(position);
             live.reported_real_ms = real_ms;
+            live.reported_choice = (present.group.index(), present.topic);
             let last = &live.shared.report;
             if report.sentence.is_none() && report.lead == last.lead {
                 // The baseline starts again whenever the run is reopened.
@@ -239,6 +244,7 @@ impl Root {
             !self.play.clock.playing() || self.real_ms - live.reported_real_ms >= interval_ms;
         generation != self.play.core.read().generation
             || locale != self.settings.locale
+            || live.reported_choice != (self.state.group, self.state.topic)
             || at_ms != self.play.now() && is_outdated
     }
 

@@ -20,8 +20,8 @@ use super::Allowed;
 /// The number of send buttons.
 const MAX_ORDERS: usize = 3;
 /// The steppers end at these values. Setup allows more.
-pub(crate) const MAX_QUEUES: u16 = 8;
-pub(crate) const MAX_CONSUMERS: usize = 6;
+pub(crate) const MAX_QUEUES: u16 = 16;
+pub(crate) const MAX_CONSUMERS: usize = 12;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Board {
@@ -35,7 +35,7 @@ pub(crate) struct Board {
     pub delays_ms: Vec<Ms>,
     /// Messages per second; 0 without traffic, and `None` without a producer.
     pub traffic: Option<u32>,
-    /// The queue count of the first topic that the consumer group reads.
+    /// The queue count of the shown topic.
     pub queues: Option<u16>,
     pub consumers: usize,
     /// `None` unless the consumer group has a listener type to choose.
@@ -48,6 +48,7 @@ pub(crate) struct Order {
     /// The message that the button sends.
     pub next: Label,
     pub hue: u8,
+    pub producer: Option<ProducerId>,
 }
 
 impl Board {
@@ -56,6 +57,7 @@ impl Board {
         run: &Run<'_>,
         setup: Option<&Setup>,
         group: GroupId,
+        topic: Option<TopicId>,
         allowed: Allowed,
     ) -> Self {
         let (world, names) = (run.world, &run.world.shared.names);
@@ -88,7 +90,8 @@ impl Board {
             traffic: draft
                 .filter(|_| allowed.has(PlaygroundControl::Traffic))
                 .map(|_| traffic.map_or(0, |(_, traffic)| traffic.per_second)),
-            queues: topic_of(world, group).map(|topic| names.topics[topic.index()].write_queues),
+            queues: topic_of(world, group, topic)
+                .map(|topic| names.topics[topic.index()].write_queues),
             consumers: consumers(world, group).filter(|(_, status)| is_counted(*status)).count(),
             listener: config.filter(|group| has_listener(&group.name)).map(|group| group.listener),
             allowed,
@@ -121,7 +124,9 @@ fn orders(run: &Run<'_>) -> (Vec<Order>, Vec<String>) {
         // A series that has no id yet gets the colour of its letter.
         let of_letter = || series.bytes().next().map_or(0, |letter| letter.wrapping_sub(b'A') % 8);
         let hue = names.series(series).map_or_else(of_letter, |id| hue(names, id));
-        Order { next: Label { series: series.to_owned(), number }, hue }
+        let draft = Draft::new(run, names.series(series).map(Subject::MessageGroup));
+        let producer = draft.and_then(|draft| names.producer(&draft.producer));
+        Order { next: Label { series: series.to_owned(), number }, hue, producer }
     };
     (series.into_iter().map(order).collect(), unused.map(str::to_owned).collect())
 }
@@ -147,9 +152,13 @@ pub(super) fn send(run: &Run<'_>, series: &str, delay_level: u8) -> Option<Vec<C
     Draft { series, delay, ..Draft::new(run, about)? }.commands(run).ok()
 }
 
-/// Returns the first topic that a consumer group reads.
-pub(super) fn topic_of(world: &World, group: GroupId) -> Option<TopicId> {
+/// Returns the chosen topic, or else the first that a consumer group reads.
+pub(super) fn topic_of(world: &World, group: GroupId, chosen: Option<TopicId>) -> Option<TopicId> {
     let names = &world.shared.names;
+    if chosen.is_some_and(|topic| topic.index() < names.topics.len()) {
+        return chosen;
+    }
+
     let mut topics = names.groups.get(group.index())?.subscriptions.iter().map(|s| s.topic);
     topics.find(|topic| names.topics[topic.index()].usage == TopicUse::User)
 }

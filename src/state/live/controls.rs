@@ -5,7 +5,7 @@ use lockstep_scenario::{
     set_traffic, PlaygroundControl, Setup, SetupEdit, SetupError, SetupField, SetupItem, SetupKey,
     Traffic,
 };
-use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId};
+use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId, TopicId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::command::{Attempts, Command, HandlerRule, Label};
@@ -37,6 +37,9 @@ pub(crate) enum Control {
     RemoveConsumer,
     Crash(ClientId),
     Restart(ClientId),
+    /// Crashes a broker or stops a proxy.
+    StopHost(ActionTarget),
+    StartHost(ActionTarget),
     /// Changes a setting from the start of the run.
     Set(SetupItem, SetupKey, String),
     /// Turns a behaviour of the listener on or off for one message.
@@ -92,6 +95,7 @@ pub(super) struct Situation<'a> {
     pub text: &'a str,
     pub script: &'a Script,
     pub group: GroupId,
+    pub topic: Option<TopicId>,
 }
 
 impl Situation<'_> {
@@ -100,7 +104,7 @@ impl Situation<'_> {
         let commands = match control {
             Control::Send { series, delay_level } => board::send(&self.run, series, *delay_level),
             Control::Traffic(per_second) => return self.traffic(*per_second),
-            Control::Queues(count) => board::topic_of(world, self.group).map(|topic| {
+            Control::Queues(count) => board::topic_of(world, self.group, self.topic).map(|topic| {
                 let name = world.shared.names.topics[topic.index()].name.clone();
                 vec![Command::UpdateTopic { name, read_queues: *count, write_queues: *count }]
             }),
@@ -115,10 +119,18 @@ impl Situation<'_> {
             Control::Restart(client) => {
                 self.start(*client, ActionCategory::Mend).map(|command| vec![command])
             }
+            Control::StopHost(host) => self.first_action(*host, ActionCategory::Fault),
+            Control::StartHost(host) => self.first_action(*host, ActionCategory::Mend),
             Control::Set(item, key, value) => return self.set(item, *key, value),
             Control::Toggle(msg, behaviour) => return self.toggle(*msg, *behaviour),
         };
         Ok((Edit::Act(commands.ok_or(SetupError::NotFound)?), None))
+    }
+
+    /// Returns the first command of a category in the menu of a broker or proxy.
+    fn first_action(&self, host: ActionTarget, category: ActionCategory) -> Option<Vec<Command>> {
+        let mut actions = available_actions(&self.run, host, None).into_iter();
+        Some(vec![actions.find(|action| action.sort == category)?.command])
     }
 
     /// Returns the menu's start command of a category: a restart, or a further consumer.

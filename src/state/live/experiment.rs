@@ -8,7 +8,7 @@ use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::processed::Processed;
 use lockstep_scenario::{extend_run, load, Setup, SetupError, RUN_EXTENSION_MS};
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId, TopicId};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
 
@@ -119,6 +119,8 @@ pub(crate) struct Present<'a> {
     pub text: Rc<str>,
     /// The consumer group that the controls act on.
     pub group: GroupId,
+    /// The topic that the user chose, if any.
+    pub topic: Option<TopicId>,
     pub locale: Locale,
     pub is_playing: bool,
 }
@@ -155,6 +157,7 @@ impl Experiment {
             text,
             script: &self.script,
             group: present.group,
+            topic: present.topic,
         };
         let (edit, change) = situation.resolve(control)?;
         if let (Edit::Rewrite(after), Some(change)) = (&edit, change) {
@@ -274,7 +277,7 @@ impl Experiment {
         let (_, setup) = self.setup.get_or_insert_with(|| (Rc::clone(text), Setup::read(text)));
         let journal = self.script.journal_until(run.session.journal(), run.now_ms());
         let run = Run { journal: &journal, ..run.run() };
-        Board::of(&run, setup.as_ref(), present.group, Allowed::of(present.scenario))
+        Board::of(&run, setup.as_ref(), present.group, present.topic, Allowed::of(present.scenario))
     }
 
     fn wait_until_ms(&mut self, present: &Present<'_>) -> Option<Ms> {

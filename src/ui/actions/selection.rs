@@ -10,6 +10,7 @@ use crate::i18n::actions::DeedText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::setup::SetupText;
 use crate::state::actions::{ActionMenu, MenuKind};
+use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::playground::Props;
 
@@ -20,19 +21,32 @@ const MAX_BUTTONS: usize = 4;
 #[component]
 pub(crate) fn SelectionActions(props: &Props) -> Html {
     let Props { frame, on } = props;
-    let key = (frame.selection, frame.generation, frame.event, frame.locale, group(frame));
+    let Some(subject) = frame.selection else { return Html::default() };
+    html! { <TargetActions frame={frame.clone()} target={ActionTarget::Subject(subject)} on={on.clone()} /> }
+}
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct TargetProps {
+    pub frame: Rc<Frame>,
+    pub target: ActionTarget,
+    pub on: Callback<Msg>,
+}
+
+#[component]
+pub(crate) fn TargetActions(TargetProps { frame, target, on }: &TargetProps) -> Html {
+    let target = *target;
+    let key = (target, frame.generation, frame.event, frame.locale, group(frame));
     let found = use_memo(key, |_| {
-        let target = ActionTarget::Subject(frame.selection?);
         with_run(frame, |run, _, _| {
             let speaker = Speaker { world: run.world, locale: frame.locale };
             let actions = shortlist(&available_actions(run, target, group(frame)));
             let buttons =
                 actions.into_iter().map(|action| (speaker.deed(&action.command), action.command));
-            Some((target, name(&speaker, target), buttons.collect::<Vec<_>>()))
+            (name(&speaker, target), buttons.collect::<Vec<_>>())
         })
     });
-    let Some((target, name, buttons)) = &*found else { return Html::default() };
-    let menu = Msg::Hands(Some(ActionMenu::of(MenuKind::To(*target))));
+    let (name, buttons) = &*found;
+    let menu = Msg::Hands(Some(ActionMenu::of(MenuKind::To(target))));
     let press = |msg: Msg| on.reform(move |_: MouseEvent| msg.clone());
     html! {
         <div class="selection-actions" role="group" aria-label={DeedText(frame.locale).title(name)}>

@@ -7,13 +7,15 @@ use yew::prelude::*;
 
 use super::live::CardActions;
 use super::prose::producer_name;
+use super::scene::Node;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::live::LiveText;
 use crate::platform::embed::is_embedded;
 use crate::state::frame::Frame;
 use crate::state::live::context::use_live;
 use crate::state::msg::Msg;
-use crate::ui::actions::SelectionActions;
+use crate::ui::actions::{SelectionActions, TargetActions};
+use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::panel::summary;
 
@@ -33,7 +35,73 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn Details(Props { frame, subject, beside, on }: &Props) -> Html {
     let is_live = use_live().is_some();
-    let [left, top, right, bottom] = *beside;
+    let style = position(frame, *beside);
+    let mut summary = summary(frame, *subject).unwrap_or_default();
+    if let (Subject::Producer(id), "") = (subject, &*summary.title) {
+        let name = producer_name(frame, *id).unwrap_or_default();
+        summary.title = LiveText(frame.locale).producer(&name);
+    }
+    let last = summary.states.len().saturating_sub(1);
+    html! {
+        <section class="details" {style} aria-live="polite">
+            { header(frame, summary.title, on.reform(|_| Msg::Select(None))) }
+            <ol class="details-states" hidden={summary.states.is_empty()}>
+                { for summary.states.iter().enumerate().map(|(index, state)| html! {
+                    <li aria-current={(index == last).then_some("step")}>{ *state }</li>
+                }) }
+            </ol>
+            <p data-testid="why">{ summary.sentence }</p>
+            <div>if is_live { <CardActions frame={frame.clone()} subject={*subject} on={on.clone()} /> } else if !is_embedded() { <SelectionActions frame={frame.clone()} on={on.clone()} /> }</div>
+        </section>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct HostProps {
+    pub frame: Rc<Frame>,
+    pub node: Node,
+    pub beside: [f64; 4],
+    pub close: Callback<()>,
+    pub on: Callback<Msg>,
+}
+
+/// The card of a broker or a proxy.
+#[component]
+pub(super) fn HostDetails(HostProps { frame, node, beside, close, on }: &HostProps) -> Html {
+    let has_actions = use_live().map_or(!is_embedded(), |live| live.report.board.allowed.is_all());
+    let close = close.reform(|()| focus::first_seen(&[".diagram-scroll"]));
+
+    // The card would cover the effect of an action.
+    let act = {
+        let close = close.clone();
+        on.reform(move |msg| {
+            close.emit(());
+            msg
+        })
+    };
+
+    html! {
+        <section class="details" style={position(frame, *beside)} aria-live="polite">
+            { header(frame, node.name.clone(), close.reform(drop)) }
+            <p>{ node.status.clone() }</p>
+            <div>if has_actions { <TargetActions frame={frame.clone()} target={node.id} on={act} /> }</div>
+        </section>
+    }
+}
+
+fn header(frame: &Frame, title: String, onclick: Callback<MouseEvent>) -> Html {
+    let close = FocusText(frame.locale).close();
+    html! {
+        <header>
+            <h2>{ title }</h2>
+            <button class="icon-button" aria-label={close} title={close} {onclick}>{ icon(Icon::Cross) }</button>
+        </header>
+    }
+}
+
+/// Returns the inline style that puts a card beside the edges of its selection.
+fn position(frame: &Frame, beside: [f64; 4]) -> String {
+    let [left, top, right, bottom] = beside;
     let (width, height) = (f64::from(frame.size.0), f64::from(frame.size.1));
     let is_low = top + bottom > height;
     let beside = [right + MARGIN, left - MARGIN - WIDTH]
@@ -45,32 +113,10 @@ pub(crate) fn Details(Props { frame, subject, beside, on }: &Props) -> Html {
         None => (((width - WIDTH) / 2.0).max(MARGIN), MARGIN, !is_low),
     };
     let edge = if is_from_bottom { "bottom" } else { "top" };
-    let style = format!(
+    format!(
         "left:{}px;{edge}:{}px;max-height:{}px",
         x as i32,
         offset as i32,
         (height - offset - MARGIN) as i32
-    );
-    let mut summary = summary(frame, *subject).unwrap_or_default();
-    if let (Subject::Producer(id), "") = (subject, &*summary.title) {
-        let name = producer_name(frame, *id).unwrap_or_default();
-        summary.title = LiveText(frame.locale).producer(&name);
-    }
-    let last = summary.states.len().saturating_sub(1);
-    let close = FocusText(frame.locale).close();
-    html! {
-        <section class="details" {style} aria-live="polite">
-            <header>
-                <h2>{ summary.title }</h2>
-                <button class="icon-button" aria-label={close} title={close} onclick={on.reform(|_| Msg::Select(None))}>{ icon(Icon::Cross) }</button>
-            </header>
-            <ol class="details-states" hidden={summary.states.is_empty()}>
-                { for summary.states.iter().enumerate().map(|(index, state)| html! {
-                    <li aria-current={(index == last).then_some("step")}>{ *state }</li>
-                }) }
-            </ol>
-            <p data-testid="why">{ summary.sentence }</p>
-            <div>if is_live { <CardActions frame={frame.clone()} subject={*subject} on={on.clone()} /> } else if !is_embedded() { <SelectionActions frame={frame.clone()} on={on.clone()} /> }</div>
-        </section>
-    }
+    )
 }

@@ -2,13 +2,18 @@
 
 use std::rc::Rc;
 
+use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
-use lockstep_view::itinerary::Leg;
+use lockstep_view::actions::ActionTarget;
+use lockstep_view::itinerary::{Leg, Station};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::layout::{leg_path, Area as _, Picture, Viewport};
+use super::layout::{leg_path, Anchor, Detail, Picture, Viewport};
+use super::live::{on_escape, ControlsProps};
+use super::overlay::{locate, Overlay};
 use super::scene::{named, Chip, Cue, Face, LiveCue, Outline, Scene, Source, Target};
+use super::scrolling::{use_scroll_to, use_visible};
 use super::shapes;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::stage::StageText;
@@ -18,13 +23,18 @@ use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
 use crate::state::run::RunData;
 use crate::ui::actions;
+use crate::ui::focus;
 use crate::ui::lazy::{lazy, Part};
+use crate::ui::stage::layout::Rect;
 use crate::ui::stage::svg::num;
 use crate::ui::stage::{
-    select_by_arrow, skipping, subject_at, travelling_state, use_size, use_travellers,
-    AccessibleList, Traveller,
+    select_by_arrow, skipping, travelling_state, use_size, use_travellers, AccessibleList,
+    Traveller,
 };
 use crate::ui::token::Look;
+
+/// The part of its delivery for which a message that has just been stored rests in its queue.
+const QUEUE_REST: f64 = 0.4;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -59,28 +69,69 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
     let is_settled = travel.is_none() && heading.is_none() && is_at(frame, *stop);
     let cue_stop = heading.unwrap_or(*stop);
     let topic = frame.stage.lanes.first().map(|lane| lane.queue.topic);
-    let key = (frame.generation, cue_stop, is_settled, topic, frame.locale, live.clone());
-    let cue = use_memo(key, |_| match live {
-        Some(live) => Cue::live(&outline, live),
-        None => Cue::new(&frame.scenario, &outline, (cue_stop, is_settled), topic, frame.locale),
+
+    // `Subject` is a released enum without brokers and proxies, so their selection is local.
+    let selected_host = use_state_eq(|| None);
+    let selection = calm.selection.map(ActionTarget::Subject).or(*selected_host);
+    let expansions = use_state_eq(|| 0);
+    use_effect_with((frame.scenario.id.clone(), *stop), {
+        let selected_host = selected_host.setter();
+        let expansions = expansions.setter();
+        move |_| {
+            selected_host.set(None);
+            expansions.set(0);
+        }
     });
+
+    let selected = frame.selection.and_then(|subject| Target::Entity(subject).message());
+    let key = (frame.generation, cue_stop, is_settled, topic, frame.locale, live.clone());
+    let cue = use_memo((key, selected, *expansions), |_| {
+        let cue = match live {
+            Some(live) => Cue::live(&outline, live),
+            None => {
+                Cue::new(&frame.scenario, &outline, (cue_stop, is_settled), topic, frame.locale)
+            }
+        };
+        Cue { selected, expansions: *expansions, ..cue }
+    });
+
     let lay_out = |world: &World, legs: &[Leg]| picture(frame, &run, (&outline, &cue), world, legs);
-    let shown = lay_out(run.shown_world(), travel.map_or(&[], |travel| &travel.wave.legs));
+    let (scene, shown) = lay_out(run.shown_world(), travel.map_or(&[], |travel| &travel.wave.legs));
     let tokens = travel.map(|travel| {
-        let (before, after) = (lay_out(&travel.before, &[]), lay_out(&travel.after, &[]));
+        let (_, before) = lay_out(&travel.before, &[]);
+        let (_, after) = lay_out(&travel.after, &[]);
         let traveller = |leg: &Leg| traveller(frame, &travel.after, leg, &before, &after);
         travel.wave.legs.iter().filter_map(traveller).collect()
     });
     let travellers = use_travellers(frame, tokens.unwrap_or_default());
     let metrics = shown.metrics;
     let scale = f64::from(frame.size.0) / metrics.width;
+
+    let (visible, onscroll) = use_visible(frame.size.1);
     let subject =
-        cue.targets.iter().find_map(|target| shown.locate(*target)).filter(|_| is_settled);
-    let distant = live.as_ref().and_then(|live| live.distant_message);
-    let subject = subject.or_else(|| shown.locate_outcome(distant?));
-    use_scroll_to(&host, subject.map(|rect| (rect.middle() * scale) as i32));
+        selection.and_then(|selection| locate(&shown, selection)).or_else(|| subject(&shown, &cue));
+    let occasion =
+        (cue_stop, selection, frame.size, metrics.detail, live.as_ref().map(|live| live.kind));
+    use_scroll_to(&host, occasion, subject.map(|rect| rect.y * scale..rect.bottom() * scale));
+
     let select =
-        use_callback(on.clone(), |event: MouseEvent, on| on.emit(Msg::Select(subject_at(&event))));
+        use_callback((on.clone(), selected_host.setter()), |target, (on, selected_host)| {
+            if let Some(ActionTarget::Subject(subject)) = target {
+                selected_host.set(None);
+                on.emit(Msg::Select(Some(subject)));
+            } else {
+                selected_host.set(target);
+                on.emit(Msg::Select(None));
+            }
+        });
+    let onclick =
+        select.reform(|event: MouseEvent| actions::on_thing(&event.target_dyn_into::<Element>()?));
+    let close_host = selected_host.is_some().then(|| {
+        on_escape(select.reform(|()| {
+            focus::first_seen(&[".diagram-scroll"]);
+            None
+        }))
+    });
     let arrow = use_callback((on.clone(), frame.clone()), |event: KeyboardEvent, (on, frame)| {
         // Without a selection, left and right move through the lesson.
         if frame.selection.is_some() || matches!(&*event.key(), "ArrowUp" | "ArrowDown") {
@@ -89,33 +140,66 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
     });
     let menu = use_callback(on.clone(), |event: MouseEvent, on| actions::asked(&event, on));
     actions::use_long_press(&host, &menu);
-    let details = calm.selection.map(|subject| {
-        let whole = crate::ui::stage::layout::Rect { x: 0.0, y: 0.0, w: metrics.width, h: 0.0 };
-        let rect = shown.locate(Target::Entity(subject)).unwrap_or(whole.centred(0.0, 0.0));
-        let beside = [rect.x, rect.y, rect.right(), rect.bottom()].map(|value| value * scale);
-        lazy(Part::Details(subject, beside), calm, on)
-    });
+
+    let set_expansions = |count: usize| {
+        let expansions = expansions.setter();
+        Callback::from(move |_: MouseEvent| {
+            // The button disappears.
+            focus::first_seen(&[".diagram-scroll"]);
+            expansions.set(count);
+        })
+    };
+    let expand = use_memo(*expansions, |count| set_expansions(count + 1));
+    let controls = ControlsProps {
+        frame: calm.clone(),
+        slots: shown.slots(),
+        metrics,
+        expand: (*expand).clone(),
+        on: on.clone(),
+    };
+    let has_controls = !controls.slots.is_empty();
+
+    // One more screen on each side is drawn, so that scrolling shows no gap.
+    let screen = f64::from(frame.size.1);
+    let drawn = (visible.start - screen) / scale..(visible.end + screen) / scale;
+    let collapse = (*expansions > 0).then(|| set_expansions(0));
+    let overlay = Overlay {
+        scene: &scene,
+        picture: &shown,
+        scroller: &host,
+        visible,
+        scale,
+        selection,
+        select,
+        collapse,
+    };
+
+    let detail = match metrics.detail {
+        Detail::Tiles => "tiles",
+        Detail::Rows => "rows",
+        Detail::Strips => "strips",
+    };
     let (width, height) = (num(metrics.width), num(metrics.height));
     let class = classes!("stage", "diagram", travel.is_some().then_some("is-travelling"));
     let view_box = AttrValue::from(format!("0 0 {width} {height}"));
     let font = AttrValue::from(format!("font-size:{}px", num(metrics.px)));
     html! {
-        <div {class}>
-            <div key="drawing" class="diagram-scroll" ref={host} tabindex="0" role="group"
-                aria-label={StageText(frame.locale).arrows()} onkeydown={arrow} onclick={select} oncontextmenu={menu}>
+        <div {class} data-detail={detail} onkeydown={close_host}>
+            <div key="drawing" class="diagram-scroll" ref={&host} tabindex="0" role="group"
+                aria-label={StageText(frame.locale).arrows()} onkeydown={arrow} {onclick} {onscroll} oncontextmenu={menu}>
                 <div class="stage-canvas" style={format!("height:{}px", (metrics.height * scale) as u32)}>
                     <svg viewBox={view_box.clone()} role="img" aria-label={SceneText(frame.locale).picture()}>
-                        <g class="scene" style={font.clone()}>{ shapes::draw(&shown, frame.selection).finish() }</g>
+                        <g class="scene" style={font.clone()}>{ shapes::draw(&shown, selection, drawn).finish() }</g>
                     </svg>
                     // A separate element, so that moving tokens do not repaint the rest.
                     <svg class="is-moving" viewBox={view_box} aria-hidden="true">
                         <g class="scene" style={font}>{ travellers }</g>
                     </svg>
-                    if live.is_some() { { lazy(Part::Controls(shown.slots(), metrics), calm, on) } }
+                    if has_controls { { lazy(Part::Controls(controls), calm, on) } }
                 </div>
             </div>
             <div key="skipping" class="stage-viewport-end">{ skipping(frame) }</div>
-            <div key="details">{ details }</div>
+            <div key="overlay">{ lazy(Part::Overlay(overlay), calm, on) }</div>
             <div key="list"><AccessibleList frame={calm.clone()} on={on.clone()} /></div>
         </div>
     }
@@ -127,13 +211,37 @@ pub(crate) fn still(frame: &Frame, stop: Stop) -> Html {
     let outline = Outline::of(&run.session, frame.until_ms);
     let topic = frame.stage.lanes.first().map(|lane| lane.queue.topic);
     let cue = Cue::new(&frame.scenario, &outline, (stop, true), topic, frame.locale);
-    let shown = picture(frame, &run, (&outline, &cue), run.shown_world(), &[]);
+    let (_, shown) = picture(frame, &run, (&outline, &cue), run.shown_world(), &[]);
     let view_box = format!("0 0 {} {}", num(shown.metrics.width), num(shown.metrics.height));
     html! {
         <svg viewBox={view_box} role="img" aria-label={frame.scenario.title(frame.locale).to_owned()}>
-            <g class="scene" style={format!("font-size:{}px", num(shown.metrics.px))}>{ shapes::draw(&shown, None).finish() }</g>
+            <g class="scene" style={format!("font-size:{}px", num(shown.metrics.px))}>{ shapes::draw(&shown, None, 0.0..shown.metrics.height).finish() }</g>
         </svg>
     }
+}
+
+/// Returns the place of what the caption or the playground's sentence is about. Without either,
+/// it is the first fault.
+fn subject(picture: &Picture, cue: &Cue) -> Option<Rect> {
+    let Some(live) = &cue.live else {
+        if !cue.is_lesson {
+            return picture.all_at(&Anchor::Fault).next();
+        }
+        return if cue.is_settled {
+            cue.targets.iter().find_map(|target| picture.locate(*target))
+        } else {
+            None
+        };
+    };
+
+    if let Some(msg) = live.distant_message {
+        return picture.locate_outcome(msg);
+    }
+    let subject = match &live.held_lock {
+        Some((queue, _)) => Subject::Lock(*queue),
+        None => Subject::Message(cue.targets.first()?.message()?),
+    };
+    picture.locate(Target::Entity(subject))
 }
 
 /// Whether the run is at the instant that a stop describes.
@@ -157,7 +265,7 @@ fn picture(
     (outline, cue): (&Outline, &Cue),
     world: &World,
     legs: &[Leg],
-) -> Picture {
+) -> (Scene, Picture) {
     let stage = &frame.stage;
     let scene = Scene::of(&Source {
         scenario: &frame.scenario,
@@ -174,7 +282,9 @@ fn picture(
         locale: frame.locale,
     });
     let size = (f64::from(frame.size.0.max(1)), f64::from(frame.size.1.max(1)));
-    Picture::of(&scene, cue, Viewport { size, is_slide: frame.presenting }, frame.locale)
+    let picture =
+        Picture::of(&scene, cue, Viewport { size, is_slide: frame.presenting }, frame.locale);
+    (scene, picture)
 }
 
 fn traveller(
@@ -198,16 +308,13 @@ fn traveller(
         look,
         lettering: Some(lettering),
         is_faded: false,
+        rest: if is_new_in_queue(world, leg) { QUEUE_REST } else { 0.0 },
     })
 }
 
-/// Keeps a height of the drawing in view where the drawing is taller than its area.
-#[hook]
-fn use_scroll_to(host: &NodeRef, y: Option<i32>) {
-    let host = host.clone();
-    use_effect_with(y, move |y| {
-        if let Some((y, host)) = y.zip(host.cast::<Element>()) {
-            host.set_scroll_top(y - host.client_height() / 2);
-        }
-    });
+/// Whether a leg delivers the newest message of a queue.
+fn is_new_in_queue(world: &World, leg: &Leg) -> bool {
+    let Station::Queue { queue, offset } = leg.from else { return false };
+    let (_, max) = world.brokers[queue.broker.index()].store.range(queue);
+    offset + 1 == max
 }

@@ -8,6 +8,7 @@ mod layout;
 mod scene;
 #[cfg(test)]
 mod tests;
+mod text;
 
 #[cfg(target_arch = "wasm32")]
 mod caption;
@@ -24,17 +25,23 @@ mod live;
 #[cfg(target_arch = "wasm32")]
 mod navigation;
 #[cfg(target_arch = "wasm32")]
+mod overlay;
+#[cfg(target_arch = "wasm32")]
 mod page;
 #[cfg(target_arch = "wasm32")]
 mod prose;
 #[cfg(target_arch = "wasm32")]
+mod scrolling;
+#[cfg(target_arch = "wasm32")]
 mod shapes;
+#[cfg(target_arch = "wasm32")]
+mod tabs;
 #[cfg(target_arch = "wasm32")]
 mod takeaway;
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) use {
-    details::Details, diagram::still, diagram::Diagram, exercise::Exercise, header::ScreenButton,
-    layout::Metrics, layout::Slot, live::Controls, live::LivePage, page::FocusPage, scene::Outline,
-    takeaway::Takeaway,
+    diagram::still, diagram::Diagram, exercise::Exercise, header::ScreenButton,
+    layout::install_rows, live::Controls, live::ControlsProps, live::LivePage, overlay::Overlay,
+    page::FocusPage, scene::Outline, takeaway::Takeaway,
 };

@@ -1,9 +1,11 @@
 //! Rendering of a [`Picture`] as SVG.
 
-use lockstep_sim::world::subject::Subject;
+use std::ops::Range;
+
+use lockstep_view::actions::ActionTarget;
 
 use super::layout::{
-    truncated, width, Align, Area as _, Glyph, Item, Metrics, Picture, Shape, Style,
+    truncated, width, Align, Area as _, Detail, Glyph, Item, Metrics, Picture, Shape, Style,
 };
 use super::scene::{Chip, Face, Tone};
 use crate::ui::draw::{classes, Draw, Timed};
@@ -12,18 +14,34 @@ use crate::ui::stage::svg::num;
 use crate::ui::stage::{resting, token_state};
 use crate::ui::token::{shape_lettered, Hue, Lettering, Look, TokenState};
 
-/// Draws all items. `selection` gets a ring.
-pub(crate) fn draw(picture: &Picture, selection: Option<Subject>) -> Draw {
+/// Draws the items that reach into a range of heights. `selection` gets a ring.
+pub(crate) fn draw(picture: &Picture, selection: Option<ActionTarget>, range: Range<f64>) -> Draw {
     let mut all = Draw::new();
     for (index, item) in picture.items.iter().enumerate() {
+        // Wires have no rectangle.
+        let is_outside = item.rect.bottom() < range.start || item.rect.y > range.end;
+        if is_outside && !matches!(item.shape, Shape::Path(..)) {
+            continue;
+        }
+
         let mut draw = Draw::new();
         let class = shape(&mut draw, item, picture.metrics);
+        if let Shape::Host(host, _) = item.shape {
+            let class = if selection == Some(host) { "is-chosen" } else { class };
+            match host {
+                ActionTarget::Broker(id) => all.machine(index, class, ('b', id.index()), draw),
+                ActionTarget::Proxy(id) => all.machine(index, class, ('p', id.index()), draw),
+                ActionTarget::Subject(_) => {}
+            }
+            continue;
+        }
+
         let is_selectable =
             matches!(item.shape, Shape::Panel(..) | Shape::Token(_) | Shape::Ring(_));
         let subject = item.subject.filter(|_| is_selectable);
         if subject.is_some()
-            && subject == selection
-            && !matches!(item.shape, Shape::Panel("vacancy" | "deleted", _))
+            && subject.map(ActionTarget::Subject) == selection
+            && !matches!(item.shape, Shape::Panel(class, _) if class == "vacancy" || class == "deleted" || class.starts_with("marker"))
         {
             draw.rect("ring", "ring", item.rect.grown(3.0), picture.metrics.px);
         }
@@ -36,6 +54,7 @@ pub(crate) fn draw(picture: &Picture, selection: Option<Subject>) -> Draw {
 fn shape(draw: &mut Draw, Item { shape, rect, .. }: &Item, metrics: Metrics) -> &'static str {
     match shape {
         Shape::Panel(class, radius) => draw.rect("panel", *class, *rect, *radius),
+        Shape::Host(_, class) => draw.rect("panel", *class, *rect, metrics.px),
         Shape::Path(class, d) => draw.path("path", *class, d.clone()),
         Shape::Text(style, align, words) => {
             let (x, anchor) = match align {
@@ -109,6 +128,11 @@ pub(crate) fn appearance(chip: &Chip, metrics: Metrics) -> (Look, Lettering) {
         Face::Token(state) => token_state(state),
         Face::Slot(state) => resting(state).unwrap_or(TokenState::Ready),
         Face::Failed => TokenState::Passed,
+    };
+    // A strip has no room for the number of failures above a token.
+    let state = match state {
+        TokenState::Retry(_) if metrics.detail == Detail::Strips => TokenState::Retry(0),
+        state => state,
     };
     let (w, h) = metrics.token;
     let label = &chip.name.label;

@@ -98,7 +98,7 @@ pub use tokens::state as token_state;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use {
     accessible_list::AccessibleList,
-    component::{select_by_arrow, subject_at, use_size},
+    component::{select_by_arrow, use_size},
     marker::skipping,
     narration::drawn_sentence,
     travellers::{travelling_state, use_travellers, Traveller},

@@ -44,6 +44,8 @@ pub(crate) struct Traveller {
     pub lettering: Option<Lettering>,
     /// Whether it belongs to a consumer group that is not shown.
     pub is_faded: bool,
+    /// The part of the wave for which it stays at its start.
+    pub rest: f64,
 }
 
 /// The tokens that are between two stations of the workbench's stage.
@@ -53,7 +55,14 @@ pub fn Travellers(Props { frame, layout, commit_log }: &Props) -> Html {
     let shown = frame.stage.group.as_ref().map(|group| group.index);
     let traveller = |(leg, path): (Leg, Vec<Point>)| {
         let is_faded = leg.group.is_some_and(|group| Some(group.index()) != shown);
-        Traveller { leg, path, look: look(&run, &leg, layout), lettering: None, is_faded }
+        Traveller {
+            leg,
+            path,
+            look: look(&run, &leg, layout),
+            lettering: None,
+            is_faded,
+            rest: 0.0,
+        }
     };
     let travellers = paths(&run, frame, layout, *commit_log).into_iter().map(traveller).collect();
     use_travellers(frame, travellers)
@@ -69,7 +78,7 @@ pub(crate) fn use_travellers(frame: &Frame, travellers: Vec<Traveller>) -> Html 
     let mut moving = Vec::new();
     let tokens: Vec<Html> = travellers
         .into_iter()
-        .map(|Traveller { leg, path, look, lettering, is_faded }| {
+        .map(|Traveller { leg, path, look, lettering, is_faded, rest }| {
             let node = NodeRef::default();
             let (x, y) = path[0];
             let corner = (-look.size.0 / 2.0, -look.size.1 / 2.0);
@@ -83,7 +92,7 @@ pub(crate) fn use_travellers(frame: &Frame, travellers: Vec<Traveller>) -> Html 
             positions
                 .borrow_mut()
                 .push(written.copied().unwrap_or((leg.fact, Written::at((x, y)))));
-            moving.push((node.clone(), path));
+            moving.push((node.clone(), path, rest));
             html! {
                 <g key={leg.fact} ref={node} {class} transform={translate(x, y)}
                     data-subject={subject_id(Subject::Message(leg.msg))}>{ draw.finish() }</g>
@@ -97,10 +106,15 @@ pub(crate) fn use_travellers(frame: &Frame, travellers: Vec<Traveller>) -> Html 
                 let Some(progress) = handle.read().trail().travel().map(|t| t.progress) else {
                     return false;
                 };
-                // With reduced motion a token is highlighted at one station, then at the next.
-                let share = if is_reduced { (progress + 0.2).round() } else { ease(progress) };
-                for ((node, path), (_, written)) in moving.iter().zip(&mut *positions.borrow_mut())
+                for ((node, path, rest), (_, written)) in
+                    moving.iter().zip(&mut *positions.borrow_mut())
                 {
+                    // With reduced motion a token is highlighted at one station, then at the next.
+                    let share = if is_reduced {
+                        (progress + 0.2).round()
+                    } else {
+                        ease((progress - rest).max(0.0) / (1.0 - rest))
+                    };
                     if let Some(element) = node.cast::<Element>() {
                         written.renew(&element, Some(along(path, share).0));
                     }

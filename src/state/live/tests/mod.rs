@@ -75,6 +75,7 @@ impl Player {
             scenario: &self.scenario,
             text: Rc::from(self.text()),
             group: GroupId(0),
+            topic: None,
             locale: self.locale,
             is_playing: false,
         };

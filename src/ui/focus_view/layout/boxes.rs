@@ -15,6 +15,11 @@ pub trait Area: Sized {
     fn take_top(&mut self, h: f64) -> Rect;
     fn take_bottom(&mut self, h: f64) -> Rect;
     fn take_left(&mut self, w: f64) -> Rect;
+    fn take_right(&mut self, w: f64) -> Rect;
+    /// Returns the part from `y` down.
+    fn below(&self, y: f64) -> Rect;
+    /// Returns the smallest rectangle that contains both.
+    fn union(&self, other: &Rect) -> Rect;
     /// Returns a rectangle of this size with the same centre.
     fn centred(&self, w: f64, h: f64) -> Rect;
     /// Divides the rectangle into equal columns.
@@ -47,6 +52,26 @@ impl Area for Rect {
         let left = Rect { w, ..*self };
         (self.x, self.w) = (self.x + w, self.w - w);
         left
+    }
+
+    fn take_right(&mut self, w: f64) -> Rect {
+        self.w -= w;
+        Rect { x: self.right(), w, ..*self }
+    }
+
+    fn below(&self, y: f64) -> Rect {
+        Rect { y, h: self.bottom() - y, ..*self }
+    }
+
+    fn union(&self, other: &Rect) -> Rect {
+        let x = self.x.min(other.x);
+        let y = self.y.min(other.y);
+        Rect {
+            x,
+            y,
+            w: self.right().max(other.right()) - x,
+            h: self.bottom().max(other.bottom()) - y,
+        }
     }
 
     fn centred(&self, w: f64, h: f64) -> Rect {

@@ -6,7 +6,7 @@ use super::boxes::Area as _;
 use super::picture::{Align, Anchor, Item, Picture, Shape, Style};
 use super::room::{Room, POINTER, STEP};
 use super::text::{halves, width};
-use super::Context;
+use super::{Context, Detail};
 use crate::ui::focus_view::scene::{Callout, Face};
 use crate::ui::stage::layout::Rect;
 
@@ -85,15 +85,16 @@ fn point(
         });
         places.min_by_key(|(rect, ..)| room.distance(*rect))
     };
-    // A phone's picture can grow instead.
+    // A picture that scrolls can grow instead.
     let appended = || {
-        let mut forms = forms(with_name.filter(|_| metrics.is_vertical)?);
+        let mut forms =
+            forms(with_name.filter(|_| metrics.is_vertical || metrics.detail != Detail::Tiles)?);
         let lines = forms.find(|lines| size(lines).0 <= room.whole.w)?;
         let (w, h) = size(&lines);
         Some((Rect { y: metrics.height, h, ..room.whole }.centred(w, h), None, lines))
     };
     let Some((rect, pointer, lines)) = pointing.or_else(detached).or_else(appended) else { return };
-    picture.metrics.height = metrics.height.max(rect.bottom() + 2.0);
+    picture.metrics.height = metrics.height.max((rect.bottom() + 2.0).floor());
     let class = if is_alert { "callout is-alert" } else { "callout" };
     picture.add(Shape::Panel(class, metrics.px * 0.55), rect);
     if let Some(pointer) = pointer {
@@ -112,7 +113,7 @@ fn forms(text: &str) -> impl Iterator<Item = Vec<&str>> {
 
 /// Whether a shape must stay visible.
 fn is_content(shape: &Shape) -> bool {
-    !matches!(shape, Shape::Panel(..) | Shape::Path(..) | Shape::Sliver(_))
+    !matches!(shape, Shape::Panel(..) | Shape::Host(..) | Shape::Path(..) | Shape::Sliver(_))
 }
 
 /// Returns an item's rectangle, including the badge above a token.

@@ -2,13 +2,21 @@
 
 use lockstep_scenario::PlaygroundControl;
 use lockstep_sim::base::ids::ClientId;
+use lockstep_view::actions::ActionTarget;
 
 use super::boxes::Area as _;
 use super::picture::{Align, Anchor, Picture, Style};
 use super::text::width;
 use super::{Context, Metrics};
 use crate::i18n::live::LiveText;
+use crate::i18n::processed::ProcessedText;
+use crate::ui::focus_view::scene::{Consumer, Tab};
 use crate::ui::stage::layout::Rect;
+
+/// The part of a phone's width that the queues' stepper takes; the consumers have a longer name.
+const QUEUE_STEPPER_FRACTION: f64 = 0.47;
+const POINTER_TARGET: f64 = 24.0;
+const PHONE_SWITCH_EM: f64 = 12.5;
 
 /// The place of a control.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,6 +30,19 @@ pub(crate) enum Slot {
     Listener,
     Crash(ClientId),
     Restart(ClientId),
+    /// The button that stops or starts a broker or a proxy.
+    Host {
+        id: ActionTarget,
+        name: String,
+        is_up: bool,
+    },
+    Topics(Vec<Tab>),
+    Groups(Vec<Tab>),
+    /// The transparent button on a count of hidden items.
+    More {
+        hidden: usize,
+        label: String,
+    },
 }
 
 impl Metrics {
@@ -31,6 +52,15 @@ impl Metrics {
             44.0
         } else {
             (self.px * 2.3).round()
+        }
+    }
+
+    /// Least width and height of anything that can be pressed.
+    pub(super) fn least_target(&self) -> f64 {
+        if self.is_vertical {
+            self.control()
+        } else {
+            POINTER_TARGET
         }
     }
 
@@ -70,6 +100,73 @@ impl Context<'_> {
             picture.anchor(Anchor::Control(slot), stepper.centred(stepper.w, metrics.control()));
         }
         band
+    }
+
+    /// Places the steppers of a phone at the top of an area, outside the flow of messages.
+    pub(super) fn steppers(&self, picture: &mut Picture, area: &mut Rect) {
+        let has_queues = self.allows(PlaygroundControl::Queues);
+        let has_consumers = self.allows(PlaygroundControl::Consumers);
+        if !has_queues && !has_consumers {
+            return;
+        }
+
+        let mut band = area.take_top(picture.metrics.control());
+        if has_queues {
+            self.heading(picture, band.take_left(band.w * QUEUE_STEPPER_FRACTION), Slot::Queues);
+        }
+        if has_consumers {
+            self.heading(picture, band, Slot::Consumers);
+        }
+    }
+
+    fn has_switch_below(&self, metrics: Metrics) -> bool {
+        metrics.is_vertical && self.cue.live.as_ref().is_some_and(|live| live.has_listener)
+    }
+
+    pub(super) fn processed_heading_height(&self, metrics: Metrics) -> f64 {
+        metrics.gap()
+            + if self.has_switch_below(metrics) { metrics.control() } else { metrics.title() }
+    }
+
+    /// Places the heading of Processed at the top of an area, with a phone's listener switch below its
+    /// consumers. Returns the rest of that line.
+    pub(super) fn processed_heading(&self, picture: &mut Picture, area: &mut Rect) -> Rect {
+        let metrics = picture.metrics;
+        let mut line = area.take_top(self.processed_heading_height(metrics));
+        line.take_bottom(metrics.gap());
+
+        picture.start_decoration();
+        picture.lead(&mut line, Style::Strong, ProcessedText(self.text.0).title());
+        if self.has_switch_below(metrics) {
+            picture.anchor(
+                Anchor::Control(Slot::Listener),
+                line.take_right(PHONE_SWITCH_EM * metrics.px),
+            );
+        }
+        line
+    }
+
+    /// Returns the height of the controls for a new order, the delay and the traffic.
+    pub(super) fn sending_height(&self, metrics: Metrics) -> f64 {
+        let rows = [
+            (PlaygroundControl::NewOrder, metrics.control()),
+            (PlaygroundControl::Delay, metrics.control() + metrics.gap()),
+            (PlaygroundControl::Traffic, metrics.control() + metrics.line() + metrics.gap()),
+        ];
+        rows.into_iter()
+            .filter(|(control, _)| self.allows(*control))
+            .map(|(_, height)| height)
+            .sum()
+    }
+
+    /// Returns the button of a consumer, if the playground offers one.
+    pub(super) fn consumer_slot(&self, consumer: &Consumer) -> Option<Slot> {
+        let id = consumer.id?;
+        if consumer.has_ended {
+            self.allows(PlaygroundControl::Restart).then_some(Slot::Restart(id))
+        } else {
+            self.allows(PlaygroundControl::Crash).then_some(Slot::Crash(id))
+        }
     }
 
     /// Says in a line that messages have a card, if that is allowed and fits.

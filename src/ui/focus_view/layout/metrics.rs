@@ -1,14 +1,25 @@
 //! Text and token sizes for a diagram of a given size.
 
 use super::text::width;
+use super::Style;
+use crate::ui::stage::layout::Rect;
 
 /// The size of the diagram area on the reference desktop. A larger area is drawn scaled up.
 const REFERENCE: (f64, f64) = (1_440.0, 648.0);
 /// The smallest area that the horizontal layout fits. A smaller one is drawn scaled down.
 const SMALLEST: (f64, f64) = (560.0, 200.0);
 
+/// The level of detail of a diagram.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Detail {
+    Tiles,
+    Rows,
+    Strips,
+}
+
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Metrics {
+    pub detail: Detail,
     /// Size of the drawing, in its own units.
     pub width: f64,
     pub height: f64,
@@ -54,7 +65,24 @@ impl Metrics {
         let has_events = token.1 >= 44.0 && !events.is_empty();
         let widest = events.iter().filter(|_| has_events).map(|e| width(e, px)).fold(0.0, f64::max);
         let token_w = (widest + px * 0.75).ceil().clamp(token.0, token.0 * 1.6);
-        Self { width: w, height: h, is_vertical, px, token: (token_w, token.1), has_events }
+        Self {
+            detail: Detail::Tiles,
+            width: w,
+            height: h,
+            is_vertical,
+            px,
+            token: (token_w, token.1),
+            has_events,
+        }
+    }
+
+    pub(crate) fn whole(&self) -> Rect {
+        Rect { x: 0.0, y: 0.0, w: self.width, h: self.height }
+    }
+
+    /// Estimates the width of a text.
+    pub(crate) fn measure(&self, style: Style, text: &str) -> f64 {
+        width(text, style.measuring_px(self.px))
     }
 
     /// Height of a line of text.
@@ -107,6 +135,10 @@ impl Metrics {
 
     /// Space between a panel's edge and its tokens, where hidden ones peek out.
     pub(crate) fn inset(&self) -> f64 {
-        self.pad() + 3.0
+        if self.detail == Detail::Tiles {
+            self.pad() + 3.0
+        } else {
+            self.pad()
+        }
     }
 }

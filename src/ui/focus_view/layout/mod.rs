@@ -1,27 +1,35 @@
-//! Layout of a [`Scene`]: chooses the items that fit and turns them into a [`Picture`].
+//! Layout of a [`Scene`]: chooses the level of detail and turns the scene into a [`Picture`].
 
 mod boxes;
 mod callout;
+mod contents;
 mod controls;
+mod host;
 mod metrics;
+mod offsets;
 mod panel;
 mod paths;
 mod picture;
 mod room;
+mod rows;
 mod ruler;
 mod strip;
 mod text;
 mod tiles;
 mod transit;
+mod wire;
 
 pub(crate) use boxes::Area;
 pub(crate) use controls::Slot;
-pub(crate) use metrics::{is_vertical, Metrics};
+pub(crate) use metrics::{is_vertical, Detail, Metrics};
 pub(crate) use paths::leg_path;
 pub(crate) use picture::{Align, Anchor, Glyph, Item, Picture, Shape, Style};
 pub(crate) use text::{truncated, width};
 
+use std::cell::OnceCell;
+
 use super::scene::{Cue, Scene, Status};
+use super::text::DiagramText;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::stage::StageText;
 use crate::i18n::Locale;
@@ -41,22 +49,50 @@ struct Context<'a> {
     cue: &'a Cue,
     text: SceneText,
     stage: StageText,
+    diagram: DiagramText,
     /// Whether the scene has one queue and nothing else on the broker.
     is_simple: bool,
     no_status: Status,
+}
+
+thread_local! {
+    /// The layout of rows, which is in the chunk. Until that arrives, tiles count what does not fit.
+    static ROWS: OnceCell<fn(&Context<'_>, &mut Picture)> = const { OnceCell::new() };
+}
+
+/// Makes rows available. In the page, only the chunk may call this.
+pub(crate) fn install_rows() {
+    ROWS.with(|cell| {
+        // Otherwise the optimizer sees the cell's only value and calls it directly.
+        cell.get_or_init(|| std::hint::black_box(rows::place));
+    });
 }
 
 impl Picture {
     pub(crate) fn of(scene: &Scene, cue: &Cue, viewport: Viewport, locale: Locale) -> Self {
         let is_simple = scene.final_lanes <= 1 && scene.shelves.is_empty() && cue.live.is_none();
         let (text, stage) = (SceneText(locale), StageText(locale));
-        let context = Context { scene, cue, text, stage, is_simple, no_status: Status::default() };
+        let context = Context {
+            scene,
+            cue,
+            text,
+            stage,
+            diagram: DiagramText(locale),
+            is_simple,
+            no_status: Status::default(),
+        };
         let is_short = is_simple && scene.lanes.iter().all(|lane| lane.strip.final_len <= 3);
         let mut picture = Self::new(
             Metrics::new(viewport.size, viewport.is_slide, is_short, &scene.events),
             scene.group,
         );
-        tiles::place(&context, &mut picture);
+
+        let needs_rows = cue.expansions > 0 || !tiles::fits(&context, picture.metrics);
+        match ROWS.with(|rows| rows.get().copied()) {
+            Some(place_rows) if needs_rows => place_rows(&context, &mut picture),
+            _ => tiles::place(&context, &mut picture),
+        }
+
         transit::draw(&context, &mut picture);
         callout::draw(&context, &mut picture);
         picture

@@ -28,7 +28,7 @@ impl Context<'_> {
         // Items that follow from a target rank just behind it.
         picture.is_dim = self.cue.is_settled && !self.cue.targets.is_empty() && rank >= TROUBLED;
         picture.subject = subject;
-        picture.add(Shape::Panel(class, picture.metrics.px * 0.8), rect);
+        picture.add(Shape::Panel(class, (picture.metrics.px * 0.8).min(rect.h / 3.0)), rect);
     }
 
     /// Draws a title with a status at the other end of its line. The status has priority.

@@ -24,6 +24,30 @@ pub(crate) fn leg_path(leg: &Leg, series: &str, before: &Picture, after: &Pictur
     let Some((start, end)) = station(before, leg.from, leg.msg, series).zip(end) else {
         return Vec::new();
     };
+
+    // No token crosses a cut wire: the message moves between the consumer's cache and its thread.
+    let cache = |client, queue: MessageQueue, thread: Rect| {
+        let card = before.at(&Anchor::Cache(client, queue.broker))?;
+        Some((card.centre().0, thread.middle()))
+    };
+    match (leg.from, leg.to) {
+        (Station::Queue { queue, .. }, Station::Consumer { client, .. }) => {
+            if let Some(cache) = cache(client, queue, end) {
+                return vec![cache, end.centre()];
+            }
+        }
+        (Station::Consumer { client, .. }, Station::Queue { queue, .. }) => {
+            if let Some(cache) = cache(client, queue, start) {
+                return vec![start.centre(), cache];
+            }
+        }
+        _ => {}
+    }
+
+    if !before.channels.is_empty() {
+        return through_channel(&before.channels, start.centre(), end.centre());
+    }
+
     let lock = match (leg.from, leg.to) {
         (Station::Queue { queue, .. }, Station::Consumer { .. }) => before.at(&Anchor::Lock(queue)),
         _ => None,
@@ -31,6 +55,13 @@ pub(crate) fn leg_path(leg: &Leg, series: &str, before: &Picture, after: &Pictur
     let stops: Vec<Point> =
         [Some(start), lock, Some(end)].into_iter().flatten().map(|rect| rect.centre()).collect();
     stops.windows(2).flat_map(|pair| curve(pair[0], pair[1], before.metrics.is_vertical)).collect()
+}
+
+/// Returns a path along the wires of rows, which changes its height in a channel.
+fn through_channel(channels: &[f64], from: Point, to: Point) -> Vec<Point> {
+    let between = from.0.min(to.0) - 1.0..=from.0.max(to.0) + 1.0;
+    let x = channels.iter().copied().find(|x| between.contains(x)).unwrap_or(to.0);
+    vec![from, (x, from.1), (x, to.1), to]
 }
 
 fn station(picture: &Picture, station: Station, msg: MsgId, series: &str) -> Option<Rect> {

@@ -1,13 +1,14 @@
 //! The picture: positioned shapes, and the anchors that wires, callouts and travelling tokens use.
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId};
+use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId};
 use lockstep_sim::world::subject::Subject;
+use lockstep_view::actions::ActionTarget;
 
 use super::boxes::Area as _;
 use super::controls::Slot;
 use super::metrics::Metrics;
 use super::text::{truncated, width};
-use crate::ui::focus_view::scene::{Chip, ShelfKind, Status, Target, Tone, Words};
+use crate::ui::focus_view::scene::{Chip, Link, ShelfKind, Status, Target, Tone, Words};
 use crate::ui::stage::layout::Rect;
 
 /// A laid-out scene.
@@ -17,6 +18,8 @@ pub(crate) struct Picture {
     /// From back to front.
     pub items: Vec<Item>,
     anchors: Vec<(Anchor, Rect)>,
+    /// The x of each gap between columns in which wires and tokens turn; empty for tiles.
+    pub(super) channels: Vec<f64>,
     /// The consumer group whose rows are preferred as targets.
     group: Option<GroupId>,
     /// The entity and emphasis of the items that are added next.
@@ -37,6 +40,8 @@ pub(crate) struct Item {
 pub(crate) enum Shape {
     /// A rounded rectangle with its CSS class and corner radius.
     Panel(&'static str, f64),
+    /// A panel that selects a broker or a proxy, with its CSS class.
+    Host(ActionTarget, &'static str),
     Text(Style, Align, Words),
     Token(Chip),
     /// A token in transit, which may cover other shapes.
@@ -129,7 +134,20 @@ pub(crate) enum Anchor {
     /// A position in a queue, by offset.
     Slot(MessageQueue, usize),
     Lock(MessageQueue),
+    /// The owner and the time beside a lock's ring.
+    LockText(MessageQueue),
+    /// The marker of a queue's committed offset.
+    Committed(MessageQueue),
+    /// The panel of a broker or proxy, and its title line.
+    Zone(ActionTarget),
+    Host(ActionTarget),
+    /// A node that is down, hangs or is partitioned, or a stalled queue.
+    Fault,
     Consumer(ClientId),
+    /// The end of the wire from a queue to a consumer.
+    Inlet(ClientId, MessageQueue, Link),
+    /// A consumer that cannot reach a broker, and so takes that broker's messages from its cache.
+    Cache(ClientId, BrokerId),
     /// A consumer's task, by its index in the scene.
     Task(ClientId, usize),
     /// A row of the Processed column, by its index in the scene.
@@ -150,6 +168,7 @@ impl Picture {
             metrics,
             items: Vec::new(),
             anchors: Vec::new(),
+            channels: Vec::new(),
             group,
             subject: None,
             is_dim: false,
@@ -158,6 +177,23 @@ impl Picture {
 
     pub(super) fn add(&mut self, shape: Shape, rect: Rect) {
         self.items.push(Item { shape, rect, subject: self.subject, is_dim: self.is_dim });
+    }
+
+    /// Makes the items that are added next belong to no entity.
+    pub(super) fn start_decoration(&mut self) {
+        self.subject = None;
+        self.is_dim = false;
+    }
+
+    /// Records the place of a node if its status is an alert.
+    pub(super) fn mark_fault(&mut self, status: &Status, rect: Rect) {
+        if status.tone == Tone::Alert {
+            self.anchor(Anchor::Fault, rect);
+        }
+    }
+
+    pub(crate) fn anchors(&self) -> impl Iterator<Item = &(Anchor, Rect)> {
+        self.anchors.iter()
     }
 
     /// Removes shapes of a kind that a rectangle would cover in part.
@@ -195,6 +231,45 @@ impl Picture {
         self.text(line, style, align, &[text.into()])
     }
 
+    /// Like [`Self::text`], but adds nothing if no alternative fits.
+    pub(super) fn optional_text(
+        &mut self,
+        line: Rect,
+        style: Style,
+        align: Align,
+        words: &[Words],
+    ) -> f64 {
+        let fits = words.iter().any(|words| self.metrics.measure(style, &words.text) <= line.w);
+        if fits {
+            self.text(line, style, align, words)
+        } else {
+            0.0
+        }
+    }
+
+    /// Adds a text at the start of a line, and removes its room from the line.
+    pub(super) fn lead(&mut self, line: &mut Rect, style: Style, text: &str) {
+        let used = self.label(*line, style, Align::Start, text);
+        line.take_left(used + self.metrics.pad());
+    }
+
+    /// Adds the number of hidden items, unless it is 0, with the control that opens them.
+    pub(super) fn count(&mut self, line: Rect, hidden: usize, label: String) {
+        if hidden == 0 {
+            return;
+        }
+
+        let words = [label.as_str().into(), format!("+{hidden}").into()];
+        let used = self.text(line, Style::Note, Align::Middle, &words);
+        let underline = line.centred(used, self.metrics.line()).take_bottom(1.0);
+        self.add(Shape::Panel("underline", 0.0), underline);
+
+        let side = self.metrics.least_target();
+        let mut button = line.centred(used.max(side), side);
+        button.x = button.x.min(self.metrics.width - button.w);
+        self.anchor(Anchor::Control(Slot::More { hidden, label }), button);
+    }
+
     pub(super) fn status(&mut self, line: Rect, align: Align, status: &Status) -> f64 {
         self.text(line, status.tone.into(), align, &status.words)
     }
@@ -214,7 +289,7 @@ impl Picture {
         self.find(|other| other == anchor)
     }
 
-    pub(super) fn all_at<'a>(&'a self, anchor: &'a Anchor) -> impl Iterator<Item = Rect> + 'a {
+    pub(crate) fn all_at<'a>(&'a self, anchor: &'a Anchor) -> impl Iterator<Item = Rect> + 'a {
         self.anchors.iter().filter(move |(other, _)| other == anchor).map(|(_, rect)| *rect)
     }
 

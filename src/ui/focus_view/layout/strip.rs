@@ -4,6 +4,7 @@ use lockstep_sim::world::subject::Subject;
 
 use super::boxes::Area as _;
 use super::picture::{Picture, Shape};
+use super::Detail;
 use crate::ui::focus_view::scene::{Chip, Cue, Strip, Target};
 use crate::ui::stage::layout::Rect;
 
@@ -40,8 +41,9 @@ pub(crate) fn window<'a>(
     let first = strip.anchor.saturating_sub(context).max(earliest).min(latest);
     let is_short = strip.final_len < per_line && !metrics.is_vertical;
     let used = metrics.strip_width(count.min(per_line));
-    let band =
-        if is_short && band.w - used > metrics.token.0 { band } else { band.centred(used, band.h) };
+    let starts_left =
+        metrics.detail != Detail::Tiles || is_short && band.w - used > metrics.token.0;
+    let band = if starts_left { band } else { band.centred(used, band.h) };
     let cell = |index: usize| {
         let x = band.x
             + metrics.inset()

@@ -1,5 +1,7 @@
 //! Text measurement without a browser.
 
+const MAX_KEPT_DIGITS: usize = 4;
+
 /// Estimates the width of a text in Inter of medium weight. The estimate is slightly too large.
 pub(crate) fn width(text: &str, px: f64) -> f64 {
     let advance = |c: char| match c {
@@ -14,21 +16,29 @@ pub(crate) fn width(text: &str, px: f64) -> f64 {
     text.chars().map(advance).sum::<f64>() * px
 }
 
-/// Truncates a text with an ellipsis to fit `room`. The result is empty if nothing else fits.
+/// Truncates a text with an ellipsis to fit `room`. It keeps a short number at the end, which
+/// tells names such as `worker1` and `worker2` apart. The result is empty if nothing else fits.
 pub(crate) fn truncated(text: &str, px: f64, room: f64) -> String {
     if width(text, px) <= room {
         return text.to_owned();
     }
-    let mut used = width("…", px);
+
+    let stem = text.trim_end_matches(|c: char| c.is_ascii_digit());
+    let mut end = format!("…{}", &text[stem.len()..]);
+    if text.len() - stem.len() > MAX_KEPT_DIGITS || width(&end, px) > room {
+        end = "…".to_owned();
+    }
+
+    let mut used = width(&end, px);
     let fits = |c: &char| {
         used += width(c.encode_utf8(&mut [0; 4]), px);
         used <= room
     };
     let start: String = text.chars().take_while(fits).collect();
-    if start.is_empty() {
+    if start.is_empty() && end == "…" {
         start
     } else {
-        start + "…"
+        start + &end
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::boxes::Area as _;
 use super::picture::{Anchor, Picture, Shape};
-use super::Context;
+use super::{Context, Detail};
 use crate::ui::stage::layout::Rect;
 
 /// Draws the messages in transit. Those on the same way are lined up across the flow.
@@ -17,7 +17,7 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
             |areas: &[Option<Rect>]| areas.iter().filter(|a| **a == Some(area)).count() as f64;
         let position = count(&areas[..index]) - (count(&areas) - 1.0) / 2.0;
         let at = |position: f64| {
-            let rect = area.centred(w, h);
+            let rect = clear_of_broker(picture, area.centred(w, h));
             match metrics.is_vertical {
                 true => Rect { x: rect.x + position * (w + gap), ..rect },
                 false => Rect { y: rect.y + position * (h + gap), ..rect },
@@ -45,4 +45,20 @@ pub(crate) fn area(picture: &Picture, series: &str) -> Option<Rect> {
     picture
         .find(|anchor| matches!(anchor, Anchor::Route(own, _) if own == series))
         .or_else(|| picture.at(&Anchor::Transit))
+}
+
+/// Moves a token that is larger than its gap off the queues' messages, or off the broker's name.
+fn clear_of_broker(picture: &Picture, mut rect: Rect) -> Rect {
+    let metrics = picture.metrics;
+    let Some(gap) = picture.at(&Anchor::Transit) else { return rect };
+
+    if metrics.is_vertical {
+        let name = picture.find(|anchor| matches!(anchor, Anchor::Host(_)));
+        if name.is_some_and(|name| name.y < gap.y) {
+            rect.y = rect.y.max(gap.y);
+        }
+    } else if metrics.detail == Detail::Tiles {
+        rect.x = rect.x.min(gap.right() + metrics.inset() - rect.w);
+    }
+    rect
 }

@@ -5,11 +5,14 @@ use std::rc::Rc;
 
 use lockstep_scenario::{PlaygroundControl, Setup, SetupField, SetupItem, SetupKey};
 use lockstep_sim::base::ids::{GroupId, MsgId};
+use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
+use super::super::layout::is_vertical;
 use super::super::prose::producer_name;
+use super::controls::power_button;
 use crate::i18n::live::LiveText;
 use crate::i18n::setup::SetupText;
 use crate::state::actions::{ActionMenu, MenuKind};
@@ -54,7 +57,18 @@ pub(crate) fn CardActions(Props { frame, subject, on }: &Props) -> Html {
         Subject::Message(msg) => behaviours(frame, &live, msg),
         Subject::Client(id) => {
             let group = world.shared.group(world.clients[id.index()].group());
-            settings(SetupItem::Group(group.name.clone()), &GROUP_SETTINGS)
+            let (control, permission) = match world.clients[id.index()].status() {
+                Status::Ended(_) => (Control::Restart(id), PlaygroundControl::Restart),
+                _ => (Control::Crash(id), PlaygroundControl::Crash),
+            };
+            // The rows of a phone have no room for the button.
+            let has_button =
+                allowed.has(permission) && is_vertical((frame.size.0.into(), frame.size.1.into()));
+
+            html! {<>
+                if has_button { { power_button(frame, &live, &names.clients[id.index()], control) } }
+                { settings(SetupItem::Group(group.name.clone()), &GROUP_SETTINGS) }
+            </>}
         }
         Subject::Producer(id) => settings(
             SetupItem::Producer(names.producers[id.index()].clone()),

@@ -5,9 +5,12 @@ use std::rc::Rc;
 use lockstep_scenario::{SetupItem, SetupKey};
 use lockstep_sim::base::ids::ClientId;
 use lockstep_sim::base::listener::ListenerKind;
+use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
 use super::super::layout::{Metrics, Slot};
+use super::super::tabs::tabs;
+use super::super::text::DiagramText;
 use super::sending::{order_button, Sending};
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::live::LiveText;
@@ -16,6 +19,7 @@ use crate::i18n::stage::StageText;
 use crate::state::frame::Frame;
 use crate::state::live::context::{use_live, Live, Request};
 use crate::state::live::{Control, MAX_CONSUMERS, MAX_QUEUES};
+use crate::state::msg::Msg;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::stage::layout::Rect;
 use crate::ui::stage::svg::num;
@@ -25,10 +29,14 @@ pub(crate) struct Props {
     pub frame: Rc<Frame>,
     pub slots: Vec<(Slot, Rect)>,
     pub metrics: Metrics,
+    /// Opens the items that the diagram only counts.
+    pub expand: Callback<MouseEvent>,
+    pub on: Callback<Msg>,
 }
 
 #[component]
-pub(crate) fn Controls(Props { frame, slots, metrics }: &Props) -> Html {
+pub(crate) fn Controls(props: &Props) -> Html {
+    let Props { frame, slots, metrics, .. } = props;
     let live = use_live().unwrap_or_default();
     let scale = f64::from(frame.size.0) / metrics.width;
     let style = format!(
@@ -36,10 +44,11 @@ pub(crate) fn Controls(Props { frame, slots, metrics }: &Props) -> Html {
         num(metrics.px),
         num(metrics.control())
     );
-    let placed = |(slot, rect): &(Slot, Rect)| {
+    let placed = |(index, (slot, rect)): (usize, &(Slot, Rect))| {
         let [x, y, w, h] = [rect.x, rect.y, rect.w, rect.h].map(num);
-        let (key, control) = control(frame, &live, slot);
-        html! { <div {key} style={format!("left:{x}px;top:{y}px;width:{w}px;height:{h}px")}>{ control }</div> }
+        let (key, control) = control(props, &live, slot, index);
+        let class = (rect.w <= metrics.control()).then_some("is-icon");
+        html! { <div {key} {class} style={format!("left:{x}px;top:{y}px;width:{w}px;height:{h}px")}>{ control }</div> }
     };
     // The diagram would move its selection with the arrow keys.
     let onkeydown = |event: KeyboardEvent| {
@@ -47,11 +56,13 @@ pub(crate) fn Controls(Props { frame, slots, metrics }: &Props) -> Html {
             event.stop_propagation();
         }
     };
-    html! { <div class="live-controls" {style} {onkeydown}>{ for slots.iter().map(placed) }</div> }
+    html! { <div class="live-controls" {style} {onkeydown}>{ for slots.iter().enumerate().map(placed) }</div> }
 }
 
 /// Returns a control and its key, which keeps the focus on it when its function changes.
-fn control(frame: &Rc<Frame>, live: &Live, slot: &Slot) -> (String, Html) {
+fn control(props: &Props, live: &Live, slot: &Slot, index: usize) -> (String, Html) {
+    let frame = &props.frame;
+    let diagram = DiagramText(frame.locale);
     let (board, text) = (&live.report.board, LiveText(frame.locale));
     match slot {
         Slot::Order(series) => {
@@ -88,6 +99,18 @@ fn control(frame: &Rc<Frame>, live: &Live, slot: &Slot) -> (String, Html) {
             ("consumers".into(), stepper.view(live))
         }
         Slot::Listener => ("listener".into(), listener_switch(frame, live)),
+        Slot::Topics(all) => ("topics".into(), tabs(all, diagram.topics(), diagram, &props.on)),
+        Slot::Groups(all) => ("groups".into(), tabs(all, diagram.groups(), diagram, &props.on)),
+        Slot::More { label, .. } => {
+            let button = html! {
+                <button class="diagram-more" aria-label={label.clone()} title={label.clone()} onclick={&props.expand} />
+            };
+            (format!("more {index}"), button)
+        }
+        Slot::Host { id, name, is_up } => {
+            let control = if *is_up { Control::StopHost(*id) } else { Control::StartHost(*id) };
+            (format!("host {name}"), power_button(frame, live, name, control))
+        }
         Slot::Crash(id) => consumer_button(frame, live, *id, Control::Crash(*id)),
         Slot::Restart(id) => consumer_button(frame, live, *id, Control::Restart(*id)),
     }
@@ -141,15 +164,24 @@ fn listener_switch(frame: &Frame, live: &Live) -> Html {
 }
 
 fn consumer_button(frame: &Frame, live: &Live, id: ClientId, control: Control) -> (String, Html) {
-    let text = LiveText(frame.locale);
-    let (sign, label) = match control {
-        Control::Crash(_) => (Icon::Bolt, text.crash()),
-        _ => (Icon::Play, text.restart()),
-    };
     let name = frame.core.read().session.world().shared.names.clients.get(id.index()).cloned();
     let name = name.unwrap_or_default();
-    let button = html! {
-        <button class="button" aria-label={format!("{label} {name}")} onclick={live.on(Request::Use(control))}>{ icon(sign) }{ label }</button>
+    (format!("consumer {name}"), power_button(frame, live, &name, control))
+}
+
+/// Renders the button that stops or restarts a node.
+pub(super) fn power_button(frame: &Frame, live: &Live, name: &str, control: Control) -> Html {
+    let text = LiveText(frame.locale);
+    let (sign, label) = match control {
+        Control::StopHost(ActionTarget::Proxy(_)) => (Icon::Bolt, DiagramText(frame.locale).stop()),
+        Control::Crash(_) | Control::StopHost(_) => (Icon::Bolt, text.crash()),
+        _ => (Icon::Play, text.restart()),
     };
-    (format!("consumer {name}"), button)
+    let full = format!("{label} {name}");
+
+    html! {
+        <button class="button" aria-label={full.clone()} title={full} onclick={live.on(Request::Use(control))}>
+            { icon(sign) }<span>{ label }</span>
+        </button>
+    }
 }

@@ -24,7 +24,7 @@ use crate::ui::keys::Keys;
 use crate::ui::lazy::{lazy, Part};
 use crate::ui::notice::notice;
 pub(crate) use card::CardActions;
-pub(crate) use controls::Controls;
+pub(crate) use controls::{Controls, Props as ControlsProps};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct PageProps {
@@ -71,7 +71,7 @@ pub(crate) fn LivePage(PageProps { frame, calm, on }: &PageProps) -> Html {
 }
 
 /// Returns a key handler that closes a card.
-fn on_escape(close: Callback<()>) -> Callback<KeyboardEvent> {
+pub(super) fn on_escape(close: Callback<()>) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Escape" {
             close.emit(());

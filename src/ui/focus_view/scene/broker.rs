@@ -26,10 +26,16 @@ pub(crate) fn lanes(source: &Source<'_>, views: &[StageView]) -> Vec<Lane> {
         let is_new = |lane: &&LaneView| is_new_topic || lane.retry;
         for lane_view in view.lanes.iter().filter(is_new) {
             let mut lane = lane(source, view, lane_view);
+            if let Some(topic) = view.topic.as_ref().filter(|_| has_topics && !lane_view.retry) {
+                let name = format!("{} {}", topic.name, lane.title);
+                let typed = has_types.then(|| format!("{name} ({})", type_name(topic.kind)));
+                lane.names = typed.into_iter().chain([name]).map(Words::from).collect();
+            }
+
             let names = &source.world.shared.names;
             if names.master_count() > 1 {
                 lane.title = format!("{} {}", names.brokers[lane.queue.broker.index()], lane.title);
-            } else if names.has_slaves() {
+            } else if names.has_slaves() && source.cue.is_lesson {
                 lane.title = source.text().master_queue(&lane.title);
             }
             if let Some(topic) = view.topic.as_ref().filter(|_| has_topics && !lane_view.retry) {
@@ -166,6 +172,7 @@ fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
     strip.anchor = named.or(reset).unwrap_or(next);
     let rank = source.cue.rank(|target| match target {
         Target::Entity(Subject::Queue(own) | Subject::Lock(own)) => own == queue,
+        _ if source.cue.live.is_some() => false,
         _ => target.message().and_then(|msg| strip.position(msg)).is_some(),
     });
     let is_stalled = lane.stands.is_some() || !lane.up;
@@ -176,8 +183,20 @@ fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
     };
     let producers: Vec<ProducerId> = view.producers.iter().filter(writes).map(|p| p.id).collect();
     let pull = group.and_then(|group| pull_position(source, group, lane));
+    let committed =
+        group.and_then(|group| source.world.serving(queue)?.offsets.get(&(group, queue)).copied());
+    let holder = match (&lane.lock, &lane.rows[..]) {
+        (LockView::Held { owner, .. }, _) => Some(*owner),
+        (_, [only]) => Some(only.client),
+        _ => None,
+    };
+
     Lane {
         queue,
+        names: vec![source.stage_text().lane(lane).into()],
+        committed: committed.map(|offset| offset.max(0) as usize),
+        lag: lag(source, lane, group, committed),
+        holder,
         group,
         title: source.stage_text().lane(lane).to_owned(),
         status: status(source, lane, group, pull),
@@ -191,8 +210,41 @@ fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
         is_held_back: matches!(lane.lock, LockView::Block { .. }) && source.blocks_queue(),
         is_only_delayed: source.outline.is_only_delayed(queue),
         producers,
-        lock: lock(source, lane).filter(|_| source.cue.parts.locks),
+        lock: if source.cue.parts.locks || !source.cue.is_lesson {
+            lock(source, view, lane)
+        } else {
+            None
+        },
         rank: rank.unwrap_or(if is_stalled { TROUBLED } else { usual }),
+    }
+}
+
+/// Returns the lag behind the committed offset, unless something else about the queue matters more.
+fn lag(
+    source: &Source<'_>,
+    lane: &LaneView,
+    group: Option<GroupId>,
+    committed: Option<i64>,
+) -> Status {
+    let stage = source.stage_text();
+    let Some(group) = group else {
+        return Status::new(
+            Tone::Quiet,
+            [stage.stored(&lane.max.to_string()), lane.max.to_string()],
+        );
+    };
+    if let Some(offset) = lane.reset {
+        return Status::new(Tone::Alert, [stage.reset(&offset.to_string())]);
+    }
+
+    // Broadcasting consumers keep their offsets themselves.
+    let broadcasts = source.world.shared.names.group_broadcasts(group);
+    let offset = if broadcasts { lane.next } else { committed.unwrap_or(lane.min) };
+    let lag = source.text().lag((lane.max - offset).max(0));
+    let tone = if lane.stands.is_some() { Tone::Waiting } else { Tone::Quiet };
+    match stage.limits(lane) {
+        Some(note) => Status::new(tone, [stage.joined(note, &lag), note.to_owned()]),
+        None => Status::new(tone, [lag]),
     }
 }
 
@@ -299,7 +351,7 @@ fn offsets(source: &Source<'_>, group: GroupId, lane: &LaneView, pull: Option<i6
     joined.chain(if pull.is_some() { notes.clone() } else { names.to_vec() }).collect()
 }
 
-fn lock(source: &Source<'_>, lane: &LaneView) -> Option<Lock> {
+fn lock(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Option<Lock> {
     let lock = &lane.lock;
     let is_order_block = matches!(lock, LockView::Open | LockView::Block { .. });
     let text = source.text();
@@ -312,6 +364,7 @@ fn lock(source: &Source<'_>, lane: &LaneView) -> Option<Lock> {
             let word = if is_served { text.lock_free() } else { text.lock_unavailable() };
             let left = Status::new(Tone::Quiet, (!is_order_block).then_some(word));
             return Some(Lock {
+                names: Vec::new(),
                 lease: None,
                 owner: None,
                 is_order_block,
@@ -339,7 +392,21 @@ fn lock(source: &Source<'_>, lane: &LaneView) -> Option<Lock> {
         true => Status::new(Tone::Waiting, [text.lock_expired()]),
         false => source.time_left(Tone::Quiet, lease.1),
     };
+
+    let mut names = vec![Words::from(&note[1])];
+    if let LockView::Block { name, until_ms, .. } = lock {
+        let receiver = view.consumers.iter().find(|consumer| {
+            let mut held = consumer.holds.iter().flat_map(|hold| &hold.messages);
+            held.any(|held| held.name.msg == name.msg && held.until_ms == *until_ms)
+        });
+        if let Some(receiver) = receiver {
+            let consumer = source.display_name(&receiver.name);
+            names.insert(0, source.diagram_text().held_at(&name.label, &consumer).into());
+        }
+    }
+
     Some(Lock {
+        names,
         lease: Some(lease),
         owner,
         is_order_block,

@@ -1,6 +1,6 @@
 //! The consumers of a scene and their tasks.
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, Party};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::classic::Client;
 use lockstep_sim::nodes::consumer::status::Status as ProcessStatus;
@@ -14,21 +14,25 @@ use lockstep_view::stage::{
 };
 
 use super::{
-    by_group, group_of, receives, Consumer, Face, Lane, Link, Sign, Source, Status, Target, Task,
-    Tone, IN_USE, TROUBLED, UNUSED,
+    by_group, group_of, hosts, receives, Consumer, Face, Lane, Link, Sign, Source, Status, Target,
+    Task, Tone, IN_USE, TROUBLED, UNUSED,
 };
 
 /// A higher retry limit does not fit a task's title.
 const MAX_SHOWN_LIMIT: u32 = 99;
-/// Most threads of one consumer that are projected.
+/// Most threads of one consumer that are projected while they are idle.
 const MAX_THREADS: usize = 12;
 /// A shorter call has no countdown, which shows tenths of a second.
 const MIN_COUNTDOWN_MS: Ms = 200;
 
 /// Returns the consumers of the projected groups, including those that start later.
 pub(crate) fn consumers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> Vec<Consumer> {
-    let outlined = &source.outline.world;
-    let world = if outlined.event() > source.world.event() { outlined } else { source.world };
+    let world = source.furthest_world();
+    let is_answer =
+        |fact: &Fact| matches!(fact, Fact::LockRefused { .. } | Fact::LockGranted { .. });
+    let lock_answers: Vec<Fact> =
+        source.recent().map(|record| record.fact).filter(is_answer).collect();
+
     let mut all = Vec::new();
     for (group, _) in by_group(source, views) {
         let mut by_name: Vec<(&str, Vec<ClientId>)> = Vec::new();
@@ -40,13 +44,14 @@ pub(crate) fn consumers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]
             }
         }
         let views: Vec<&StageView> = views.iter().filter(|v| group_of(v) == Some(group)).collect();
-        let builder = Builder { source, group, views: &views, lanes };
+        let builder = Builder { source, group, views: &views, lanes, lock_answers: &lock_answers };
         all.extend(by_name.into_iter().map(|(name, ids)| builder.consumer(name, ids)));
     }
     if source.cue.live.is_some() {
         // The playground's stepper adds and removes consumers.
         all.retain(|consumer| {
-            consumer.id.is_some() && (!consumer.has_ended || consumer.has_crashed)
+            let has_queue = lanes.iter().any(|lane| consumer.holds(lane));
+            consumer.id.is_some() && (!consumer.has_ended || consumer.has_crashed || has_queue)
         });
     }
     all
@@ -58,6 +63,8 @@ struct Builder<'a> {
     group: GroupId,
     views: &'a [&'a StageView],
     lanes: &'a [Lane],
+    /// The recent answers to lock requests, newest first.
+    lock_answers: &'a [Fact],
 }
 
 impl Builder<'_> {
@@ -115,6 +122,9 @@ impl Builder<'_> {
             has_ended,
             has_crashed,
             has_no_queue,
+            unreachable: id
+                .map_or_else(Vec::new, |id| hosts::unreachable(source.world, Party::Client(id))),
+            has_threads: by_thread && !is_pop,
             final_tasks: ids.iter().map(peak).chain([tasks.len(), 1]).max().unwrap_or(1),
             rank: tasks.iter().map(|task| task.rank).chain(named).fold(usual, u32::min),
             tasks,
@@ -129,6 +139,9 @@ impl Builder<'_> {
         let (tone, words) = match status {
             None => (Tone::Quiet, text.not_started()),
             Some(ProcessStatus::Ended(StopKind::Clean)) => (Tone::Quiet, text.stopped()),
+            Some(ProcessStatus::Ended(_)) if source.cue.live.is_some() => {
+                (Tone::Alert, source.diagram_text().crashed())
+            }
             Some(ProcessStatus::Ended(_)) => (Tone::Alert, text.killed()),
             Some(ProcessStatus::Hanging) => (Tone::Alert, stage.hanging()),
             Some(ProcessStatus::Stopping { .. }) => (Tone::Waiting, text.stopping()),
@@ -147,7 +160,8 @@ impl Builder<'_> {
                 .to_owned();
                 let name = source.display_name(&group.name);
                 let with_name = [stage.joined(&name, &kind), name];
-                let with_name = with_name.into_iter().filter(|_| view.groups.len() > 1);
+                let with_name =
+                    with_name.into_iter().filter(|_| view.groups.len() > 1 && source.shows_all());
                 return Status::new(Tone::Quiet, with_name.chain([kind.clone()]));
             }
         };
@@ -226,16 +240,17 @@ impl Builder<'_> {
 
     fn idle(&self, title: String, sources: Vec<MessageQueue>) -> Task {
         let note = Status::new(Tone::Quiet, [self.source.stage_text().idle_short()]);
-        Task { title, note, sources, ..Task::default() }
+        Task { routine_title: title.clone(), title, note, sources, ..Task::default() }
     }
 
     fn threads(&self, client: &Client) -> Vec<Task> {
         let (source, id) = (self.source, client.id);
         let own = self.used_lanes().filter(|(_, lane)| lane.rows.iter().any(|r| r.client == id));
         let sources: Vec<MessageQueue> = own.map(|(_, lane)| lane.queue).collect();
-        let count = source.outline.peak_calls(id).max(self.running(id).count());
+        let count =
+            source.outline.peak_calls(id).clamp(1, MAX_THREADS).max(self.running(id).count());
         let thread = |index: usize| self.idle(source.text().thread(index + 1), sources.clone());
-        let mut tasks: Vec<Task> = (0..count.clamp(1, MAX_THREADS)).map(thread).collect();
+        let mut tasks: Vec<Task> = (0..count).map(thread).collect();
         for (token, queue) in self.running(id) {
             let TokenState::InFlight { from_ms, .. } = token.state else { continue };
             let is_free = |index: &usize| tasks.get(*index).is_some_and(|t| t.link == Link::Idle);
@@ -264,14 +279,14 @@ impl Builder<'_> {
         let name = stage.lane(lane);
         // Queues of different brokers have the same numbers.
         let broker = &self.source.world.shared.names.brokers[lane.queue.broker.index()];
-        let title = match self.source.world.shared.names.master_count() {
-            ..=1 => text.serves(name),
-            _ => stage.joined(name, broker),
+        let (title, full_name) = match self.source.world.shared.names.master_count() {
+            ..=1 => (text.serves(name), name.to_owned()),
+            _ => (stage.joined(name, broker), format!("{broker} {name}")),
         };
         let has_lock = matches!(lane.lock, LockView::Held { owner, .. } if owner == id);
         let mut task = self.idle(title, vec![lane.queue]);
         let mut wait = |note: &str, link| {
-            (task.title, task.sign, task.link) = (text.waits_for(name), Sign::Waiting, link);
+            (task.title, task.sign, task.link) = (text.waits_for(&full_name), Sign::Waiting, link);
             task.note = Status::new(Tone::Waiting, [note]);
         };
         match lane.rows.iter().find(|row| row.client == id).map(|row| &row.state) {
@@ -324,7 +339,7 @@ impl Builder<'_> {
     /// Whether a consumer's latest request for a lock was refused, and the same owner still has it.
     fn is_refused(&self, id: ClientId, lane: &LaneView) -> bool {
         let LockView::Held { owner: holder, .. } = lane.lock else { return false };
-        let answer = |record: &FactRecord| match record.fact {
+        let answer = |fact: &Fact| match *fact {
             Fact::LockRefused { client, queue, owner, .. }
                 if (client, queue) == (id, lane.queue) =>
             {
@@ -335,7 +350,7 @@ impl Builder<'_> {
             }
             _ => None,
         };
-        holder != id && self.source.recent().find_map(answer) == Some(true)
+        holder != id && self.lock_answers.iter().find_map(answer) == Some(true)
     }
 
     fn holds(&self, id: ClientId) -> Vec<Task> {

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lockstep_scenario::{parse_label, Focus, Lang, Part, Subject as Declared, Text};
-use lockstep_sim::base::ids::{BrokerId, MessageQueue, MsgId, TopicId};
+use lockstep_sim::base::ids::{BrokerId, MessageQueue, MsgId, ProducerId, TopicId};
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 
@@ -124,6 +124,11 @@ pub(crate) struct Cue {
     pub parts: Parts,
     /// The parts that any step shows. They have their room from the start.
     pub reserved: Parts,
+    /// Whether steps describe the run. The diagram then draws only the parts that they need.
+    pub is_lesson: bool,
+    /// How often the user has opened a count of hidden items.
+    pub expansions: usize,
+    pub selected: Option<MsgId>,
     /// `None` outside the playground.
     pub live: Option<LiveCue>,
 }
@@ -158,6 +163,11 @@ impl Callout {
 pub(crate) struct LiveCue {
     /// The series that have a send button.
     pub orders: Vec<String>,
+    /// The producer of each of them.
+    pub senders: Vec<Option<ProducerId>>,
+    /// The sentence below the diagram, and its kind.
+    pub sentence: String,
+    pub kind: &'static str,
     pub allowed: Allowed,
     pub has_listener: bool,
     /// The heading and the rows of the outcome before a replay.
@@ -172,6 +182,9 @@ impl LiveCue {
     pub(crate) fn of(report: &Report) -> Self {
         Self {
             orders: report.board.orders.iter().map(|order| order.next.series.clone()).collect(),
+            senders: report.board.orders.iter().map(|order| order.producer).collect(),
+            sentence: report.sentence.clone().unwrap_or_default(),
+            kind: report.kind,
             allowed: report.board.allowed.clone(),
             has_listener: report.board.listener.is_some(),
             earlier: report.earlier.clone(),
@@ -186,7 +199,11 @@ impl Cue {
     pub(crate) fn live(outline: &Outline, live: &LiveCue) -> Self {
         let dead_letters = outline.has_dead_letters;
         let parts = Parts { locks: true, delay_levels: true, dead_letters, ..Parts::default() };
-        Self { parts, reserved: parts, live: Some(live.clone()), ..Self::default() }
+
+        // The messages that the sentence names keep their rows in the Processed column.
+        let named = words(&live.sentence).filter_map(|word| message(word, &outline.world));
+        let targets = named.map(Target::Processed).collect();
+        Self { targets, parts, reserved: parts, live: Some(live.clone()), ..Self::default() }
     }
 
     /// Creates the cue of a stop. Queue names refer to `topic` unless the step declares one.
@@ -256,7 +273,8 @@ impl Cue {
         }
         let callout = callout.filter(|_| pointed.is_some() && is_settled);
         let callout = callout.map(|callout| Callout::of(callout, scenario, locale));
-        Self { targets, callout, is_settled, parts, reserved, live: None }
+        let is_lesson = !program.beats.is_empty();
+        Self { targets, callout, is_settled, parts, reserved, is_lesson, ..Self::default() }
     }
 
     /// Returns the position of the first target that `is_it` accepts.

@@ -6,15 +6,20 @@
 mod broker;
 mod consumers;
 mod cue;
+mod extent;
 mod gaps;
+mod hosts;
 mod model;
+mod nodes;
 mod outline;
 mod producers;
 mod receives;
 mod rows;
+mod send_path;
 mod sends;
 mod shelves;
 mod slaves;
+mod tabs;
 mod views;
 
 use lockstep_analysis::processed::Processed;
@@ -29,10 +34,17 @@ use lockstep_view::itinerary::Leg;
 use lockstep_view::stage::{hue, Named};
 
 pub(crate) use cue::{Callout, Cue, LiveCue, Target};
+pub(crate) use extent::Extent;
+pub(crate) use hosts::Host;
 pub(crate) use model::*;
+pub(crate) use nodes::Node;
 pub(crate) use outline::{Outline, OPEN_ROOM};
+pub(crate) use rows::row_limit;
+pub(crate) use send_path::SendPath;
+pub(crate) use tabs::{Choice, Tab};
 use views::{by_group, group_of};
 
+use super::text::DiagramText;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::stage::StageText;
 use crate::i18n::{left, left_seconds, Locale};
@@ -79,8 +91,22 @@ impl Scene {
         let beats = program.beats.iter().map(|beat| beat.at_ms);
         let mut steps = beats.chain(program.asks.iter().map(|ask| ask.at_ms));
         let producer_names = source.outline.world.shared.names.producers.iter();
+        let shelves = shelves::shelves(source, &views);
+        let groups: Vec<_> = by_group(source, &views).map(|(group, _)| group).collect();
+        let group_name = match groups[..] {
+            [only] => Some(source.display_name(&source.world.shared.group(only).name)),
+            _ => None,
+        };
+
         Self {
             group: views.first().and_then(group_of),
+            group_name,
+            topic_tabs: tabs::topics(source, &views),
+            group_tabs: tabs::groups(source, &views),
+            extent: Extent::of(source, &lanes, &consumers, &shelves),
+            brokers: hosts::brokers(source, &views, &lanes),
+            proxies: hosts::proxies(source, &views),
+            send_path: SendPath::of(source, &routes, &lanes),
             shows_transit: source.cue.live.is_none()
                 && steps.any(|at_ms| source.outline.sends.has_transit_at(at_ms)),
             queue_headings: broker::queue_headings(source, &views, &lanes),
@@ -90,7 +116,7 @@ impl Scene {
             producers: producers::producers(source, &views),
             sending: producers::sending(source, &views),
             ruler: shelves::ruler(source, &views),
-            shelves: shelves::shelves(source, &views),
+            shelves,
             dead_letters: shelves::dead_letters(source, &views),
             slaves: slaves::slaves(source, &lanes),
             rows: rows::rows(source, &views, &lanes),
@@ -120,6 +146,20 @@ impl Scene {
 impl Source<'_> {
     fn text(&self) -> SceneText {
         SceneText(self.locale)
+    }
+
+    fn diagram_text(&self) -> DiagramText {
+        DiagramText(self.locale)
+    }
+
+    /// Returns the latest state that is known: that of the outline, unless the run has passed it.
+    fn furthest_world(&self) -> &World {
+        let outlined = &self.outline.world;
+        if outlined.event() > self.world.event() {
+            outlined
+        } else {
+            self.world
+        }
     }
 
     fn stage_text(&self) -> StageText {

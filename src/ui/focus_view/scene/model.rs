@@ -1,7 +1,11 @@
 //! The content of the diagram, in words and states and without positions.
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId, TopicId};
+use lockstep_sim::base::ids::{
+    BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId, TopicId,
+};
 use lockstep_view::stage::{Named, SlotState, TokenState};
+
+use super::{Extent, Host, SendPath, Tab};
 
 /// Everything that the diagram can show at one instant. The layout omits what does not fit.
 #[derive(Clone, Debug, Default)]
@@ -9,6 +13,17 @@ pub(crate) struct Scene {
     pub now_ms: Ms,
     /// The consumer group that the step is about.
     pub group: Option<GroupId>,
+    /// Its name, unless several groups are shown together.
+    pub group_name: Option<String>,
+    /// The topics and consumer groups to choose from; empty if all are shown.
+    pub topic_tabs: Vec<Tab>,
+    pub group_tabs: Vec<Tab>,
+    pub extent: Extent,
+    /// The masters, in the order of their queues.
+    pub brokers: Vec<Host>,
+    pub proxies: Vec<Host>,
+    /// The path of the selected message, or else of one that has just been sent.
+    pub send_path: Option<SendPath>,
     pub producers: Vec<Producer>,
     /// Empty unless a topic has several queues.
     pub routes: Vec<Route>,
@@ -144,6 +159,8 @@ pub(crate) struct Producer {
     pub status: Status,
     /// All its messages, if they are few.
     pub lines: Vec<SendLine>,
+    /// The masters from which an outage or a partition separates it.
+    pub unreachable: Vec<BrokerId>,
     pub rank: Rank,
 }
 
@@ -191,6 +208,8 @@ pub(crate) struct Shelf {
     pub status: Status,
     /// Whether it belongs to a consumer group other than the one that the queues show.
     pub is_of_other_group: bool,
+    /// The master of a slave.
+    pub master: Option<BrokerId>,
     /// Start and end of the wait of the message that the step names, or else of the first.
     pub wait: Option<(Ms, Ms)>,
     /// The queue into which the first message is released.
@@ -206,7 +225,7 @@ pub(crate) enum ShelfKind {
     Half,
     Dead,
     /// A slave, with its copy of a queue.
-    Slave(lockstep_sim::base::ids::BrokerId),
+    Slave(BrokerId),
 }
 
 /// A queue.
@@ -216,7 +235,15 @@ pub(crate) struct Lane {
     /// The consumer group whose offset, states and lock it shows.
     pub group: Option<GroupId>,
     pub title: String,
+    /// Its names within its broker, longest first.
+    pub names: Vec<Words>,
     pub status: Status,
+    /// The offset that the broker has stored for the consumer group.
+    pub committed: Option<usize>,
+    /// The number of messages from that offset on.
+    pub lag: Status,
+    /// The owner of its lock, or else the only consumer that has it.
+    pub holder: Option<ClientId>,
     /// Positions are offsets.
     pub strip: Strip,
     /// The consumer offset, and the target of a pending reset.
@@ -246,6 +273,8 @@ pub(crate) struct Lock {
     pub lease: Option<(Ms, Ms)>,
     pub owner: Option<ClientId>,
     pub is_order_block: bool,
+    /// Its owner, or the invisible message with its consumer, longest form first.
+    pub names: Vec<Words>,
     pub left: Status,
     pub note: Status,
 }
@@ -263,6 +292,10 @@ pub(crate) struct Consumer {
     pub has_crashed: bool,
     /// Whether it is running, but no queue is assigned to it.
     pub has_no_queue: bool,
+    /// The masters from which an outage or a partition separates it.
+    pub unreachable: Vec<BrokerId>,
+    /// Whether its tasks are threads.
+    pub has_threads: bool,
     pub tasks: Vec<Task>,
     /// The most tasks that it has at any time.
     pub final_tasks: usize,
@@ -273,6 +306,8 @@ pub(crate) struct Consumer {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Task {
     pub title: String,
+    /// The title that it has while nothing unusual happens, which only names its queue or thread.
+    pub routine_title: String,
     pub note: Status,
     pub sign: Sign,
     /// The queues that lead to it.
@@ -327,6 +362,40 @@ pub(crate) struct Earlier {
     pub heading: String,
     /// Each entry's label, and whether it is an alert.
     pub entries: Vec<(String, bool)>,
+}
+
+impl Lane {
+    /// Whether it holds a message at some time of the run.
+    pub(crate) fn is_used(&self) -> bool {
+        self.strip.final_len > 0
+    }
+}
+
+impl Consumer {
+    /// Whether its latest or an earlier process holds a queue.
+    pub(crate) fn holds(&self, lane: &Lane) -> bool {
+        lane.holder.is_some_and(|holder| self.ids.contains(&holder))
+    }
+}
+
+impl Task {
+    pub(crate) fn is_routine(&self) -> bool {
+        self.title == self.routine_title
+    }
+
+    pub(crate) fn chip(&self) -> Option<&Chip> {
+        match &self.sign {
+            Sign::Message(chip) => Some(chip),
+            _ => None,
+        }
+    }
+}
+
+impl Row {
+    /// Whether its entries are projected. Otherwise it can only be counted.
+    pub(crate) fn is_drawable(&self) -> bool {
+        self.strip.len == 0 || !self.strip.chips.is_empty()
+    }
 }
 
 impl Chip {

@@ -4,8 +4,9 @@ use lockstep_sim::base::ids::{
     ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, ProducerId, TopicId,
 };
 use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, GrantKind, StoredKind};
-use lockstep_sim::protocol::pop::PopFact;
+use lockstep_sim::protocol::pop::{PopCommand, PopFact};
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
@@ -27,6 +28,14 @@ pub(crate) struct Outline {
     pub world: World,
     /// Delay levels that hold a message at some time, in ascending order.
     pub levels: Vec<u8>,
+    /// The most delay levels that hold messages at the same time.
+    pub peak_levels: usize,
+    /// The latest due time so far, by delay level.
+    due_ms: Vec<Ms>,
+    pub has_broker_outage: bool,
+    pub has_proxy_outage: bool,
+    /// Whether the list of queues from which producers select can change during the run.
+    pub has_route_change: bool,
     pub has_half_messages: bool,
     pub has_dead_letters: bool,
     /// Whether a lock is refused or taken over, or ordered POP delivers a message again.
@@ -75,6 +84,11 @@ impl Outline {
         let mut outline = Self {
             world: session.world().clone(),
             levels: Vec::new(),
+            peak_levels: 0,
+            due_ms: Vec::new(),
+            has_broker_outage: false,
+            has_proxy_outage: false,
+            has_route_change: false,
             has_half_messages: false,
             has_dead_letters: false,
             has_lock_conflict: false,
@@ -88,6 +102,9 @@ impl Outline {
             calls: Vec::new(),
             consumers: Vec::new(),
         };
+        for (at_ms, command) in session.journal() {
+            outline.read_command(command, *at_ms);
+        }
         for record in session.facts().iter().take(MAX_FACTS) {
             outline.read(record.fact, record.at_ms, record.event);
         }
@@ -144,10 +161,29 @@ impl Outline {
         self
     }
 
+    fn read_command(&mut self, command: &Command, at_ms: Ms) {
+        match command {
+            Command::StopBroker { .. } => {
+                self.has_broker_outage = true;
+                self.has_route_change = true;
+            }
+            Command::Pop(PopCommand::RunProxy { up: false, .. }) => self.has_proxy_outage = true,
+            Command::UpdateTopic { .. } | Command::AddBroker { .. } => {
+                self.has_route_change |= at_ms > 0
+            }
+            _ => {}
+        }
+    }
+
     fn read(&mut self, fact: Fact, at_ms: Ms, event: u32) {
         self.sends.read(fact, at_ms, event);
         match fact {
-            Fact::MessageScheduled { level, .. } => {
+            Fact::MessageScheduled { level, due_ms, .. } => {
+                let latest_ms = entry(&mut self.due_ms, level.into(), 0);
+                *latest_ms = due_ms.max(*latest_ms);
+                let occupied = self.due_ms.iter().filter(|due_ms| **due_ms > at_ms).count();
+                self.peak_levels = self.peak_levels.max(occupied);
+
                 if let Err(index) = self.levels.binary_search(&level) {
                     self.levels.insert(index, level);
                 }

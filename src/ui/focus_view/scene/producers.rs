@@ -1,12 +1,12 @@
 //! The sending side of a scene: producers, routes and messages in transit.
 
-use lockstep_sim::base::ids::MsgId;
+use lockstep_sim::base::ids::{MsgId, Party};
 use lockstep_sim::protocol::command::{Command, MessageSpec};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::stage::{PortView, ProducerView, Rule, StageView, TokenLocation};
 
 use super::{
-    Chip, Face, Producer, Route, SendLine, SendState, Source, Status, Target, Tone, IN_USE,
+    hosts, Chip, Face, Producer, Route, SendLine, SendState, Source, Status, Target, Tone, IN_USE,
     TROUBLED,
 };
 
@@ -56,10 +56,13 @@ fn producer(source: &Source<'_>, view: &ProducerView) -> Producer {
         }));
     }
     let named = source.cue.rank(|target| target == Target::Entity(Subject::Producer(view.id)));
+    let party = Party::Producer(view.id);
+    let partition = if failed == 0 { hosts::partition(source, party) } else { None };
     Producer {
         id: view.id,
         name: source.display_name(&view.name),
-        status: status(source, view, &own, &threads, failed),
+        status: partition.unwrap_or_else(|| status(source, view, &own, &threads, failed)),
+        unreachable: hosts::unreachable(source.world, party),
         lines,
         rank: named.unwrap_or(if failed > 0 { TROUBLED } else { IN_USE }),
     }
@@ -129,7 +132,8 @@ fn status(
         words.extend(threads.iter().map(line).reduce(|all, next| stage.joined(&all, &next)));
         words.push(text.threads(threads.len()));
     }
-    words.extend((own.len() >= sent.max(1)).then(|| text.sent_of(sent, own.len())));
+    let has_total = own.len() >= sent.max(1) && source.cue.live.is_none();
+    words.extend(has_total.then(|| text.sent_of(sent, own.len())));
     words.extend([stage.sent(&sent.to_string()), sent.to_string()]);
     Status::new(Tone::Quiet, words)
 }
@@ -171,7 +175,7 @@ fn route(source: &Source<'_>, view: &StageView, index: usize, port: &PortView) -
         series: port.letter.to_string(),
         hue: port.hue,
         key: port.key.to_string(),
-        arithmetic: arithmetic.filter(|_| source.cue.parts.hash),
+        arithmetic,
         topic: view.lanes.iter().find(|lane| !lane.retry).unwrap_or(&view.lanes[0]).queue.topic,
         queue: port.lane.map(|lane| view.lanes[lane].queue),
         is_invalid: matches!((port.rule, port.index), (Rule::Remainder { n: 1.., .. }, None)),

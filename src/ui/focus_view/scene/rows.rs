@@ -10,7 +10,7 @@ use lockstep_view::stage::{
 use super::gaps::{self, Absent};
 use super::outline::Stream;
 use super::{
-    by_group, group_of, Chip, Earlier, Face, Lane, Row, Source, Status, Strip, Tone, IN_USE,
+    by_group, group_of, Chip, Cue, Earlier, Face, Lane, Row, Source, Status, Strip, Tone, IN_USE,
     TROUBLED, UNUSED,
 };
 use crate::i18n::processed::ProcessedText;
@@ -19,10 +19,16 @@ use crate::i18n::processed::ProcessedText;
 const CONTEXT: usize = 8;
 /// Missing messages move to their places, so a row that has some is projected further.
 const CONTEXT_WITH_GAPS: usize = 32;
-/// Most rows of a consumer group that get their entries; no layout shows more.
-const MAX_ROWS: usize = 12;
+/// The number of rows of a consumer group that get their entries, and those that each expansion adds.
+const FIRST_ROWS: usize = 12;
+const ROWS_PER_EXPANSION: usize = 48;
 /// Most message groups that get a row before they have sent anything.
 const MAX_UPCOMING: usize = 400;
+
+/// Returns the most rows that a layout shows.
+pub(crate) fn row_limit(cue: &Cue) -> usize {
+    FIRST_ROWS + cue.expansions * ROWS_PER_EXPANSION
+}
 
 pub(crate) fn rows(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> Vec<Row> {
     let mut all = Vec::new();
@@ -46,7 +52,7 @@ pub(crate) fn rows(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> 
             let unknown = Stream { message_group: series, topic, series, size: 0 };
             let mut built =
                 vacant(source, group, source.outline.stream(series, topic).unwrap_or(unknown));
-            fill(source, &mut built, row, surroundings, index < MAX_ROWS);
+            fill(source, &mut built, row, surroundings, index < row_limit(source.cue));
             rows.push(((series, topic), built));
         }
         let config = source.world.shared.group(group);

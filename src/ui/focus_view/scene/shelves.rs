@@ -97,7 +97,9 @@ fn delayed(source: &Source<'_>, level: u8) -> Vec<(MsgId, Ms)> {
 
 pub(crate) fn dead_letters(source: &Source<'_>, views: &[StageView]) -> Option<Shelf> {
     let view = views.iter().find(|view| view.tray.count > 0).or(views.first())?;
-    if !source.cue.reserved.dead_letters {
+    // A long run can have dead letters beyond its outline.
+    let is_unforeseen = view.tray.count > 0 && !source.outline.has_dead_letters;
+    if !source.cue.reserved.dead_letters && !is_unforeseen {
         return None;
     }
     let title = source.stage_text().dead_letters();
@@ -139,6 +141,7 @@ fn shelf(
         titles,
         status,
         is_of_other_group: false,
+        master: None,
         wait: None,
         destination: None,
         strip,

@@ -1,6 +1,6 @@
 //! The slaves of a scene, each with its copy of one queue.
 
-use lockstep_sim::base::ids::{BrokerId, MessageQueue};
+use lockstep_sim::base::ids::{BrokerId, MessageQueue, Party};
 use lockstep_view::stage::{SlotState, TokenState};
 
 use super::{Face, Lane, Shelf, ShelfKind, Source, Status, Strip, Tone, IN_USE};
@@ -15,7 +15,12 @@ pub(crate) fn slaves(source: &Source<'_>, lanes: &[Lane]) -> Vec<Shelf> {
     let slaves = names.masters().flat_map(|master| names.slaves_of(master));
     let with_lane = |id: BrokerId| {
         let own = lanes.iter().filter(|lane| lane.queue.broker == names.master_of(id));
-        Some(slave(source, id, own.min_by_key(|lane| lane.rank)?, lanes.len() > 1))
+        Some(slave(
+            source,
+            id,
+            own.min_by_key(|lane| lane.rank)?,
+            lanes.len() > 1 && source.cue.is_lesson,
+        ))
     };
     slaves.filter_map(with_lane).collect()
 }
@@ -48,16 +53,23 @@ fn slave(source: &Source<'_>, id: BrokerId, lane: &Lane, names_queue: bool) -> S
     let name = source.display_name(&world.shared.names.brokers[id.index()]);
     let title = source.text().slave(&name);
     let with_queue = names_queue.then(|| stage.joined(&title, &speaker.queue(queue)));
-    let state = speaker.slave_state(id);
+    let is_cut =
+        broker.up && world.shared.net.is_cut(Party::Broker(id), Party::Broker(queue.broker));
+    let state = if is_cut {
+        stage.joined(stage.cut_off(), &speaker.slave_state(id))
+    } else {
+        speaker.slave_state(id)
+    };
     let offset = offset.map(|offset| source.text().offset(&offset.to_string()));
     let words = offset.into_iter().flat_map(|offset| [stage.joined(&offset, &state), offset]);
-    let is_troubled = !broker.up || world.has_diverged(id);
+    let is_troubled = !broker.up || is_cut || world.has_diverged(id);
     let tone = if is_troubled { Tone::Alert } else { Tone::Quiet };
     Shelf {
         kind: ShelfKind::Slave(id),
         titles: with_queue.into_iter().chain([title, name]).collect(),
         status: Status::new(tone, words.chain([state.clone()])),
         is_of_other_group: false,
+        master: Some(queue.broker),
         wait: None,
         destination: None,
         strip,

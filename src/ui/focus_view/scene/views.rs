@@ -1,33 +1,48 @@
 //! The stage projections that a scene is built from.
 
 use lockstep_sim::base::ids::{GroupId, TopicId};
-use lockstep_sim::runtime::names::TopicUse;
+use lockstep_sim::runtime::names::{Names, TopicUse};
 use lockstep_view::stage::{project, Options, StageView};
 
 use super::Source;
 
-/// Most pairs of a topic and a consumer group that are projected.
+/// Most pairs of a topic and a consumer group that a lesson shows together.
 const MAX_VIEWS: usize = 4;
 /// Slots projected over all queues of a topic: normally, and when a step names a message, which may
 /// be far from the consumer offset.
 const SLOTS: usize = 96;
 const SLOTS_FOR_SEARCH: usize = 1_024;
+/// Least slots of one queue.
+const MIN_SLOTS: usize = 12;
+
+/// The group index of a topic that no consumer group reads.
+const NO_GROUP: usize = usize::MAX;
+
+/// Returns every subscription as a group index and a topic, followed by the unread topics.
+pub(super) fn subscriptions(names: &Names) -> Vec<(usize, TopicId)> {
+    let is_user = |topic: &TopicId| names.topics[topic.index()].usage == TopicUse::User;
+    let mut pairs: Vec<(usize, TopicId)> = Vec::new();
+    for (index, group) in names.groups.iter().enumerate() {
+        let topics = group.subscriptions.iter().map(|subscription| subscription.topic);
+        pairs.extend(topics.filter(is_user).map(|topic| (index, topic)));
+    }
+    for topic in (0..names.topics.len() as u16).map(TopicId).filter(is_user) {
+        if pairs.iter().all(|pair| pair.1 != topic) {
+            pairs.push((NO_GROUP, topic));
+        }
+    }
+    pairs
+}
 
 impl Source<'_> {
-    /// Projects the chosen group and topic, and then the other subscriptions and unread topics.
+    /// Whether all subscriptions are drawn together. Otherwise, tabs choose one.
+    pub(super) fn shows_all(&self) -> bool {
+        self.cue.is_lesson && subscriptions(&self.furthest_world().shared.names).len() <= MAX_VIEWS
+    }
+
+    /// Projects the chosen group and topic, and then the other subscriptions that are drawn.
     pub(super) fn views(&self) -> Vec<StageView> {
-        let names = &self.world.shared.names;
-        let is_user = |topic: &TopicId| names.topics[topic.index()].usage == TopicUse::User;
-        let mut pairs: Vec<(usize, TopicId)> = Vec::new();
-        for (index, group) in names.groups.iter().enumerate() {
-            let topics = group.subscriptions.iter().map(|subscription| subscription.topic);
-            pairs.extend(topics.filter(is_user).map(|topic| (index, topic)));
-        }
-        for topic in (0..names.topics.len() as u16).map(TopicId).filter(is_user) {
-            if pairs.iter().all(|pair| pair.1 != topic) {
-                pairs.push((usize::MAX, topic));
-            }
-        }
+        let mut pairs = subscriptions(&self.world.shared.names);
         let exact =
             pairs.iter().position(|pair| (pair.0, Some(pair.1)) == (self.group, self.topic));
         let of_topic = || pairs.iter().position(|pair| Some(pair.1) == self.topic);
@@ -36,7 +51,7 @@ impl Source<'_> {
             pairs[..=chosen].rotate_right(1);
         }
         let slots = if self.cue.messages().next().is_some() { SLOTS_FOR_SEARCH } else { SLOTS };
-        let columns = |lanes: usize| (slots / lanes.max(1)).max(12);
+        let columns = |lanes: usize| (slots / lanes.max(1)).max(MIN_SLOTS);
         let view = |(group, topic)| {
             let options = Options {
                 group,
@@ -50,7 +65,8 @@ impl Source<'_> {
             };
             project(self.world, &options).without_departures(self.legs)
         };
-        pairs.into_iter().take(MAX_VIEWS).map(view).collect()
+        let count = if self.shows_all() { MAX_VIEWS } else { 1 };
+        pairs.into_iter().take(count).map(view).collect()
     }
 }
 

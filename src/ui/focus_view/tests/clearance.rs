@@ -24,7 +24,7 @@ fn points(data: &str) -> Vec<Point> {
 }
 
 /// Returns the texts that a wire or a callout's pointer crosses.
-fn crossed_texts(picture: &Picture) -> Vec<String> {
+pub(super) fn crossed_texts(picture: &Picture) -> Vec<String> {
     let paths = picture.items.iter().filter_map(|item| match &item.shape {
         Shape::Path(_, data) => Some(points(data)),
         _ => None,

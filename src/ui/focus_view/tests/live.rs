@@ -3,7 +3,7 @@
 use lockstep_analysis::processed::Processed;
 use lockstep_view::history::History;
 
-use super::super::layout::{Area as _, Picture, Shape, Viewport};
+use super::super::layout::{install_rows, Area as _, Picture, Shape, Slot, Viewport};
 use super::super::scene::{Cue, LiveCue, Outline, Scene, Source};
 use super::geometry::faults;
 use crate::state::live::tests::{play_randomly, Player};
@@ -17,6 +17,7 @@ const VIEWPORTS: [Viewport; 4] = [
 ];
 
 fn pictures(player: &mut Player) -> [Picture; 4] {
+    install_rows();
     let live = LiveCue::of(&player.report());
     let (scenario, session, locale) = (&player.scenario, &player.session, player.locale);
     let outline = &Outline::of(session, player.now_ms).left_open(&live.orders);
@@ -45,8 +46,10 @@ fn pictures(player: &mut Player) -> [Picture; 4] {
 }
 
 /// Returns the controls that cover another control, a text or a token.
-fn covering_controls(picture: &Picture) -> Vec<String> {
-    let slots = picture.slots();
+pub(super) fn covering_controls(picture: &Picture) -> Vec<String> {
+    // The button of a count is transparent.
+    let mut slots = picture.slots();
+    slots.retain(|(slot, _)| !matches!(slot, Slot::More { .. }));
     let mut found = Vec::new();
     for (index, (slot, rect)) in slots.iter().enumerate() {
         let is_content = |shape: &Shape| matches!(shape, Shape::Text(..) | Shape::Token(_));

@@ -5,21 +5,28 @@
 #[cfg(not(target_arch = "wasm32"))]
 mod clearance;
 mod contrast;
+#[cfg(not(target_arch = "wasm32"))]
+mod generated;
 mod geometry;
 mod live;
+mod rows;
 mod screens;
 mod states;
 mod subjects;
+#[cfg(not(target_arch = "wasm32"))]
+mod systems;
 
 use lockstep_analysis::processed::Processed;
+use lockstep_sim::base::ids::{ProducerId, TopicId};
 use lockstep_sim::session::Session;
 use lockstep_view::history::History;
 
-use super::layout::{Picture, Shape, Viewport};
-use super::scene::{Cue, Outline, Scene, Source};
+use super::layout::{install_rows, Picture, Shape, Viewport};
+use super::scene::{Cue, LiveCue, Outline, Scene, Source};
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::lesson::stops::Stop;
+use crate::state::live::Allowed;
 
 const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_texts.rs"));
 
@@ -30,6 +37,14 @@ const VIEWPORTS: [Viewport; 5] = [
     Viewport { size: (390.0, 612.0), is_slide: false },
     Viewport { size: (1_024.0, 450.0), is_slide: false },
     Viewport { size: (600.0, 230.0), is_slide: false },
+];
+
+/// The playground's diagram areas in windows of 1440x900, 1366x650, 1280x720 and 390x844.
+const PLAYGROUND_VIEWPORTS: [Viewport; 4] = [
+    Viewport { size: (1_440.0, 693.0), is_slide: false },
+    Viewport { size: (1_366.0, 479.0), is_slide: false },
+    Viewport { size: (1_280.0, 513.0), is_slide: true },
+    Viewport { size: (390.0, 515.0), is_slide: false },
 ];
 
 /// A lesson that is moved from stop to stop.
@@ -45,6 +60,7 @@ impl Player {
     }
 
     fn with_id(id: &str, text: &str) -> Self {
+        install_rows();
         let scenario = Scenario::read(id, text).unwrap();
         let program = &scenario.program;
         let session = Session::new(program.seed, program.model.clone(), program.journal());
@@ -58,10 +74,7 @@ impl Player {
     fn scene(&mut self, (stop, now_ms): (Stop, i64), locale: Locale) -> (Scene, Cue) {
         self.session.seek_time(now_ms);
         let (scenario, session, outline) = (&self.scenario, &self.session, &self.outline);
-        let (world, mut history, mut processed) =
-            (session.world(), History::default(), Processed::default());
-        history.update(session.facts(), 0, &|id| world.clients.get(id.index()).map(|c| c.group()));
-        processed.feed(session);
+        let world = session.world();
         let place = match stop {
             Stop::Step(index) => (1, Some(index), None),
             Stop::Question(index) => (1, scenario.beat_at(now_ms), Some(index)),
@@ -72,6 +85,41 @@ impl Player {
         let subscriptions = world.shared.names.groups.get(group).map(|group| &group.subscriptions);
         let topic = subscriptions.and_then(|all| Some(all.first()?.topic));
         let cue = Cue::new(scenario, outline, (stop, true), topic, locale);
+        (self.scene_with(&cue, (group, topic), now_ms, locale), cue)
+    }
+
+    /// Returns the cue of the playground, with send buttons for three orders of the first producer.
+    fn open_playground(&mut self) -> Cue {
+        let orders = ["A", "B", "C"].map(String::from).to_vec();
+        self.outline =
+            Outline::of(&self.session, self.scenario.program.until_ms).left_open(&orders);
+
+        let live = LiveCue {
+            senders: vec![Some(ProducerId(0)); orders.len()],
+            orders,
+            allowed: Allowed::of(&self.scenario),
+            has_listener: true,
+            ..LiveCue::default()
+        };
+        Cue::live(&self.outline, &live)
+    }
+
+    fn scene_with(
+        &mut self,
+        cue: &Cue,
+        (group, topic): (usize, Option<TopicId>),
+        now_ms: i64,
+        locale: Locale,
+    ) -> Scene {
+        self.session.seek_time(now_ms);
+        let Self { scenario, session, outline } = &*self;
+        let world = session.world();
+
+        let mut history = History::default();
+        history.update(session.facts(), 0, &|id| world.clients.get(id.index()).map(|c| c.group()));
+        let mut processed = Processed::default();
+        processed.feed(session);
+
         let (history, processed, legs) = (&history, &processed, &[]);
         let source = Source {
             scenario,
@@ -81,13 +129,13 @@ impl Player {
             history,
             processed,
             outline,
-            cue: &cue,
+            cue,
             group,
             topic,
             legs,
             locale,
         };
-        (Scene::of(&source), cue)
+        Scene::of(&source)
     }
 
     /// Returns the desktop picture of a stop.

@@ -27,7 +27,7 @@ fn a_row_is_stalled_by_the_queues_of_its_own_consumer_group() {
     for (failing, wanted) in [("g", ["Stalled", "1 in order"]), ("h", ["1 in order", "Stalled"])] {
         let mut player = one_queue(&format!(
             "group h reads t orderly\nconsumer c1 in g\nconsumer c2 in h\nat 0s A2 takes 20s, in {}\n\
-             at 0s A2 fails always, in {failing}\nat 3s p1 sends A1 A2 A3\n",
+             at 0s A2 fails always, in {failing}\nat 3s p1 sends A1 A2 A3\nbeat 5s Two groups.\n",
             if failing == "g" { "h" } else { "g" }
         ));
         let (scene, _) = player.scene((Stop::Outcome, 5_500), Locale::En);

@@ -33,7 +33,7 @@ fn the_events_that_lessons_are_about_are_drawn() {
 
 #[test]
 fn a_scenario_gets_only_the_parts_that_its_run_uses() {
-    let simple = "topic t FIFO 1 queue\ngroup g reads t orderly\nproducer p1\nconsumer c1 in g\nat 2s p1 sends A1\n";
+    let simple = "topic t FIFO 1 queue\ngroup g reads t orderly\nproducer p1\nconsumer c1 in g\nat 2s p1 sends A1\nbeat 3s Sent.\n";
     let texts = Player::new(simple).texts(3_000);
     for part in ["Routing", "Lock", "Broker", "Dead letters", "Thread 1"] {
         assert!(!texts.iter().any(|text| text == part), "{part} in {texts:?}");
@@ -76,7 +76,7 @@ fn empty_queues_and_idle_consumers_are_drawn_if_they_fit() {
     let mut player = Player::new(&format!(
         "topic t FIFO 4 queues\ngroup g reads t orderly\nproducer p1 selects queue 0\n{consumers}at 3s p1 sends A1\n"
     ));
-    let wanted = ["Queues of topic t", "q3", "Serves q3", "c5", "no queue"];
+    let wanted = ["Queues of topic t", "q3", "c4", "idle", "c5", "no queue"];
     assert_texts(&player.texts(5_000), &wanted, &["more"]);
 }
 
@@ -87,8 +87,7 @@ fn hidden_tasks_are_counted() {
     );
     let texts = player.texts(4_000);
     let shown = texts.iter().filter(|text| text.starts_with("Thread")).count();
-    let count = format!("concurrent · +{}", 10 - shown);
-    assert!(texts.iter().any(|text| text.starts_with(&count)), "{texts:?}");
+    assert_texts(&texts, &["concurrent", &format!("+{}", 10 - shown)], &[]);
 }
 
 #[test]
@@ -109,7 +108,7 @@ fn the_invisible_time_is_a_countdown_and_not_a_lock() {
 fn a_rejected_message_and_the_types_of_topics_are_named() {
     let mut player = Player::new(
         "topic t FIFO 1 queue\ntopic n NORMAL 1 queue\nseries P without message-group\n\
-         producer p1 to t, type-check off\nat 1s p1 sends P1\n",
+         producer p1 to t, type-check off\nat 1s p1 sends P1\nbeat 2s Two topics.\n",
     );
     assert_texts(&player.texts(3_000), &["P1 failed", "t q0 (FIFO)", "n q0 (NORMAL)"], &[]);
 }
@@ -119,7 +118,7 @@ fn a_row_has_the_letter_of_its_own_topic() {
     let mut player = Player::new(
         "topic t FIFO 1 queue\ntopic u FIFO 1 queue\nseries A message-group 0\nseries W message-group 0\n\
          group g reads t orderly\ngroup h reads u orderly\nproducer p1 to t\nproducer p2 to u\n\
-         at 1s p1 sends A1\nat 1s p2 sends W1\n",
+         at 1s p1 sends A1\nat 1s p2 sends W1\nbeat 2s Two topics.\n",
     );
     let items = player.picture(Stop::Outcome, 2_000).items.into_iter();
     let letters = items.filter_map(|item| match item.shape {
@@ -152,11 +151,11 @@ fn a_processed_message_is_marked_in_the_row_of_the_shown_group() {
 }
 
 #[test]
-fn a_phone_counts_the_consumers_that_it_leaves_out() {
+fn a_phone_draws_every_consumer() {
     let consumers: String = (1..=4).map(|n| format!("consumer c{n} in g\n")).collect();
     let (scene, cue) = one_queue(&consumers).scene((Stop::Outcome, 3_000), Locale::En);
     let picture = Picture::of(&scene, &cue, VIEWPORTS[2], Locale::En);
-    assert_texts(&texts(&picture), &["2 more consumers"], &[]);
+    assert_texts(&texts(&picture), &["c1", "c2", "c3", "c4"], &["more"]);
 }
 
 #[test]

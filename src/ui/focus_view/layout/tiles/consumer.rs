@@ -1,14 +1,13 @@
 //! The tile of a consumer, and its tasks.
 
-use lockstep_scenario::PlaygroundControl;
 use lockstep_sim::base::ids::ClientId;
 use lockstep_sim::world::subject::Subject;
 
-use crate::ui::focus_view::layout::panel::ringed;
+use crate::ui::focus_view::layout::host::BUTTON_EM;
 use crate::ui::focus_view::layout::{
-    strip, Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Slot, Style,
+    Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Style,
 };
-use crate::ui::focus_view::scene::{Consumer, Sign, Status, Task, Tone};
+use crate::ui::focus_view::scene::{Consumer, Task, Tone};
 use crate::ui::stage::layout::Rect;
 
 impl Metrics {
@@ -33,14 +32,7 @@ impl Context<'_> {
         shown: usize,
     ) -> Option<Rect> {
         let metrics = picture.metrics;
-        let class = match consumer.id {
-            None => "zone is-absent",
-            Some(_) if consumer.has_ended => "zone is-ended",
-            Some(_) => "zone",
-        };
-        self.panel(picture, class, rect, consumer.id.map(Subject::Client), consumer.rank);
-        picture.is_dim |= consumer.id.is_none();
-        consumer.ids.iter().for_each(|id| picture.anchor(Anchor::Consumer(*id), rect));
+        self.consumer_panel(picture, consumer, rect);
         let mut rest = rect.inner(metrics.gap(), 0.0);
         let needed = (consumer.final_tasks + 1) as f64 * (metrics.task_height() + metrics.gap());
         let is_live = self.cue.live.is_some();
@@ -53,12 +45,18 @@ impl Context<'_> {
         let has_switch = self.cue.live.as_ref().is_some_and(|live| live.has_listener);
         let is_usual = has_switch && consumer.status.tone == Tone::Quiet;
         let status = if is_usual { &self.no_status } else { &consumer.status };
-        let status = self.with_hidden(status, consumer.tasks.len().saturating_sub(shown));
         if is_live {
             title = self.consumer_button(picture, consumer, title);
         }
+        let hidden = consumer.tasks.len().saturating_sub(shown);
+        if hidden > 0 {
+            let text_w = metrics.measure(Style::Note, &format!("+{hidden}")) + metrics.pad();
+            let cell =
+                title.take_right(if is_live { text_w.max(metrics.least_target()) } else { text_w });
+            picture.count(cell, hidden, self.text.more_tasks(hidden));
+        }
         let name = self.with_role(metrics, self.text.consumer(), &consumer.name);
-        Self::title(picture, title, &name, &status);
+        Self::title(picture, title, &name, status);
         rest.take_bottom(metrics.gap());
         if consumer.has_no_queue {
             picture.label(rest, Style::Note, Align::Middle, self.text.no_queue());
@@ -78,19 +76,6 @@ impl Context<'_> {
         }
     }
 
-    /// Adds the number of hidden tasks to a consumer's usual status.
-    fn with_hidden(&self, status: &Status, hidden: usize) -> Status {
-        if hidden == 0 || status.tone != Tone::Quiet {
-            return status.clone();
-        }
-        let counts = [self.text.more_tasks(hidden), format!("+{hidden}")];
-        let joined = status
-            .words
-            .iter()
-            .flat_map(|words| counts.iter().map(|count| self.stage.joined(&words.text, count)));
-        Status::new(Tone::Quiet, joined.chain(counts.clone()))
-    }
-
     /// Places the button of a consumer at the end of its title line, and returns the rest.
     pub(crate) fn consumer_button(
         &self,
@@ -98,16 +83,9 @@ impl Context<'_> {
         consumer: &Consumer,
         mut line: Rect,
     ) -> Rect {
-        let (metrics, Some(id)) = (picture.metrics, consumer.id) else { return line };
-        let (slot, control) = if consumer.has_ended {
-            (Slot::Restart(id), PlaygroundControl::Restart)
-        } else {
-            (Slot::Crash(id), PlaygroundControl::Crash)
-        };
-        if !self.allows(control) {
-            return line;
-        }
-        let w = metrics.px * 6.3;
+        let Some(slot) = self.consumer_slot(consumer) else { return line };
+        let metrics = picture.metrics;
+        let w = metrics.px * BUTTON_EM;
         let rest = line.take_left(line.w + metrics.gap() / 2.0 - w);
         picture.anchor(Anchor::Control(slot), Rect { w, ..line }.centred(w, metrics.control()));
         Rect { w: rest.w - metrics.gap(), ..rest }
@@ -139,28 +117,7 @@ impl Context<'_> {
             let (title, note) = (all.take_top(metrics.line()), all.take_bottom(metrics.line()));
             (all.centred(w, h), title, note, Align::Middle)
         };
-        match &task.sign {
-            Sign::Vacant => picture.add(Shape::Panel("vacancy", h * 0.17), sign),
-            Sign::Message(chip) => {
-                strip::token(picture, self.cue, chip, sign);
-                picture.anchor(Anchor::Held(id, chip.name.msg), sign);
-            }
-            Sign::Paused(from_ms, until_ms) => {
-                let side = w.min(h) * 0.8;
-                ringed(
-                    picture,
-                    sign.centred(side, side),
-                    Some((*from_ms, *until_ms)),
-                    Glyph::Pause,
-                );
-            }
-            Sign::Waiting => {
-                picture.add(
-                    Shape::Glyph(Glyph::Hourglass, Tone::Waiting),
-                    sign.centred(h / 2.0, h / 2.0),
-                );
-            }
-        }
+        self.sign(picture, id, &task.sign, sign);
         let style = if task.note.tone == Tone::Alert { Style::Alert } else { Style::Strong };
         picture.label(title, style, align, &task.title);
         picture.status(note, align, &task.note);

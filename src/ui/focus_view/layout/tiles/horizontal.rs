@@ -2,9 +2,10 @@
 //!
 //! Column widths depend only on the whole run, so they do not change between steps.
 
+use super::{hosts, hosts_height};
 use crate::i18n::processed::ProcessedText;
 use crate::ui::focus_view::layout::boxes::{choose, stack, strongest, Area as _};
-use crate::ui::focus_view::layout::picture::{Align, Anchor, Picture, Shape, Style};
+use crate::ui::focus_view::layout::picture::{Align, Anchor, Picture, Style};
 use crate::ui::focus_view::layout::text::width;
 use crate::ui::focus_view::layout::{ruler, Context, Metrics, Slot};
 use crate::ui::focus_view::scene::{
@@ -17,6 +18,8 @@ const LANE_TOKENS: usize = 8;
 const ROW_TOKENS: usize = 5;
 /// More queues than this that stay empty are only counted, unless all have room.
 const MAX_UNUSED: usize = 2;
+/// The least width in which four columns have room for their controls.
+const MIN_PLAYGROUND_WIDTH: f64 = 720.0;
 
 struct Columns {
     producers: Rect,
@@ -28,8 +31,8 @@ struct Columns {
     rows: Rect,
 }
 
-pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
-    let metrics = picture.metrics;
+/// Returns the band of the headings, and the area of the columns below it.
+fn bands(context: &Context<'_>, metrics: Metrics) -> (Rect, Rect) {
     let margin = if metrics.width >= 960.0 { metrics.px * 1.25 } else { 6.0 };
     let whole = Rect { x: 0.0, y: 0.0, w: metrics.width, h: metrics.height };
     let mut area = whole.inner(margin, (metrics.height - 440.0).clamp(30.0, 200.0) / 10.0);
@@ -39,6 +42,65 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let headings = area
         .take_top(title_h + metrics.gap() / 2.0 + if has_notes { metrics.title() } else { 0.0 });
     area.take_bottom(if metrics.height >= 560.0 { metrics.gap() } else { 0.0 });
+    (headings, area)
+}
+
+/// Whether every node of the run has room for a tile.
+pub(super) fn fits(context: &Context<'_>, metrics: Metrics) -> bool {
+    let scene = context.scene;
+    let extent = scene.extent;
+    let gap = metrics.gap();
+    let (_, area) = bands(context, metrics);
+    let columns = columns(context, metrics, area);
+
+    let slim_h = metrics.title() + 2.0 * gap;
+    let lane_h = slim_h + metrics.token.1 + 2.0 * metrics.rail() + offsets_height(context, metrics);
+    let mut broker_h = hosts_height(context, metrics) + 2.0 * broker_padding(metrics) - gap
+        + extent.used_queues as f64 * lane_h;
+    if !context.cue.is_lesson {
+        broker_h += extent.empty_queues as f64 * slim_h;
+    } else if extent.empty_queues > 0 {
+        broker_h += metrics.line();
+    }
+
+    let lower = extent.slaves + usize::from(scene.dead_letters.is_some());
+    if !scene.shelves.is_empty() {
+        broker_h += metrics.strip_height() + 3.0 * gap;
+    }
+    if lower > 0 {
+        broker_h += metrics.strip_height() + gap;
+    }
+    let shelves_w = |count: usize| count as f64 * (metrics.shelf_width() + gap) + gap;
+
+    let consumer_h = context.consumer_title_height(metrics) + metrics.task_height() + 3.0 * gap;
+    let has_switch = context.cue.live.as_ref().is_some_and(|live| live.has_listener);
+    let consumers_h =
+        extent.consumers as f64 * consumer_h + if has_switch { metrics.control() } else { -gap };
+    let producers_h = extent.producers as f64 * (metrics.title() + metrics.line() + 3.0 * gap);
+
+    broker_h.max(consumers_h).max(producers_h) <= area.h
+        && (context.cue.live.is_none() || metrics.width >= MIN_PLAYGROUND_WIDTH)
+        && (extent.shelves <= 1 || shelves_w(extent.shelves) <= columns.broker.w)
+        && (lower <= 1 || shelves_w(lower) <= columns.broker.w - columns.lock_w)
+}
+
+fn broker_padding(metrics: Metrics) -> f64 {
+    metrics.gap().min(metrics.height / 90.0)
+}
+
+/// Returns the height of the offsets below a queue's tokens.
+fn offsets_height(context: &Context<'_>, metrics: Metrics) -> f64 {
+    if context.cue.reserved.offsets && metrics.token.1 >= 44.0 {
+        metrics.line()
+    } else {
+        0.0
+    }
+}
+
+pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
+    let metrics = picture.metrics;
+    let live = context.cue.live.as_ref();
+    let (headings, area) = bands(context, metrics);
     let mut columns = columns(context, metrics, area);
     if let Some(live) = live {
         context.shop(picture, &live.orders, columns.producers);
@@ -226,13 +288,7 @@ fn summary(
 ) {
     if hidden > 0 {
         (picture.subject, picture.is_dim) = (None, false);
-        let words = [words(hidden).into(), format!("+{hidden}").into()];
-        picture.text(
-            column.take_bottom(picture.metrics.line()),
-            Style::Note,
-            Align::Middle,
-            &words,
-        );
+        picture.count(column.take_bottom(picture.metrics.line()), hidden, words(hidden));
     }
 }
 
@@ -281,10 +337,9 @@ fn routes(context: &Context<'_>, picture: &mut Picture, column: Rect) {
 fn broker(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
     let (scene, cue, metrics) = (context.scene, context.cue, picture.metrics);
     let gap = metrics.gap();
-    picture.add(Shape::Panel("zone", metrics.px), columns.broker);
-    let mut area = columns.broker.inner(gap, gap.min(metrics.height / 90.0));
+    let mut area = hosts(context, picture, columns.broker).inner(gap, broker_padding(metrics));
     area.w -= columns.lock_w;
-    let below = if cue.reserved.offsets && metrics.token.1 >= 44.0 { metrics.line() } else { 0.0 };
+    let below = offsets_height(context, metrics);
     let least = |lane: &Lane| {
         metrics.lane_height(lane) + if lane.strip.final_len > 0 { below } else { 0.0 }
     };
@@ -308,7 +363,7 @@ fn broker(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
     let ruler_w = area.w + columns.lock_w - 2.0 * metrics.pad();
     let above = metrics.title() + ruler::height(metrics, &scene.ruler, ruler_w);
     let needed = needed + if scene.ruler.is_empty() { 0.0 } else { above };
-    let omits_unused = unused > MAX_UNUSED && needed > area.h && used_count > 0;
+    let omits_unused = cue.is_lesson && unused > MAX_UNUSED && needed > area.h && used_count > 0;
     let is_omitted = |index: usize| {
         omits_unused && scene.lanes.get(index).is_some_and(|lane| lane.rank >= UNUSED)
     };
@@ -333,7 +388,9 @@ fn broker(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
         - if has_lower { used(&(items.len() - 1)) } else { 0.0 };
     if has_shelves {
         let band = area.take_top(spare.min(above + metrics.strip_height() + 4.5 * gap));
-        shelves(context, picture, Rect { w: band.w + columns.lock_w, ..band });
+        // Only a lesson needs the width above the locks, where the wire of a refusal can pass.
+        let extra = if cue.is_lesson { columns.lock_w } else { 0.0 };
+        shelves(context, picture, Rect { w: band.w + extra, ..band });
     }
     if has_lower {
         let band = area.take_bottom(metrics.strip_height());
@@ -341,7 +398,7 @@ fn broker(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
         let count = (band.w / (metrics.px * 10.0).max(metrics.strip_width(1))).max(1.0) as usize;
         let shown = strongest(lower.iter().map(|shelf| shelf.rank), count);
         for (index, rect) in shown.iter().zip(band.columns(shown.len(), gap)) {
-            if lower[*index].kind != ShelfKind::Dead || cue.parts.dead_letters {
+            if lower[*index].kind != ShelfKind::Dead || cue.parts.dead_letters || !cue.is_lesson {
                 context.shelf(picture, lower[*index], rect);
             }
         }

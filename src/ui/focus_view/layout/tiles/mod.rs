@@ -10,7 +10,72 @@ mod shelf;
 mod vertical;
 mod wires;
 
-use super::{Context, Picture};
+use super::{Area as _, Context, Metrics, Picture};
+use crate::ui::focus_view::scene::{Host, Status};
+use crate::ui::stage::layout::Rect;
+
+/// Whether tiles can show the whole run. A lesson may count the queues that stay empty.
+pub(super) fn fits(context: &Context<'_>, metrics: Metrics) -> bool {
+    let scene = context.scene;
+    let extent = scene.extent;
+    let has_tabs = !scene.topic_tabs.is_empty() || !scene.group_tabs.is_empty();
+    if has_tabs || extent.masters > 1 || extent.proxies > 1 {
+        return false;
+    }
+
+    // Only a lesson puts slaves and several delay levels side by side.
+    if !context.cue.is_lesson && (extent.slaves > 0 || extent.shelves > 1) {
+        return false;
+    }
+    if context.cue.live.is_some() && extent.producers > 1 {
+        return false;
+    }
+
+    if metrics.is_vertical {
+        vertical::fits(context)
+    } else {
+        horizontal::fits(context, metrics)
+    }
+}
+
+/// Returns the height of the lines that name the proxy and the broker. A lesson has them only if one of
+/// the two fails.
+fn hosts_height(context: &Context<'_>, metrics: Metrics) -> f64 {
+    let extent = context.scene.extent;
+    if context.cue.is_lesson && !extent.has_outage {
+        return 0.0;
+    }
+    (1 + extent.proxies) as f64 * context.host_height(metrics)
+}
+
+/// Draws the broker's panel below the proxy's line, and returns the room for its queues.
+fn hosts(context: &Context<'_>, picture: &mut Picture, mut zone: Rect) -> Rect {
+    let scene = context.scene;
+    let metrics = picture.metrics;
+    let line_h = context.host_height(metrics);
+
+    if let Some(proxy) = scene.proxies.first() {
+        context.host_panel(picture, proxy, zone);
+        context.host_line(picture, proxy, zone.take_top(line_h));
+    }
+
+    let Some(broker) = scene.brokers.first() else { return zone };
+    context.host_panel(picture, broker, zone);
+    if hosts_height(context, metrics) > 0.0 {
+        // The first marker of a committed offset replaces the topic with its legend.
+        let has_marker = !context.cue.is_lesson
+            && !context.cue.parts.offsets
+            && scene.lanes.iter().any(|lane| lane.strip.len > 0 && lane.committed.is_some());
+        if has_marker && broker.is_up {
+            let bare = Host { status: Status::default(), ..broker.clone() };
+            let mut rest = context.host_line(picture, &bare, zone.take_top(line_h));
+            context.offset_legend(picture, &mut rest);
+        } else {
+            context.host_line(picture, broker, zone.take_top(line_h));
+        }
+    }
+    zone
+}
 
 pub(super) fn place(context: &Context<'_>, picture: &mut Picture) {
     if !picture.metrics.is_vertical {

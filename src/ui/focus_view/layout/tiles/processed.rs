@@ -68,14 +68,8 @@ impl Context<'_> {
                     Rect { y: cell.rect.bottom() + metrics.gap(), h: metrics.line(), ..cell.rect };
                 picture.label(line, Style::Note, Align::Middle, &self.ordinal(row, cell));
             }
-            match cell.chip {
-                Some(chip) => {
-                    picture.anchor(Anchor::Processed(row.group, chip.name.msg), cell.rect)
-                }
-                None => picture.add(Shape::Panel("vacancy", cell.rect.h * 0.17), cell.rect),
-            }
         }
-        strip::draw(picture, self.cue, &row.strip, &cells);
+        self.processed_messages(picture, row, &cells);
     }
 
     /// Counts the rows that have no room. A message group has one for each of its readers.

@@ -1,6 +1,5 @@
 //! The tile of a producer.
 
-use lockstep_scenario::PlaygroundControl;
 use lockstep_sim::world::subject::Subject;
 
 use crate::i18n::live::LiveText;
@@ -13,8 +12,7 @@ use crate::ui::stage::layout::Rect;
 impl Context<'_> {
     pub(crate) fn producer(&self, picture: &mut Picture, producer: &Producer, rect: Rect) {
         let metrics = picture.metrics;
-        self.panel(picture, "card", rect, Some(Subject::Producer(producer.id)), producer.rank);
-        picture.anchor(Anchor::Producer(producer.id), rect);
+        self.producer_panel(picture, producer, rect);
         let mut inner = rect.inner(metrics.pad().min(8.0), metrics.gap());
         let title = self.with_role(metrics, self.text.producer(), &producer.name);
         if inner.h + 0.5 < metrics.title() + metrics.line() {
@@ -67,31 +65,25 @@ impl Context<'_> {
         }
     }
 
-    /// Draws the card that holds the send buttons. It stands for all producers.
+    /// Draws the playground's only producer, which holds the send buttons.
     pub(crate) fn shop(&self, picture: &mut Picture, orders: &[String], rect: Rect) {
         let (metrics, producers) = (picture.metrics, &self.scene.producers);
         let Some(first) = producers.first() else { return };
         (picture.subject, picture.is_dim) = (Some(Subject::Producer(first.id)), false);
         picture.add(Shape::Panel("card", metrics.px * 0.8), rect);
-        producers.iter().for_each(|producer| picture.anchor(Anchor::Producer(producer.id), rect));
+        picture.anchor(Anchor::Producer(first.id), rect);
         let mut rest = rect.inner(metrics.pad(), metrics.gap());
-        let name =
-            if producers.len() == 1 { first.name.clone() } else { self.text.producer().into() };
         let mut title = rest.take_top(metrics.title());
         let sign = title.take_left(metrics.title()).centred(metrics.px * 1.2, metrics.px * 1.2);
         picture.add(Shape::Glyph(Glyph::Producer, Tone::Quiet), sign);
-        picture.label(title, Style::Title, Align::Start, &name);
-        let rows = [
-            (PlaygroundControl::NewOrder, metrics.control()),
-            (PlaygroundControl::Delay, metrics.control() + metrics.gap()),
-            (PlaygroundControl::Traffic, metrics.control() + metrics.line() + metrics.gap()),
-        ];
-        let heights = rows.into_iter().filter(|(control, _)| self.allows(*control));
-        let sending_h: f64 = heights.map(|(_, height)| height).sum();
+        picture.label(title, Style::Title, Align::Start, &first.name);
+        let sending_h = self.sending_height(metrics);
         if sending_h > 0.0 {
             picture.anchor(Anchor::Control(Slot::Sending), rest.take_bottom(sending_h));
         }
-        if rest.h >= metrics.px * 14.0 && !orders.is_empty() {
+        if first.status.tone == Tone::Alert {
+            picture.status(rest.take_top(metrics.line()), Align::Start, &first.status);
+        } else if rest.h >= metrics.px * 14.0 && !orders.is_empty() {
             let hint = LiveText(self.text.0).click_to_send();
             picture.label(rest.take_top(metrics.line()), Style::Note, Align::Start, hint);
         }

@@ -3,10 +3,9 @@
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::stage::{SlotState, TokenState};
 
-use crate::ui::focus_view::layout::panel::ringed;
 use crate::ui::focus_view::layout::strip::Cell;
 use crate::ui::focus_view::layout::{
-    strip, width, Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Style,
+    strip, width, Align, Anchor, Area as _, Context, Metrics, Picture, Style,
 };
 use crate::ui::focus_view::scene::{Chip, Face, Lane, Lock};
 use crate::ui::stage::layout::Rect;
@@ -38,20 +37,8 @@ impl Context<'_> {
         );
         let below = rest.take_bottom(if has_line { metrics.line() } else { 0.0 });
         let cells = strip::window(picture, &lane.strip, rest, strip::ONE_LINE);
-        let mut deleted = cells.iter().filter(|cell| cell.position < lane.strip.deleted);
-        if let Some(first) = deleted.next() {
-            let last = deleted.next_back().unwrap_or(first);
-            let stretch = Rect { w: last.rect.right() - first.rect.x, ..first.rect };
-            picture.add(Shape::Panel("deleted", stretch.h * 0.17), stretch);
-            let words = [self.text.slot_deleted().into(), "×".into()];
-            picture.text(stretch, Style::Note, Align::Middle, &words);
-        }
-        strip::draw(picture, self.cue, &lane.strip, &cells);
+        self.stored_messages(picture, lane, &cells);
         for Cell { position, rect, chip } in &cells {
-            picture.anchor(Anchor::Slot(lane.queue, *position), *rect);
-            if let Some(chip) = chip {
-                picture.anchor(Anchor::Stored(chip.name.msg), *rect);
-            }
             let line =
                 Rect { x: rect.x, w: rect.w, ..below }.inner(-metrics.gap() / 2.0 + 1.0, 0.0);
             let words = match chip {
@@ -72,24 +59,6 @@ impl Context<'_> {
             let word_w = width(self.text.slot_away(), Style::Note.measuring_px(metrics.px));
             if has_line && (self.cue.parts.offsets || word_w <= line.w) {
                 picture.text(line, Style::Note, Align::Middle, &words);
-            }
-        }
-        let markers = [
-            (lane.pull, "marker is-pull"),
-            (lane.has_offset.then_some(lane.next), "marker"),
-            (lane.reset, "marker is-alert"),
-        ];
-        for (offset, class) in
-            markers.into_iter().filter(|_| self.cue.parts.offsets && lane.strip.len > 0)
-        {
-            let at = |cell: &Cell<'_>| match offset?.checked_sub(cell.position)? {
-                0 => Some(cell.rect.x - metrics.gap() / 2.0),
-                1 => Some(cell.rect.right() + metrics.gap() / 2.0),
-                _ => None,
-            };
-            if let Some((x, token)) = cells.iter().find_map(|cell| Some((at(cell)?, cell.rect))) {
-                let bar = Rect { x: x - 1.5, w: 3.0, ..token }.inner(0.0, -metrics.rail() / 2.0);
-                picture.add(Shape::Panel(class, 1.5), bar);
             }
         }
     }
@@ -123,14 +92,7 @@ impl Context<'_> {
         mut text: Rect,
         align: Align,
     ) {
-        picture.subject = Some(Subject::Lock(lane.queue));
-        picture.anchor(Anchor::Lock(lane.queue), ring);
-        let glyph = match lock.lease {
-            _ if lock.is_order_block => Glyph::Clock,
-            Some(_) => Glyph::Locked,
-            None => Glyph::Unlocked,
-        };
-        ringed(picture, ring, lock.lease, glyph);
+        self.lock_ring(picture, lane, lock, ring);
         let line = picture.metrics.line();
         for status in [&lock.left, &lock.note] {
             if text.h + 0.5 >= line {

@@ -26,8 +26,14 @@ impl Context<'_> {
         let side = metrics.title();
         let letter = rect.take_left(side + metrics.pad()).centred(side, side);
         picture.add(Shape::Letter(route.series.clone(), route.hue), letter);
-        let lines =
-            if route.arithmetic.is_some() && rect.h >= 2.0 * metrics.line() { 2.0 } else { 1.0 };
+        let lines = if self.cue.parts.hash
+            && route.arithmetic.is_some()
+            && rect.h >= 2.0 * metrics.line()
+        {
+            2.0
+        } else {
+            1.0
+        };
         let mut text = Rect { w: rect.w - 2.0, ..rect.centred(rect.w, lines * metrics.line()) };
         picture.label(text.take_top(metrics.line()), Style::Note, Align::Start, &route.key);
         if let Some(arithmetic) = route.arithmetic.as_ref().filter(|_| lines > 1.0) {

@@ -1,10 +1,8 @@
 //! The tile of a delay level, of half messages, of dead letters or of a slave.
 
-use lockstep_sim::world::subject::Subject;
-
 use crate::ui::focus_view::layout::panel::ringed;
 use crate::ui::focus_view::layout::{
-    strip, width, Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Style,
+    width, Align, Area as _, Context, Glyph, Metrics, Picture, Style,
 };
 use crate::ui::focus_view::scene::{Shelf, ShelfKind, Status, Tone};
 use crate::ui::stage::layout::Rect;
@@ -19,13 +17,7 @@ impl Metrics {
 impl Context<'_> {
     pub(crate) fn shelf(&self, picture: &mut Picture, shelf: &Shelf, rect: Rect) {
         let metrics = picture.metrics;
-        let subject = if let ShelfKind::Delay(level) = shelf.kind {
-            Some(Subject::Level(level))
-        } else {
-            None
-        };
-        self.panel(picture, "card", rect, subject, shelf.rank);
-        picture.anchor(Anchor::Shelf(shelf.kind), rect);
+        self.shelf_panel(picture, shelf, "card", rect);
         let mut rest = rect.inner(0.0, 2.0);
         let title = rest.take_top(metrics.title()).inner(metrics.inset(), 0.0);
         rest.take_bottom(metrics.gap() / 2.0);
@@ -49,15 +41,7 @@ impl Context<'_> {
         if shelf.wait.is_some() {
             rest = self.countdown(picture, shelf, rest);
         }
-        let cells = strip::window(picture, &shelf.strip, rest, strip::ONE_LINE);
-        strip::draw(picture, self.cue, &shelf.strip, &cells);
-        // Callouts and tokens in motion refer to the master's copy.
-        let cells = cells.iter().filter(|_| !matches!(shelf.kind, ShelfKind::Slave(_)));
-        for (chip, rect) in cells.filter_map(|cell| Some((cell.chip?, cell.rect))) {
-            // The queues come later, and their anchors replace those of another group's shelf.
-            let anchor = if shelf.is_of_other_group { Anchor::Stored } else { Anchor::Shelved };
-            picture.anchor(anchor(chip.name.msg), rect);
-        }
+        self.shelved_messages(picture, shelf, rest);
     }
 
     /// Draws a delay level's countdown at the right of a band, and returns the room for its tokens.

@@ -1,10 +1,11 @@
 //! The layout for phones: bands from the producer at the top to Processed at the bottom. A band has
 //! two columns, so that a queue, its lock and its owner can share one.
 
+use super::{hosts, hosts_height};
 use crate::i18n::processed::ProcessedText;
 use crate::ui::focus_view::layout::boxes::{strongest, Area as _};
-use crate::ui::focus_view::layout::picture::{Align, Anchor, Picture, Shape, Style};
-use crate::ui::focus_view::layout::{ruler, Context, Slot};
+use crate::ui::focus_view::layout::picture::{Align, Anchor, Picture, Style};
+use crate::ui::focus_view::layout::{ruler, Context};
 use crate::ui::focus_view::scene::{Consumer, Lane, Rank, Row, Scene, Words, IN_USE, TROUBLED};
 use crate::ui::stage::layout::Rect;
 
@@ -17,6 +18,20 @@ const PRODUCER_H: f64 = 32.0;
 const ROUTING_H: f64 = 40.0;
 const LOCK_H: f64 = 46.0;
 const WIRE_H: f64 = 18.0;
+
+/// Whether every node of the run has a column.
+pub(super) fn fits(context: &Context<'_>) -> bool {
+    let scene = context.scene;
+    let extent = scene.extent;
+    let shelves = extent.shelves + extent.slaves + usize::from(scene.dead_letters.is_some());
+    if context.cue.is_lesson {
+        return extent.used_queues.max(extent.producers).max(shelves) <= COLUMNS
+            && extent.consumers <= COLUMNS + 1;
+    }
+
+    let queues = extent.used_queues + extent.empty_queues;
+    context.cue.live.is_some() && shelves == 0 && queues.max(extent.consumers) <= COLUMNS
+}
 
 /// Places everything. If the bands need more height than the area has, the picture grows.
 pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
@@ -40,7 +55,7 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
         if has_one_task { metrics.task_height() } else { metrics.token.1 + 2.0 * line + gap };
     let consumer_h = metrics.title() + 2.0 * gap + task_h;
     let row_h = metrics.strip_height() + line;
-    let broker_h = shelf_h + line + lane_h + 2.0 * gap;
+    let broker_h = hosts_height(context, metrics) + shelf_h + line + lane_h + 2.0 * gap;
     let least = 2.0 * MARGIN
         + PRODUCER_H
         + routing_h
@@ -71,9 +86,8 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let routing = area.take_top(routing_h + transit_h + extra);
     picture.anchor(Anchor::Transit, routing);
     let mut broker = area.take_top(broker_h + ruler_h + extra / 2.0);
-    (picture.subject, picture.is_dim) = (None, false);
-    picture.add(Shape::Panel("zone", metrics.px), broker);
-    broker = broker.inner(gap, gap);
+    let entrance = broker;
+    broker = hosts(context, picture, broker).inner(gap, gap);
     if ruler_h > 0.0 {
         let mut table = broker.take_top(ruler_h);
         let title = table.take_top(line).inner(gap, 0.0);
@@ -91,6 +105,9 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let note = broker.take_top(line);
     let locks = area.take_top(lock_h + extra);
     lanes(context, picture, [note, broker, locks]);
+    if hosts_height(context, metrics) > 0.0 {
+        picture.anchor(Anchor::Entrance, entrance);
+    }
     routes(context, picture, routing);
     consumers(context, picture, &shown_consumers, area.take_top(consumer_h + extra / 2.0));
     let below = area.take_top(WIRE_H + extra / 2.0);
@@ -99,7 +116,7 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let count = if has_two_lines { 2 * COLUMNS } else { COLUMNS };
     let shown = strongest(scene.rows.iter().map(|row| row.rank), count);
     let hidden =
-        Some(scene.rows.len() - shown.len()).filter(|n| *n > 0).map(|n| context.more_rows(n));
+        Some(scene.rows.len() - shown.len()).filter(|n| *n > 0).map(|n| (n, context.more_rows(n)));
     let title = [ProcessedText(context.text.0).title().into()];
     band_heading(picture, heading, &title, hidden, shown.len());
     for indices in shown.chunks(COLUMNS) {
@@ -129,8 +146,7 @@ pub(crate) fn count_hidden_consumers(context: &Context<'_>, picture: &mut Pictur
     let spans = edges.iter().flat_map(|from| edges.iter().map(move |to| (*from, to - from)));
     let free = spans.map(|(x, w)| Rect { x, w, ..line }).filter(is_free);
     let widest = free.max_by_key(|span| span.w as i64).unwrap_or(line);
-    let words = [context.text.more_consumers(hidden).into(), format!("+{hidden}").into()];
-    picture.text(widest, Style::Note, Align::Middle, &words);
+    picture.count(widest, hidden, context.text.more_consumers(hidden));
 }
 
 /// Places the playground's diagram. Its send buttons are below it, and its rows are compact.
@@ -139,27 +155,20 @@ pub(crate) fn place_live(context: &Context<'_>, picture: &mut Picture) {
     let (gap, line) = (metrics.gap(), metrics.line());
     let whole = Rect { x: 0.0, y: 0.0, w: metrics.width, h: metrics.height };
     let mut area = whole.inner(MARGIN, 2.0);
-    let rest = context.heading(picture, area.take_top(metrics.control()), Slot::Queues);
-    match scene.lanes.len().checked_sub(COLUMNS).filter(|count| *count > 0) {
-        Some(hidden) => {
-            picture.label(rest, Style::Note, Align::End, &context.text.more_queues(hidden));
-        }
-        None => context.message_hint(picture, rest),
-    }
-    let routing = area.take_top(metrics.letter() + 3.0 * gap);
+    context.steppers(picture, &mut area);
+    area.take_top(gap);
+
+    let routing_h = metrics.letter() + 3.0 * gap;
+    let lane_h = metrics.title() + gap + metrics.token.1 + 2.0 * metrics.rail();
+    let zone = area.take_top(hosts_height(context, metrics) + routing_h + lane_h + gap);
+    let mut zone = hosts(context, picture, zone).inner(gap, 0.0);
+    let routing = zone.take_top(routing_h);
     picture.anchor(Anchor::Transit, routing);
-    let band = area.take_top(metrics.title() + gap + metrics.token.1 + 2.0 * metrics.rail());
+    let band = zone.take_top(lane_h);
     let locks = area.take_top(LOCK_H + 2.0 * gap);
     lanes(context, picture, [Rect { w: 0.0, ..band }, band, locks]);
     routes(context, picture, Rect { h: metrics.letter(), ..routing });
-    let rest = context.heading(picture, area.take_top(metrics.control()), Slot::Consumers);
-    if context.cue.live.as_ref().is_some_and(|live| live.has_listener) {
-        picture.anchor(
-            Anchor::Control(Slot::Listener),
-            Rect { x: rest.x + gap, w: rest.w - gap, ..rest },
-        );
-    }
-    area.take_top(gap);
+
     let shown_consumers = shown_consumers(context, COLUMNS);
     let task_h = if fits_beside(picture, shown_consumers.len()) {
         metrics.task_height()
@@ -172,15 +181,9 @@ pub(crate) fn place_live(context: &Context<'_>, picture: &mut Picture) {
         &shown_consumers,
         area.take_top(context.consumer_title_height(metrics) + 2.0 * gap + task_h),
     );
-    let hidden = scene.consumers.len().checked_sub(COLUMNS).filter(|count| *count > 0);
-    let title = [ProcessedText(context.text.0).title().into()];
-    band_heading(
-        picture,
-        area.take_top(line + gap),
-        &title,
-        hidden.map(|n| context.text.more_consumers(n)),
-        1,
-    );
+
+    area.take_top(gap);
+    let heading = context.processed_heading(picture, &mut area);
     let height =
         |row: &Row| metrics.small_strip() * if row.earlier.is_some() { 2.0 } else { 1.0 } + gap;
     let shown = strongest(scene.rows.iter().map(|row| row.rank), LIVE_ROWS);
@@ -193,22 +196,9 @@ pub(crate) fn place_live(context: &Context<'_>, picture: &mut Picture) {
         );
         area.take_top(2.0);
     }
-    if scene.rows.len() > shown.len() {
-        picture.label(
-            area.take_top(line),
-            Style::Note,
-            Align::Middle,
-            &context.more_rows(scene.rows.len() - shown.len()),
-        );
-    }
-    // These come last, so that the controls keep their places when one appears.
-    let shelves: Vec<_> = scene.shelves.iter().chain(&scene.dead_letters).collect();
-    if !shelves.is_empty() {
-        let band = area.take_top(metrics.strip_height());
-        for (index, rect) in cells(shelves.iter().map(|shelf| shelf.rank), band, gap) {
-            context.shelf(picture, shelves[index], rect);
-        }
-    }
+    let hidden = scene.rows.len() - shown.len();
+    picture.count(heading, hidden, context.more_rows(hidden));
+
     picture.metrics.height = metrics.height.max(area.y);
     let below = Rect { y: metrics.height, h: 0.0, ..whole };
     scene
@@ -237,18 +227,20 @@ fn band_heading(
     picture: &mut Picture,
     line: Rect,
     names: &[Words],
-    hidden: Option<String>,
+    hidden: Option<(usize, String)>,
     columns: usize,
 ) {
     (picture.subject, picture.is_dim) = (None, false);
     let line = line.inner(picture.metrics.gap(), 0.0);
     let w = if columns == 1 { line.w / 2.0 - MARGIN } else { line.w / 4.0 - MARGIN / 2.0 };
     picture.text(Rect { w, ..line }, Style::Strong, Align::Start, names);
-    let (area, align) = match columns {
-        1 => (Rect { x: line.centre().0 + MARGIN, w: line.w / 2.0 - MARGIN, ..line }, Align::End),
-        _ => (line.centred(line.w / 2.0 - MARGIN, line.h), Align::Middle),
+    let area = match columns {
+        1 => Rect { x: line.centre().0 + MARGIN, w: line.w / 2.0 - MARGIN, ..line },
+        _ => line.centred(line.w / 2.0 - MARGIN, line.h),
     };
-    picture.label(area, Style::Note, align, &hidden.unwrap_or_default());
+    if let Some((count, label)) = hidden {
+        picture.count(area, count, label);
+    }
 }
 
 /// Returns the queues that get a column. One that stays empty does only if the step names it.
@@ -285,7 +277,7 @@ fn lanes(context: &Context<'_>, picture: &mut Picture, [heading, band, locks]: [
     let shown = shown_lanes(all);
     let rects = band.columns(shown.len(), metrics.gap());
     let hidden =
-        Some(all.len() - shown.len()).filter(|n| *n > 0).map(|n| context.text.more_queues(n));
+        Some(all.len() - shown.len()).filter(|n| *n > 0).map(|n| (n, context.text.more_queues(n)));
     // Wires that converge on a single column leave its heading less room.
     let Scene { routes, shelves, dead_letters, .. } = context.scene;
     if routes.len() > 4 && picture.find(|a| matches!(a, Anchor::Shelf(_))).is_none() {

@@ -1,19 +1,16 @@
-//! The wires between panels. A dotted wire is stopped, a dashed one is pending, and an end bar means
-//! refused.
+//! The wires between tiles. An end bar means that a lock was refused.
 
 use lockstep_sim::base::ids::ClientId;
 use lockstep_view::stage::SlotState;
 
 use crate::ui::focus_view::layout::boxes::Area as _;
-use crate::ui::focus_view::layout::picture::{Anchor, Picture, Shape};
-use crate::ui::focus_view::layout::{Context, Slot};
+use crate::ui::focus_view::layout::picture::{Anchor, Picture};
+use crate::ui::focus_view::layout::wire::{class, HEAD};
+use crate::ui::focus_view::layout::Context;
 use crate::ui::focus_view::scene::{Chip, Face, Lane, Link};
 use crate::ui::stage::layout::Rect;
 use crate::ui::stage::route::Point;
 use crate::ui::stage::svg::Path;
-
-/// Length of an arrowhead.
-const HEAD: f64 = 7.0;
 
 /// Draws all wires between the items that are in the picture.
 pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
@@ -38,6 +35,8 @@ struct Wires<'a> {
 enum End {
     Plain,
     Arrow,
+    /// An outage or a partition interrupts the wire.
+    Cut,
 }
 
 impl Wires<'_> {
@@ -61,19 +60,6 @@ impl Wires<'_> {
         }
     }
 
-    fn path(&mut self, class: &'static str, path: Path) {
-        self.picture.add(Shape::Path(class, path.done()), Rect::default());
-    }
-
-    fn arrow(&mut self, class: &'static str, (x, y): Point, points_down: bool) {
-        let head = match points_down {
-            true => Path::at(x, y).l(-HEAD * 0.65, -HEAD).dh(HEAD * 1.3),
-            false => Path::at(x, y).l(-HEAD, -HEAD * 0.65).dv(HEAD * 1.3),
-        };
-        let class = if class.contains("is-active") { "arrow is-active" } else { "arrow" };
-        self.path(class, head);
-    }
-
     /// Draws a curve in the direction of the flow.
     fn curve(&mut self, class: &'static str, from: Point, to: Point, end: End) {
         let short = if end == End::Arrow { HEAD - 1.0 } else { 0.0 };
@@ -82,9 +68,13 @@ impl Wires<'_> {
             true => start.fall(from.1, from.0, to.0, to.1 - short),
             false => start.wire(from.0, from.1, to.0 - short, to.1),
         };
-        self.path(class, path);
+        self.picture.path(if end == End::Cut { "wire is-stopped" } else { class }, path);
         if end == End::Arrow {
-            self.arrow(class, to, self.is_vertical());
+            let link = if class.contains("is-active") { Link::Active } else { Link::Idle };
+            self.picture.arrow(link, to, self.is_vertical());
+        }
+        if end == End::Cut {
+            self.picture.cut(((from.0 + to.0) / 2.0, (from.1 + to.1) / 2.0));
         }
     }
 
@@ -126,16 +116,27 @@ impl Wires<'_> {
                 (to.0.clamp(rect.x + HEAD * 2.0, rect.right() - HEAD * 2.0), rect.bottom());
             Some(if wires.is_vertical() { straight } else { wires.exit(rect) })
         };
+        let end_of = |id, usual| {
+            let is_cut = scene.producers.iter().any(|p| p.id == id && !p.unreachable.is_empty());
+            if is_cut {
+                End::Cut
+            } else {
+                usual
+            }
+        };
         for route in &scene.routes {
             let Some(rect) = self.picture.at(&Anchor::Route(route.series.clone(), route.queue))
             else {
                 continue;
             };
             let to = self.entry(rect);
-            let sources = route.producers.iter().filter_map(|id| source(self, *id, to));
+            let sources =
+                route.producers.iter().filter_map(|id| Some((*id, source(self, *id, to)?)));
             let button = self.picture.order(&route.series);
             let start = |from: Point| (from.0, button.map_or(from.1, |button| button.middle()));
-            connections.extend(sources.map(|from| ("wire", start(from), to, End::Plain)));
+            connections.extend(
+                sources.map(|(id, from)| ("wire", start(from), to, end_of(id, End::Plain))),
+            );
             let is_target = |lane: &&Lane| match route.queue {
                 Some(queue) => queue == lane.queue,
                 None if route.is_invalid => false,
@@ -147,8 +148,10 @@ impl Wires<'_> {
         }
         for lane in scene.lanes.iter().filter(|lane| lane.strip.final_len > 0) {
             let Some(to) = entry(self, lane).filter(|_| !lane.is_only_delayed) else { continue };
-            let sources = lane.producers.iter().filter_map(|id| source(self, *id, to));
-            connections.extend(sources.map(|from| (write_class(lane), from, to, end)));
+            let sources =
+                lane.producers.iter().filter_map(|id| Some((*id, source(self, *id, to)?)));
+            connections
+                .extend(sources.map(|(id, from)| (write_class(lane), from, to, end_of(id, end))));
         }
         for (class, from, to, end) in connections {
             self.curve(class, from, to, end);
@@ -168,8 +171,8 @@ impl Wires<'_> {
         if let Some(((x, y), slot)) = self.write_point(lane).zip(newest) {
             let tip = (slot.centre().0, slot.y - 1.0);
             let x = if lane.is_only_delayed { tip.0 } else { x };
-            self.path(write_class(lane), Path::at(x, y).h(tip.0).v(tip.1 - HEAD + 1.0));
-            self.arrow("wire", tip, true);
+            self.picture.path(write_class(lane), Path::at(x, y).h(tip.0).v(tip.1 - HEAD + 1.0));
+            self.picture.arrow(Link::Idle, tip, true);
         }
     }
 
@@ -200,7 +203,8 @@ impl Wires<'_> {
                 let x = to.0 - self.picture.metrics.gap() / 2.0;
                 let newest = self.slot(lane, lane.strip.len.saturating_sub(1));
                 let path = Path::at(rect.x + HEAD * 4.0, rect.bottom()).dv(HEAD).h(x).v(to.1);
-                self.path("wire is-pending", path.h(newest.map_or(to.0, |slot| slot.centre().0)));
+                self.picture
+                    .path("wire is-pending", path.h(newest.map_or(to.0, |slot| slot.centre().0)));
             }
         }
     }
@@ -243,7 +247,7 @@ impl Wires<'_> {
             lock.is_some() && consumers.any(|c| c.id == Some(end.2) && Some(c.group) != lane.group)
         };
         let foreign: Vec<_> = ends.extract_if(.., is_foreign).collect();
-        let is_active = ends.iter().any(|end| end.1 == Link::Active);
+        let is_active = ends.iter().any(|end| end.1 == Link::Active && !self.is_cut(end.2, lane));
         let link = if is_active {
             Link::Active
         } else if lane.is_stalled {
@@ -261,7 +265,7 @@ impl Wires<'_> {
                 self.curve(class(link), std::mem::replace(&mut from, beyond), beyond, End::Plain);
             }
         }
-        self.fan_out(from, ends);
+        self.fan_out(lane, from, ends);
         // The lock belongs to one consumer group. The wires of the others pass beside it.
         if let Some(lock) = lock.filter(|_| !foreign.is_empty()) {
             let (start, beyond) = match self.is_vertical() {
@@ -274,20 +278,23 @@ impl Wires<'_> {
                 }
             };
             self.curve("wire", start, beyond, End::Plain);
-            self.fan_out(beyond, foreign);
+            self.fan_out(lane, beyond, foreign);
         }
     }
 
+    fn is_cut(&self, id: ClientId, lane: &Lane) -> bool {
+        self.picture.at(&Anchor::Cache(id, lane.queue.broker)).is_some()
+    }
+
     /// Connects a point with tasks or cards of consumers.
-    fn fan_out(&mut self, from: Point, ends: Vec<(Rect, Link, ClientId)>) {
+    fn fan_out(&mut self, lane: &Lane, from: Point, ends: Vec<(Rect, Link, ClientId)>) {
         for (rect, link, id) in ends {
             let mut to = self.entry(rect);
             if self.is_vertical() {
-                let controls = self.picture.at(&Anchor::Control(Slot::Consumers));
-                to.1 =
-                    controls.or(self.picture.at(&Anchor::Consumer(id))).map_or(to.1, |top| top.y);
+                to.1 = self.picture.at(&Anchor::Consumer(id)).map_or(to.1, |top| top.y);
             }
             match link {
+                _ if self.is_cut(id, lane) => self.curve(class(link), from, to, End::Cut),
                 Link::Refused => self.refusal(from, to),
                 Link::Stopped => self.curve(class(link), from, to, End::Plain),
                 _ => self.curve(class(link), from, to, End::Arrow),
@@ -320,7 +327,7 @@ impl Wires<'_> {
             None => Path::at(last.centre().0, y),
         };
         let end = lock.map_or((rect.right(), y), |lock| (rect.right() - 3.0, lock.middle()));
-        self.path(class, start.h(end.0).v(end.1));
+        self.picture.path(class, start.h(end.0).v(end.1));
         end
     }
 
@@ -338,9 +345,11 @@ impl Wires<'_> {
         };
         match self.is_vertical() {
             true => self.curve("wire is-pending", end, task, End::Plain),
-            false => self.path("wire is-pending", Path::at(end.0, end.1).v(task.1).h(task.0)),
+            false => {
+                self.picture.path("wire is-pending", Path::at(end.0, end.1).v(task.1).h(task.0))
+            }
         }
-        self.path("wire is-bar", bar);
+        self.picture.path("wire is-bar", bar);
     }
 
     /// Connects each row of the Processed column with the consumer that last added to it.
@@ -386,13 +395,4 @@ impl Wires<'_> {
 
 fn write_class(lane: &Lane) -> &'static str {
     class(if lane.is_removed { Link::Stopped } else { Link::Idle })
-}
-
-fn class(link: Link) -> &'static str {
-    match link {
-        Link::Idle => "wire",
-        Link::Active => "wire is-active",
-        Link::Stopped => "wire is-stopped",
-        Link::Refused => "wire is-pending",
-    }
 }

@@ -1,0 +1,72 @@
+//! The panel and the title line of a broker or a proxy.
+
+use lockstep_view::actions::ActionTarget;
+
+use super::{Align, Anchor, Area as _, Context, Detail, Metrics, Picture, Shape, Slot, Style};
+use crate::ui::focus_view::scene::{Host, Tone};
+use crate::ui::stage::layout::Rect;
+
+/// Width of a button with an icon and one word.
+pub(super) const BUTTON_EM: f64 = 6.3;
+/// A narrower line leaves the button to the host's card.
+const LINE_WITH_BUTTON_EM: f64 = 16.0;
+
+impl Context<'_> {
+    fn has_host_buttons(&self, metrics: Metrics) -> bool {
+        !metrics.is_vertical && self.cue.live.as_ref().is_some_and(|live| live.allowed.is_all())
+    }
+
+    /// Returns the height of a host's title line.
+    pub(super) fn host_height(&self, metrics: Metrics) -> f64 {
+        let has_controls = self.cue.live.is_some() || !self.scene.group_tabs.is_empty();
+        let content =
+            if has_controls && !metrics.is_vertical { metrics.control() } else { metrics.title() };
+        content + metrics.pad()
+    }
+
+    pub(super) fn host_panel(&self, picture: &mut Picture, host: &Host, rect: Rect) {
+        let class = match (host.id, host.is_up) {
+            (_, false) => "zone is-down",
+            (ActionTarget::Proxy(_), true) => "zone is-proxy",
+            _ => "zone",
+        };
+
+        picture.start_decoration();
+        picture.add(Shape::Host(host.id, class), rect);
+        picture.anchor(Anchor::Zone(host.id), rect);
+    }
+
+    /// Draws a host's name and status, and places its button. Returns the room that is left.
+    pub(super) fn host_line(&self, picture: &mut Picture, host: &Host, rect: Rect) -> Rect {
+        let metrics = picture.metrics;
+        picture.start_decoration();
+        picture.add(Shape::Host(host.id, "host-line"), rect);
+        picture.anchor(Anchor::Host(host.id), rect);
+        picture.mark_fault(&host.status, rect);
+
+        let mut line = rect.inner(metrics.gap(), 0.0);
+        if self.has_host_buttons(metrics) && rect.w >= LINE_WITH_BUTTON_EM * metrics.px {
+            let cell = line.take_right(BUTTON_EM * metrics.px);
+            let slot = Slot::Host { id: host.id, name: host.name.clone(), is_up: host.is_up };
+            picture.anchor(Anchor::Control(slot), cell.centred(cell.w, metrics.control()));
+        }
+
+        line = line.inner(metrics.gap(), 0.0);
+        picture.lead(&mut line, Style::Title, &host.name);
+
+        // In rows, the broker that receives a send says how its queue was selected.
+        let path = self.scene.send_path.as_ref().filter(|path| {
+            let has_room = metrics.detail != Detail::Tiles && !metrics.is_vertical;
+            has_room && host.is_up && host.id == ActionTarget::Broker(path.queue.broker)
+        });
+        let used = match path {
+            Some(path) => picture.optional_text(line, Style::Strong, Align::Start, &path.words),
+            None if host.status.tone == Tone::Alert => {
+                picture.status(line, Align::Start, &host.status)
+            }
+            None => picture.optional_text(line, Style::Note, Align::Start, &host.status.words),
+        };
+        line.take_left(used + metrics.px);
+        line
+    }
+}

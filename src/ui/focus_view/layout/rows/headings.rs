@@ -1,0 +1,136 @@
+//! The tabs and the headings above the columns.
+
+use super::queue::lock_width;
+use super::sizes::{Columns, SECTION_GAP};
+use crate::i18n::processed::ProcessedText;
+use crate::ui::focus_view::layout::{
+    Align, Anchor, Area as _, Context, Metrics, Picture, Slot, Style,
+};
+use crate::ui::focus_view::scene::Tab;
+use crate::ui::stage::layout::Rect;
+
+/// Width of a tab beyond its name: its padding, and room for a badge.
+const TAB_PADDING_EM: f64 = 2.6;
+/// Width of the switch between the listener types.
+const SWITCH_EM: f64 = 12.4;
+
+/// Places everything above the columns, and returns its lower edge.
+pub(super) fn place(context: &Context<'_>, picture: &mut Picture, columns: &Columns) -> f64 {
+    let metrics = picture.metrics;
+    let is_live = context.cue.live.is_some();
+    let mut area = columns.whole;
+    tabs(context, picture, columns, &mut area);
+
+    if !metrics.is_vertical {
+        let band = area.take_top(if is_live { metrics.control() } else { metrics.title() });
+        column_headings(context, picture, columns, band);
+        area.take_top(SECTION_GAP);
+    } else if is_live {
+        context.steppers(picture, &mut area);
+    }
+    area.y
+}
+
+fn tabs(context: &Context<'_>, picture: &mut Picture, columns: &Columns, area: &mut Rect) {
+    let scene = context.scene;
+    let metrics = picture.metrics;
+
+    let mut slots = Vec::new();
+    if !scene.topic_tabs.is_empty() {
+        slots.push((Slot::Topics(scene.topic_tabs.clone()), context.diagram.topics()));
+    }
+    if !scene.group_tabs.is_empty() && !has_tabs_in_column(context, metrics, columns.consumers) {
+        slots.push((Slot::Groups(scene.group_tabs.clone()), context.diagram.groups()));
+    }
+
+    let per_line = if metrics.is_vertical { 1 } else { 2 };
+    for line in slots.chunks(per_line) {
+        let cells = area.take_top(metrics.control()).columns(line.len(), metrics.px);
+        area.take_top(SECTION_GAP);
+        for ((slot, name), mut cell) in line.iter().zip(cells) {
+            picture.lead(&mut cell, Style::Note, name);
+            picture.anchor(Anchor::Control(slot.clone()), cell);
+        }
+    }
+}
+
+fn switch_width(context: &Context<'_>, metrics: Metrics) -> f64 {
+    let has_switch = context.cue.live.as_ref().is_some_and(|live| live.has_listener);
+    if has_switch && !metrics.is_vertical {
+        SWITCH_EM * metrics.px
+    } else {
+        0.0
+    }
+}
+
+/// Whether the tabs of the consumer groups fit above the consumers.
+fn has_tabs_in_column(context: &Context<'_>, metrics: Metrics, column: Rect) -> bool {
+    let tabs = &context.scene.group_tabs;
+    let tab_width =
+        |tab: &Tab| metrics.measure(Style::Strong, &tab.name) + TAB_PADDING_EM * metrics.px;
+    let needed = tabs.iter().map(tab_width).sum::<f64>() + switch_width(context, metrics);
+    !tabs.is_empty() && !metrics.is_vertical && needed <= column.w
+}
+
+/// Places the consumer group's name or the tabs, and the listener switch.
+pub(super) fn group_line(context: &Context<'_>, picture: &mut Picture, mut line: Rect) {
+    let scene = context.scene;
+    let metrics = picture.metrics;
+    let has_tabs = has_tabs_in_column(context, metrics, line);
+    picture.start_decoration();
+
+    line = line.centred(line.w, metrics.control().min(line.h));
+    let switch = line.take_right(switch_width(context, metrics));
+    if has_tabs {
+        picture.anchor(Anchor::Control(Slot::Groups(scene.group_tabs.clone())), line);
+    } else if let Some(name) = &scene.group_name {
+        picture.label(line, Style::Strong, Align::Start, name);
+    }
+    if switch.w > 0.0 {
+        picture.anchor(Anchor::Control(Slot::Listener), switch);
+    }
+}
+
+fn column_headings(context: &Context<'_>, picture: &mut Picture, columns: &Columns, band: Rect) {
+    let scene = context.scene;
+    let above = |column: Rect| Rect { x: column.x, w: column.w, ..band };
+
+    let title =
+        if scene.producers.len() > 1 { context.stage.producers() } else { context.text.producer() };
+    let producers = Rect { w: columns.brokers.x - columns.producers.x, ..columns.producers };
+    picture.label(above(producers), Style::Title, Align::Start, title);
+
+    let mut queues = above(columns.brokers);
+    if let Some(lock) = scene.lanes.iter().find_map(|lane| lane.lock.as_ref()) {
+        let title =
+            if lock.is_order_block { context.text.invisible_time() } else { context.stage.lock() };
+        let cell = queues.take_right(lock_width(context, picture.metrics, queues.w));
+        picture.optional_text(cell, Style::Title, Align::Start, &[title.into()]);
+    }
+
+    if context.cue.live.is_some() {
+        let rest = context.heading(picture, queues, Slot::Queues).inner(picture.metrics.pad(), 0.0);
+        if scene.brokers.len() > 1 {
+            picture.optional_text(
+                rest,
+                Style::Note,
+                Align::Start,
+                &[context.diagram.per_broker().into()],
+            );
+        } else {
+            context.message_hint(picture, rest);
+        }
+    } else {
+        picture.text(queues, Style::Title, Align::Start, &scene.queue_headings);
+    }
+
+    context.heading(picture, above(columns.consumers), Slot::Consumers);
+    if let Some(column) = columns.processed {
+        picture.label(
+            above(column),
+            Style::Title,
+            Align::Start,
+            ProcessedText(context.text.0).title(),
+        );
+    }
+}

@@ -1,0 +1,126 @@
+//! The elements that stay in place while the diagram scrolls: the card of the selection, the signs of
+//! what is out of view, and the list of nodes.
+
+use std::ops::Range;
+use std::rc::Rc;
+
+use lockstep_view::actions::ActionTarget;
+use yew::prelude::*;
+
+use super::details::{Details, HostDetails};
+use super::layout::{Anchor, Picture};
+use super::scene::{Node, Scene, Target};
+use super::scrolling;
+use super::text::DiagramText;
+use crate::i18n::focus_view::SceneText;
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
+use crate::ui::focus;
+use crate::ui::stage::layout::Rect;
+
+pub(crate) struct Overlay<'a> {
+    pub scene: &'a Scene,
+    pub picture: &'a Picture,
+    /// The element that scrolls, and its visible part in CSS px.
+    pub scroller: &'a NodeRef,
+    pub visible: Range<f64>,
+    /// CSS px per unit of the picture.
+    pub scale: f64,
+    pub selection: Option<ActionTarget>,
+    pub select: Callback<Option<ActionTarget>>,
+    /// Closes the counts that the user has opened, if any.
+    pub collapse: Option<Callback<MouseEvent>>,
+}
+
+impl Overlay<'_> {
+    pub(crate) fn view(&self, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
+        let text = DiagramText(frame.locale);
+        let nodes = self.scene.nodes(SceneText(frame.locale));
+        let height = self.picture.metrics.height * self.scale;
+
+        html! {<>
+            <div class="diagram-edge is-top">
+                { self.out_of_view(0.0..self.visible.start, self.visible.start, text.more_above(), text) }
+            </div>
+            <div class="diagram-edge">
+                <span>if let Some(onclick) = self.collapse.clone() { <button {onclick}>{ text.show_fewer() }</button> }</span>
+                { self.out_of_view(self.visible.end..height, self.visible.end, text.more_below(), text) }
+            </div>
+            <div>{ self.card(frame, &nodes, on) }</div>
+            { self.node_list(&nodes, text) }
+        </>}
+    }
+
+    /// Renders the button that scrolls to a hidden part: to its nearest fault, or else to `edge`.
+    fn out_of_view(
+        &self,
+        part: Range<f64>,
+        edge: f64,
+        label: &'static str,
+        text: DiagramText,
+    ) -> Html {
+        let faults = self.picture.all_at(&Anchor::Fault).map(|rect| self.name_y(rect));
+        let faults: Vec<f64> = faults.filter(|y| part.contains(y)).collect();
+        let nearest = faults.iter().copied().min_by_key(|y| (y - edge).abs() as u32);
+
+        let scroller = self.scroller.clone();
+        let onclick = move |_: MouseEvent| scrolling::centre(&scroller, nearest.unwrap_or(edge));
+        let is_needed = part.end - part.start > f64::from(scrolling::STEP + 1);
+
+        html! {
+            <span>
+                if is_needed {
+                    <button {onclick}>
+                        { label }
+                        if !faults.is_empty() { <b class="fault-badge">{ text.faults(faults.len()) }</b> }
+                    </button>
+                }
+            </span>
+        }
+    }
+
+    /// Returns the height at which a node has its name.
+    fn name_y(&self, node: Rect) -> f64 {
+        node.middle().min(node.y + self.picture.metrics.title()) * self.scale
+    }
+
+    fn card(&self, frame: &Rc<Frame>, nodes: &[Node], on: &Callback<Msg>) -> Option<Html> {
+        let selection = self.selection?;
+        let top_centre = Rect { x: self.picture.metrics.width / 2.0, ..Rect::default() };
+        let rect = locate(self.picture, selection).unwrap_or(top_centre);
+        let y = |y: f64| {
+            (y * self.scale).clamp(self.visible.start, self.visible.end) - self.visible.start
+        };
+        let beside = [rect.x * self.scale, y(rect.y), rect.right() * self.scale, y(rect.bottom())];
+
+        let frame = frame.clone();
+        if let ActionTarget::Subject(subject) = selection {
+            return Some(html! { <Details {frame} {subject} {beside} on={on.clone()} /> });
+        }
+
+        let node = nodes.iter().find(|node| node.id == selection)?.clone();
+        let close = self.select.reform(|()| None);
+        Some(html! { <HostDetails {frame} {node} {beside} {close} on={on.clone()} /> })
+    }
+
+    /// Renders a button for each node. The list is visible only while it has the focus.
+    fn node_list(&self, nodes: &[Node], text: DiagramText) -> Html {
+        let entry = |node: &Node| {
+            let id = node.id;
+            let onclick = self.select.reform(move |_: MouseEvent| {
+                focus::when_drawn(".diagram .details button");
+                Some(id)
+            });
+            html! { <li><button {onclick}>{ SceneText(text.0).about(&node.name, &node.status) }</button></li> }
+        };
+        html! { <ul class="node-list" aria-label={text.nodes()}>{ for nodes.iter().map(entry) }</ul> }
+    }
+}
+
+pub(super) fn locate(picture: &Picture, selection: ActionTarget) -> Option<Rect> {
+    match selection {
+        ActionTarget::Subject(subject) => picture.locate(Target::Entity(subject)),
+        // A lesson's broker may have no title line.
+        host => picture.at(&Anchor::Host(host)).or_else(|| picture.at(&Anchor::Zone(host))),
+    }
+}

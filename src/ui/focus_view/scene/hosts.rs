@@ -1,0 +1,140 @@
+//! The brokers and proxies of a scene, and the clients' connections to them.
+
+use lockstep_sim::base::compact_sort::CompactSort as _;
+use lockstep_sim::base::ids::{BrokerId, Party, ProxyId};
+use lockstep_sim::world::World;
+use lockstep_view::actions::ActionTarget;
+use lockstep_view::stage::StageView;
+
+use super::{slaves, Lane, Source, Status, Tone};
+use crate::ui::stage::type_name;
+
+/// A master or a proxy.
+#[derive(Clone, Debug)]
+pub(crate) struct Host {
+    pub id: ActionTarget,
+    pub name: String,
+    pub status: Status,
+    pub is_up: bool,
+}
+
+/// Returns the masters, in the order in which clients sort their queues.
+pub(super) fn brokers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> Vec<Host> {
+    let names = &source.world.shared.names;
+    let mut masters: Vec<BrokerId> = names.masters().collect();
+    masters.order_by_key(|id| names.brokers[id.index()].as_str());
+
+    let host = |id: BrokerId| {
+        let is_up = source.world.brokers[id.index()].up;
+        Host {
+            id: ActionTarget::Broker(id),
+            name: source.display_name(&names.brokers[id.index()]),
+            status: if is_up { role(source, views, id) } else { outage(source, lanes, id) },
+            is_up,
+        }
+    };
+    masters.into_iter().map(host).collect()
+}
+
+/// Says whether a broker has slaves, and to which topic its drawn queues belong.
+fn role(source: &Source<'_>, views: &[StageView], id: BrokerId) -> Status {
+    let text = source.diagram_text();
+    let mut words = Vec::new();
+    if let Some(topic) = views.first().and_then(|view| view.topic.as_ref()) {
+        if views.iter().all(|view| view.topic.as_ref() == Some(topic)) {
+            words = vec![text.topic(&topic.name, type_name(topic.kind)), topic.name.to_string()];
+        }
+    }
+
+    if source.world.shared.names.slaves_of(id).next().is_some() {
+        words =
+            words.iter().map(|topic| source.stage_text().joined(text.master(), topic)).collect();
+        words.push(text.master().to_owned());
+    }
+    Status::new(Tone::Quiet, words)
+}
+
+fn outage(source: &Source<'_>, lanes: &[Lane], id: BrokerId) -> Status {
+    let stage = source.stage_text();
+    let mut own = lanes.iter().filter(|lane| lane.queue.broker == id);
+    let failover = own.find_map(|lane| slaves::read_elsewhere(source, lane.queue));
+    let long = failover.map(|note| stage.joined(stage.down(), &note));
+    Status::new(Tone::Alert, long.into_iter().chain([stage.down().to_owned()]))
+}
+
+/// Returns the proxies that the drawn clients use. A lesson has them only if one fails.
+pub(super) fn proxies(source: &Source<'_>, views: &[StageView]) -> Vec<Host> {
+    if source.cue.is_lesson && !source.outline.has_proxy_outage {
+        return Vec::new();
+    }
+
+    let text = source.diagram_text();
+    let stage = source.stage_text();
+    let mut hosts = Vec::new();
+    for proxy in source.world.proxies.iter() {
+        let name = &source.world.shared.names.proxies[proxy.id.index()];
+        let mut used = views.iter().flat_map(|view| &view.proxies);
+        let Some(view) = used.find(|view| *view.name == **name) else { continue };
+
+        let status = if !proxy.up {
+            Status::new(Tone::Alert, [stage.down()])
+        } else if let Some(status) = partition(source, Party::Proxy(proxy.id)) {
+            status
+        } else {
+            let mut words = Vec::new();
+            if view.sends && view.receives {
+                words.push(stage.joined(text.proxy_sends(), text.proxy_receives()));
+            }
+            let role = if view.receives { text.proxy_receives() } else { text.proxy_sends() };
+            let short = if view.sends { text.proxy_sends() } else { text.running() };
+            words.extend([role, short].map(str::to_owned));
+            Status::new(Tone::Quiet, words)
+        };
+        hosts.push(Host {
+            id: ActionTarget::Proxy(proxy.id),
+            name: name.clone(),
+            status,
+            is_up: proxy.up,
+        });
+    }
+    hosts
+}
+
+/// Returns the proxy through which a client connects.
+fn proxy_of(world: &World, party: Party) -> Option<ProxyId> {
+    match party {
+        Party::Client(id) => Some(world.clients[id.index()].grpc()?.proxy),
+        Party::Producer(id) => world.producers[id.index()].speaks_to(&world.shared),
+        Party::Broker(_) | Party::Proxy(_) => None,
+    }
+}
+
+/// Returns the masters from which an outage or a partition separates a client.
+pub(super) fn unreachable(world: &World, client: Party) -> Vec<BrokerId> {
+    let net = &world.shared.net;
+    let proxy = proxy_of(world, client);
+    let last_hop = proxy.map_or(client, Party::Proxy);
+    let lacks_proxy =
+        proxy.is_some_and(|id| !world.proxies[id.index()].up || net.is_cut(client, last_hop));
+
+    let is_cut = |id: &BrokerId| {
+        lacks_proxy || !world.brokers[id.index()].up || net.is_cut(last_hop, Party::Broker(*id))
+    };
+    world.shared.names.masters().filter(is_cut).collect()
+}
+
+/// Returns the first node that a party connects to and is partitioned from.
+pub(super) fn partitioned_from(world: &World, party: Party) -> Option<Party> {
+    let is_cut = |peer: &Party| world.shared.net.is_cut(party, *peer);
+    match proxy_of(world, party) {
+        Some(proxy) => Some(Party::Proxy(proxy)).filter(is_cut),
+        None => world.shared.names.masters().map(Party::Broker).find(is_cut),
+    }
+}
+
+/// Returns the status of a party that is partitioned.
+pub(super) fn partition(source: &Source<'_>, party: Party) -> Option<Status> {
+    let peer = partitioned_from(source.world, party)?;
+    let long = source.diagram_text().cut_from(source.world.shared.names.party_name(peer));
+    Some(Status::new(Tone::Alert, [long, source.stage_text().cut_off().to_owned()]))
+}

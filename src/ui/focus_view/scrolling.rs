@@ -1,0 +1,45 @@
+//! The scroll position of a diagram that is taller than its area. Positions are in CSS px.
+
+use std::ops::Range;
+
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The diagram renders again whenever it has scrolled by this much.
+pub(super) const STEP: i32 = 16;
+
+/// Returns the visible part of the drawing, and the handler of its scroll events.
+#[hook]
+pub(super) fn use_visible(height: u32) -> (Range<f64>, Callback<Event>) {
+    let top = use_state_eq(|| 0);
+    let onscroll = use_callback(top.setter(), |event: Event, top| {
+        let element: Element = event.target_unchecked_into();
+        top.set(element.scroll_top() / STEP * STEP);
+    });
+
+    let top = f64::from(*top);
+    (top..top + f64::from(height), onscroll)
+}
+
+/// Brings a part of the drawing into view whenever `key` changes. In between, the user may scroll away.
+#[hook]
+pub(super) fn use_scroll_to<K>(host: &NodeRef, key: K, part: Option<Range<f64>>)
+where
+    K: PartialEq + 'static,
+{
+    let host = host.clone();
+    use_effect_with((key, part.is_some()), move |_| {
+        let Some((part, element)) = part.zip(host.cast::<Element>()) else { return };
+        let top = f64::from(element.scroll_top());
+        let height = f64::from(element.client_height());
+        if part.start < top || part.end > top + height {
+            centre(&host, (part.start + part.end.min(part.start + height)) / 2.0);
+        }
+    });
+}
+
+pub(super) fn centre(host: &NodeRef, y: f64) {
+    if let Some(element) = host.cast::<Element>() {
+        element.set_scroll_top(y as i32 - element.client_height() / 2);
+    }
+}

@@ -1,0 +1,104 @@
+//! Texts of the diagram that are not part of the public catalogues.
+
+use crate::i18n::{resolve_plurals, Locale};
+
+#[derive(Clone, Copy)]
+pub(crate) struct DiagramText(pub Locale);
+
+impl DiagramText {
+    pub(crate) fn master(self) -> &'static str {
+        self.0.pick("master", "主节点")
+    }
+
+    pub(crate) fn proxy_sends(self) -> &'static str {
+        self.0.pick("routes each send", "为每次发送选择队列")
+    }
+
+    pub(crate) fn proxy_receives(self) -> &'static str {
+        self.0.pick("any consumer may receive from any queue", "任一消费者都可从任一队列接收消息")
+    }
+
+    pub(crate) fn running(self) -> &'static str {
+        self.0.pick("running", "运行中")
+    }
+
+    pub(crate) fn committed_offset(self) -> &'static str {
+        self.0.pick("committed offset", "已提交位点")
+    }
+
+    pub(crate) fn not_blocked(self) -> &'static str {
+        self.0.pick("not blocked", "未阻塞")
+    }
+
+    pub(crate) fn per_broker(self) -> &'static str {
+        self.0.pick("per broker", "每个 Broker")
+    }
+
+    pub(crate) fn all_brokers(self) -> &'static str {
+        self.0.pick("On all brokers", "所有 Broker 合计")
+    }
+
+    pub(crate) fn topics(self) -> &'static str {
+        self.0.pick("Topics", "主题")
+    }
+
+    pub(crate) fn groups(self) -> &'static str {
+        self.0.pick("Consumer groups", "消费组")
+    }
+
+    pub(crate) fn nodes(self) -> &'static str {
+        self.0.pick("Nodes of the diagram", "图中的节点")
+    }
+
+    pub(crate) fn no_consumers(self) -> &'static str {
+        self.0.pick("no consumers", "没有消费者")
+    }
+
+    pub(crate) fn show_fewer(self) -> &'static str {
+        self.0.pick("Show fewer", "收起")
+    }
+
+    pub(crate) fn more_above(self) -> &'static str {
+        self.0.pick("More above", "上方还有内容")
+    }
+
+    pub(crate) fn more_below(self) -> &'static str {
+        self.0.pick("More below", "下方还有内容")
+    }
+
+    pub(crate) fn crashed(self) -> &'static str {
+        self.0.pick("crashed", "已宕机")
+    }
+
+    pub(crate) fn stop(self) -> &'static str {
+        self.0.pick("Stop", "停止")
+    }
+
+    pub(crate) fn by_group(self, group: &str) -> String {
+        self.0.pick(format!("by {group}"), format!("消费组 {group}"))
+    }
+
+    pub(crate) fn topic(self, name: &str, kind: &str) -> String {
+        self.0.pick(format!("topic {name} ({kind})"), format!("主题 {name}（{kind}）"))
+    }
+
+    pub(crate) fn cut_from(self, node: &str) -> String {
+        self.0.pick(format!("partitioned from {node}"), format!("与 {node} 网络分区"))
+    }
+
+    pub(crate) fn needs(self, queue: u16) -> String {
+        self.0.pick(format!("needs q{queue}"), format!("等待 q{queue}"))
+    }
+
+    pub(crate) fn held_at(self, label: &str, consumer: &str) -> String {
+        self.0.pick(format!("{label} at {consumer}"), format!("{label} 在 {consumer}"))
+    }
+
+    pub(crate) fn key(self, key: &str) -> String {
+        self.0.pick(format!("key {key}"), format!("键 {key}"))
+    }
+
+    pub(crate) fn faults(self, count: usize) -> String {
+        self.0.pick(resolve_plurals(format!("{count} ‹fault|faults›")), format!("{count} 处故障"))
+    }
+}

@@ -1,0 +1,127 @@
+// The diagram of systems that are too large for tiles.
+import AxeBuilder from '@axe-core/playwright';
+
+import { settled } from './focus-view.mjs';
+import { expect, test, until } from './page.mjs';
+import { WINDOWS, diagramFaults } from './sizes.mjs';
+
+test.use({ pacing: null, chosenScreen: null, viewport: WINDOWS.desktop.viewport });
+
+const SCREENS = { ...WINDOWS, laptop: { ...WINDOWS.desktop, viewport: { width: 1366, height: 650 } } };
+const NOW_MS = 29_000;
+
+const shop = (queues, rest = '') => `run until 10m
+topic orders FIFO ${queues} queues
+group billing reads orders orderly, handles in 2s
+producer p1 to orders, selects by hash
+consumer c1 in billing
+consumer c2 in billing
+consumer c3 in billing
+at 24s p1 sends A1..A4 B1..B4 C1..C4 D1 E1 F1
+${rest}
+`;
+
+const CLUSTER = shop(4, `add broker broker-b
+add slave s1 of broker
+topic refunds 1 queue
+group audit reads orders fifo, handles in 3s
+producer p2 to orders
+consumer u1 in audit grpc push
+consumer u2 in audit grpc push
+at 25s u1 crashes`);
+
+const button = (page, name) => page.getByRole('button', { name, exact: typeof name === 'string' });
+const drawn = (page, text) => page.locator('.scene').getByText(text, { exact: true });
+const overflow = (page) => page.locator('.diagram-scroll').evaluate((area) => area.scrollHeight - area.clientHeight);
+
+async function open(page, source) {
+  await page.goto('about:blank');
+  await page.goto(`./#x=${encodeURIComponent(source)}&t=${NOW_MS}&view=playground`);
+  await until(page, (now) => now.time === NOW_MS);
+  await expect(page.getByTestId('sentence')).not.toBeEmpty();
+  await settled(page);
+}
+
+test('a laptop draws an added queue and consumer, and the broker can crash', { tag: '@journey' }, async ({ page }) => {
+  await page.setViewportSize(SCREENS.laptop.viewport);
+  await page.goto('./#playground');
+  await expect(page.locator('.live .diagram')).toHaveAttribute('data-detail', 'tiles');
+
+  await button(page, 'One queue more').click();
+  await page.getByRole('group', { name: 'Consumers' }).getByRole('button').last().click();
+  await expect(drawn(page, 'q2')).toBeInViewport();
+  await expect(button(page, 'Crash c3')).toBeInViewport();
+  expect(await overflow(page)).toBe(0);
+
+  await button(page, 'Crash broker').click();
+  await expect(drawn(page, 'down')).toBeVisible();
+  await button(page, 'Restart broker').click();
+  await expect(page.locator('.wire.is-cut')).toHaveCount(0);
+});
+
+test('tabs choose the consumer group and the topic that the controls act on', async ({ page }) => {
+  await open(page, CLUSTER);
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+
+  await button(page, 'audit 1 fault').click();
+  await expect(button(page, 'Restart u1')).toBeVisible();
+  await expect(drawn(page, 'c1')).toHaveCount(0);
+
+  await button(page, 'refunds').click();
+  await expect(page.getByRole('group', { name: 'Queues' })).toHaveText('1');
+  await button(page, 'One queue more').click();
+  await expect(drawn(page, 'q1')).toHaveCount(2);
+  await expect(drawn(page, 'q2')).toHaveCount(0);
+});
+
+test('the keyboard opens the card of every node', async ({ page }) => {
+  await open(page, CLUSTER);
+  const nodes = page.getByRole('list', { name: 'Nodes of the diagram' }).getByRole('button');
+  const names = ['p1', 'p2', 'proxy', 'broker', 'broker-b', 's1', 'c1', 'c2', 'c3'];
+  await expect(nodes).toContainText(names);
+
+  const card = page.locator('.diagram .details');
+  for (const [index, name] of names.entries()) {
+    await nodes.nth(index).press('Enter');
+    await expect(card.getByRole('heading')).toContainText(name);
+    await expect(card.getByRole('button', { name: 'Close' })).toBeFocused();
+    await page.keyboard.press('Escape');
+    await expect(card).toHaveCount(0);
+  }
+});
+
+test('a fault that is out of view has a badge that leads to it', async ({ page }) => {
+  await open(page, shop(64, 'at 25s c3 crashes\nat 28s p1 sends A5'));
+  await button(page, 'More below 1 fault').click();
+  await expect(drawn(page, 'crashed')).toBeInViewport();
+});
+
+test('a count opens the rows that it stands for', async ({ page }) => {
+  await open(page, shop(4, 'at 26s p1 sends G1 H1 I1 J1 K1 L1 M1 N1'));
+  const count = button(page, /more message groups$/);
+  await count.click();
+  for (const series of 'ABCDEFGHIJKLMN') await expect(drawn(page, series)).toBeAttached();
+
+  await button(page, 'Show fewer').click();
+  await expect(count).toBeVisible();
+});
+
+for (const screen of ['desktop', 'laptop', 'phone']) {
+  for (const locale of ['en-US', 'zh-CN']) {
+    test.describe(`${screen} ${locale}`, () => {
+      test.use({ viewport: SCREENS[screen].viewport, locale });
+
+      test('four queues fit, and nothing overlaps in larger systems', async ({ page }) => {
+        const faults = () => page.evaluate(diagramFaults, { ...SCREENS[screen], area: '.stage-canvas' });
+        await open(page, shop(4, 'at 25s c2 crashes'));
+        expect(await overflow(page)).toBe(0);
+        expect(await faults()).toEqual([]);
+
+        for (const source of [CLUSTER, shop(16, 'at 1s A2 fails always\nat 27s cut c2 from broker')]) {
+          await open(page, source);
+          expect(await faults()).toEqual([]);
+        }
+      });
+    });
+  }
+}
