@@ -123,6 +123,10 @@ impl RunData {
         was_travelling != self.trail.travel().is_some()
     }
 
+    pub(crate) fn expect_manual_send(&mut self) {
+        self.trail.expect_manual_send();
+    }
+
     /// Advances the trail by real time. Returns true if the stage has to be rendered.
     pub(crate) fn advance_trail(&mut self, passed_ms: f64) -> bool {
         self.trail.advance(&self.session, passed_ms)

@@ -32,6 +32,8 @@ const MAX_STEP_MOVEMENTS: usize = 260;
 /// Longest real time for which the stage is behind a clock that runs at a fixed speed. A wave that
 /// cannot arrive in this time is not shown.
 const MAX_LAG_MS: f64 = 480.0;
+/// The same for a message that the user has sent: enough for its three legs, unhurried.
+const MANUAL_SEND_LAG_MS: f64 = 1_500.0;
 /// Real time that a wave needs beyond its motion: the frame that shows its arrival, and one spare.
 const ARRIVAL_MS: f64 = 32.0;
 /// Most waves that may wait at a fixed speed.
@@ -87,6 +89,9 @@ pub struct Trail {
     queue: VecDeque<(Wave, f64)>,
     /// Real time since the last jump.
     real_ms: f64,
+    /// Waves may take until this real time, even if that exceeds the usual lag.
+    relaxed_until_ms: f64,
+    expects_manual_send: bool,
     /// Recent movements that travelled at a fixed speed; it decays with real time.
     load: f64,
     travel: Option<Travel>,
@@ -111,6 +116,15 @@ impl Trail {
         }
     }
 
+    /// Gives the next waves the time to show a manual send from its producer to its consumer.
+    #[cfg_attr(
+        not(any(target_arch = "wasm32", test)),
+        expect(dead_code, reason = "used in the page")
+    )]
+    pub(crate) fn expect_manual_send(&mut self) {
+        self.expects_manual_send = true;
+    }
+
     /// Queues everything that moved since the last call. `index` is only called when single tokens
     /// travel, so a heavy run does not pay for indexing its facts.
     pub fn follow<I: std::ops::Deref<Target = FactIndex>>(
@@ -129,6 +143,9 @@ impl Trail {
         if movements == 0 {
             return;
         }
+        if std::mem::take(&mut self.expects_manual_send) {
+            self.relaxed_until_ms = self.real_ms + MANUAL_SEND_LAG_MS;
+        }
         let is_heavy = match pace {
             Pace::Step | Pace::Guided(_) => self.queue.len() + movements > MAX_STEP_MOVEMENTS,
             Pace::Fixed(speed) => {
@@ -144,7 +161,7 @@ impl Trail {
             return self.flow.record(new);
         }
         let due_ms = match pace {
-            Pace::Fixed(_) => self.real_ms + MAX_LAG_MS,
+            Pace::Fixed(_) => self.relaxed_until_ms.max(self.real_ms + MAX_LAG_MS),
             _ => f64::INFINITY,
         };
         let waves = waves(&Run::of(session, &index()), shown);
@@ -231,5 +248,42 @@ impl Trail {
     /// Whether animation frames are needed even though the clock may be stopped.
     pub fn is_active(&self) -> bool {
         self.travel.is_some() || !self.flow.is_empty()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the real time that the animation of one send and its delivery takes at normal speed.
+    fn journey_ms(is_manual: bool) -> f64 {
+        const FRAME_MS: f64 = 16.0;
+        const PAUSE_MS: f64 = 9_000.0;
+        let source = "topic t 1 queue\ngroup g reads t orderly, handles in 2s\n\
+            producer p selects by hash\nconsumer c in g\nat 5s p sends A1\n";
+        let program = lockstep_scenario::load(source).unwrap();
+        let mut session = Session::new(program.seed, program.model.clone(), program.journal());
+        session.run_until(4_999);
+
+        let mut trail = Trail::default();
+        trail.jump(&session);
+        if is_manual {
+            trail.expect_manual_send();
+        }
+        // The first frame after a pause includes the pause.
+        trail.advance(&session, PAUSE_MS);
+        session.run_until(5_016);
+        trail.follow(&session, || Box::new(FactIndex::of(session.facts())), Pace::Fixed(1.0));
+
+        while trail.travel().is_some() {
+            trail.advance(&session, FRAME_MS);
+        }
+        trail.real_ms - PAUSE_MS
+    }
+
+    #[test]
+    fn a_manual_send_is_not_hurried() {
+        assert!(journey_ms(false) <= 500.0);
+        assert!((3.0 * WAVE_MS..=MANUAL_SEND_LAG_MS).contains(&journey_ms(true)));
     }
 }

@@ -115,6 +115,9 @@ impl Root {
             Some(Ok(Edit::Act(commands))) => {
                 self.dispatch(Msg::Do(commands.into()));
                 self.play.animate_step();
+                if matches!(control, Control::Send { .. }) {
+                    self.play.core.write().expect_manual_send();
+                }
             }
             Some(Ok(Edit::Rewrite(source))) => {
                 self.handle_playground(playground::Request::Continue(source.into()));
