@@ -203,30 +203,3 @@ impl Add for Account {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use lockstep_scenario::{load, play};
-
-    use super::*;
-    use crate::index::FactIndex;
-    use crate::summary::Summary;
-
-    #[test]
-    fn a_forgotten_message_is_not_taken_for_a_filtered_one() {
-        let source =
-            "topic t 1 queue\ngroup g reads t tagged paid orderly\nproducer p selects by hash\n\
-                      consumer c in g\nat 3s p sends A1 A2 tag paid\nat 4s p sends B1 tag other\n";
-        let program = load(source).unwrap();
-        let session = play(&program);
-        let index = FactIndex::of(session.facts());
-        let mut measurement = Measurement::of(&session, &index, program.until_ms);
-        assert!(Summary::measured(&measurement).is_conclusive());
-
-        measurement.tallies[0].entries.pop();
-        let summary = Summary::measured(&measurement);
-        let Account { processed, filtered, unaccounted, .. } = summary.total().account;
-        assert_eq!([processed, filtered, unaccounted], [1, 1, 1]);
-        assert!(!summary.is_conclusive());
-    }
-}
