@@ -10,7 +10,7 @@
 //! - `&view=results`, `&tab=why`, `&select=q.4.0.1` and `&group=2` give what was on the screen.
 //! - `&view=playground` opens the run in the live playground.
 //! - `#course` names the course page, and `#playground` the playground's own scenario.
-//! - `#challenge=3` names a built-in challenge.
+//! - `#challenge=3` names a built-in challenge, and `#what-if=round-robin` a ready question.
 
 use std::rc::Rc;
 
@@ -120,9 +120,16 @@ impl Link {
         !is_embedded() && matches!(Self::written().trim_start_matches('#'), "" | COURSE)
     }
 
-    /// Whether the page's URL names the playground's own scenario, or a challenge.
+    /// Whether the page's URL names the playground's own scenario, a challenge or a ready question.
     pub(super) fn names_playground() -> bool {
-        Self::written().trim_start_matches('#') == PLAYGROUND || Self::challenge().is_some()
+        Self::written().trim_start_matches('#') == PLAYGROUND
+            || Self::challenge().is_some()
+            || Self::question().is_some()
+    }
+
+    /// Returns the ready question that the page's URL names, as written.
+    pub(super) fn question() -> Option<String> {
+        Self::written().strip_prefix("#what-if=").map(str::to_owned)
     }
 
     /// Returns the challenge that the page's URL names, as written.

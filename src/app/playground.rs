@@ -13,6 +13,7 @@ use super::Root;
 use crate::i18n::panel::new_scenario;
 use crate::i18n::Locale;
 use crate::state::actions::LastAction;
+use crate::state::focus_view::Screen;
 use crate::state::history::{History, Version};
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Against, Msg, Start, Tab};
@@ -21,7 +22,9 @@ use crate::state::recent;
 use crate::state::storage::title_of;
 
 pub(super) struct PlaygroundState {
-    history: History,
+    pub(super) history: History,
+    /// Whether Setup or Results was opened from the live playground, to which it leads back.
+    pub(super) returns_to_live: bool,
     pub(super) shows_setup: bool,
     pub(super) shows_requests: bool,
     /// The source that was last added to the recent scenarios from here.
@@ -35,6 +38,7 @@ impl PlaygroundState {
     pub fn new(send: Callback<Request>) -> Self {
         Self {
             history: History::default(),
+            returns_to_live: false,
             shows_setup: false,
             shows_requests: false,
             recorded: None,
@@ -57,6 +61,7 @@ impl Root {
             shows_setup: state.shows_setup,
             shows_results: self.state.shows_results,
             shows_requests: state.shows_requests,
+            returns_to_live: state.returns_to_live && self.live.is_some(),
             can_undo: state.history.can_undo(),
             can_redo: state.history.can_redo(),
             keeps_input: state.opened.as_ref().is_some_and(|s| Rc::ptr_eq(s, &self.play.scenario)),
@@ -120,11 +125,21 @@ impl Root {
         let (text, now_ms) = (self.play.text(), self.play.now());
         match request {
             Request::ShowSetup => {
+                self.playground.returns_to_live |= self.shows_live();
                 self.require_workbench();
                 self.playground.shows_setup = true;
                 self.state.act(Msg::OpenTab(Tab::Scenario));
             }
-            Request::ShowResults(is_shown) => self.show_results(is_shown),
+            Request::ShowResults(is_shown) => {
+                self.playground.returns_to_live |= self.shows_live();
+                self.show_results(is_shown);
+                if !is_shown
+                    && self.playground_context().returns_to_live
+                    && self.comparison.is_none()
+                {
+                    self.set_screen(Screen::Focus);
+                }
+            }
             Request::ShowRequests(is_shown) => self.playground.shows_requests = is_shown,
             Request::Open(new) if load(&new).is_err() => {
                 (self.state.offered, self.playground.shows_setup) = (Some(new), false);
@@ -170,7 +185,8 @@ impl Root {
     /// added in the same way.
     fn add_to_recent(&mut self, earlier: Option<&Rc<str>>) {
         let text = self.play.text();
-        if self.play.scenario.lesson_id().is_some() || earlier == Some(&text) {
+        let is_lesson = self.play.scenario.lesson_id().is_some() && !self.play.is_live();
+        if is_lesson || earlier == Some(&text) {
             return;
         }
         let recorded = self.playground.recorded.replace(Rc::clone(&text));

@@ -44,7 +44,13 @@ impl Root {
         link.push_str(&self.panel_parameters());
         let (link, title) = (AttrValue::from(link), self.own_title());
         copy_then(&link.clone(), move |is_copied| {
-            arrived.set(Some(Shared { link, embed_code, title, is_copied }));
+            arrived.set(Some(Shared {
+                link,
+                embed_code,
+                title,
+                is_copied,
+                was_shown: Cell::new(false),
+            }));
             on.emit(Msg::Share);
         });
     }

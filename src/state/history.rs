@@ -3,16 +3,26 @@
 use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// The number of changes that can be undone.
 const MAX_STEPS: usize = 200;
 
 /// A version of the source to return to.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Version {
+    #[serde(serialize_with = "serialize_text", deserialize_with = "deserialize_text")]
     pub text: Rc<str>,
     /// The time to return to if the change restarted the run; otherwise the clock stays.
     pub at_ms: Option<Ms>,
+}
+
+fn serialize_text<S: Serializer>(text: &str, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(text)
+}
+
+fn deserialize_text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Rc<str>, D::Error> {
+    String::deserialize(deserializer).map(Rc::from)
 }
 
 /// The versions before and after the current one.
@@ -23,6 +33,15 @@ pub(crate) struct History {
 }
 
 impl History {
+    pub fn with_past(past: Vec<Version>) -> Self {
+        Self { past, future: Vec::new() }
+    }
+
+    /// Returns the versions that can be restored, oldest first.
+    pub fn past(&self) -> &[Version] {
+        &self.past
+    }
+
     /// Records the version that a change has replaced, and discards what could be redone.
     pub fn record(&mut self, replaced: Version) {
         if self.past.len() == MAX_STEPS {

@@ -11,7 +11,8 @@ pub(crate) mod focus_view;
 #[cfg(target_arch = "wasm32")]
 pub mod frame;
 pub mod guide;
-#[cfg(any(test, target_arch = "wasm32"))]
+#[cfg(any(test, target_arch = "wasm32", fuzzing))]
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
 pub(crate) mod history;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod job;

@@ -34,6 +34,8 @@ pub(crate) struct Playground {
     pub shows_results: bool,
     /// Whether the Log tab shows the sequence diagram.
     pub shows_requests: bool,
+    /// Whether the workbench only shows Setup or Results for the live playground.
+    pub returns_to_live: bool,
     pub can_undo: bool,
     pub can_redo: bool,
     /// Whether the open scenario came from a [`Request`] or an undo, which keep unapplied input.

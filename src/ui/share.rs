@@ -1,5 +1,6 @@
 //! The card that opens after Share: the result of copying the link, the title and the embed code.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
@@ -24,6 +25,8 @@ pub(crate) struct Shared {
     pub title: Option<AttrValue>,
     /// Whether the link is in the clipboard.
     pub is_copied: bool,
+    /// Another screen mounts the card again, and must not reopen it.
+    pub was_shown: Cell<bool>,
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -37,8 +40,10 @@ pub(crate) struct Props {
 pub(crate) fn ShareCard(props: &Props) -> Html {
     let (shared, texts) = (&props.shared, EmbedText(props.locale));
     let card = use_node_ref();
-    use_effect_with(card.clone(), |card| {
-        let listener = card.cast::<HtmlElement>().map(open);
+    let result = Rc::clone(shared);
+    use_effect_with(card.clone(), move |card| {
+        let is_new = !result.was_shown.replace(true);
+        let listener = card.cast::<HtmlElement>().filter(|_| is_new).map(open);
         move || drop(listener)
     });
     let send = use_playground().send;

@@ -14,37 +14,31 @@ use crate::state::focus_view::Screen;
 use crate::state::history::Version;
 use crate::state::lesson::answers::Answers;
 use crate::state::lesson::resume::ResumePoint;
-use crate::state::lesson::stops::Stop;
 use crate::state::live::context::Task;
-use crate::state::live::{Challenge, STARTER, STARTER_READY_MS};
+use crate::state::live::{Challenge, Origin, SavedRun, STARTER, STARTER_READY_MS};
 use crate::state::msg::{Msg, Start};
 use crate::state::storage::title_of;
-use crate::state::teaching::slides::Slide;
 
 /// Session storage key of a teacher's challenge without the user's actions, which the address mixes
 /// into its source.
 const OWN_CHALLENGE: &str = "lockstep.challenge";
-
-/// The position in a lesson or a presentation from which the playground was opened.
-pub(super) struct Origin {
-    version: Version,
-    given: Rc<Answers>,
-    stop: Stop,
-    slide: Option<Slide>,
-    pub slide_number: Option<usize>,
-}
 
 impl Root {
     /// Opens the playground with its own scenario, or with the challenge that the address names.
     pub(in crate::app) fn open_playground(&mut self) {
         let entry = if Link::names_playground() { Entry::Same } else { Entry::New };
         let name = Link::challenge();
+        let question = Link::question();
         match name.as_ref().and_then(|name| Challenge::built_in(name.parse().ok()?)) {
             Some(challenge) => self.open_live(&challenge.source, challenge.start_ms, None, entry),
             None => {
                 self.open_live(STARTER, STARTER_READY_MS, None, entry);
                 let error = name.map(|name| ChallengeText(self.settings.locale).unknown(&name));
                 self.live.iter_mut().for_each(|live| live.shared.error.clone_from(&error));
+                match question {
+                    Some(id) => self.ask_by_id(id),
+                    None => self.offer_last_run(),
+                }
             }
         }
     }
@@ -84,11 +78,12 @@ impl Root {
     }
 
     /// Starts an experiment whose script and Reset are `start`.
-    fn begin_live(&mut self, start: Version, origin: Option<Origin>) {
+    pub(super) fn begin_live(&mut self, start: Version, origin: Option<Origin>) {
         let challenge = Challenge::read(&start.text);
         if challenge.as_ref().is_some_and(|challenge| challenge.number.is_none()) {
             write_for_tab(OWN_CHALLENGE, &start.text);
         }
+        SavedRun::begin_visit();
         let mut live = LiveState::new(start, origin, &self.chunk.send);
         live.shared.task = challenge.map(|challenge| Task::Challenge(challenge.into()));
         self.live = Some(Box::new(live));
@@ -106,9 +101,10 @@ impl Root {
     /// Continues the open run in the playground, unless that is open.
     pub(in crate::app) fn start_live(&mut self) {
         let text = self.play.text();
+        self.follow_scenario();
         // The workbench may have replaced the scenario.
         self.live.take_if(|live| title_of(&live.start.text) != title_of(&text));
-        if self.live.is_none() {
+        if self.live.is_none() && !self.restore_live() {
             let has_steps = !self.play.scenario.program.beats.is_empty() && !self.is_welcoming();
             let has_origin = has_steps && !self.play.is_live() || self.state.presenting;
             let origin = has_origin.then(|| self.origin());
@@ -155,7 +151,7 @@ impl Root {
         let position = self.state.presenting.then(|| self.position());
         Origin {
             version: self.version(),
-            given: Rc::clone(&self.play.given),
+            answers: self.play.given.print(),
             stop: self.current_stop(),
             slide: position.as_ref().map(|position| position.slides[position.slide]),
             slide_number: position.map(|position| position.number()),
@@ -172,7 +168,10 @@ impl Root {
         let Version { text, at_ms } = origin.version;
         self.run("", &text, at_ms.map(Start::Instant));
         self.play.core_of(Side::First).write().end_animation();
-        self.play.given = origin.given;
+        self.play.given = Rc::new(Answers::parse(&origin.answers));
+        if origin.slide.is_some() && !self.state.presenting {
+            self.dispatch(Msg::Present(true));
+        }
         self.visit(origin.stop);
         self.teaching.visited = origin.slide.map(|slide| (self.play.run, slide));
         self.update_url(Entry::New, at_ms);
@@ -182,7 +181,11 @@ impl Root {
     fn resume_lesson(&mut self) {
         let Some(id) = self.play.scenario.lesson_id().map(Rc::<str>::from) else { return };
         match ResumePoint::load().filter(|point| *point.place.lesson.id == *id) {
-            Some(point) => self.fetch_point(point, false),
+            Some(point) => {
+                // The playground's address would open the lesson in the playground again.
+                Link::show(&id);
+                self.fetch_point(point, false);
+            }
             None => drop(self.dispatch(Msg::OpenScenario(id))),
         }
     }

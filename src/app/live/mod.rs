@@ -2,6 +2,7 @@
 //! reaches this code only through the chunk's table.
 
 mod entry;
+mod runs;
 
 use std::rc::Rc;
 
@@ -17,13 +18,15 @@ use crate::i18n::Locale;
 use crate::platform::real_time;
 use crate::state::frame::Frame;
 use crate::state::history::Version;
-use crate::state::live::context::{Live, Request};
-use crate::state::live::{Control, Edit, Experiment, Observed, Present};
+use crate::state::lesson::stops::Stop;
+use crate::state::live::context::{Live, Notice, Request};
+use crate::state::live::{
+    Addition, Control, Conversion, Edit, Experiment, Observed, Origin, Present,
+};
 use crate::state::msg::Msg;
 use crate::state::playground;
 use crate::state::slice::{Slice, SLICE_MS};
 use crate::ui::focus_view::LivePage;
-use entry::Origin;
 
 /// The time between two reports during playback, in real ms. While tokens travel, a report waits
 /// for them for up to the longer time.
@@ -36,7 +39,15 @@ pub(super) struct LiveState {
     experiment: Experiment,
     /// The run and time to which Reset returns.
     start: Version,
+    /// The same for the scenario on the other side of a ready question.
+    other_start: Option<Version>,
     origin: Option<Origin>,
+    /// The source that was last stored.
+    saved_text: Rc<str>,
+    /// Whether the user has used a control on this run.
+    has_own_changes: bool,
+    /// A notice, and the source that it is about.
+    notice: Option<(Notice, Rc<str>)>,
     shared: Live,
     /// The run's generation, the time and the language of the last complete report.
     reported: Option<(u32, Ms, Locale)>,
@@ -57,7 +68,11 @@ impl LiveState {
                 ..Live::default()
             },
             start,
+            other_start: None,
             origin,
+            saved_text: Rc::default(),
+            has_own_changes: false,
+            notice: None,
             reported: None,
             reported_real_ms: 0.0,
             reported_choice: (0, None),
@@ -95,12 +110,16 @@ impl Root {
         match request {
             Request::Use(control) if self.play.is_seeking() => live.waiting.push(control),
             Request::Use(control) => self.use_control(&control),
+            Request::Ask(question) => self.ask(question),
+            Request::ContinueLastRun => self.continue_last_run(),
+            Request::DismissNotice => live.notice = None,
             Request::SetDelay(level) => live.shared.delay_level = level,
             Request::SetSpeed(speed) => self.play.clock.set_speed(speed),
             Request::SkipWait => self.skip_wait(),
             Request::ShowWhy(is_shown) => self.show_why(is_shown),
             Request::Reset => {
                 live.shared.skipped.clear();
+                live.has_own_changes = false;
                 let (start, replaced) = (live.start.clone(), self.version());
                 self.play.clock.set_playing(false);
                 self.reopen(&start);
@@ -115,12 +134,12 @@ impl Root {
             Some(Ok(Edit::Act(commands))) => {
                 self.dispatch(Msg::Do(commands.into()));
                 self.play.animate_step();
-                if matches!(control, Control::Send { .. }) {
+                if matches!(control, Control::Send { .. } | Control::SendFrom { .. }) {
                     self.play.core.write().expect_manual_send();
                 }
             }
             Some(Ok(Edit::Rewrite(source))) => {
-                self.handle_playground(playground::Request::Continue(source.into()));
+                self.rewrite(control, source);
                 self.watch();
             }
             Some(Err(error)) => {
@@ -131,18 +150,64 @@ impl Root {
         }
     }
 
+    /// Continues with the source that a control has produced.
+    fn rewrite(&mut self, control: &Control, source: String) {
+        let notice = self.notice_of(control);
+        self.handle_playground(playground::Request::Continue(source.into()));
+
+        if let Some(live) = &mut self.live {
+            live.has_own_changes = true;
+        }
+        if let Some(notice) = notice {
+            self.notify(notice);
+        }
+        if *control == Control::Add(Addition::Group) {
+            let declared = self.play.scenario.program.commands.iter().filter(|planned| {
+                planned.at_ms == 0 && matches!(planned.command, Command::CreateGroup { .. })
+            });
+            self.state.group = declared.count() - 1;
+        }
+    }
+
+    /// Returns what the user has to be told about a control that is about to rewrite the source.
+    fn notice_of(&self, control: &Control) -> Option<Notice> {
+        match control {
+            Control::Clients(clients) => {
+                let conversion = Conversion::of(&self.play.text(), *clients).ok()?;
+                let core = self.play.core.read();
+                let differences = conversion.differences(&core.session.world().shared.names);
+                (!differences.is_empty()).then_some(Notice::NotCarriedOver(differences))
+            }
+            Control::Traffic(_) => {
+                let marks = &self.live.as_ref()?.shared.report.marks;
+                let last = marks.iter().rfind(|mark| !mark.is_scripted)?;
+                (last.at_ms > self.play.now() + 1).then_some(Notice::FutureReplaced)
+            }
+            _ => None,
+        }
+    }
+
+    /// Shows a notice until the run changes.
+    fn notify(&mut self, notice: Notice) {
+        if let Some(live) = &mut self.live {
+            live.notice = Some((notice, self.play.text()));
+        }
+    }
+
     /// Runs an action of the focus view, which opens the playground if it is not open.
     pub(super) fn act_live(&mut self, commands: &[Command]) {
         self.start_live();
         let now_ms = self.play.now();
         if let Some(live) = &mut self.live {
             live.shared.skipped.retain(|skipped| skipped.end <= now_ms);
+            live.has_own_changes = true;
         }
         let replaced = self.with_present(|live, now| live.experiment.replace_future(now, commands));
         match replaced.flatten() {
             Some((source, at_ms)) => {
                 self.play.clock.set_now((at_ms - 1) as f64);
                 self.reopen(&Version { text: source.into(), at_ms: None });
+                self.notify(Notice::FutureReplaced);
             }
             None => self.run_manual_action(Side::First, commands),
         }
@@ -198,6 +263,7 @@ impl Root {
         if self.play.is_seeking() {
             return false;
         }
+        self.save_live();
         if self.play.core.read().session.event() == 0 {
             // Before its declarations have run, a scenario has nothing to act on.
             self.play.runs(|runs| runs.seek_time(0));
@@ -254,8 +320,18 @@ impl Root {
     pub(super) fn live_page(&self, calm: &Rc<Frame>) -> Html {
         let Some(live) = &self.live else { return Html::default() };
         let can_leave = live.origin.is_some() || self.play.scenario.lesson_id().is_some();
+        let notice = live.notice.as_ref().filter(|(_, text)| *text == self.play.text());
+        let has_steps = !self.play.scenario.program.beats.is_empty() && !self.is_challenge();
+        let context = Live {
+            can_leave,
+            notice: notice.map(|(notice, _)| notice.clone()),
+            lesson_stop: has_steps
+                .then(|| live.origin.as_ref().map_or(Stop::Outcome, |origin| origin.stop)),
+            ..live.shared.clone()
+        };
+
         html! {
-            <ContextProvider<Live> context={Live { can_leave, ..live.shared.clone() }}>
+            <ContextProvider<Live> {context}>
                 <LivePage frame={self.frame.clone()} calm={calm.clone()} on={self.on.clone()} />
             </ContextProvider<Live>>
         }

@@ -23,7 +23,7 @@ pub mod scenario;
 pub(crate) mod search;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod solved;
-#[cfg(any(target_arch = "wasm32", test))]
+#[cfg(any(target_arch = "wasm32", test, fuzzing))]
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
 pub(crate) mod stops;
 #[cfg(any(target_arch = "wasm32", test))]

@@ -2,12 +2,13 @@
 
 use lockstep_scenario::Program;
 use lockstep_sim::base::ids::Ms;
+use serde::{Deserialize, Serialize};
 
 use super::answers::Answers;
 use crate::state::teaching::slides::{slides, SlideKind};
 
 /// The content of the caption area. Numbers are indices into the lesson's steps or questions.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Stop {
     /// The lesson's opening question.
     #[default]

@@ -2,23 +2,21 @@
 
 use lockstep_analysis::explain::Run;
 use lockstep_scenario::{PlaygroundControl, Setup, SetupItem, SetupKey};
-use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, Ms, ProducerId, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::model::Blocking;
+use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::command::{Command, Label};
 use lockstep_sim::protocol::fact::StopKind;
+use lockstep_sim::protocol::pop::{GrpcKind, SimpleMode};
 use lockstep_sim::runtime::names::TopicUse;
-use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 use lockstep_view::actions::Draft;
-use lockstep_view::stage::hue;
 
-use super::actions::Journal;
-use super::Allowed;
+use super::orders::Orders;
+use super::{Allowed, Clients, Order, Remedy};
 
-/// The number of send buttons.
-const MAX_ORDERS: usize = 3;
 /// The steppers end at these values. Setup allows more.
 pub(crate) const MAX_QUEUES: u16 = 16;
 pub(crate) const MAX_CONSUMERS: usize = 12;
@@ -26,29 +24,28 @@ pub(crate) const MAX_CONSUMERS: usize = 12;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Board {
     pub allowed: Allowed,
-    /// The producer of the send buttons.
+    /// The producer of new orders and of the traffic.
     pub producer: Option<ProducerId>,
+    /// The orders that have a send button, by producer.
     pub orders: Vec<Order>,
+    /// The orders that only a producer's card offers.
+    pub other_orders: Vec<Order>,
     /// The series that "New order" starts.
     pub new_order: Option<String>,
     /// The delay of each level; empty if the next message cannot be delayed.
     pub delays_ms: Vec<Ms>,
     /// Messages per second; 0 without traffic, and `None` without a producer.
     pub traffic: Option<u32>,
+    /// The most messages per second that the shown consumer group can process.
+    pub capacity: Option<f64>,
     /// The queue count of the shown topic.
     pub queues: Option<u16>,
     pub consumers: usize,
     /// `None` unless the consumer group has a listener type to choose.
     pub listener: Option<ListenerKind>,
-}
-
-/// A message group with a send button.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Order {
-    /// The message that the button sends.
-    pub next: Label,
-    pub hue: u8,
-    pub producer: Option<ProducerId>,
+    /// `None` if the scenario mixes them.
+    pub clients: Option<Clients>,
+    pub remedy: Option<Remedy>,
 }
 
 impl Board {
@@ -60,75 +57,92 @@ impl Board {
         topic: Option<TopicId>,
         allowed: Allowed,
     ) -> Self {
-        let (world, names) = (run.world, &run.world.shared.names);
+        let world = run.world;
+        let names = &world.shared.names;
         let draft = Draft::new(run, None);
-        let (orders, unused) = orders(run);
-        let letters = ('A'..='Z').map(String::from).filter(|name| names.series(name).is_none());
-        let is_sendable = |series: &String| send(run, series, 0).is_some();
+        let topic = topic_of(world, group, topic).map(|topic| &names.topics[topic.index()]);
         let traffic = setup.and_then(|setup| setup.traffic_after(world.now_ms()));
-        let config = names.groups.get(group.index());
-        let has_listener = |name: &str| {
-            let item = SetupItem::Group(name.to_owned());
-            let is_grpc = world.clients.iter().any(|p| p.group() == group && p.grpc().is_some());
-            allowed.has(PlaygroundControl::Listener)
-                && !is_grpc
-                && setup.is_some_and(|setup| setup.field(&item, SetupKey::Listener).is_some())
-        };
+
+        let mut orders = if draft.is_some() { Orders::of(run) } else { Orders::default() };
+        if !allowed.has(PlaygroundControl::Send) {
+            orders.with_button.clear();
+        }
+
+        let has_listener =
+            names.groups.get(group.index()).zip(setup).is_some_and(|(group, setup)| {
+                setup.field(&SetupItem::Group(group.name.clone()), SetupKey::Listener).is_some()
+            });
         let can_delay = allowed.has(PlaygroundControl::Delay)
             && draft.as_ref().is_some_and(|draft| draft.may_wait(run));
         let broker = world.brokers.first().filter(|_| can_delay);
+
         Self {
             producer: draft.as_ref().and_then(|draft| names.producer(&draft.producer)),
-            orders: if draft.is_some() && allowed.has(PlaygroundControl::Send) {
-                orders
-            } else {
-                Vec::new()
-            },
-            new_order: unused.into_iter().chain(letters).next().filter(is_sendable),
+            orders: orders.with_button,
+            other_orders: orders.without_button,
+            new_order: orders.unused,
             delays_ms: broker
                 .map_or_else(Vec::new, |broker| broker.delay.table.delays_ms().to_vec()),
             traffic: draft
                 .filter(|_| allowed.has(PlaygroundControl::Traffic))
                 .map(|_| traffic.map_or(0, |(_, traffic)| traffic.per_second)),
-            queues: topic_of(world, group, topic)
-                .map(|topic| names.topics[topic.index()].write_queues),
+            capacity: topic.and_then(|topic| capacity(world, group, topic.read_queues)),
+            queues: topic.map(|topic| topic.write_queues),
             consumers: consumers(world, group).filter(|(_, status)| is_counted(*status)).count(),
-            listener: config.filter(|group| has_listener(&group.name)).map(|group| group.listener),
+            listener: delivery(world, group)
+                .filter(|_| has_listener && allowed.has(PlaygroundControl::Listener)),
+            clients: setup.and_then(Clients::of),
+            remedy: Remedy::of(run),
             allowed,
         }
     }
 }
 
-/// Returns the orders that get a button, and the declared series that remain unused. The message
-/// groups that were started last come first.
-fn orders(run: &Run<'_>) -> (Vec<Order>, Vec<String>) {
-    let names = &run.world.shared.names;
-    let mut series: Vec<&str> = Vec::new();
-    for label in sent_labels(run.journal) {
-        if !series.contains(&label.series.as_str()) {
-            series.push(&label.series);
-        }
+/// Returns whether a group consumes in order. For gRPC consumers, that is a setting on the broker.
+fn delivery(world: &World, group: GroupId) -> Option<ListenerKind> {
+    let config = world.shared.names.groups.get(group.index())?;
+    let is_grpc = world.clients.iter().any(|one| one.group() == group && one.grpc().is_some());
+
+    Some(if !is_grpc {
+        config.listener
+    } else if config.pop.orderly {
+        ListenerKind::Orderly
+    } else {
+        ListenerKind::Concurrent
+    })
+}
+
+/// Returns the most messages per second that a group's running consumers can process. It is `None`
+/// where it depends on the message groups, or on the user's own calls.
+fn capacity(world: &World, group: GroupId, queues_per_broker: u16) -> Option<f64> {
+    let names = &world.shared.names;
+    let config = names.groups.get(group.index())?;
+    let mean_ms = (config.handle_ms.0 + config.handle_ms.1) as f64 / 2.0;
+    let is_by_group =
+        config.pop.accelerator || world.shared.model.blocking == Blocking::MessageGroup;
+    if mean_ms <= 0.0 || is_by_group || names.group_broadcasts(group) {
+        return None;
     }
-    let declared = run.journal.iter().filter_map(|(_, command)| match command {
-        Command::NameMessageGroup { series, .. } => Some(series.as_str()),
-        _ => None,
-    });
-    let unused: Vec<&str> = declared.filter(|name| !series.contains(name)).collect();
-    let mut unused = unused.into_iter();
-    series.drain(..series.len().saturating_sub(MAX_ORDERS));
-    series.extend(unused.by_ref().take(MAX_ORDERS - series.len()));
-    series.order();
-    let order = |series: &str| {
-        let sent = sent_labels(run.journal).filter(|label| label.series == series);
-        let number = sent.map(|label| label.number).max().map_or(1, |last| last.saturating_add(1));
-        // A series that has no id yet gets the colour of its letter.
-        let of_letter = || series.bytes().next().map_or(0, |letter| letter.wrapping_sub(b'A') % 8);
-        let hue = names.series(series).map_or_else(of_letter, |id| hue(names, id));
-        let draft = Draft::new(run, names.series(series).map(Subject::MessageGroup));
-        let producer = draft.and_then(|draft| names.producer(&draft.producer));
-        Order { next: Label { series: series.to_owned(), number }, hue, producer }
-    };
-    (series.into_iter().map(order).collect(), unused.map(str::to_owned).collect())
+
+    let queues = usize::from(queues_per_broker) * names.master_count();
+    let running =
+        world.clients.iter().filter(|one| one.group() == group && one.status() == Status::Running);
+    let mut threads = 0;
+    for (index, process) in running.enumerate() {
+        threads += usize::from(match process {
+            Process::Classic(_) if index >= queues => 0,
+            Process::Classic(client) => client.threads,
+            Process::Grpc(client) if client.kind == GrpcKind::Simple(SimpleMode::Scripted) => {
+                return None
+            }
+            Process::Grpc(client) => client.threads,
+        });
+    }
+
+    if delivery(world, group)? == ListenerKind::Orderly {
+        threads = threads.min(queues);
+    }
+    Some(threads as f64 * 1_000.0 / mean_ms)
 }
 
 /// Returns the labels of the messages that a command sends one by one.
@@ -139,17 +153,6 @@ pub(super) fn labels(command: &Command) -> impl Iterator<Item = &Label> {
         _ => &[],
     };
     messages.iter().map(|message| &message.label)
-}
-
-fn sent_labels(journal: &Journal) -> impl Iterator<Item = &Label> {
-    journal.iter().flat_map(|(_, command)| labels(command))
-}
-
-/// Returns the commands that send the next message of a series, like the last one of that series.
-pub(super) fn send(run: &Run<'_>, series: &str, delay_level: u8) -> Option<Vec<Command>> {
-    let about = run.world.shared.names.series(series).map(Subject::MessageGroup);
-    let (series, delay) = (series.to_owned(), delay_level.to_string());
-    Draft { series, delay, ..Draft::new(run, about)? }.commands(run).ok()
 }
 
 /// Returns the chosen topic, or else the first that a consumer group reads.

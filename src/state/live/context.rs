@@ -7,7 +7,8 @@ use lockstep_scenario::Text;
 use lockstep_sim::base::ids::Ms;
 use yew::prelude::*;
 
-use super::{Challenge, Control, Report, Why};
+use super::{Challenge, Control, Difference, Question, Report, Why};
+use crate::state::lesson::stops::Stop;
 
 /// A request to the app.
 #[derive(Clone, Debug, PartialEq)]
@@ -23,6 +24,19 @@ pub(crate) enum Request {
     Reset,
     /// Returns to the lesson or slide.
     Leave,
+    /// Plays a ready question in place of the run.
+    Ask(Question),
+    ContinueLastRun,
+    DismissNotice,
+}
+
+/// Something that the user should know about the run, until it next changes.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Notice {
+    NotCarriedOver(Vec<Difference>),
+    FutureReplaced,
+    LastRun,
+    UnknownQuestion(String),
 }
 
 /// Something to do, which a bar above the diagram states.
@@ -43,6 +57,9 @@ pub(crate) struct Live {
     pub skipped: Vec<Range<Ms>>,
     /// The reason why the last control had no effect.
     pub error: Option<String>,
+    pub notice: Option<Notice>,
+    /// The stop of the lesson that the run continues.
+    pub lesson_stop: Option<Stop>,
     pub delay_level: u8,
     /// Whether there is a lesson or slide to return to.
     pub can_leave: bool,

@@ -2,21 +2,20 @@
 
 use lockstep_analysis::explain::{reason, Run};
 use lockstep_scenario::{
-    set_traffic, PlaygroundControl, Setup, SetupEdit, SetupError, SetupField, SetupItem, SetupKey,
-    Traffic,
+    set_traffic, PlaygroundControl, Setup, SetupEdit, SetupError, SetupItem, SetupKey, Traffic,
 };
-use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId, TopicId};
+use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId, ProducerId, TopicId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::command::{Attempts, Command, HandlerRule, Label};
 use lockstep_sim::protocol::fact::StopKind;
-use lockstep_sim::protocol::pop::PopCommand;
+use lockstep_sim::protocol::pop::{GrpcKind, PopCommand};
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 use lockstep_view::actions::{available_actions, ActionCategory, ActionTarget, Draft};
 
 use super::actions::{source_with, Script};
-use super::board;
+use super::{board, orders, Addition, Clients, Conversion, SendStyle};
 
 /// The least processing time of a slow message.
 const SLOW_MS: Ms = 10_000;
@@ -30,6 +29,17 @@ pub(crate) enum Control {
         series: String,
         delay_level: u8,
     },
+    /// Sends the next message of a series from a particular producer.
+    SendFrom {
+        producer: ProducerId,
+        series: String,
+        style: SendStyle,
+    },
+    /// Runs an action of a card.
+    Do(Command),
+    Add(Addition),
+    /// Replays the run with the other clients.
+    Clients(Clients),
     /// Sets the continuous traffic, in messages per second.
     Traffic(u32),
     Queues(u16),
@@ -102,7 +112,15 @@ impl Situation<'_> {
     pub(super) fn resolve(&self, control: &Control) -> Resolved {
         let world = self.run.world;
         let commands = match control {
-            Control::Send { series, delay_level } => board::send(&self.run, series, *delay_level),
+            Control::Send { series, delay_level } => {
+                orders::send(&self.run, None, series, SendStyle::Level(*delay_level))
+            }
+            Control::SendFrom { producer, series, style } => {
+                orders::send(&self.run, Some(*producer), series, *style)
+            }
+            Control::Do(command) => Some(vec![command.clone()]),
+            Control::Add(addition) => return self.add(*addition),
+            Control::Clients(clients) => return self.switch_to(*clients),
             Control::Traffic(per_second) => return self.traffic(*per_second),
             Control::Queues(count) => board::topic_of(world, self.group, self.topic).map(|topic| {
                 let name = world.shared.names.topics[topic.index()].name.clone();
@@ -151,6 +169,20 @@ impl Situation<'_> {
     fn add_consumer(&self) -> Option<Command> {
         let names = &self.run.world.shared.names;
         let members = || board::consumers(self.run.world, self.group);
+        if members().next().is_none() {
+            let group = names.groups.get(self.group.index())?.name.clone();
+            let name = self.free_name("c", 1);
+            return Some(match Clients::of(&Setup::read(self.text)?) {
+                Some(Clients::Grpc) => Command::Pop(PopCommand::Start {
+                    name,
+                    group,
+                    kind: GrpcKind::Push,
+                    threads: None,
+                }),
+                _ => Command::StartConsumer { name, group, threads: None },
+            });
+        }
+
         let removed = members().rfind(|(_, status)| *status == Status::Ended(StopKind::Clean));
         match removed {
             Some((name, _)) => self.start(names.client(name)?, ActionCategory::Mend),
@@ -167,10 +199,30 @@ impl Situation<'_> {
         Ok((Edit::Rewrite(text), (per_second == 0).then_some(Change::TrafficStopped)))
     }
 
-    fn set(&self, item: &SetupItem, key: SetupKey, value: &str) -> Resolved {
+    fn switch_to(&self, clients: Clients) -> Resolved {
+        let text = Conversion::of(self.text, clients)?.text;
+        let old = clients.other().consumer().to_owned();
+        let new = clients.consumer().to_owned();
+        Ok((Edit::Rewrite(text), Some(Change::Setting { key: SetupKey::Client, old, new })))
+    }
+
+    pub(super) fn set(&self, item: &SetupItem, key: SetupKey, value: &str) -> Resolved {
         let setup = Setup::read(self.text).ok_or(SetupError::NotFound)?;
-        let old = setup.field(item, key).ok_or(SetupError::NotFound)?.value.clone();
-        let text = SetupEdit::Set(item.clone(), key, value.to_owned()).apply(self.text)?;
+        let mut old = setup.field(item, key).ok_or(SetupError::NotFound)?.value.clone();
+        let mut text = SetupEdit::Set(item.clone(), key, value.to_owned()).apply(self.text)?;
+
+        // A gRPC consumer has no listener type. The broker's setting for its group decides.
+        let client = setup.field(item, SetupKey::Client);
+        let is_grpc =
+            client.is_some_and(|client| Clients::of_consumer(&client.value) == Clients::Grpc);
+        if key == SetupKey::Listener && is_grpc {
+            let (setting, before) =
+                if value == "concurrent" { ("off", "orderly") } else { ("on", "concurrent") };
+            text = SetupEdit::Set(item.clone(), SetupKey::ConsumeOrderly, setting.to_owned())
+                .apply(&text)?;
+            before.clone_into(&mut old);
+        }
+
         Ok((Edit::Rewrite(text), Some(Change::Setting { key, old, new: value.to_owned() })))
     }
 
@@ -255,18 +307,4 @@ impl Behaviour {
 
 pub(super) fn is_failure(outcome: Outcome) -> bool {
     !matches!(outcome, Outcome::Success | Outcome::Commit)
-}
-
-/// Returns the values that a card offers for a setting, which include its present value.
-pub(crate) fn setting_values(field: &SetupField) -> Vec<String> {
-    let mut values = match field.key {
-        // -1 is the push consumer's default. A gRPC group would never deliver with it.
-        SetupKey::MaxReconsumeTimes => ["-1", "0", "1", "3", "5", "16"].map(String::from).to_vec(),
-        SetupKey::RetryMaxTimes => ["0", "1", "3", "5", "16"].map(String::from).to_vec(),
-        _ => field.choices.clone(),
-    };
-    if !values.contains(&field.value) {
-        values.push(field.value.clone());
-    }
-    values
 }

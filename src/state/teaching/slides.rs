@@ -3,12 +3,13 @@
 use lockstep_scenario::{Program, Text};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
+use serde::{Deserialize, Serialize};
 
 use super::track::{Item, NoteTarget};
 use crate::state::lesson::answers::Answers;
 
 /// What a slide shows. Numbers are indices into the lesson's steps, questions or goals.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SlideKind {
     /// The start of the run.
     Intro,
@@ -53,7 +54,7 @@ impl SlideKind {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Slide {
     pub kind: SlideKind,
     pub at_ms: Ms,

@@ -141,7 +141,7 @@ fn name(speaker: &Speaker<'_>, on: ActionTarget) -> String {
 }
 
 /// Calls `look` with the run at the current playback time.
-fn with_run<T>(frame: &Frame, look: impl FnOnce(&Run<'_>, &RunData, Ms) -> T) -> T {
+pub(crate) fn with_run<T>(frame: &Frame, look: impl FnOnce(&Run<'_>, &RunData, Ms) -> T) -> T {
     let core = frame.core.read();
     let now_ms = core.now_ms.get();
     let world = core.world_at(now_ms);
@@ -151,7 +151,7 @@ fn with_run<T>(frame: &Frame, look: impl FnOnce(&Run<'_>, &RunData, Ms) -> T) ->
 }
 
 /// Returns the consumer group shown on the stage.
-fn group(frame: &Frame) -> Option<GroupId> {
+pub(crate) fn group(frame: &Frame) -> Option<GroupId> {
     frame.stage.group.as_ref().map(|group| GroupId(group.index as u16))
 }
 

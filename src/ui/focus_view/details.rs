@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use lockstep_sim::world::subject::Subject;
+use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
 use super::live::CardActions;
@@ -51,7 +52,7 @@ pub(crate) fn Details(Props { frame, subject, beside, on }: &Props) -> Html {
                 }) }
             </ol>
             <p data-testid="why">{ summary.sentence }</p>
-            <div>if is_live { <CardActions frame={frame.clone()} subject={*subject} on={on.clone()} /> } else if !is_embedded() { <SelectionActions frame={frame.clone()} on={on.clone()} /> }</div>
+            <div>if is_live { <CardActions frame={frame.clone()} target={ActionTarget::Subject(*subject)} on={on.clone()} /> } else if !is_embedded() { <SelectionActions frame={frame.clone()} on={on.clone()} /> }</div>
         </section>
     }
 }
@@ -68,7 +69,7 @@ pub(super) struct HostProps {
 /// The card of a broker or a proxy.
 #[component]
 pub(super) fn HostDetails(HostProps { frame, node, beside, close, on }: &HostProps) -> Html {
-    let has_actions = use_live().map_or(!is_embedded(), |live| live.report.board.allowed.is_all());
+    let is_live = use_live().is_some();
     let close = close.reform(|()| focus::first_seen(&[".diagram-scroll"]));
 
     // The card would cover the effect of an action.
@@ -84,7 +85,7 @@ pub(super) fn HostDetails(HostProps { frame, node, beside, close, on }: &HostPro
         <section class="details" style={position(frame, *beside)} aria-live="polite">
             { header(frame, node.name.clone(), close.reform(drop)) }
             <p>{ node.status.clone() }</p>
-            <div>if has_actions { <TargetActions frame={frame.clone()} target={node.id} on={act} /> }</div>
+            <div>if is_live { <CardActions frame={frame.clone()} target={node.id} on={act} /> } else if !is_embedded() { <TargetActions frame={frame.clone()} target={node.id} on={act} /> }</div>
         </section>
     }
 }

@@ -87,7 +87,7 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
     let key = (frame.generation, cue_stop, is_settled, topic, frame.locale, live.clone());
     let cue = use_memo((key, selected, *expansions), |_| {
         let cue = match live {
-            Some(live) => Cue::live(&outline, live),
+            Some(live) => Cue::live(&outline, live).with_lesson_parts(&frame.scenario, &outline),
             None => {
                 Cue::new(&frame.scenario, &outline, (cue_stop, is_settled), topic, frame.locale)
             }

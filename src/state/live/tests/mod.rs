@@ -2,11 +2,17 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
+mod behaviours;
+mod cards;
 mod challenges;
 mod claims;
+mod clients;
+mod controls;
 mod experiments;
 mod outcomes;
+mod questions;
 mod random;
+mod saved;
 
 use std::rc::Rc;
 

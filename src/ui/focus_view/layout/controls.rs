@@ -1,7 +1,7 @@
 //! The places of the controls. The controls themselves are HTML elements over the picture.
 
 use lockstep_scenario::PlaygroundControl;
-use lockstep_sim::base::ids::ClientId;
+use lockstep_sim::base::ids::{ClientId, ProducerId};
 use lockstep_view::actions::ActionTarget;
 
 use super::boxes::Area as _;
@@ -21,8 +21,8 @@ const PHONE_SWITCH_EM: f64 = 12.5;
 /// The place of a control.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Slot {
-    /// The send button of a series.
-    Order(String),
+    /// The send button of a series at a producer.
+    Order(String, ProducerId),
     /// New order, the delay and the traffic.
     Sending,
     Queues,

@@ -81,10 +81,10 @@ fn station(picture: &Picture, station: Station, msg: MsgId, series: &str) -> Opt
     };
     match station {
         Station::Producer(id) => {
-            picture.order(series).or_else(|| picture.at(&Anchor::Producer(id)))
+            picture.button(series, id).or_else(|| picture.at(&Anchor::Producer(id)))
         }
-        Station::Routing(_) => {
-            picture.at(&Anchor::Sending(msg)).or_else(|| transit::area(picture, series))
+        Station::Routing(id) => {
+            picture.at(&Anchor::Sending(msg)).or_else(|| transit::area(picture, series, id))
         }
         Station::Half(_) => shelf(ShelfKind::Half),
         Station::Delay(level) => shelf(ShelfKind::Delay(level)),

@@ -309,7 +309,12 @@ impl Picture {
 
     /// Returns the send button of a series, from which its messages start in the playground.
     pub(super) fn order(&self, series: &str) -> Option<Rect> {
-        self.find(|anchor| matches!(anchor, Anchor::Control(Slot::Order(own)) if own == series))
+        self.find(|anchor| matches!(anchor, Anchor::Control(Slot::Order(own, _)) if own == series))
+    }
+
+    /// Like [`Self::order`], at one producer.
+    pub(super) fn button(&self, series: &str, producer: ProducerId) -> Option<Rect> {
+        self.at(&Anchor::Control(Slot::Order(series.to_owned(), producer)))
     }
 
     /// Returns where a target is drawn. A message is where it is most active.

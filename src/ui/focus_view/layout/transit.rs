@@ -1,5 +1,7 @@
 //! Messages between their producer and the broker.
 
+use lockstep_sim::base::ids::ProducerId;
+
 use super::boxes::Area as _;
 use super::picture::{Anchor, Picture, Shape};
 use super::{Context, Detail};
@@ -9,9 +11,9 @@ use crate::ui::stage::layout::Rect;
 pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     let (all, metrics) = (&context.scene.sending, picture.metrics);
     let ((w, h), gap) = (metrics.token, metrics.gap());
-    let areas: Vec<_> = all.iter().map(|(_, series)| area(picture, series)).collect();
+    let areas: Vec<_> = all.iter().map(|(_, series, id)| area(picture, series, *id)).collect();
     let mut taken: Vec<Rect> = Vec::new();
-    for (index, (chip, _)) in all.iter().enumerate() {
+    for (index, (chip, ..)) in all.iter().enumerate() {
         let Some(area) = areas[index] else { continue };
         let count =
             |areas: &[Option<Rect>]| areas.iter().filter(|a| **a == Some(area)).count() as f64;
@@ -41,10 +43,18 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
 }
 
 /// Returns the area in which the tokens of a series rest: its route, or the gap before the broker.
-pub(crate) fn area(picture: &Picture, series: &str) -> Option<Rect> {
-    picture
+pub(crate) fn area(picture: &Picture, series: &str, producer: ProducerId) -> Option<Rect> {
+    let area = picture
         .find(|anchor| matches!(anchor, Anchor::Route(own, _) if own == series))
-        .or_else(|| picture.at(&Anchor::Transit))
+        .or_else(|| picture.at(&Anchor::Transit))?;
+
+    // In rows, several producers can have a button for one order.
+    match picture.button(series, producer) {
+        Some(own) if picture.metrics.detail != Detail::Tiles => {
+            Some(Rect { y: own.y, h: own.h, ..area })
+        }
+        _ => Some(area),
+    }
 }
 
 /// Moves a token that is larger than its gap off the queues' messages, or off the broker's name.

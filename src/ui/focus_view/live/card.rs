@@ -1,10 +1,9 @@
-//! The playground's part of the card beside a selection: a message's behaviours, and the further
-//! settings of a consumer group or producer.
+//! The playground's part of the card beside a selection: its actions and its settings.
 
 use std::rc::Rc;
 
-use lockstep_scenario::{PlaygroundControl, Setup, SetupField, SetupItem, SetupKey};
-use lockstep_sim::base::ids::{GroupId, MsgId};
+use lockstep_scenario::{PlaygroundControl, Setup, SetupField, SetupItem};
+use lockstep_sim::base::ids::{ClientId, MsgId};
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
@@ -12,77 +11,120 @@ use yew::prelude::*;
 
 use super::super::layout::is_vertical;
 use super::super::prose::producer_name;
+use super::action_label::action_label;
 use super::controls::power_button;
+use super::on_escape;
 use crate::i18n::live::LiveText;
 use crate::i18n::setup::SetupText;
 use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::frame::Frame;
 use crate::state::live::context::{use_live, Live, Request};
-use crate::state::live::{setting_control, setting_values, Behaviour, Control};
+use crate::state::live::{setting_values, Behaviour, Card, CardSection, Control, ControlText};
 use crate::state::msg::Msg;
+use crate::ui::actions::{group, with_run};
 use crate::ui::focus;
 use crate::ui::select::{Choice, Select};
 
-const GROUP_SETTINGS: [SetupKey; 4] =
-    [SetupKey::MaxReconsumeTimes, SetupKey::RetryMaxTimes, SetupKey::Idempotent, SetupKey::Client];
+const GROUP_CONTROLS: [PlaygroundControl; 3] =
+    [PlaygroundControl::RetryLimit, PlaygroundControl::Idempotence, PlaygroundControl::Client];
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub frame: Rc<Frame>,
-    pub subject: Subject,
+    pub target: ActionTarget,
     pub on: Callback<Msg>,
 }
 
 #[component]
-pub(crate) fn CardActions(Props { frame, subject, on }: &Props) -> Html {
+pub(crate) fn CardActions(Props { frame, target, on }: &Props) -> Html {
     let live = use_live().unwrap_or_default();
-    let setup = use_memo(Rc::clone(frame.text()), |text| Setup::read(text));
-    let (run, allowed) = (frame.core.read(), &live.report.board.allowed);
-    let (world, names) = (run.session.world(), &run.session.world().shared.names);
-    let settings = |item: SetupItem, keys: &[SetupKey]| {
-        let is_allowed =
-            |key: &&SetupKey| setting_control(**key).is_some_and(|one| allowed.has(one));
-        let fields =
-            keys.iter().filter(is_allowed).filter_map(|key| (*setup).as_ref()?.field(&item, *key));
-        let is_offered = |field: &&SetupField| field.is_common || !field.choices.is_empty();
-        let fields: Vec<_> = fields.filter(is_offered).collect();
-        html! {<>
-            { for fields.iter().map(|field| setting(frame, &live, &item, field)) }
-            <small hidden={fields.is_empty()}>{ LiveText(frame.locale).replays() }</small>
-            <small hidden={!fields.is_empty() || allowed.is_all()}>{ LiveText(frame.locale).no_settings() }</small>
-        </>}
-    };
-    let content = match *subject {
-        _ if !subject.is_in(world) => Html::default(),
-        Subject::Message(msg) => behaviours(frame, &live, msg),
-        Subject::Client(id) => {
-            let group = world.shared.group(world.clients[id.index()].group());
-            let (control, permission) = match world.clients[id.index()].status() {
-                Status::Ended(_) => (Control::Restart(id), PlaygroundControl::Restart),
-                _ => (Control::Crash(id), PlaygroundControl::Crash),
-            };
-            // The rows of a phone have no room for the button.
-            let has_button =
-                allowed.has(permission) && is_vertical((frame.size.0.into(), frame.size.1.into()));
+    let board = &live.report.board;
+    let text = ControlText(frame.locale);
 
-            html! {<>
-                if has_button { { power_button(frame, &live, &names.clients[id.index()], control) } }
-                { settings(SetupItem::Group(group.name.clone()), &GROUP_SETTINGS) }
-            </>}
+    let setup = use_memo(Rc::clone(frame.text()), |text| Setup::read(text));
+    let key = (*target, frame.generation, frame.event, group(frame), board.clone());
+    let card = use_memo(key, |_| match &*setup {
+        Some(setup) => {
+            with_run(frame, |run, _, _| Card::of(run, setup, board, *target, group(frame)))
         }
-        Subject::Producer(id) => settings(
-            SetupItem::Producer(names.producers[id.index()].clone()),
-            &[SetupKey::Selector],
-        ),
-        _ => Html::default(),
+        None => Card::default(),
+    });
+
+    let close = on.reform(|()| {
+        focus::first_seen(&[".diagram-scroll"]);
+        Msg::Select(None)
+    });
+    // The card would cover the effect of a control.
+    let onuse = {
+        let close = close.clone();
+        live.send.reform(move |control| {
+            close.emit(());
+            Request::Use(control)
+        })
     };
-    let menu = ActionMenu::of(MenuKind::To(ActionTarget::Subject(*subject)));
+
+    let subject = match *target {
+        ActionTarget::Subject(subject) if subject.is_in(frame.core.read().session.world()) => {
+            Some(subject)
+        }
+        _ => None,
+    };
+    let own = match subject {
+        Some(Subject::Message(msg)) => behaviours(frame, &live, msg, &onuse),
+        Some(Subject::Client(id)) => challenge_power_button(frame, &live, id),
+        _ => None,
+    };
+    let is_node = matches!(subject, Some(Subject::Client(_) | Subject::Producer(_)));
+    let has_form = matches!(subject, Some(Subject::Producer(_))) && live.report.goal.is_none();
+    let open_form = on.reform(move |_| Msg::Hands(Some(ActionMenu::of(MenuKind::Send(subject)))));
+
     html! {
-        <div class="live-card">
-            { content }
-            <button class="button quiet" hidden={!allowed.is_all()} aria-haspopup="dialog" onclick={on.reform(move |_| Msg::Hands(Some(menu)))}>{ SetupText(frame.locale).more_actions() }</button>
+        <div class="live-card" onkeydown={on_escape(close)}>
+            { own }
+            { section(frame, &live, &card.common, &onuse) }
+            <small hidden={card.common.settings.is_empty()}>{ LiveText(frame.locale).replays() }</small>
+            <small hidden={!is_node || !card.common.is_empty()}>{ LiveText(frame.locale).no_settings() }</small>
+            <details hidden={card.more.is_empty()}>
+                <summary>{ text.more() }</summary>
+                <div class="live-more">
+                    <button class="button" hidden={!has_form} aria-haspopup="dialog" onclick={open_form}>{ text.send_form() }</button>
+                    { section(frame, &live, &card.more, &onuse) }
+                </div>
+            </details>
         </div>
     }
+}
+
+fn section(frame: &Frame, live: &Live, section: &CardSection, onuse: &Callback<Control>) -> Html {
+    let button = |control: &Control| {
+        let label = action_label(frame, &live.report.board, control)?;
+        let control = control.clone();
+        Some(
+            html! { <button class="button" onclick={onuse.reform(move |_| control.clone())}>{ label }</button> },
+        )
+    };
+
+    html! {<>
+        <div class="live-actions" hidden={section.actions.is_empty()}>{ for section.actions.iter().filter_map(button) }</div>
+        { for section.settings.iter().map(|(item, field)| setting(frame, item, field, onuse)) }
+    </>}
+}
+
+/// Renders Crash or Restart for a challenge on a phone, whose rows have no room for the button.
+fn challenge_power_button(frame: &Frame, live: &Live, id: ClientId) -> Option<Html> {
+    let allowed = &live.report.board.allowed;
+    let run = frame.core.read();
+    let world = run.session.world();
+    let (control, permission) = match world.clients[id.index()].status() {
+        Status::Ended(_) => (Control::Restart(id), PlaygroundControl::Restart),
+        _ => (Control::Crash(id), PlaygroundControl::Crash),
+    };
+
+    let is_phone = is_vertical((frame.size.0.into(), frame.size.1.into()));
+    if !is_phone || allowed.is_all() || !allowed.has(permission) {
+        return None;
+    }
+    Some(power_button(frame, live, &world.shared.names.clients[id.index()], control))
 }
 
 /// Buttons that open the cards of the producer and the consumer group, which the diagram's arrow keys
@@ -94,8 +136,7 @@ pub(super) fn NodeButtons(super::Props { frame, on }: &super::Props) -> Html {
     let producer = producer.and_then(|id| Some((Subject::Producer(id), producer_name(frame, id)?)));
     let run = frame.core.read();
     let (world, shown) = (run.session.world(), frame.stage.group.as_ref().map(|group| group.index));
-    let has_settings =
-        GROUP_SETTINGS.into_iter().filter_map(setting_control).any(|one| board.allowed.has(one));
+    let has_settings = GROUP_CONTROLS.into_iter().any(|one| board.allowed.has(one));
     let member =
         world.clients.iter().rfind(|one| has_settings && Some(one.group().index()) == shown);
     let group =
@@ -110,43 +151,41 @@ pub(super) fn NodeButtons(super::Props { frame, on }: &super::Props) -> Html {
     html! { <div class="live-nodes">{ for producer.into_iter().chain(group).map(button) }</div> }
 }
 
-/// Sends a control that closes the card.
-fn closing(control: Control) -> Request {
-    focus::first_seen(&[".diagram-scroll"]);
-    Request::Use(control)
-}
-
-fn behaviours(frame: &Frame, live: &Live, msg: MsgId) -> Html {
-    let (text, Some(group)) = (LiveText(frame.locale), &frame.stage.group) else {
-        return Html::default();
-    };
+fn behaviours(frame: &Frame, live: &Live, msg: MsgId, onuse: &Callback<Control>) -> Option<Html> {
+    let text = LiveText(frame.locale);
+    let group = group(frame)?;
     let run = frame.core.read();
+
     let button = |behaviour: Behaviour| {
         let label = match behaviour {
             Behaviour::FailOnce => text.fail_once(),
             Behaviour::FailAlways => text.fail_always(),
             Behaviour::Slow => text.slow(),
         };
-        let is_on = behaviour.is_on(run.session.world(), GroupId(group.index as u16), msg);
-        let onclick =
-            live.send.reform(move |_: MouseEvent| closing(Control::Toggle(msg, behaviour)));
+        let is_on = behaviour.is_on(run.session.world(), group, msg);
+        let onclick = onuse.reform(move |_: MouseEvent| Control::Toggle(msg, behaviour));
         html! { <button class={classes!("button", is_on.then_some("primary"))} aria-pressed={is_on.to_string()} {onclick}>{ label }</button> }
     };
+
     let is_allowed = |behaviour: &Behaviour| live.report.board.allowed.has(behaviour.control());
-    html! { <div class="live-behaviours">{ for Behaviour::ALL.into_iter().filter(is_allowed).map(button) }</div> }
+    let buttons = Behaviour::ALL.into_iter().filter(is_allowed).map(button);
+    Some(html! { <div class="live-behaviours">{ for buttons }</div> })
 }
 
-fn setting(frame: &Frame, live: &Live, item: &SetupItem, field: &SetupField) -> Html {
-    let (text, key) = (SetupText(frame.locale), field.key);
+fn setting(frame: &Frame, item: &SetupItem, field: &SetupField, onuse: &Callback<Control>) -> Html {
+    let key = field.key;
     let values = setting_values(field);
     let choice = |value: &String| Choice {
-        text: text.choice(key, value).into(),
+        text: SetupText(frame.locale).choice(key, value).into(),
         chosen: *value == field.value,
     };
-    let (choices, item): (Vec<Choice>, _) = (values.iter().map(choice).collect(), item.clone());
-    let onchoose = live.send.reform(move |index: usize| {
-        closing(Control::Set(item.clone(), key, values.get(index).cloned().unwrap_or_default()))
+    let choices: Vec<Choice> = values.iter().map(choice).collect();
+
+    let item = item.clone();
+    let onchoose = onuse.reform(move |index: usize| {
+        Control::Set(item.clone(), key, values.get(index).cloned().unwrap_or_default())
     });
-    let label = text.label(key).0;
+
+    let label = ControlText(frame.locale).setting(key);
     html! { <div class="live-setting"><span aria-hidden="true">{ label }</span><Select class="framed" {label} {choices} {onchoose} /></div> }
 }

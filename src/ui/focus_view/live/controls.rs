@@ -65,10 +65,13 @@ fn control(props: &Props, live: &Live, slot: &Slot, index: usize) -> (String, Ht
     let diagram = DiagramText(frame.locale);
     let (board, text) = (&live.report.board, LiveText(frame.locale));
     match slot {
-        Slot::Order(series) => {
-            let order = board.orders.iter().find(|order| order.next.series == *series);
+        Slot::Order(series, producer) => {
+            let order = board
+                .orders
+                .iter()
+                .find(|order| order.next.series == *series && order.producer == Some(*producer));
             (
-                format!("order {series}"),
+                format!("order {series} {}", producer.0),
                 order.map(|order| order_button(frame, live, order)).unwrap_or_default(),
             )
         }

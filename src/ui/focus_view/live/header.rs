@@ -3,6 +3,8 @@
 use yew::prelude::*;
 
 use super::super::header::ScreenButton;
+use super::questions::QuestionsButton;
+use super::system::{additions, client_switch, Menu};
 use super::Props;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::live::{ChallengeText, LiveText};
@@ -12,9 +14,11 @@ use crate::i18n::summary::SummaryText;
 use crate::i18n::welcome::WelcomeText;
 use crate::i18n::Locale;
 use crate::platform::embed::is_embedded;
-use crate::state::live::context::{use_live, Request};
+use crate::state::frame::Frame;
+use crate::state::live::context::{use_live, Live, Request};
+use crate::state::live::ControlText;
 use crate::state::msg::Msg;
-use crate::state::playground::{self, use_playground};
+use crate::state::playground::{self, use_playground, Playground};
 use crate::ui::course::{Challenges, CourseLink};
 use crate::ui::dialog::use_dialog;
 use crate::ui::focus;
@@ -22,50 +26,105 @@ use crate::ui::header::preferences;
 use crate::ui::icon::{icon, logo, Icon};
 use crate::ui::playground::SetupButton;
 
+/// In a narrower window, a menu takes the header's less common buttons. In CSS px.
+const FULL_WIDTH: u32 = 1_260;
+/// In a narrower window, it also takes the client switch.
+const SWITCH_WIDTH: u32 = 860;
+
 #[component]
 pub(super) fn Header(Props { frame, on }: &Props) -> Html {
-    let (live, playground) = (use_live().unwrap_or_default(), use_playground());
-    let (locale, text, shell) = (frame.locale, LiveText(frame.locale), Shell(frame.locale));
+    let live = use_live().unwrap_or_default();
+    let playground = use_playground();
+    let locale = frame.locale;
+    let text = ControlText(locale);
+
+    let is_free = frame.scenario.presentation().allowed_controls().is_none();
+    let can_add = live.report.board.allowed.is_all();
+    let has_menu = can_add && frame.size.0 < FULL_WIDTH;
+    let has_room_for_switch = frame.size.0 >= SWITCH_WIDTH;
+    let links = links(frame, &playground, is_free, has_menu, on);
+
+    html! {
+        <header class="focus-header" hidden={is_embedded()}>
+            <span class="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span>
+            <span class="header-rule"></span>
+            { way_back(&live, locale) }
+            if is_free && has_room_for_switch { { client_switch(&live, locale) } }
+            <div class="header-actions">
+                <ChallengesButton {locale} />
+                if !has_menu { { links.clone() } }
+                if is_free { <QuestionsButton /> }
+                if has_menu {
+                    <Menu name={text.menu()} face={icon(Icon::More)}>
+                        if is_free && !has_room_for_switch { { client_switch(&live, locale) } }
+                        { additions(&live, locale) }
+                        { links }
+                        <ScreenButton />
+                        <div class="live-preferences">{ preferences(frame, on) }</div>
+                    </Menu>
+                } else {
+                    if can_add {
+                        <Menu name={text.add()} face={html! { <>{ icon(Icon::Plus) }{ text.add() }</> }}>{ additions(&live, locale) }</Menu>
+                    }
+                    <ScreenButton is_compact={frame.presenting || can_add} />
+                    { preferences(frame, on) }
+                }
+            </div>
+        </header>
+    }
+}
+
+/// Renders the playground's name with the way to the lesson, the slide or the course page.
+fn way_back(live: &Live, locale: Locale) -> Html {
     let name = WelcomeText(locale).playground();
-    let back = live
-        .slide_number
-        .map_or(text.back_to_lesson().to_owned(), |number| text.back_to_slide(number));
+    if !live.can_leave {
+        return html! { <CourseLink class="scenario-button">{ icon(Icon::Left) }<span class="scenario-title">{ name }</span></CourseLink> };
+    }
+
+    let back = match live.slide_number {
+        Some(number) => LiveText(locale).back_to_slide(number),
+        None => LiveText(locale).back_to_lesson().to_owned(),
+    };
     let leave = live.send.reform(|_: MouseEvent| {
         focus::when_drawn("[data-testid=what-if]:not([hidden]), [data-testid=open-challenge]");
         Request::Leave
     });
-    let results = SummaryText(locale).results();
+
+    html! {<>
+        <button class="button live-leave" onclick={leave} data-testid="leave-playground">{ icon(Icon::Left) }{ back }</button>
+        <b class="live-name">{ name }</b>
+    </>}
+}
+
+/// Renders Setup, Import, Results and Share.
+fn links(
+    frame: &Frame,
+    playground: &Playground,
+    has_setup: bool,
+    is_in_menu: bool,
+    on: &Callback<Msg>,
+) -> Html {
+    if frame.presenting {
+        return Html::default();
+    }
+
+    let locale = frame.locale;
+    let class = if is_in_menu { "quiet" } else { "quiet live-link" };
     let show_results =
         playground.send.reform(|_: MouseEvent| playground::Request::ShowResults(true));
     let import = playground.send.reform(|_: MouseEvent| {
         focus::press_when_drawn("[data-testid=import]");
         playground::Request::ShowSetup
     });
-    html! {
-        <header class="focus-header" hidden={is_embedded()}>
-            <span class="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span>
-            <span class="header-rule"></span>
-            if live.can_leave {
-                <button class="button live-leave" onclick={leave} data-testid="leave-playground">{ icon(Icon::Left) }{ back }</button>
-                <b class="live-name">{ name }</b>
-            } else {
-                <CourseLink class="scenario-button">{ icon(Icon::Left) }<span class="scenario-title">{ name }</span></CourseLink>
-            }
-            <div class="header-actions">
-                <ChallengesButton {locale} />
-                if !frame.presenting && live.report.board.allowed.is_all() {
-                    <SetupButton class="quiet live-link" label={SetupText(locale).setup()} />
-                    <button class="button quiet live-link live-import" aria-haspopup="dialog" onclick={import}>{ text.import() }</button>
-                }
-                if !frame.presenting {
-                    <button class="button quiet live-link" onclick={show_results}>{ bars() }{ results }</button>
-                    <button class="button quiet live-link share-button" onclick={on.reform(|_| Msg::Share)}>{ icon(Icon::Share) }{ shell.share() }</button>
-                }
-                <ScreenButton is_compact={frame.presenting} />
-                { preferences(frame, on) }
-            </div>
-        </header>
-    }
+
+    html! {<>
+        if has_setup {
+            <SetupButton {class} label={SetupText(locale).setup()} />
+            <button class={classes!("button", class)} aria-haspopup="dialog" onclick={import}>if is_in_menu { { icon(Icon::External) } }{ LiveText(locale).import() }</button>
+        }
+        <button class={classes!("button", class)} onclick={show_results}>{ bars() }{ SummaryText(locale).results() }</button>
+        <button class={classes!("button", class, (!is_in_menu).then_some("share-button"))} onclick={on.reform(|_| Msg::Share)}>{ icon(Icon::Share) }{ Shell(locale).share() }</button>
+    </>}
 }
 
 fn bars() -> Html {

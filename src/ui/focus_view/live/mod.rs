@@ -1,10 +1,14 @@
 //! The live playground's page: the focus view's diagram with controls, one sentence and a timeline.
 
+mod action_label;
 mod card;
 mod controls;
 mod footer;
 mod header;
+mod notice;
+mod questions;
 mod sending;
+mod system;
 mod task;
 mod timeline;
 
@@ -26,6 +30,8 @@ use crate::ui::notice::notice;
 pub(crate) use card::CardActions;
 pub(crate) use controls::{Controls, Props as ControlsProps};
 
+const STYLE: &str = include_str!("../../../../www/styles/live-controls.css");
+
 #[derive(PartialEq, Properties)]
 pub(crate) struct PageProps {
     pub frame: Rc<Frame>,
@@ -43,7 +49,7 @@ struct Props {
 #[component]
 pub(crate) fn LivePage(PageProps { frame, calm, on }: &PageProps) -> Html {
     let live = use_live().unwrap_or_default();
-    let cue = LiveCue::of(&live.report);
+    let cue = LiveCue { lesson_stop: live.lesson_stop, ..LiveCue::of(&live.report) };
     let task = live.task.map(|task| match task {
         // The key gives each challenge its own hints.
         Task::Challenge(challenge) => html! {
@@ -55,13 +61,15 @@ pub(crate) fn LivePage(PageProps { frame, calm, on }: &PageProps) -> Html {
     let class = classes!("focus-view", "live", calm.presenting.then_some("is-slide"));
     html! {
         <div {class}>
+            <style key="style">{ STYLE }</style>
             <header::Header key="header" frame={calm.clone()} on={on.clone()} />
-            <key="task">{ for task }</>
+            <key="task">{ for task.or_else(|| questions::question_bar(calm)) }</>
             <main key="stage" class="stage-region" id="stage" tabindex="-1">
                 <h1 key="title" class="visually-hidden">{ title(calm) }</h1>
                 <card::NodeButtons key="nodes" frame={calm.clone()} on={on.clone()} />
                 <Diagram key="diagram" frame={frame.clone()} calm={calm.clone()} stop={Stop::Outcome} live={cue} on={on.clone()} />
                 { notice(calm, on) }
+                <notice::LiveNotice key="live-notice" frame={calm.clone()} on={on.clone()} />
             </main>
             <footer::Footer key="footer" frame={calm.clone()} has_sending={is_phone} on={on.clone()} />
             <Keys key="keys" frame={frame.clone()} on={on.clone()} />
@@ -74,6 +82,9 @@ pub(crate) fn LivePage(PageProps { frame, calm, on }: &PageProps) -> Html {
 pub(super) fn on_escape(close: Callback<()>) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Escape" {
+            // The page would take it for a second Escape, and end a presentation.
+            event.prevent_default();
+            event.stop_propagation();
             close.emit(());
         }
     })

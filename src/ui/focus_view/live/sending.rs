@@ -3,17 +3,19 @@
 use std::rc::Rc;
 
 use lockstep_scenario::{write_time, PlaygroundControl};
+use lockstep_sim::base::ids::ProducerId;
 use lockstep_sim::world::subject::Subject;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::super::layout::is_vertical;
 use super::super::prose::producer_name;
 use crate::i18n::actions::DeedText;
 use crate::i18n::live::LiveText;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
 use crate::state::live::context::{use_live, Live, Request};
-use crate::state::live::{Control, Order};
+use crate::state::live::{order_title, Control, ControlText, Order, SendStyle};
 use crate::state::msg::Msg;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::select::{Choice, Select};
@@ -22,23 +24,45 @@ use crate::ui::token::Hue;
 /// The positions of the traffic slider, in messages per second.
 const RATES: [u32; 6] = [0, 1, 2, 5, 10, 20];
 
-fn send(live: &Live, series: &str) -> Callback<MouseEvent> {
-    live.on(Request::Use(Control::Send {
-        series: series.to_owned(),
-        delay_level: live.delay_level,
+fn send(live: &Live, producer: Option<ProducerId>, series: &str) -> Callback<MouseEvent> {
+    let series = series.to_owned();
+    let delay_level = live.delay_level;
+
+    live.on(Request::Use(match producer {
+        Some(producer) => {
+            Control::SendFrom { producer, series, style: SendStyle::Level(delay_level) }
+        }
+        None => Control::Send { series, delay_level },
     }))
 }
 
 pub(super) fn order_button(frame: &Frame, live: &Live, order: &Order) -> Html {
-    let (presentation, language) = (frame.scenario.presentation(), lang(frame.locale));
-    let (series, label) = (&order.next.series, order.next.to_string());
-    let title = presentation.label(series).map_or("", |title| title.get(language));
-    let message = presentation
-        .event(&label)
-        .map_or(label.clone(), |event| format!("{label} {}", event.get(language)));
-    let name = format!("{} {title}", DeedText(frame.locale).send_next(&message));
+    let presentation = frame.scenario.presentation();
+    let language = lang(frame.locale);
+    let series = &order.next.series;
+    let label = order.next.to_string();
+
+    let mut title = order_title(&frame.scenario, series, frame.locale).unwrap_or_default();
+    let mut message = match presentation.event(&label) {
+        Some(event) => format!("{label} {}", event.get(language)),
+        None => label.clone(),
+    };
+    let mut name = format!("{} {title}", DeedText(frame.locale).send_next(&message));
+
+    let has_others = live.report.board.orders.iter().any(|other| other.producer != order.producer);
+    let sender = order.producer.filter(|_| has_others).and_then(|id| producer_name(frame, id));
+    if let Some(sender) = sender {
+        name = format!("{}, {sender}", name.trim_end());
+
+        // A phone has the buttons of all producers in one row.
+        if is_vertical((frame.size.0.into(), frame.size.1.into())) {
+            title = sender;
+            message = label;
+        }
+    }
+
     html! {
-        <button class={classes!("live-send", Hue(order.hue).class())} aria-label={name.trim_end().to_owned()} onclick={send(live, series)}>
+        <button class={classes!("live-send", Hue(order.hue).class())} aria-label={name.trim_end().to_owned()} onclick={send(live, order.producer, series)}>
             <small><span>{ title }</span>{ icon(Icon::Send) }</small>
             <b>{ message }</b>
         </button>
@@ -74,7 +98,7 @@ pub(super) fn Sending(Props { frame, children }: &Props) -> Html {
     let choices: Vec<Choice> =
         names.map(|(level, name)| Choice { text: name.into(), chosen: is_chosen(level) }).collect();
     let onchoose = live.send.reform(|level: usize| Request::SetDelay(level as u8));
-    let new_order = board.new_order.as_ref().map(|series| send(&live, series));
+    let new_order = board.new_order.as_ref().map(|series| send(&live, None, series));
     html! {
         <div class="live-sending">
             { children.clone() }
@@ -112,10 +136,32 @@ fn Traffic(TrafficProps { frame, per_second }: &TrafficProps) -> Html {
     let rate = dragged.map_or(*per_second, |position| RATES[position]);
     let position = RATES.iter().rposition(|known| *known <= rate).unwrap_or(0);
     let value = if rate == 0 { text.off().to_owned() } else { text.rate(rate) };
+    let capacity = live.report.board.capacity;
+    let is_over = capacity.is_some_and(|capacity| f64::from(rate) > capacity);
+
     html! {
         <label class="live-traffic">
             <span><b>{ text.traffic() }</b>{ " " }<span aria-hidden="true">{ value.clone() }</span></span>
-            <input type="range" min="0" max={(RATES.len() - 1).to_string()} value={position.to_string()} aria-valuetext={value} {oninput} {onchange} />
+            <span class={classes!("live-track", is_over.then_some("is-over"))}>
+                <input key="slider" type="range" min="0" max={(RATES.len() - 1).to_string()} value={position.to_string()} aria-valuetext={value} {oninput} {onchange} />
+                <key="capacity">{ capacity.map(|capacity| capacity_mark(frame, capacity)) }</>
+            </span>
         </label>
     }
+}
+
+/// Renders the consumers' capacity, with its place on the slider if that reaches so far.
+fn capacity_mark(frame: &Frame, capacity: f64) -> Html {
+    let rates = RATES.map(f64::from);
+    let step = rates.windows(2).position(|pair| capacity <= pair[1]);
+    let share = step.map(|step| {
+        let within = (capacity - rates[step]) / (rates[step + 1] - rates[step]);
+        (step as f64 + within) / (RATES.len() - 1) as f64
+    });
+    let rounded = (capacity * 100.0).round() / 100.0;
+
+    html! {<>
+        if let Some(share) = share { <i style={format!("--at:{share}")} /> }
+        <small data-testid="capacity">{ ControlText(frame.locale).capacity(&rounded.to_string()) }</small>
+    </>}
 }

@@ -3,6 +3,7 @@
 
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::StopKind;
+use lockstep_sim::protocol::pop::PopCommand;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -18,7 +19,7 @@ use crate::ui::icon::{icon, Icon};
 use crate::ui::transport::use_slider;
 
 /// The width of a mark, and that of the controls beside the timeline, in px. Of marks that would
-/// overlap, only the last is drawn.
+/// overlap, the last is drawn with their number.
 const MARK_PX: f64 = 34.0;
 const OTHER_CONTROLS_PX: f64 = 480.0;
 const LEAST_WIDTH_PX: f64 = 150.0;
@@ -35,19 +36,23 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
         Msg::Scrub(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as i64)
     });
     let width_px = (f64::from(frame.size.0) - OTHER_CONTROLS_PX).max(LEAST_WIDTH_PX);
+    let mark_ms = (MARK_PX / width_px * length_ms as f64) as i64;
+
     let mut marks = Vec::new();
-    let mut next_share = f64::MAX;
-    for mark in report.marks.iter().rev() {
-        let share = mark.at_ms as f64 / length_ms as f64;
-        if (next_share - share) * width_px >= MARK_PX {
-            next_share = share;
-            let class = classes!(
-                (mark.at_ms > frame.now_ms).then_some("is-future"),
-                mark.is_scripted.then_some("is-scripted")
-            );
-            marks.push(html! { <i {class} style={format!("--at:{}", (share * 1_000.0) as u32)}>{ sign(frame, mark) }</i> });
-        }
+    let mut rest = &report.marks[..];
+    while let Some(last) = rest.last() {
+        let apart = rest.partition_point(|mark| mark.at_ms < last.at_ms - mark_ms);
+        let count = rest.len() - apart;
+        rest = &rest[..apart];
+
+        let class = classes!(
+            (last.at_ms > frame.now_ms).then_some("is-future"),
+            last.is_scripted.then_some("is-scripted")
+        );
+        let style = format!("--at:{}", last.at_ms * 1_000 / length_ms);
+        marks.push(html! { <i {class} {style}>{ sign(frame, last) }if count > 1 { <sup>{ count }</sup> }</i> });
     }
+
     for skipped in &live.skipped {
         let [from, to] = [skipped.start, skipped.end].map(|ms| ms as f64 / length_ms as f64);
         let is_free = report.marks.iter().all(|mark| !skipped.contains(&(mark.at_ms - 1)));
@@ -75,7 +80,9 @@ fn sign(frame: &Frame, mark: &Mark) -> Html {
         }
         Command::SendLoad { .. } | Command::SendTransaction { .. } => Icon::Send,
         Command::StopConsumer { how: StopKind::Clean, .. } => Icon::Minus,
-        Command::StartConsumer { .. } => Icon::Plus,
+        Command::StartConsumer { .. }
+        | Command::Pop(PopCommand::Start { .. })
+        | Command::AddBroker { .. } => Icon::Plus,
         Command::UpdateTopic { .. } => Icon::Branch,
         Command::Handle(rule) if rule.handle_ms.is_some() => Icon::Clock,
         Command::Handle(_) => Icon::Warn,

@@ -176,6 +176,8 @@ pub(crate) struct LiveCue {
     pub distant_message: Option<MsgId>,
     /// The lock that the sentence is about, and its callout.
     pub held_lock: Option<(MessageQueue, String)>,
+    /// The stop of the lesson that the run continues.
+    pub lesson_stop: Option<Stop>,
 }
 
 impl LiveCue {
@@ -190,6 +192,7 @@ impl LiveCue {
             earlier: report.earlier.clone(),
             distant_message: report.distant_message,
             held_lock: report.held_lock.clone(),
+            lesson_stop: None,
         }
     }
 }
@@ -204,6 +207,14 @@ impl Cue {
         let named = words(&live.sentence).filter_map(|word| message(word, &outline.world));
         let targets = named.map(Target::Processed).collect();
         Self { targets, parts, reserved: parts, live: Some(live.clone()), ..Self::default() }
+    }
+
+    /// Adds the parts and markers of the lesson that the playground continues, if any.
+    pub(crate) fn with_lesson_parts(self, scenario: &Scenario, outline: &Outline) -> Self {
+        let Some(stop) = self.live.as_ref().and_then(|live| live.lesson_stop) else { return self };
+        let lesson = Self::new(scenario, outline, (stop, false), None, Locale::En);
+        let parts = lesson.parts.or(self.parts);
+        Self { parts, reserved: parts, ..self }
     }
 
     /// Creates the cue of a stop. Queue names refer to `topic` unless the step declares one.

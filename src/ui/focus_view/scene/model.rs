@@ -28,7 +28,7 @@ pub(crate) struct Scene {
     /// Empty unless a topic has several queues.
     pub routes: Vec<Route>,
     /// Messages between a producer and the broker, each with its series.
-    pub sending: Vec<(Chip, String)>,
+    pub sending: Vec<(Chip, String, ProducerId)>,
     /// Whether a step shows a message in transit, which then needs room.
     pub shows_transit: bool,
     /// The names of the queues' column, longest first.
@@ -423,7 +423,7 @@ impl Scene {
                 let shelves =
                     self.shelves.iter().chain(&self.dead_letters).map(|shelf| &shelf.strip);
                 let mut strips = self.lanes.iter().map(|lane| &lane.strip).chain(shelves);
-                let is_in_transit = self.sending.iter().any(|(chip, _)| chip.name.msg == msg);
+                let is_in_transit = self.sending.iter().any(|(chip, ..)| chip.name.msg == msg);
                 strips.any(|strip| strip.position(msg).is_some()) || in_rows(msg) || is_in_transit
             }
             super::Target::Entity(Subject::Queue(queue) | Subject::Lock(queue)) => {

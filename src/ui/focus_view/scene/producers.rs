@@ -1,6 +1,6 @@
 //! The sending side of a scene: producers, routes and messages in transit.
 
-use lockstep_sim::base::ids::{MsgId, Party};
+use lockstep_sim::base::ids::{MsgId, Party, ProducerId};
 use lockstep_sim::protocol::command::{Command, MessageSpec};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::stage::{PortView, ProducerView, Rule, StageView, TokenLocation};
@@ -183,12 +183,13 @@ fn route(source: &Source<'_>, view: &StageView, index: usize, port: &PortView) -
     }
 }
 
-pub(crate) fn sending(source: &Source<'_>, views: &[StageView]) -> Vec<(Chip, String)> {
+pub(crate) fn sending(source: &Source<'_>, views: &[StageView]) -> Vec<(Chip, String, ProducerId)> {
     let tokens = views.first().into_iter().flat_map(|view| &view.tokens);
     let on_wire = tokens.filter(|token| matches!(token.place, TokenLocation::Wire { .. }));
     let with_series = |token: &lockstep_view::stage::TokenView| {
         let chip = source.chip(&token.name, Face::Token(token.state));
-        (chip, source.world.shared.label(token.name.msg).series)
+        let shared = &source.world.shared;
+        (chip, shared.label(token.name.msg).series, shared.message(token.name.msg).producer)
     };
     on_wire.take(MAX_SENDING).map(with_series).collect()
 }

@@ -14,6 +14,7 @@ use super::{
     TROUBLED, UNUSED,
 };
 use crate::i18n::processed::ProcessedText;
+use crate::state::live::order_title;
 
 /// Entries projected on each side of a row's anchor.
 const CONTEXT: usize = 8;
@@ -132,7 +133,7 @@ fn vacant(source: &Source<'_>, group: GroupId, stream: Stream) -> Row {
         series: named.name.clone(),
         hue: hue(names, series),
         reader: String::new(),
-        title: source.label(&named.name).or(key).unwrap_or_default(),
+        title: order_title(source.scenario, &named.name, source.locale).or(key).unwrap_or_default(),
         status: Status::default(),
         strip: Strip { final_len: stream.size, ..Strip::default() },
         processed_before: Some(0),

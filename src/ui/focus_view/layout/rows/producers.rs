@@ -42,7 +42,7 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture, mut column: Re
         for series in orders {
             let mut button = card.take_top(pitch).inner(metrics.gap(), 0.0);
             button.take_bottom(metrics.gap());
-            picture.anchor(Anchor::Control(Slot::Order(series.clone())), button);
+            picture.anchor(Anchor::Control(Slot::Order(series.clone(), producer.id)), button);
 
             let on_wire = Rect { x: column.right(), w: metrics.token.0, ..button };
             picture.anchor(Anchor::Route(series.clone(), None), on_wire);

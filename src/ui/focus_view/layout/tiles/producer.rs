@@ -90,7 +90,7 @@ impl Context<'_> {
         let pitch = (rest.h / orders.len().max(1) as f64).min(metrics.px * 6.0);
         for series in orders {
             let button = rest.take_top(pitch).inner(0.0, metrics.gap() * 0.75);
-            picture.anchor(Anchor::Control(Slot::Order(series.clone())), button);
+            picture.anchor(Anchor::Control(Slot::Order(series.clone(), first.id)), button);
         }
     }
 }

@@ -1,0 +1,121 @@
+//! Changing between the playground's runs: ready questions, the last run, and the run that a reload
+//! or the Back button returns to.
+
+use std::rc::Rc;
+
+use lockstep_view::compare::Side;
+
+use crate::app::link::Link;
+use crate::app::Root;
+use crate::platform::embed::is_embedded;
+use crate::state::history::{History, Version};
+use crate::state::live::context::Notice;
+use crate::state::live::{Experiment, Question, SavedRun, STARTER, STARTER_READY_MS};
+use crate::state::msg::Start;
+use crate::state::storage::title_of;
+
+impl Root {
+    pub(super) fn ask_by_id(&mut self, id: String) {
+        match Question::with_id(&id) {
+            Some(question) => self.ask(question),
+            None => self.notify(Notice::UnknownQuestion(id)),
+        }
+    }
+
+    pub(super) fn ask(&mut self, question: Question) {
+        let Some((source, at_ms)) = question.scenario() else { return };
+        let start = Version { text: STARTER.into(), at_ms: Some(STARTER_READY_MS) };
+
+        self.replace_run(&Version { text: source.into(), at_ms: Some(at_ms) }, start);
+        self.watch();
+    }
+
+    pub(super) fn offer_last_run(&mut self) {
+        if !is_embedded() && SavedRun::last().is_some() {
+            self.notify(Notice::LastRun);
+        }
+    }
+
+    pub(super) fn continue_last_run(&mut self) {
+        let Some(last) = SavedRun::last() else { return };
+        let own = SavedRun::of_source(&last.run.text);
+
+        // The lesson that the run continues has to be known before its edited version opens.
+        self.run("", &last.start.text, Some(Start::Instant(0)));
+        self.reopen(&last.run);
+        self.resume_saved(own.unwrap_or(last));
+        self.watch();
+    }
+
+    /// Opens another run as a change that can be undone. Reset then leads to `start`.
+    fn replace_run(&mut self, run: &Version, start: Version) {
+        let replaced = self.version();
+        let Some(live) = self.live.as_deref_mut() else { return };
+        live.shared.skipped.clear();
+        live.has_own_changes = false;
+        if title_of(&live.start.text) != title_of(&start.text) {
+            live.other_start = Some(start);
+        }
+
+        self.reopen(run);
+        self.play.core_of(Side::First).write().end_animation();
+        self.record(replaced);
+    }
+
+    /// Changes the script when a ready question or its undoing has replaced the scenario.
+    pub(super) fn follow_scenario(&mut self) {
+        let text = self.play.text();
+        let Some(live) = self.live.as_deref_mut() else { return };
+        let Some(other) = &mut live.other_start else { return };
+
+        if title_of(&other.text) == title_of(&text) {
+            std::mem::swap(other, &mut live.start);
+            live.experiment = Experiment::new(&live.start.text);
+            live.shared.task = None;
+        }
+    }
+
+    /// Restores what the address lacks, if this tab has shown its run before.
+    pub(super) fn restore_live(&mut self) -> bool {
+        let is_revisit =
+            Link::of_page().is_some_and(|link| matches!(link.at, Some(Start::Stood(_))));
+        if !is_revisit || !self.play.is_live() {
+            return false;
+        }
+
+        let Some(saved) = SavedRun::of_source(&self.play.text()) else { return false };
+        self.resume_saved(saved);
+        true
+    }
+
+    fn resume_saved(&mut self, saved: SavedRun) {
+        self.begin_live(saved.start, saved.origin);
+        self.playground.history = History::with_past(saved.past);
+        if let Some(live) = &mut self.live {
+            live.other_start = saved.other_start;
+        }
+    }
+
+    /// Stores the run if it has changed.
+    pub(super) fn save_live(&mut self) {
+        let run = self.version();
+        let is_challenge = self.is_challenge();
+        let Some(live) = self.live.as_deref_mut() else { return };
+        if live.saved_text == run.text || is_embedded() {
+            return;
+        }
+
+        // Watching a ready question, or a Reset, does not displace the user's own work.
+        let is_last_run = live.has_own_changes && !is_challenge && run.text != live.start.text;
+        live.saved_text = Rc::clone(&run.text);
+
+        let saved = SavedRun {
+            run,
+            start: live.start.clone(),
+            other_start: live.other_start.clone(),
+            origin: live.origin.clone(),
+            past: self.playground.history.past().to_vec(),
+        };
+        saved.save(is_last_run);
+    }
+}

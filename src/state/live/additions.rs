@@ -1,0 +1,113 @@
+//! The Add menu. A new node is configured like the ones that the scenario has.
+
+use lockstep_scenario::{load, quote, write_time, Setup, SetupError, SetupItem, SetupKey};
+use lockstep_sim::protocol::command::Command;
+use lockstep_view::actions::Draft;
+
+use super::controls::{Resolved, Situation};
+use super::{board, is_shop, Edit};
+
+/// The settings that a new consumer group takes from the shown one, with their keywords.
+const INHERITED: [(SetupKey, &str); 4] = [
+    (SetupKey::HandlingTime, "handles in"),
+    (SetupKey::MaxReconsumeTimes, "max-reconsume-times"),
+    (SetupKey::RetryMaxTimes, "retry-max-times"),
+    (SetupKey::ConsumeOrderly, "consume-message-orderly"),
+];
+const GROUP_NAMES: [&str; 3] = ["audit", "shipping", "search"];
+const SECOND_PRODUCER_LABEL: &str = "label    p2: App\nzh       应用\n";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Addition {
+    Producer,
+    Broker,
+    Slave,
+    Group,
+}
+
+impl Addition {
+    pub(crate) const ALL: [Self; 4] = [Self::Producer, Self::Broker, Self::Slave, Self::Group];
+}
+
+impl Situation<'_> {
+    pub(super) fn add(&self, addition: Addition) -> Resolved {
+        let setup = Setup::read(self.text).ok_or(SetupError::NotFound)?;
+        let has_messages = !self.run.world.shared.messages.is_empty();
+
+        let lines = match addition {
+            Addition::Producer => self.new_producer(&setup),
+            Addition::Group => self.new_group(&setup),
+            Addition::Slave => return self.increment(&setup, SetupKey::Slaves),
+            // In an unused system, nobody has to wait for the clients to poll their routes.
+            Addition::Broker if !has_messages => return self.increment(&setup, SetupKey::Brokers),
+            Addition::Broker => {
+                let name = self.free_name("broker-", 2);
+                return Ok((Edit::Act(vec![Command::AddBroker { name }]), None));
+            }
+        };
+
+        let text = format!("{}\n{}", self.text.trim_end(), lines.ok_or(SetupError::NotFound)?);
+        if let Some(error) = load(&text).err().into_iter().flatten().next() {
+            let line = text.lines().nth(error.span.line as usize - 1).unwrap_or_default();
+            return Err(SetupError::Conflict(line.to_owned(), Box::new(error)));
+        }
+        Ok((Edit::Rewrite(text), None))
+    }
+
+    fn increment(&self, setup: &Setup, key: SetupKey) -> Resolved {
+        let field = setup.field(&SetupItem::Run, key).ok_or(SetupError::NotFound)?;
+        let count: u32 = field.value.parse().map_err(|_| SetupError::NotFound)?;
+        self.set(&SetupItem::Run, key, &(count + 1).to_string())
+    }
+
+    fn new_producer(&self, setup: &Setup) -> Option<String> {
+        let model = Draft::new(&self.run, None).map(|draft| SetupItem::Producer(draft.producer));
+        let selector = model.and_then(|item| setup.field(&item, SetupKey::Selector));
+        let selector = selector.map_or("by hash", |field| &field.value);
+
+        let name = self.free_name("p", 1);
+        let label = if name == "p2" && is_shop(self.text) { SECOND_PRODUCER_LABEL } else { "" };
+        Some(format!("producer {name} to {}, selects {selector}\n{label}", self.topic_name()?))
+    }
+
+    /// Declares a consumer group whose first consumer starts now.
+    fn new_group(&self, setup: &Setup) -> Option<String> {
+        let world = self.run.world;
+        let shown = world.shared.names.groups.get(self.group.index());
+        let model = shown.map(|group| SetupItem::Group(group.name.clone()));
+        let value = |key| Some(setup.field(model.as_ref()?, key)?.value.as_str());
+
+        let name = match GROUP_NAMES.into_iter().find(|name| self.is_free(name)) {
+            Some(name) => name.to_owned(),
+            None => self.free_name("group-", 1),
+        };
+        let listener = value(SetupKey::Listener).unwrap_or("orderly");
+        let mut group = format!("group    {name} reads {} {listener}", self.topic_name()?);
+        for (key, keyword) in INHERITED {
+            group.extend(value(key).map(|value| format!(", {keyword} {value}")));
+        }
+
+        let time = write_time(world.now_ms() + 1);
+        let consumer = self.free_name("c", 1);
+        let kind = value(SetupKey::Client).unwrap_or_default();
+        Some(format!("{group}\nat {time} {consumer} joins {name} {kind}\n"))
+    }
+
+    fn topic_name(&self) -> Option<String> {
+        let world = self.run.world;
+        match board::topic_of(world, self.group, self.topic) {
+            Some(topic) => Some(quote(&world.shared.names.topics[topic.index()].name)),
+            None => Some(quote(&Draft::new(&self.run, None)?.topic)),
+        }
+    }
+
+    /// Returns the first numbered name that the source does not use.
+    pub(super) fn free_name(&self, prefix: &str, first: u16) -> String {
+        let mut names = (first..u16::MAX).map(|number| format!("{prefix}{number}"));
+        names.find(|name| self.is_free(name)).unwrap_or_default()
+    }
+
+    fn is_free(&self, name: &str) -> bool {
+        self.text.split(|c: char| !c.is_alphanumeric() && c != '-').all(|word| word != name)
+    }
+}

@@ -1,0 +1,225 @@
+//! Texts of the playground's controls that are not part of the public catalogues.
+
+use lockstep_scenario::SetupKey;
+use lockstep_sim::protocol::command::Label;
+use lockstep_sim::protocol::fact::SendFailure;
+
+use super::remedy::type_name;
+use super::{Addition, Clients, Control, Difference, Remedy};
+use crate::i18n::setup::SetupText;
+use crate::i18n::Locale;
+
+#[derive(Clone, Copy)]
+pub(crate) struct ControlText(pub Locale);
+
+impl ControlText {
+    pub(crate) fn what_if(self) -> &'static str {
+        self.0.pick("What if…?", "如果……？")
+    }
+
+    pub(crate) fn questions_hint(self) -> &'static str {
+        self.0.pick(
+            "Choose a question to play it. Undo returns to your run.",
+            "选一个问题，立即运行。撤销即可回到当前实验。",
+        )
+    }
+
+    pub(crate) fn add(self) -> &'static str {
+        self.0.pick("Add", "添加")
+    }
+
+    pub(crate) fn menu(self) -> &'static str {
+        self.0.pick("Menu", "菜单")
+    }
+
+    pub(crate) fn client_switch(self) -> &'static str {
+        self.0.pick("Client version", "客户端版本")
+    }
+
+    pub(crate) fn more(self) -> &'static str {
+        self.0.pick("More actions and settings", "更多操作和设置")
+    }
+
+    pub(crate) fn send_form(self) -> &'static str {
+        self.0.pick("Send with a tag or key…", "带 Tag 或 Key 发送…")
+    }
+
+    pub(crate) fn future_replaced(self) -> &'static str {
+        self.0.pick("This action replaced your later ones.", "这个操作替换了你之后的操作。")
+    }
+
+    pub(crate) fn has_last_run(self) -> &'static str {
+        self.0.pick("Your last run is saved.", "你上次的实验已保存。")
+    }
+
+    pub(crate) fn continue_last_run(self) -> &'static str {
+        self.0.pick("Continue it", "继续上次的实验")
+    }
+
+    pub(crate) fn not_carried_over(self) -> &'static str {
+        self.0.pick("Not everything carried over.", "部分内容无法沿用。")
+    }
+
+    pub(crate) fn back_to_playground(self) -> &'static str {
+        self.0.pick("Back to the playground", "返回实验")
+    }
+
+    pub(crate) fn unknown_question(self, id: &str) -> String {
+        self.0.pick(
+            format!("There is no question “{id}”. Choose one from “What if…?”."),
+            format!("没有问题“{id}”。请从“如果……？”中选择。"),
+        )
+    }
+
+    pub(crate) fn and_more(self, count: usize) -> String {
+        self.0.pick(format!("And {count} more."), format!("另有 {count} 项。"))
+    }
+
+    pub(crate) fn capacity(self, rate: &str) -> String {
+        self.0.pick(format!("capacity {rate}/s"), format!("消费上限 {rate}/秒"))
+    }
+
+    pub(crate) fn send_tagged(self, message: &Label, tag: &str) -> String {
+        self.0.pick(
+            format!("Send {message} with the tag {tag}"),
+            format!("发送带 Tag {tag} 的 {message}"),
+        )
+    }
+
+    pub(crate) fn send_slowly(self, first: &Label, second: &Label) -> String {
+        self.0.pick(
+            format!("Send {first} over a slow network, then {second}"),
+            format!("经慢速网络发送 {first}，随即发送 {second}"),
+        )
+    }
+
+    pub(crate) fn send_slowly_with(self, first: &Label, second: &Label, other: &str) -> String {
+        self.0.pick(
+            format!("Send {first} over a slow network, and {second} from {other}"),
+            format!("经慢速网络发送 {first}，并由 {other} 发送 {second}"),
+        )
+    }
+
+    pub(crate) fn subscribe_to_tag(self, consumer: &str, tag: &str) -> String {
+        self.0.pick(
+            format!("Subscribe {consumer} to the tag {tag} only"),
+            format!("让 {consumer} 只订阅 Tag {tag}"),
+        )
+    }
+
+    pub(crate) fn subscribe_to_all(self, consumer: &str) -> String {
+        self.0.pick(
+            format!("Subscribe {consumer} to all tags"),
+            format!("让 {consumer} 订阅所有 Tag"),
+        )
+    }
+
+    pub(crate) fn order(self, series: &str) -> String {
+        self.0.pick(format!("Order {series}"), format!("订单 {series}"))
+    }
+
+    pub(crate) fn period(self, now: &str, end: &str) -> String {
+        self.0.pick(
+            format!("These results cover the run from its start to {end}. The playground is at {now}; the rest assumes that you do nothing more."),
+            format!("这些结果涵盖从开始到 {end} 的整个运行。实验目前在 {now}，其后的部分假定你不再操作。"),
+        )
+    }
+
+    pub(crate) fn clients(self, clients: Clients) -> &'static str {
+        match clients {
+            Clients::Remoting => self.0.pick("4.x client", "4.x 客户端"),
+            Clients::Grpc => self.0.pick("5.x client", "5.x 客户端"),
+        }
+    }
+
+    pub(crate) fn addition(self, addition: Addition) -> &'static str {
+        match addition {
+            Addition::Producer => self.0.pick("Producer", "生产者"),
+            Addition::Broker => "Broker",
+            Addition::Slave => self.0.pick("Slave", "从节点"),
+            Addition::Group => self.0.pick("Consumer group", "消费组"),
+        }
+    }
+
+    /// Returns the heading for a question's `subject` line.
+    pub(crate) fn subject(self, subject: &str) -> Option<&'static str> {
+        Some(match subject {
+            "sending" => self.0.pick("Sending", "发送"),
+            "brokers" => self.0.pick("Queues and brokers", "队列与 Broker"),
+            "consumers" => self.0.pick("Consumers", "消费者"),
+            "retries" => self.0.pick("Retries", "重试"),
+            "offsets" => self.0.pick("Offsets and subscriptions", "位点与订阅"),
+            _ => return None,
+        })
+    }
+
+    pub(crate) fn setting(self, key: SetupKey) -> &'static str {
+        match key {
+            SetupKey::TopicType => self.0.pick("Topic type", "主题类型"),
+            key => SetupText(self.0).label(key).0,
+        }
+    }
+
+    pub(crate) fn difference(self, difference: &Difference) -> String {
+        match difference {
+            Difference::Delay(message) => self.no_delay(message),
+            Difference::UnlimitedRetries => String::from(self.0.pick(
+                "A 5.x consumer group has no unlimited retries, so its default limit applies.",
+                "5.x 消费组不能无限重试，因此使用默认的重试上限。",
+            )),
+            Difference::Setting(key, value) => {
+                let name = self.setting(*key);
+                let value = SetupText(self.0).choice(*key, value);
+                self.0.pick(
+                    format!("“{name}: {value}” does not apply to this client."),
+                    format!("“{name}：{value}”不适用于此客户端。"),
+                )
+            }
+            Difference::Ineffective(statement) => self.0.pick(
+                format!("`{statement}` does not affect this client."),
+                format!("`{statement}` 对此客户端没有影响。"),
+            ),
+            Difference::Removed(statement) => self
+                .0
+                .pick(format!("`{statement}` was removed."), format!("已移除 `{statement}`。")),
+        }
+    }
+
+    fn no_delay(self, message: &Label) -> String {
+        self.0.pick(
+            format!("The 5.x client refuses {message}: a FIFO message cannot have a delay."),
+            format!("5.x 客户端拒绝发送 {message}：顺序消息不能设置延迟。"),
+        )
+    }
+
+    pub(crate) fn refusal(self, remedy: &Remedy) -> String {
+        let message = &remedy.message;
+        match remedy.failure {
+            SendFailure::GroupWithDelay => self.no_delay(message),
+            SendFailure::TypeConflict { actual, .. } => {
+                let kind = type_name(actual);
+                self.0.pick(
+                    format!("The topic does not accept {kind} messages such as {message}."),
+                    format!("该主题不接受 {message} 这样的 {kind} 消息。"),
+                )
+            }
+            _ => self.0.pick(
+                format!("The queue selector found no queue for {message}."),
+                format!("队列选择器没有为 {message} 选出队列。"),
+            ),
+        }
+    }
+
+    pub(crate) fn remedy(self, remedy: &Remedy) -> String {
+        match &remedy.control {
+            Control::Set(_, SetupKey::TopicType, kind) => {
+                self.0.pick(format!("Make the topic {kind}"), format!("把主题改为 {kind}"))
+            }
+            Control::Clients(clients) => {
+                let name = self.clients(*clients);
+                self.0.pick(format!("Use the {name}"), format!("改用 {name}"))
+            }
+            _ => self.0.pick("Select by hash", "改为按哈希选择").to_owned(),
+        }
+    }
+}

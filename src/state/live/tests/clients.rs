@@ -1,0 +1,142 @@
+//! The switch between the 4.x and the 5.x clients, and the remedies for refused sends.
+
+use lockstep_scenario::{parse_label, Setup, SetupKey};
+use lockstep_sim::base::listener::ListenerKind;
+
+use super::super::{Behaviour, Clients, Control, Conversion, Difference};
+use super::Player;
+
+/// Switches, and returns what did not carry over.
+fn switch(player: &mut Player, clients: Clients) -> Vec<Difference> {
+    let conversion = Conversion::of(&player.text(), clients).unwrap();
+    let differences = conversion.differences(&player.session.world().shared.names);
+
+    player.use_control(&Control::Clients(clients));
+    assert_eq!(player.report().board.clients, Some(clients));
+    differences
+}
+
+fn apply_remedy(player: &mut Player) {
+    let remedy = player.report().board.remedy.expect("a remedy is offered");
+    player.use_control(&remedy.control);
+    assert_eq!(player.report().board.remedy, None);
+}
+
+#[test]
+fn the_actions_the_order_and_the_retry_limit_carry_over_both_ways() {
+    let mut player = Player::starter();
+    player.use_control(&Control::AddConsumer);
+    player.press("c3", "crashes");
+    player.use_control(&Control::Restart(player.client("c3")));
+    player.choose("c1", SetupKey::MaxReconsumeTimes, "1");
+    player.send_each("AA");
+    player.toggle("A1", Behaviour::FailAlways);
+
+    for clients in [Clients::Grpc, Clients::Remoting] {
+        assert_eq!(switch(&mut player, clients), []);
+        player.expect_after(
+            120,
+            "A1 failed twice and A1 dead-lettered and A2 handled and order kept",
+        );
+    }
+}
+
+#[test]
+fn a_concurrent_group_stays_concurrent() {
+    let mut player = Player::with_grpc();
+    player.set(SetupKey::Listener, "concurrent");
+
+    for clients in [Clients::Remoting, Clients::Grpc] {
+        switch(&mut player, clients);
+        assert_eq!(player.report().board.listener, Some(ListenerKind::Concurrent));
+    }
+}
+
+#[test]
+fn a_delay_is_reported_and_comes_back() {
+    let mut player = Player::starter();
+    player.send_delayed("A", 2);
+
+    assert_eq!(switch(&mut player, Clients::Grpc), [Difference::Delay(parse_label("A1").unwrap())]);
+    player.expect_after(10, "A1 not stored");
+
+    apply_remedy(&mut player);
+    player.expect_after(0, "A1 handled after 7s");
+}
+
+#[test]
+fn settings_and_faults_of_the_other_clients_are_reported() {
+    let mut player = Player::starter();
+    player.choose("p1", SetupKey::Selector, "by round-robin");
+    player.choose("c1", SetupKey::Batch, "2");
+    player.choose("c1", SetupKey::MaxReconsumeTimes, "-1");
+    player.press("c1", "cut");
+
+    let found = switch(&mut player, Clients::Grpc);
+    assert!(
+        matches!(
+            &found[..],
+            [
+                Difference::Setting(SetupKey::Batch, _),
+                Difference::UnlimitedRetries,
+                Difference::Setting(SetupKey::Selector, _),
+                Difference::Ineffective(_),
+            ]
+        ),
+        "{found:?}"
+    );
+}
+
+#[test]
+fn the_calls_of_a_simple_consumer_are_reported() {
+    let mut player = Player::with_grpc();
+    player.choose("c1", SetupKey::Client, "simple by hand");
+    player.press("c1", "receives");
+
+    let found = switch(&mut player, Clients::Remoting);
+    assert!(
+        matches!(found.last(), Some(Difference::Ineffective(line)) if line.contains("receives")),
+        "{found:?}"
+    );
+}
+
+#[test]
+fn a_statement_that_would_be_an_error_is_removed() {
+    let mut player = Player::starter();
+    player.choose("c1", SetupKey::Allocation, "circle");
+
+    let removed = Difference::Removed("allocation of c1 is circle".into());
+    assert_eq!(switch(&mut player, Clients::Grpc), [removed]);
+}
+
+#[test]
+fn a_send_of_the_wrong_type_offers_the_topic_type() {
+    let mut player = Player::starter();
+    player.choose("p1", SetupKey::Selector, "by message-group");
+    player.send("A");
+
+    apply_remedy(&mut player);
+    player.expect_after(5, "A1 handled");
+}
+
+#[test]
+fn every_lesson_can_be_switched() {
+    let mut failed = Vec::new();
+
+    for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/www/lessons")).unwrap() {
+        let path = entry.unwrap().path();
+        if path.extension().is_none_or(|extension| extension != "scn") {
+            continue;
+        }
+
+        let text = std::fs::read_to_string(&path).unwrap();
+        for clients in [Clients::Grpc, Clients::Remoting] {
+            let result = Conversion::of(&text, clients)
+                .map(|new| Clients::of(&Setup::read(&new.text).unwrap()));
+            if result != Ok(Some(clients)) {
+                failed.push(format!("{}: {clients:?}: {result:?}", path.display()));
+            }
+        }
+    }
+    assert!(failed.is_empty(), "{}", failed.join("\n"));
+}

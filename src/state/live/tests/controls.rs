@@ -1,0 +1,132 @@
+//! The send buttons, the traffic's capacity, Add and the cards.
+
+use lockstep_scenario::{print_command, SetupKey};
+use lockstep_sim::base::ids::ProducerId;
+
+use super::super::{setting_values, Addition, Control, SendStyle};
+use super::Player;
+
+fn buttons(player: &mut Player) -> Vec<String> {
+    player.report().board.orders.iter().map(|order| order.next.to_string()).collect()
+}
+
+#[test]
+fn a_scenario_with_only_traffic_has_a_send_button() {
+    let source = "topic t 2 queues\ngroup g reads t orderly\nproducer p selects by hash\n\
+                  consumer c in g\nat 1s p sends 50 messages over 4 groups, 2 a second\n";
+    let mut player = Player::new(source, 5_000);
+    assert_eq!(buttons(&mut player), ["a-1"]);
+
+    player.send("a-");
+    player.expect_after(2, "a-1 handled");
+    assert_eq!(player.report().board.new_order.as_deref(), Some("b-"));
+}
+
+#[test]
+fn an_order_that_loses_its_button_stays_in_the_card() {
+    let mut player = Player::starter();
+    player.send_each("ABCD");
+    assert_eq!(buttons(&mut player), ["B2", "C2", "D2"]);
+
+    player.press_send("p1", SendStyle::Level(0));
+    assert_eq!(buttons(&mut player), ["A3", "C2", "D2"]);
+}
+
+#[test]
+fn new_order_never_continues_one_that_was_shown() {
+    let mut player = Player::starter();
+    for expected in ["D", "E", "F", "G"] {
+        assert_eq!(player.report().board.new_order.as_deref(), Some(expected));
+        player.send(expected);
+    }
+}
+
+#[test]
+fn two_producers_continue_the_same_order() {
+    let mut player = Player::starter();
+    player.send("A");
+    player.add(Addition::Producer);
+    assert_eq!(buttons(&mut player), ["A2", "B1", "A2"]);
+
+    let producer = ProducerId(1);
+    player.use_control(&Control::SendFrom {
+        producer,
+        series: "A".into(),
+        style: SendStyle::Level(0),
+    });
+    assert_eq!(player.session.world().shared.message(player.message("A2")).producer, producer);
+    assert_eq!(buttons(&mut player), ["A3", "B1", "A3"]);
+}
+
+#[test]
+fn the_marked_capacity_is_what_overloaded_consumers_process() {
+    for mut player in [Player::starter(), Player::with_grpc()] {
+        assert_eq!(player.report().board.capacity, Some(1.0));
+        player.use_control(&Control::Traffic(10));
+        player.expect_after(60, "56 to 60 messages handled");
+    }
+}
+
+#[test]
+fn everything_can_be_added_twice_with_either_client() {
+    for mut player in [Player::starter(), Player::with_grpc()] {
+        let clients = player.report().board.clients;
+        for _ in 0..2 {
+            Addition::ALL.into_iter().for_each(|addition| player.add(addition));
+            player.wait(40_000);
+            player.send("A");
+        }
+
+        let shared = &player.session.world().shared;
+        let names = &shared.names;
+        assert_eq!((names.producers.len(), names.master_count(), names.groups.len()), (3, 3, 3));
+        assert!(shared.refusals.is_empty());
+        assert_eq!(player.report().board.clients, clients);
+        player.expect_after(60, "A2 handled in audit and A2 handled in shipping");
+    }
+}
+
+#[test]
+fn a_fault_puts_its_recovery_first_in_the_same_card() {
+    let cases = [
+        ("c1", "hangs", "resumes"),
+        ("c1", "crashes", "billing"),
+        ("c1", "cut", "heal"),
+        ("c1", "ahead", "right"),
+        ("c1", "takes 5s", "takes 2s"),
+        ("c1", "pauses", "resumes"),
+        ("p1", "cut", "heal"),
+        ("broker", "loses power", "starts"),
+        ("broker", "92%", "50%"),
+    ];
+
+    for (node, fault, recovery) in cases {
+        let mut player = Player::starter();
+        player.press(node, fault);
+        let Control::Do(first) = player.card(node).common.actions.remove(0) else { panic!() };
+        assert!(print_command(0, &first).contains(recovery), "{fault}: {first:?}");
+    }
+}
+
+#[test]
+fn every_value_in_a_card_can_be_chosen() {
+    let mut refused = Vec::new();
+
+    for mut player in [Player::starter(), Player::with_grpc()] {
+        player.add(Addition::Slave);
+        player.send("A");
+
+        for card in ["p1", "q0", "broker", "c1"].map(|name| player.card(name)) {
+            for (item, field) in card.common.settings.into_iter().chain(card.more.settings) {
+                assert_ne!(field.key, SetupKey::Listener, "the diagram has this switch");
+                for value in setting_values(&field) {
+                    let control = Control::Set(item.clone(), field.key, value);
+                    if player.with_present(|own, present| own.edit(present, &control)).is_err() {
+                        refused.push(control);
+                    }
+                }
+            }
+        }
+    }
+    assert_eq!(refused, []);
+}
