@@ -287,9 +287,13 @@ impl Root {
             live.reported_real_ms = real_ms;
             live.reported_choice = (present.group.index(), present.topic);
             let last = &live.shared.report;
-            if report.sentence.is_none() && report.lead == last.lead {
-                // The baseline starts again whenever the run is reopened.
-                (report.sentence, report.kind) = (last.sentence.clone(), last.kind);
+            let is_same_run = report.last_change == last.last_change;
+            if report.sentence.is_none() && is_same_run {
+                // The last sentence stays for the few frames in which the replays catch up.
+                report.lead.clone_from(&last.lead);
+                report.sentence.clone_from(&last.sentence);
+                report.note.clone_from(&last.note);
+                report.kind = last.kind;
             }
             let has_changed = live.shared.why.take().is_some() || report != **last;
             if has_changed {

@@ -1,30 +1,28 @@
 //! The playground's counters.
 
 use lockstep_analysis::processed::Mark;
-use lockstep_analysis::summary::Summary;
-use lockstep_sim::monitor::guarantee::Guarantee;
 
-use super::{Observed, Present};
+use super::consequence::{problems, Claim, Consequence};
+use super::Observed;
 
-/// During playback, a longer run is measured again only when it has grown by a tenth.
-const MAX_PROMPT_EVENTS: u32 = 20_000;
-
-/// The totals of all consumer groups, in the units of the summary.
+/// The totals of the Processed rows of all consumer groups, and the sends that reached no row.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Counters {
     pub processed: usize,
     pub out_of_order: usize,
     pub duplicates: usize,
     pub dead_letters: usize,
+    /// Messages that were lost or skipped.
+    pub missing: usize,
+    pub failed_sends: usize,
     /// Stored messages without an outcome.
     pub waiting: usize,
 }
 
 impl Counters {
-    /// Counts the entries of the Processed column. It marks the messages that overtake another,
-    /// while the summary counts the overtaken ones; [`Counting`] corrects that.
     pub(super) fn of(run: &Observed<'_>) -> Self {
-        let mut total = Self::default();
+        let mut total =
+            Self { failed_sends: problems::failed_sends(run).count(), ..Self::default() };
         for group in run.groups() {
             for row in run.processed.rows(&run.world, group, 0) {
                 // `Row::missing` leaves out the messages that were processed after all.
@@ -37,42 +35,14 @@ impl Counters {
                 total.out_of_order += row.out_of_order;
                 total.duplicates += row.repeated;
                 total.dead_letters += row.dead_lettered;
+                total.missing += row.missing;
                 total.waiting += row.waiting;
             }
         }
         total
     }
-}
 
-/// The last number of overtaken messages, which takes a measurement of the whole run.
-#[derive(Default)]
-pub(super) struct Counting {
-    /// The run's generation and event at that measurement.
-    position: Option<(u32, u32)>,
-    overtaken: usize,
-}
-
-impl Counting {
-    /// Returns the present's `counters` with the summary's number of messages out of order.
-    pub(super) fn corrected(&mut self, counters: Counters, present: &Present<'_>) -> Counters {
-        let (run, session) = (&present.run, present.run.session);
-        let is_in_order = counters.out_of_order == 0
-            && session.violations().is_empty()
-            && session.watch().breaches(Guarantee::OrderStored, None).next().is_none();
-        if is_in_order {
-            return counters;
-        }
-        let event = session.event();
-        let is_current = self.position.is_some_and(|(generation, measured)| {
-            let may_lag = present.is_playing && measured > MAX_PROMPT_EVENTS;
-            let last = if may_lag { measured + measured / 10 } else { measured };
-            generation == present.generation && (measured..=last).contains(&event)
-        });
-        if !is_current {
-            self.overtaken =
-                Summary::of(session, run.index, run.now_ms()).total().out_of_order as usize;
-            self.position = Some((present.generation, event));
-        }
-        Counters { out_of_order: self.overtaken, ..counters }
+    pub(super) fn totals(self) -> Claim {
+        Claim::of_run(Consequence::Totals { processed: self.processed, waiting: self.waiting })
     }
 }

@@ -1,36 +1,25 @@
-//! The state of the playground beside its run: which commands are the user's, what was changed last,
-//! and the run without that change.
+//! The state of the playground beside its run: which commands are the user's, and what was changed
+//! last.
 
 use std::rc::Rc;
 
 use lockstep_analysis::explain::Run;
-use lockstep_analysis::index::FactIndex;
-use lockstep_analysis::processed::Processed;
-use lockstep_scenario::{extend_run, load, Setup, SetupError, RUN_EXTENSION_MS};
+use lockstep_scenario::{extend_run, Setup, SetupError, RUN_EXTENSION_MS};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId, TopicId};
 use lockstep_sim::protocol::command::Command;
-use lockstep_sim::session::Session;
 
-use super::actions::{source_with, without, Journal, Script};
-use super::consequence::{Comparison, Consequence};
+use super::actions::{source_with, Journal, Script};
 use super::controls::{Change, Situation};
-use super::counters::Counting;
-use super::sentence::Writer;
-use super::{
-    outcomes, skip, why, Allowed, Board, Control, Counters, EarlierRow, Edit, GoalState, Observed,
-    Why,
-};
+use super::sentence::{LastChange, Narrator, Without};
+use super::{skip, Allowed, Board, Control, Counters, EarlierRow, Edit, GoalState, Observed, Why};
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::Scenario;
-use crate::state::slice::EVENTS_PER_UNIT;
 
 /// The run is extended when less than this is left of it.
 const MIN_REMAINING_MS: Ms = 120_000;
 /// A shorter wait is not worth skipping.
 const MIN_WAIT_MS: Ms = 3_000;
-/// An action is not said to make no difference before it has had this long to take effect.
-const SETTLING_MS: Ms = 1_000;
 /// The length of the shortest timeline. It doubles when the run reaches its end.
 const SHORTEST_TIMELINE_MS: Ms = 30_000;
 /// The timeline includes the scripted commands up to this far ahead.
@@ -41,11 +30,8 @@ pub(crate) struct Experiment {
     /// The last source that was read, and its settings.
     setup: Option<(Rc<str>, Option<Setup>)>,
     rewrite: Option<Rewrite>,
-    baseline: Option<Baseline>,
     wait: Option<Wait>,
-    counting: Counting,
-    /// The consequence in the last report, for [`Self::why`].
-    pub(super) consequence: Option<(Consequence, Option<GroupId>)>,
+    pub(super) narrator: Narrator,
 }
 
 /// The last change, if it edited the source instead of adding an action.
@@ -55,15 +41,6 @@ struct Rewrite {
     since_ms: Ms,
     before: String,
     after: String,
-}
-
-/// The run without the last change.
-struct Baseline {
-    /// The generation of the run, and the journal index of the action; `None` for a rewrite.
-    key: (u32, Option<usize>),
-    session: Session,
-    index: FactIndex,
-    processed: Processed,
 }
 
 /// The result of the last search for the end of a wait.
@@ -81,10 +58,14 @@ pub(crate) struct Report {
     pub counters: Counters,
     /// `None` outside a challenge.
     pub goal: Option<GoalState>,
-    /// The last change. Before the first, the heading of a challenge's step.
+    /// The changes that the outcome needs. At the start of a challenge, the heading of its step.
     pub lead: String,
-    /// Its consequence; `None` while the baseline is being simulated.
+    /// The most important outcome and its cause; `None` while replays are being simulated.
     pub sentence: Option<String>,
+    /// A second line: the last change if the outcome does not need it, or the state of the whole run.
+    pub note: String,
+    /// The words for the last change, whether or not they are shown.
+    pub last_change: String,
     /// The kind of the consequence. A screen reader hears the sentence when it changes.
     pub kind: &'static str,
     pub has_why: bool,
@@ -129,15 +110,7 @@ impl Experiment {
     /// Starts an experiment whose actions are the commands that `script` lacks.
     pub(crate) fn new(script: &str) -> Self {
         let script = Script::of(script);
-        Self {
-            script,
-            setup: None,
-            rewrite: None,
-            baseline: None,
-            wait: None,
-            counting: Counting::default(),
-            consequence: None,
-        }
+        Self { script, setup: None, rewrite: None, wait: None, narrator: Narrator::default() }
     }
 
     /// Returns the edit that a control makes.
@@ -198,7 +171,7 @@ impl Experiment {
         Some(longer)
     }
 
-    /// Reports on the present. The baseline is simulated until it has caught up or `is_late`.
+    /// Reports on the present. Replays are simulated until they have caught up or `is_late`.
     pub(crate) fn report(&mut self, present: &Present<'_>, is_late: &dyn Fn() -> bool) -> Report {
         let (run, now_ms) = (&present.run, present.run.now_ms());
         let journal = run.session.journal();
@@ -206,69 +179,26 @@ impl Experiment {
         let marks = marks(journal, &actions, now_ms);
         let end_ms = marks.last().map_or(0, |last| last.at_ms).max(now_ms) + 2_000;
         let mut lengths = std::iter::successors(Some(SHORTEST_TIMELINE_MS), |ms| ms.checked_mul(2));
-        let counters = Counters::of(run);
         let mut report = Report {
             board: self.board(present),
             goal: GoalState::of(present.scenario, run),
-            counters: self.counting.corrected(counters, present),
+            counters: Counters::of(run),
             wait_until_ms: self.wait_until_ms(present).filter(|ms| ms - now_ms >= MIN_WAIT_MS),
             timeline_ms: lengths.find(|ms| *ms >= end_ms).unwrap_or(end_ms),
             marks,
             ..Report::default()
         };
-        self.consequence = None;
-        let writer = Writer::new(run, present.scenario, present.locale);
-        let Some((change, since_ms, action)) = self.last_change(present, &actions) else {
-            let (lead, sentence) = writer.invitation(&report.board.allowed);
-            return Report { lead, sentence: Some(sentence), kind: "invitation", ..report };
-        };
-        report.lead = writer.lead(&change, !actions.is_empty());
-        let refusal = action.and_then(|index| run.world.shared.refusals.get(&(index as u32)));
-        let consequence = if let Some(refusal) = refusal {
-            (Consequence::Refused(refusal.clone()), None)
-        } else {
-            let Some(baseline) = self.baseline.as_mut() else { return report };
-            if !baseline.advance(now_ms, is_late) {
-                return report;
-            }
-            if baseline.session.is_cut_short(now_ms) {
-                return Report {
-                    sentence: Some(writer.cannot_compare()),
-                    kind: "unknown",
-                    ..report
-                };
-            }
-            let baseline =
-                &Observed::new(&baseline.session, &baseline.index, &baseline.processed, now_ms);
-            let heading = writer.earlier_heading(&change);
-            report.earlier =
-                heading.map(|heading| (heading, outcomes::earlier_rows(run, baseline).into()));
-            Comparison { actual: run, baseline, counters, change: &change, since_ms }.consequence()
-        };
-        if consequence.0 == Consequence::Unchanged
-            && action.is_some()
-            && now_ms - since_ms < SETTLING_MS
-        {
-            return Report { sentence: Some(String::new()), kind: "pending", ..report };
-        }
-        let (kind, sentence) = writer.sentence(&consequence.0, consequence.1);
-        let has_why = why::is_explained(&consequence.0);
-        report.distant_message = consequence.0.distant_message();
-        report.held_lock = writer.held_lock(&consequence.0);
-        self.consequence = Some(consequence);
-        Report { sentence: Some(sentence), kind, has_why, ..report }
-    }
 
-    /// Returns the run with which the last report compared the present.
-    #[cfg(test)]
-    pub(super) fn baseline(&self) -> Option<&Session> {
-        self.baseline.as_ref().map(|baseline| &baseline.session)
+        self.rewrite.take_if(|rewrite| *rewrite.after != *present.text);
+        let past = &actions[..actions.partition_point(|index| journal[*index].0 <= now_ms)];
+        let last = last_change(self.rewrite.as_ref(), run, past);
+        self.narrator.narrate(present, past, last.as_ref(), is_late, &mut report);
+        report
     }
 
     /// Explains the consequence of the last report, which must describe `present`.
     pub(crate) fn why(&self, present: &Present<'_>) -> Option<Why> {
-        let (consequence, group) = self.consequence.as_ref()?;
-        Why::of(consequence, &present.run, group.unwrap_or(present.group), present.locale)
+        self.narrator.why(present)
     }
 
     fn board(&mut self, present: &Present<'_>) -> Board {
@@ -293,43 +223,25 @@ impl Experiment {
         let wait = self.wait.filter(is_current).unwrap_or_else(search);
         self.wait.insert(wait).until_ms
     }
+}
 
-    /// Returns the last change up to the present, the time from which it can have an effect, and its
-    /// journal index if it is an action. Prepares the baseline for it.
-    fn last_change(
-        &mut self,
-        present: &Present<'_>,
-        actions: &[usize],
-    ) -> Option<(Change, Ms, Option<usize>)> {
-        let (session, now_ms) = (present.run.session, present.run.now_ms());
-        let journal = session.journal();
-        self.rewrite.take_if(|rewrite| *rewrite.after != *present.text);
-        let rewrite = self.rewrite.as_ref().filter(|rewrite| rewrite.since_ms <= now_ms);
-        let past = actions.partition_point(|index| journal[*index].0 <= now_ms);
-        let (change, since_ms, action) = match rewrite {
-            Some(rewrite) => (rewrite.change.clone(), rewrite.since_ms, None),
-            None => {
-                let index = actions[past.checked_sub(1)?];
-                (Change::Action(journal[index].1.clone()), journal[index].0, Some(index))
-            }
-        };
-        let key = (present.generation, action);
-        if self.baseline.as_ref().is_none_or(|baseline| baseline.key != key) {
-            let session = match rewrite {
-                Some(rewrite) => {
-                    let program = load(&rewrite.before).ok()?;
-                    Session::new(program.seed, program.model.clone(), program.journal())
-                }
-                None => {
-                    let journal = without(journal, &actions[past - 1..]);
-                    Session::new(session.seed(), session.model().clone(), journal)
-                }
-            };
-            let (index, processed) = (FactIndex::default(), Processed::default());
-            self.baseline = Some(Baseline { key, session, index, processed });
-        }
-        Some((change, since_ms, action))
+/// Returns the last change up to the present. `past` are the journal indices of the actions so far.
+fn last_change<'a>(
+    rewrite: Option<&'a Rewrite>,
+    run: &Observed<'_>,
+    past: &[usize],
+) -> Option<LastChange<'a>> {
+    if let Some(rewrite) = rewrite.filter(|rewrite| rewrite.since_ms <= run.now_ms()) {
+        return Some(LastChange {
+            change: rewrite.change.clone(),
+            since_ms: rewrite.since_ms,
+            without: Without::Rewrite(&rewrite.before),
+        });
     }
+
+    let index = *past.last()?;
+    let (since_ms, command) = run.session.journal()[index].clone();
+    Some(LastChange { change: Change::Action(command), since_ms, without: Without::Action(index) })
 }
 
 /// Returns the marks of the user's `actions` and of the script, in time order.
@@ -342,24 +254,4 @@ fn marks(journal: &Journal, actions: &[usize], now_ms: Ms) -> Vec<Mark> {
     let mut marks: Vec<Mark> = journal.iter().enumerate().filter_map(mark).collect();
     marks.order_by_key(|mark| mark.at_ms);
     marks
-}
-
-impl Baseline {
-    /// Moves towards a time, and returns whether it is there or at a limit.
-    fn advance(&mut self, now_ms: Ms, is_late: &dyn Fn() -> bool) -> bool {
-        let session = &mut self.session;
-        if session.world().now_ms() > now_ms {
-            session.seek_time(now_ms);
-        }
-        loop {
-            let mut step =
-                || session.next_event_at().is_some_and(|ms| ms <= now_ms) && session.step();
-            let has_arrived = !(0..EVENTS_PER_UNIT).all(|_| step());
-            self.index.update(session.recorded_facts(), 0);
-            self.processed.feed(session);
-            if has_arrived || is_late() {
-                return has_arrived;
-            }
-        }
-    }
 }

@@ -1,7 +1,7 @@
 //! The live playground: the focus view with controls, on a run that has no fixed end.
 //!
-//! A [`Control`] becomes an [`Edit`] of the run. The [`Experiment`] simulates a second run without
-//! the last change, and its [`Report`] states the difference. Only `context` needs a browser.
+//! A [`Control`] becomes an [`Edit`] of the run. The [`Experiment`] replays the run without single
+//! changes, and its [`Report`] states the outcome and its cause. Only `context` needs a browser.
 
 mod actions;
 mod additions;
@@ -48,6 +48,7 @@ pub(crate) use outcomes::EarlierRow;
 pub(crate) use question::Question;
 pub(crate) use remedy::Remedy;
 pub(crate) use saved::{Origin, SavedRun};
+pub(crate) use sentence::text::OutcomeText;
 pub(crate) use why::Why;
 
 /// The scenario with which the playground opens.

@@ -1,17 +1,32 @@
 //! A run at one instant, with the data that is derived from its facts.
 
-use lockstep_analysis::explain::Run;
+use lockstep_analysis::explain::{reason, Reason, Run};
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::processed::Processed;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::protocol::command::Label;
-use lockstep_sim::protocol::fact::{Fact, FactRecord, StoredKind};
+use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
+use super::consequence::MAX_MESSAGES;
+use super::controls::is_failure;
+
 /// Most facts that one search reads.
 const MAX_FACTS: usize = 20_000;
+
+pub(super) struct FirstCalls {
+    pub started: Option<u32>,
+    pub succeeded: Option<u32>,
+}
+
+impl FirstCalls {
+    /// Whether there is such an event, and the message had not been processed by then.
+    pub(super) fn is_unprocessed_at(&self, event: Option<u32>) -> bool {
+        event.is_some_and(|event| self.succeeded.is_none_or(|end| end > event))
+    }
+}
 
 pub(crate) struct Observed<'a> {
     pub session: &'a Session,
@@ -76,12 +91,62 @@ impl<'a> Observed<'a> {
         self.session.facts().iter().rev().take(MAX_FACTS)
     }
 
-    /// Returns the queue of its topic in which a recent message was stored.
-    pub(super) fn queue_of(&self, wanted: MsgId) -> Option<MessageQueue> {
-        self.recent_facts().find_map(|record| match record.fact {
-            Fact::MessageStored { kind: StoredKind::Retry | StoredKind::DeadLetter, .. } => None,
-            Fact::MessageStored { msg, queue, .. } if msg == wanted => Some(queue),
+    /// Iterates over the facts about a message, newest first.
+    pub(super) fn facts_of(&self, msg: MsgId) -> impl Iterator<Item = &'a FactRecord> {
+        let facts = self.session.facts();
+        self.index.newest_of(msg, facts.len()).map(move |index| &facts[index as usize])
+    }
+
+    /// Returns the queue of its topic in which a message was stored.
+    pub(super) fn queue_of(&self, msg: MsgId) -> Option<MessageQueue> {
+        let facts = self.session.facts();
+        self.index.places_of(msg, facts.len()).find_map(|index| match facts[index as usize].fact {
+            Fact::MessageStored { queue, .. } if self.is_user_queue(queue) => Some(queue),
             _ => None,
         })
+    }
+
+    /// Returns the events at which a consumer group first started, and first processed, a message.
+    pub(super) fn first_calls(&self, msg: MsgId, group: GroupId) -> FirstCalls {
+        let is_member = |client: ClientId| self.world.clients[client.index()].group() == group;
+        let mut calls = FirstCalls { started: None, succeeded: None };
+        for record in self.facts_of(msg) {
+            match record.fact {
+                Fact::HandlingStarted { client, .. } if is_member(client) => {
+                    calls.started = Some(record.event)
+                }
+                Fact::HandlingEnded { client, outcome, .. }
+                    if is_member(client) && !is_failure(outcome) =>
+                {
+                    calls.succeeded = Some(record.event)
+                }
+                _ => {}
+            }
+        }
+        calls
+    }
+
+    pub(super) fn state(&self, msg: MsgId, group: GroupId) -> Reason {
+        reason(&self.run(), msg, Some(group))
+    }
+
+    /// Returns this run's id for a message of another run.
+    pub(super) fn same_message(&self, other: &Observed<'_>, msg: MsgId) -> Option<MsgId> {
+        let label = other.label(msg);
+        let shared = &self.world.shared;
+        let series = shared.names.series(&label.series)?;
+        let mut newest_first = (0..shared.messages.len() as u32).rev().map(MsgId);
+        newest_first.find(|own| {
+            shared.message(*own).series == series && shared.message(*own).number == label.number
+        })
+    }
+
+    pub(super) fn is_classic(&self, group: GroupId) -> bool {
+        self.world.clients.iter().all(|one| one.group() != group || one.classic().is_some())
+    }
+
+    /// Whether the run has too many messages to follow each.
+    pub(super) fn is_busy(&self) -> bool {
+        self.world.shared.messages.len() > MAX_MESSAGES
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::mem::discriminant;
 
 use lockstep_analysis::processed::{Entry, Mark, Row};
-use lockstep_sim::base::ids::{GroupId, Ms};
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::protocol::command::Label;
 
 use super::consequence::Consequence;
@@ -121,6 +121,37 @@ fn pair_rows(
     }
 }
 
+/// Returns the entries of a consumer group that are not in order.
+pub(super) fn anomalies(run: &Observed<'_>, group: GroupId) -> Vec<Entry> {
+    let rows = run.processed.rows(&run.world, group, 0);
+    let sides = rows.iter().map(|row| Side { run, group, row: Some(row) });
+    sides.filter(|side| side.anomaly_counts() != [0; 5]).flat_map(Side::anomalies).collect()
+}
+
+/// Returns the next message of the same message group that was processed, although `skipped` was not.
+pub(super) fn processed_without(
+    run: &Observed<'_>,
+    skipped: MsgId,
+    group: GroupId,
+) -> Option<MsgId> {
+    let shared = &run.world.shared;
+    let message = shared.message(skipped);
+    let rows = run.processed.rows(&run.world, group, 0);
+    let row = rows.iter().find(|row| {
+        (row.series_id, row.topic) == (message.series, message.topic)
+            && row.has_message_group
+            && row.consumer.is_none()
+    })?;
+
+    let mut entries = Side { run, group, row: Some(row) }.window(0, usize::MAX);
+    entries.retain(|entry| entry.client.is_some());
+    let label = run.label(skipped);
+    if entries.iter().any(|entry| run.label(entry.msg) == label) {
+        return None;
+    }
+    entries.iter().map(|entry| entry.msg).find(|msg| run.label(*msg).number > label.number)
+}
+
 /// Returns the differences in what a consumer group has processed from `since_ms` on.
 pub(super) fn differences(
     actual: &Observed<'_>,
@@ -129,14 +160,10 @@ pub(super) fn differences(
     since_ms: Ms,
 ) -> Vec<Consequence> {
     let mut found = Vec::new();
-    pair_rows(actual, baseline, group, |row, own, other| {
+    pair_rows(actual, baseline, group, |_, own, other| {
         if own.anomaly_counts() != other.anomaly_counts() {
             found.extend(own.anomalies_beyond(other).into_iter().map(Consequence::Anomaly));
             found.extend(avoided(own, other));
-        }
-        let was_overlapping = other.row.is_some_and(|row| row.first_violation.is_some());
-        if let Some((earlier, later)) = row.first_violation.filter(|_| !was_overlapping) {
-            found.push(Consequence::Overlap { earlier, later });
         }
         found.extend(completions(own, other, since_ms));
     });
@@ -156,12 +183,11 @@ fn is_about_order(consequence: &Consequence) -> bool {
         consequence,
         Consequence::Anomaly(Entry { mark: Mark::OutOfOrder { .. }, .. })
             | Consequence::Avoided { mark: Mark::OutOfOrder { .. }, .. }
-            | Consequence::Overlap { .. }
     )
 }
 
 /// Whether a consumer group has processed a message out of order from `since_ms` on.
-fn is_disordered(run: &Observed<'_>, group: GroupId, since_ms: Ms) -> bool {
+pub(super) fn is_disordered(run: &Observed<'_>, group: GroupId, since_ms: Ms) -> bool {
     let rows = run.processed.rows(&run.world, group, 0);
     rows.iter().filter(|row| row.out_of_order > 0).any(|row| {
         let entries = Side { run, group, row: Some(row) }.since(since_ms, usize::MAX);
@@ -212,7 +238,7 @@ pub(super) fn earlier_rows(actual: &Observed<'_>, baseline: &Observed<'_>) -> Ve
         entries.map(|entry| (side.run.label(entry.msg).to_string(), is_alert(entry.mark))).collect()
     };
     let mut rows = Vec::new();
-    for group in actual.groups() {
+    for group in actual.groups().take(baseline.groups().count()) {
         pair_rows(actual, baseline, group, |row, own, other| {
             let entries = shown(other);
             if row.consumer.is_none() && entries != shown(own) {

@@ -1,38 +1,45 @@
 //! The words for a change and its consequence.
 
+mod actions;
+mod narrator;
+mod summary;
+pub(super) mod text;
+
+use lockstep_analysis::diagnose::{Cause, Issue};
 use lockstep_analysis::explain::{Bound, Reason};
 use lockstep_analysis::processed::{Entry, Mark};
 use lockstep_scenario::SetupKey;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
-use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::fact::StopKind;
-use lockstep_sim::protocol::pop::PopCommand;
+use lockstep_sim::protocol::fact::SendFailure;
 
-use super::consequence::Consequence;
+use super::consequence::{Claim, Consequence};
 use super::controls::Change;
-use super::{board, Allowed, Behaviour, Observed};
+use super::{outcomes, Allowed, Behaviour, Observed};
 use crate::i18n::live::{ConsequenceText, LiveText};
 use crate::i18n::sentence::Speaker;
 use crate::i18n::setup::SetupText;
 use crate::i18n::{left, number, span, Locale};
 use crate::state::lesson::scenario::{lang, Scenario};
+pub(super) use narrator::{LastChange, Narrator, Without};
+use text::OutcomeText;
 
-pub(super) struct Writer<'a> {
+struct Writer<'a> {
     run: &'a Observed<'a>,
     scenario: &'a Scenario,
     speaker: Speaker<'a>,
     text: ConsequenceText,
+    words: OutcomeText,
 }
 
 impl<'a> Writer<'a> {
-    pub(super) fn new(run: &'a Observed<'a>, scenario: &'a Scenario, locale: Locale) -> Self {
+    fn new(run: &'a Observed<'a>, scenario: &'a Scenario, locale: Locale) -> Self {
         let speaker = Speaker { world: &run.world, locale };
-        Self { run, scenario, speaker, text: ConsequenceText(locale) }
+        Self { run, scenario, speaker, text: ConsequenceText(locale), words: OutcomeText(locale) }
     }
 
     /// Returns the lead and the sentence before the first change. A challenge has its own.
-    pub(super) fn invitation(&self, allowed: &Allowed) -> (String, String) {
-        if allowed.is_all() {
+    fn invitation(&self, allowed: &Allowed) -> (String, String) {
+        if self.scenario.presentation().allowed_controls().is_none() {
             return (String::new(), self.text.invitation().to_owned());
         }
         let (locale, step) = (self.text.0, self.scenario.program.beats.first());
@@ -44,12 +51,8 @@ impl<'a> Writer<'a> {
         (heading.to_owned(), sentences.join(locale.pick(" ", "")))
     }
 
-    pub(super) fn cannot_compare(&self) -> String {
-        self.text.cannot_compare().to_owned()
-    }
-
     /// Says what the user did.
-    pub(super) fn lead(&self, change: &Change, has_actions: bool) -> String {
+    fn lead(&self, change: &Change, has_actions: bool) -> String {
         let text = self.text;
         match change {
             Change::Action(command) => self.action(command),
@@ -71,29 +74,8 @@ impl<'a> Writer<'a> {
         }
     }
 
-    fn action(&self, command: &Command) -> String {
-        let text = self.text;
-        let labels = || self.list(board::labels(command).map(ToString::to_string).collect());
-        match command {
-            Command::Send { messages, .. }
-                if messages.iter().any(|m| m.delay_level > 0 || m.timer_delay_ms > 0) =>
-            {
-                text.sent_delayed(&labels())
-            }
-            Command::Send { .. } | Command::SendTransaction { .. } => text.sent(&labels()),
-            Command::SendLoad { load, .. } => text.traffic_started(load.per_second),
-            Command::StopConsumer { name, how: StopKind::Crash } => text.crashed(self.name(name)),
-            Command::StopConsumer { name, how: StopKind::Clean } => text.stopped(self.name(name)),
-            Command::StartConsumer { name, .. } | Command::Pop(PopCommand::Start { name, .. }) => {
-                text.started(self.name(name))
-            }
-            Command::UpdateTopic { write_queues, .. } => text.resized(*write_queues),
-            _ => text.action(&self.speaker.deed(command)),
-        }
-    }
-
     /// Returns the heading of the earlier outcome; `None` unless the change replayed the run.
-    pub(super) fn earlier_heading(&self, change: &Change) -> Option<String> {
+    fn earlier_heading(&self, change: &Change) -> Option<String> {
         match change {
             Change::Setting { key: key @ SetupKey::Listener, old, .. } => {
                 Some(self.text.before_with(&self.setting(*key, old)))
@@ -114,13 +96,9 @@ impl<'a> Writer<'a> {
         }
     }
 
-    /// Returns the kind of a consequence and its sentence.
-    pub(super) fn sentence(
-        &self,
-        consequence: &Consequence,
-        group: Option<GroupId>,
-    ) -> (&'static str, String) {
-        let (kind, sentence) = self.describe(consequence);
+    /// Returns the kind of a claim and its sentence.
+    fn sentence(&self, Claim { consequence, group }: &Claim) -> (&'static str, String) {
+        let (kind, sentence) = self.describe(consequence, *group);
         match group.filter(|_| self.run.groups().count() > 1) {
             Some(group) => {
                 (kind, self.text.in_group(self.name(self.speaker.group(group)), &sentence))
@@ -129,8 +107,73 @@ impl<'a> Writer<'a> {
         }
     }
 
+    /// Names the cause that the diagnosis gives for a claim, unless the claim's sentence does.
+    fn cause(&self, claim: &Claim, issue: Option<&Issue>) -> Option<String> {
+        if let (Consequence::Anomaly(entry), Some(group)) = (&claim.consequence, claim.group) {
+            let state = self.run.state(entry.msg, group);
+            if entry.mark == Mark::Missing && matches!(state, Reason::Lost | Reason::Deleted) {
+                return Some(self.speaker.reason(Some(entry.msg), &state));
+            }
+        }
+
+        let issue = issue?;
+        let is_vague =
+            matches!(issue.cause, Cause::Unknown | Cause::InjectedFault | Cause::Status { .. });
+        if is_vague
+            || matches!(claim.consequence, Consequence::SendFailed { .. }) && issue.factor.is_none()
+        {
+            return None;
+        }
+        if issue.code() == "dead-lettered" {
+            return Some(self.words.retries_exhausted());
+        }
+        Some(self.words.cause(self.speaker.issue_title(issue)))
+    }
+
+    /// Names the message that was processed although the claim's message never was.
+    fn gap(&self, claim: &Claim) -> Option<String> {
+        let skipped = match claim.consequence {
+            Consequence::SendFailed { msg, .. }
+            | Consequence::Anomaly(Entry {
+                msg, mark: Mark::DeadLettered | Mark::Missing, ..
+            }) => msg,
+            _ => return None,
+        };
+        let mut groups = self.run.groups().filter(|one| claim.group.is_none_or(|own| own == *one));
+        let next =
+            groups.find_map(|group| outcomes::processed_without(self.run, skipped, group))?;
+        Some(self.words.processed_without(&self.speaker.msg(next), &self.speaker.msg(skipped)))
+    }
+
+    fn join(&self, sentences: impl IntoIterator<Item = String>) -> String {
+        let sentences: Vec<String> = sentences.into_iter().filter(|one| !one.is_empty()).collect();
+        sentences.join(self.text.0.pick(" ", ""))
+    }
+
+    fn send_failure(&self, failure: SendFailure) -> String {
+        let words = self.words;
+        match failure {
+            SendFailure::SelectorThrew => words.selector_threw(),
+            SendFailure::TimedOut => words.timed_out(),
+            SendFailure::IllegalQueueId => words.queue_gone(),
+            SendFailure::NoWritableQueue => words.no_writable_queue(),
+            SendFailure::TimerIllegal => words.delay_too_long(),
+            SendFailure::BrokerUnknown => words.broker_unknown(),
+            SendFailure::ConnectionFailed => words.no_broker_accepted(),
+            SendFailure::DiskFull => words.disk_full(),
+            SendFailure::GroupWithDelay => words.group_with_delay(),
+            SendFailure::TypeConflict { expected: None, .. } => words.topic_unknown(),
+            SendFailure::TypeConflict { expected: Some(expected), actual, .. } => {
+                let [topic, message] =
+                    [expected, actual].map(|kind| format!("{kind:?}").to_ascii_uppercase());
+                words.wrong_type(&topic, &message)
+            }
+            SendFailure::Grpc(code) => words.proxy_answered(&self.speaker.code(Some(code))),
+        }
+    }
+
     /// Returns the lock that a dead process holds in a consequence, and the text that points at it.
-    pub(super) fn held_lock(&self, consequence: &Consequence) -> Option<(MessageQueue, String)> {
+    fn held_lock(&self, consequence: &Consequence) -> Option<(MessageQueue, String)> {
         let (queue, owner, until_ms) = match consequence {
             Consequence::LockHeld { queue, owner, until_ms, .. } => (*queue, owner, until_ms),
             Consequence::Stalled {
@@ -142,14 +185,28 @@ impl<'a> Writer<'a> {
         (*until_ms > self.run.now_ms()).then(|| (queue, self.text.still_held(self.client(*owner))))
     }
 
-    fn describe(&self, consequence: &Consequence) -> (&'static str, String) {
+    fn describe(
+        &self,
+        consequence: &Consequence,
+        group: Option<GroupId>,
+    ) -> (&'static str, String) {
         let (text, speaker) = (self.text, &self.speaker);
         let (label, queue_name) = (|msg: &MsgId| speaker.msg(*msg), |queue| speaker.queue(queue));
         match consequence {
             Consequence::Refused(refusal) => ("refused", text.refused(&speaker.refusal(refusal))),
-            Consequence::Anomaly(entry) => self.anomaly(entry),
-            Consequence::Overlap { earlier, later } => {
-                ("overlap", text.overlap(&label(later), &label(earlier)))
+            Consequence::Anomaly(entry) => self.anomaly(entry, group),
+            Consequence::SendFailed { msg, failure, .. } => {
+                ("send-failed", self.words.send_failed(&label(msg), &self.send_failure(*failure)))
+            }
+            Consequence::TwoOwners { queue, first, second, .. } => {
+                let clients = text.pair(self.client(*first), self.client(*second));
+                ("two-owners", self.words.two_owners(&clients, &queue_name(*queue)))
+            }
+            Consequence::Idle { client, consumers, queues } => {
+                ("idle", self.words.idle(self.client(*client), *consumers, *queues))
+            }
+            Consequence::Overlap { earlier, later, .. } => {
+                ("overlap", self.overlap(*earlier, *later, group))
             }
             Consequence::Failing { msg, failures, blocked, behind } => {
                 let (msg, queue) = (&label(msg), blocked.map(queue_name));
@@ -241,7 +298,21 @@ impl<'a> Writer<'a> {
         }
     }
 
-    fn anomaly(&self, entry: &Entry) -> (&'static str, String) {
+    /// The earlier message may have been processed, with a result that was then discarded.
+    fn overlap(&self, earlier: MsgId, later: MsgId, group: Option<GroupId>) -> String {
+        let was_unprocessed = group.is_some_and(|group| {
+            let start = self.run.first_calls(later, group).started;
+            self.run.first_calls(earlier, group).is_unprocessed_at(start)
+        });
+        let [earlier, later] = [earlier, later].map(|msg| self.speaker.msg(msg));
+        if was_unprocessed {
+            self.text.overlap(&later, &earlier)
+        } else {
+            self.words.started_before_ack(&later, &earlier)
+        }
+    }
+
+    fn anomaly(&self, entry: &Entry, group: Option<GroupId>) -> (&'static str, String) {
         let (text, label) = (self.text, &self.speaker.msg(entry.msg));
         match (entry.mark, entry.client) {
             (Mark::OutOfOrder { before }, _) => {
@@ -252,7 +323,12 @@ impl<'a> Writer<'a> {
             }
             (Mark::Deduplicated, _) => ("deduplicated", text.deduplicated(label)),
             (Mark::DeadLettered, _) => ("dead-letter", text.dead_lettered(label)),
-            _ => ("missing", text.missing(label)),
+            _ => match group.map(|group| self.run.state(entry.msg, group)) {
+                Some(state @ (Reason::Lost | Reason::Deleted | Reason::Passed { .. })) => {
+                    ("missing", text.state(&self.speaker.reason_title(entry.msg, &state)))
+                }
+                _ => ("missing", text.missing(label)),
+            },
         }
     }
 
@@ -268,9 +344,28 @@ impl<'a> Writer<'a> {
             Reason::Scheduled { bound: Bound::Queue, level, due_ms, .. } => {
                 text.waits_for_delay(labels, level, &self.time_until(due_ms))
             }
+            Reason::Invisible { until_ms, .. } => {
+                self.words.invisible(labels, &self.time_until(until_ms))
+            }
+            Reason::BehindInvisible { head, .. } => {
+                self.words.behind_invisible(labels, &self.speaker.msg(head))
+            }
+            Reason::TooLong { client, .. } => self.words.outlasts(self.client(client), labels),
             Reason::NoConsumer { .. } => text.waits_for_consumer(labels),
             Reason::Handled { client, .. } => text.processing(self.client(client), labels),
-            _ => text.state(&self.speaker.reason_title(messages[0], reason)),
+            _ => {
+                let title = text.state(&self.speaker.reason_title(messages[0], reason));
+                // These pass too quickly for more to be read.
+                if matches!(
+                    reason,
+                    Reason::Travels { attempt: 0 | 1, .. }
+                        | Reason::NotFetchedYet { .. }
+                        | Reason::Next { .. }
+                ) {
+                    return title;
+                }
+                self.join([title, self.speaker.reason(Some(messages[0]), reason)])
+            }
         }
     }
 

@@ -1,6 +1,8 @@
 //! The answer to "Why?": the cause of a consequence, and the lesson that teaches it.
 
-use lockstep_analysis::diagnose::{Diagnosis, Issue, SymptomKind};
+pub(super) mod cause;
+
+use lockstep_analysis::diagnose::Issue;
 use lockstep_analysis::explain::{why, About, Bound, Reason, Rule};
 use lockstep_analysis::processed::Mark;
 use lockstep_sim::base::ids::{GroupId, MsgId};
@@ -12,9 +14,6 @@ use super::Observed;
 use crate::i18n::live::ConsequenceText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::Locale;
-
-/// A longer run is diagnosed only in the worker, by the Results view.
-const MAX_DIAGNOSED_EVENTS: u32 = 100_000;
 
 const CONCURRENCY: &str = "core-01-why-order-matters";
 const MESSAGE_GROUPS: &str = "core-02-message-groups";
@@ -50,29 +49,32 @@ pub(super) fn is_explained(consequence: &Consequence) -> bool {
 }
 
 impl Why {
+    /// `issue` is the diagnosed cause that the sentence names.
     pub(super) fn of(
         consequence: &Consequence,
         run: &Observed<'_>,
         group: GroupId,
+        issue: Option<&Issue>,
         locale: Locale,
     ) -> Option<Self> {
         let explainer = Explainer { run, group, speaker: Speaker { world: &run.world, locale } };
         let message = |msg| explainer.state(About::Message { msg, group: Some(group) });
         let lock = |queue| explainer.state(About::Lock { queue, group });
+        let diagnosed = issue.map(|issue| explainer.speaker.issue_cause(issue));
         let (cause, lesson) = match *consequence {
             Consequence::Anomaly(entry) => match entry.mark {
-                Mark::OutOfOrder { before } => explainer.disorder(before, entry.msg),
-                Mark::Repeated => (
-                    explainer.diagnosed(&[entry.msg], &[SymptomKind::Duplicated]),
-                    Some(IDEMPOTENCE),
-                ),
-                Mark::DeadLettered => (
-                    explainer.diagnosed(&[entry.msg], &[SymptomKind::DeadLettered]),
-                    Some(DEAD_LETTERS),
-                ),
-                _ => (message(entry.msg), None),
+                Mark::OutOfOrder { before } => {
+                    (diagnosed, explainer.lesson_of_disorder(before, entry.msg))
+                }
+                Mark::Repeated => (diagnosed, Some(IDEMPOTENCE)),
+                Mark::DeadLettered => (diagnosed, Some(DEAD_LETTERS)),
+                _ => (diagnosed.or_else(|| message(entry.msg)), None),
             },
-            Consequence::Overlap { earlier, later } => explainer.disorder(earlier, later),
+            Consequence::Overlap { earlier, later, .. } => {
+                (diagnosed, explainer.lesson_of_disorder(earlier, later))
+            }
+            Consequence::TwoOwners { .. } => (diagnosed, Some(OWNERSHIP)),
+            Consequence::SendFailed { msg, .. } => (diagnosed.or_else(|| message(msg)), None),
             Consequence::Failing { msg, blocked, ref behind, .. } => {
                 (message(*behind.first().unwrap_or(&msg)), blocked.map(|_| POISON))
             }
@@ -92,13 +94,16 @@ impl Why {
                 (lock(queue), Some(CRASH))
             }
             Consequence::InProgress { msg, .. } => (message(msg), None),
-            Consequence::Assigned { .. } => {
+            Consequence::Assigned { .. } | Consequence::Idle { .. } => {
                 (Some(explainer.rule(Rule::Allocation)), Some(OWNERSHIP))
             }
             _ => return None,
         };
-        let cause = cause.unwrap_or_else(|| ConsequenceText(locale).cause_unknown().to_owned());
-        Some(Self { cause, lesson })
+
+        let text = ConsequenceText(locale);
+        let is_too_long = run.session.event() > cause::MAX_REQUESTED_EVENTS;
+        let otherwise = if is_too_long { text.too_long() } else { text.cause_unknown() };
+        Some(Self { cause: cause.unwrap_or_else(|| otherwise.to_owned()), lesson })
     }
 }
 
@@ -118,28 +123,6 @@ impl Explainer<'_> {
         let explanation = why(&self.run.run(), about)?;
         let sentences = [self.speaker.said(&explanation, None), self.rule(explanation.rule)];
         Some(sentences.join(self.speaker.locale.pick(" ", "")))
-    }
-
-    /// Returns the cause that the diagnosis gives for a symptom of one of `messages`.
-    fn diagnosed(&self, messages: &[MsgId], kinds: &[SymptomKind]) -> Option<String> {
-        let run = self.run;
-        if run.session.event() > MAX_DIAGNOSED_EVENTS {
-            return Some(ConsequenceText(self.speaker.locale).too_long().to_owned());
-        }
-        let concerns = |issue: &&Issue| {
-            let symptoms = issue.symptoms.iter().filter(|one| kinds.contains(&one.kind));
-            let mut own = symptoms.filter(|one| one.group.is_none_or(|group| group == self.group));
-            own.any(|one| messages.iter().any(|msg| one.messages.contains(msg)))
-        };
-        let diagnosis = Diagnosis::with_tested_causes(run.session, run.index, run.now_ms());
-        diagnosis.issues.iter().find(concerns).map(|issue| self.speaker.issue_cause(issue))
-    }
-
-    fn disorder(&self, earlier: MsgId, later: MsgId) -> (Option<String>, Option<&'static str>) {
-        (
-            self.diagnosed(&[earlier, later], &[SymptomKind::Reordered]),
-            self.lesson_of_disorder(earlier, later),
-        )
     }
 
     /// Chooses the lesson by the way that the two messages took.

@@ -2,15 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_analysis::explain::{Bound, Reason};
+use lockstep_analysis::explain::{reason, Bound, Reason, Run};
+use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::processed::Mark;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party};
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, GrantKind, StoredKind};
+use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 
-use super::super::consequence::Consequence;
+use super::super::consequence::{Claim, Consequence};
 use super::super::controls::is_failure;
 
 struct Facts<'a> {
@@ -83,6 +85,25 @@ impl Facts<'_> {
         }
     }
 
+    fn is_stored(&self, wanted: MsgId) -> bool {
+        self.has(|fact| matches!(*fact, Fact::MessageStored { msg, .. } | Fact::MessageScheduled { msg, .. } if msg == wanted))
+    }
+
+    fn owns_no_queue(&self, owner: ClientId) -> bool {
+        let mut owned = Vec::new();
+        for record in self.session.facts() {
+            match record.fact {
+                Fact::QueueAdded { client, queue, .. } if client == owner => owned.push(queue),
+                Fact::QueueDropped { client, queue, .. } if client == owner => {
+                    owned.retain(|other| *other != queue)
+                }
+                _ => {}
+            }
+        }
+        let topics = &self.session.world().shared.names.topics;
+        owned.iter().all(|queue| topics[queue.topic.index()].usage != TopicUse::User)
+    }
+
     fn is_same_series(&self, first: MsgId, second: MsgId) -> bool {
         let shared = &self.session.world().shared;
         shared.message(first).series == shared.message(second).series
@@ -125,13 +146,26 @@ pub(super) fn holds(
             Mark::DeadLettered => facts.has(|fact| matches!(*fact, Fact::DeadLettered { msg, .. } if msg == entry.msg)),
             _ => first_success(entry.msg).is_none(),
         },
-        Consequence::Overlap { earlier, later } => {
+        Consequence::Overlap { earlier, later, .. } => {
             let start = facts.position(|fact| matches!(*fact, Fact::HandlingStarted { msg, client, .. } if msg == later && facts.is_member(client)));
-            start.is_some() && first_success(earlier).is_none_or(|end| Some(end) > start)
+            let ack = facts.position(|fact| matches!(*fact, Fact::MessageAcknowledged { msg, client, .. } if msg == earlier && facts.is_member(client)));
+            let was_discarded = facts.has(|fact| matches!(*fact, Fact::ResultDiscarded { msg, .. } if msg == earlier));
+            let end = if was_discarded { ack } else { first_success(earlier) };
+            start.is_some() && end.is_none_or(|end| Some(end) > start)
         }
+        Consequence::SendFailed { msg: unsent, failure, .. } => {
+            facts.has(|fact| matches!(*fact, Fact::SendFailed { msg, reason, .. } if (msg, reason) == (unsent, failure)))
+                && !facts.is_stored(unsent)
+        }
+        Consequence::TwoOwners { queue: shared, first, second, .. } => [first, second].into_iter().all(|owner| {
+            facts.has(|fact| matches!(*fact, Fact::HandlingStarted { client, queue, .. } if (client, queue) == (owner, shared)))
+        }),
+        Consequence::Idle { client, consumers, queues } => consumers > queues && facts.owns_no_queue(client),
         Consequence::Failing { msg, failures, .. } => failures > 0 && facts.calls(msg, true).len() == failures,
         Consequence::Rerouted { msg, queue, previous, previous_queue } => {
-            queue != previous_queue && facts.is_same_series(msg, previous) && facts.was_stored(msg, queue, StoredKind::Sent)
+            let kinds = [StoredKind::Sent, StoredKind::PutBack, StoredKind::Committed];
+            let went_to = |msg, queue| kinds.iter().any(|kind| facts.was_stored(msg, queue, *kind));
+            queue != previous_queue && facts.is_same_series(msg, previous) && went_to(msg, queue) && went_to(previous, previous_queue)
         }
         Consequence::TakenOver { queue: taken, from, to } => facts.has(|fact| {
             matches!(*fact, Fact::LockGranted { client, queue, how, .. } if (client, queue, how) == (to, taken, GrantKind::Expired { from }))
@@ -162,4 +196,62 @@ pub(super) fn holds(
         }
         Consequence::Unchanged => baseline.is_some_and(|baseline| processed(baseline) == processed(session)),
     }
+}
+
+/// Returns whether the outcome of a claim about `session` is different in `replay`.
+pub(super) fn differs(claim: &Claim, session: &Session, replay: &Session) -> bool {
+    let own = Facts { session, group: claim.group };
+    let other = Facts { session: replay, group: claim.group };
+    let same = |msg| {
+        let shared = &replay.world().shared;
+        let label = session.world().shared.label(msg);
+        (0..shared.messages.len() as u32).rev().map(MsgId).find(|id| shared.label(*id) == label)
+    };
+    let state_in =
+        |run: &Session, msg| reason(&Run::of(run, &FactIndex::of(run.facts())), msg, claim.group);
+    let state = |msg| state_in(replay, msg);
+
+    let recurs = || {
+        let mut consequence = claim.consequence.clone();
+        match &mut consequence {
+            Consequence::Anomaly(entry) => {
+                let calls = own.successes(entry.msg).len();
+                entry.msg = same(entry.msg)?;
+                match &mut entry.mark {
+                    Mark::OutOfOrder { before } => {
+                        *before = same(*before).filter(|msg| other.is_stored(*msg))?;
+                    }
+                    Mark::Repeated | Mark::Deduplicated => {
+                        return Some(other.successes(entry.msg).len() >= calls)
+                    }
+                    Mark::Missing => {
+                        return Some(
+                            matches!(
+                                state(entry.msg),
+                                Reason::Lost | Reason::Deleted | Reason::Passed { .. }
+                            ) && other.successes(entry.msg).is_empty(),
+                        )
+                    }
+                    _ => {}
+                }
+            }
+            Consequence::Overlap { earlier: first, later: second, .. }
+            | Consequence::Rerouted { previous: first, msg: second, .. } => {
+                *first = same(*first).filter(|msg| other.is_stored(*msg))?;
+                *second = same(*second)?;
+            }
+            Consequence::SendFailed { msg, .. } | Consequence::Failing { msg, .. } => {
+                *msg = same(*msg)?
+            }
+            Consequence::Stalled { reason: Reason::BehindInvisible { head, .. }, .. } => {
+                return Some(state(same(*head)?) == state_in(session, *head));
+            }
+            Consequence::Stalled { messages, reason } => {
+                return Some(state(same(messages[0])?) == *reason)
+            }
+            _ => return Some(replay.violations().len() >= session.violations().len()),
+        }
+        Some(holds(&consequence, claim.group, replay, None))
+    };
+    recurs() != Some(true)
 }

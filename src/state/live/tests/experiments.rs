@@ -47,7 +47,7 @@ fn a_slow_message_is_not_overtaken_within_its_queue() {
     let mut player = open(3);
     player.toggle("A3", Behaviour::Slow);
     player.wait(10_000);
-    assert_says(&mut player, "9.0 s later");
+    assert!(player.report().note.contains("9.0 s later"));
     assert_eq!(player.report().counters.out_of_order, 1);
 }
 
@@ -55,7 +55,7 @@ fn a_slow_message_is_not_overtaken_within_its_queue() {
 fn a_second_consumer_does_not_speed_up_one_queue() {
     let mut player = open(4);
     player.use_control(&Control::AddConsumer);
-    assert_says(&mut player, "no difference");
+    assert_says(&mut player, "c2 has no queue");
 }
 
 #[test]

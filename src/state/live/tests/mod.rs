@@ -127,6 +127,13 @@ impl Player {
         self.wait(self.pause_ms);
     }
 
+    /// Runs a command of a menu, and waits until the user's next action.
+    fn run_command(&mut self, command: lockstep_sim::protocol::command::Command) {
+        self.now_ms = self.session.do_at(self.now_ms, command);
+        self.generation += 1;
+        self.wait(self.pause_ms);
+    }
+
     fn send(&mut self, series: &str) {
         self.use_control(&Control::Send { series: series.to_owned(), delay_level: 0 });
     }

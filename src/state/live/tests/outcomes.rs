@@ -1,6 +1,8 @@
 //! The outcomes that a user can bring about in the starter, and their sentences.
 
 use lockstep_scenario::{Setup, SetupItem, SetupKey};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
 
 use super::super::{setting_values, Behaviour, Control};
 use super::Player;
@@ -52,7 +54,8 @@ fn a_failing_message_blocks_its_queue_and_ends_as_a_dead_letter() {
         "Replayed with A1 always failing. A1 has failed 1 time, and its retries block A2 in q0.";
     assert_outcome(&mut player, blocked, "core-08-poison-message");
     player.skip();
-    let dead = "Replayed with A1 always failing. A1 went to the dead-letter queue.";
+    let dead =
+        "Replayed with A1 always failing. A1 went to the dead-letter queue. Its retries ran out.";
     assert_outcome(&mut player, dead, "core-09-dead-letters");
     assert_eq!(player.report().counters.dead_letters, 1);
 }
@@ -67,7 +70,7 @@ fn a_crash_before_the_offset_is_committed_causes_a_duplicate() {
         player.skip();
         player.wait(2_000);
     }
-    let duplicate = "You crashed c1. c2 processed A1 again, which is a duplicate.";
+    let duplicate = "You crashed c1. c2 processed A1 again, which is a duplicate. Cause: Consumers die before committing their offsets.";
     assert_outcome(&mut player, duplicate, "core-10-idempotence");
 }
 
@@ -79,7 +82,7 @@ fn the_same_actions_lose_their_order_with_a_concurrent_listener() {
     player.toggle("A1", Behaviour::Slow);
     player.wait(15_000);
     player.set(SetupKey::Listener, "concurrent");
-    let disorder = "Same actions, replayed with Concurrent. A2 was processed before A1, which is out of order.";
+    let disorder = "Same actions, replayed with Concurrent. A2 was processed before A1, which is out of order. Cause: A concurrent listener ignores order.";
     assert_outcome(&mut player, disorder, "core-01-why-order-matters");
     let (heading, rows) = player.report().earlier.unwrap();
     assert_eq!(heading, "Before, with Orderly");
@@ -98,7 +101,7 @@ fn a_changed_queue_count_lets_a_message_overtake() {
     player.skip();
     player.send("A");
     player.wait(60_000);
-    let disorder = "You sent A2. A2 was processed before A1, which is out of order.";
+    let disorder = "You crashed c1. You changed the topic to 3 queues. A2 was processed before A1, which is out of order. Cause: A new queue count moves message groups.";
     assert_outcome(&mut player, disorder, "09-3-four-to-eight");
 }
 
@@ -118,7 +121,7 @@ fn a_change_without_effect_says_so() {
     player.send("A");
     player.wait(5_000);
     player.set(SetupKey::MaxReconsumeTimes, "16");
-    assert_eq!(player.report().kind, "unchanged");
+    assert!(player.says().contains("No difference so far: the limit matters only"));
     assert_eq!(player.why(), None);
 }
 
@@ -183,6 +186,44 @@ fn a_crash_is_not_blamed_for_the_disorder_of_an_earlier_resize() {
     assert_eq!(without_crash.report().kind, "out-of-order");
 
     let report = player.report();
-    assert!(report.counters.out_of_order > 0);
-    assert!(!["out-of-order", "overlap"].contains(&report.kind), "{}", player.says());
+    assert_eq!(report.kind, "out-of-order");
+    assert_eq!(report.lead, "You changed the topic to 3 queues.");
+    assert!(report.note.starts_with("Last change: You crashed c1."), "{}", report.note);
+    assert!((1..=report.counters.processed).contains(&report.counters.out_of_order));
+}
+
+#[test]
+fn a_later_send_does_not_hide_a_failed_one() {
+    let mut player = Player::starter();
+    player.send("A");
+    player.wait(30_000);
+    player.run_command(Command::StopBroker { broker: None, how: BrokerStop::Crash });
+    player.send("A");
+    player.run_command(Command::StartBroker { broker: None });
+    assert!(player.report().note.contains("keeps queue locks only in memory"));
+
+    player.send("A");
+    player.wait(60_000);
+    let sentence = player.says();
+    assert!(sentence.starts_with("You crashed broker. The send of A2 failed"), "{sentence}");
+    assert!(sentence.ends_with("A3 was processed without A2."), "{sentence}");
+    assert_eq!(player.report().counters.failed_sends, 1);
+}
+
+#[test]
+fn the_wait_for_a_frozen_consumer_has_a_reason_and_an_end() {
+    let mut player = Player::starter();
+    player.send("A");
+    player.run_command(Command::StopConsumer { name: "c1".into(), how: StopKind::Hang });
+    player.send("B");
+    let sentence = player.says();
+    assert!(sentence.starts_with("You froze c1. A1 is waiting. c1 is hung"), "{sentence}");
+    assert!(sentence.contains("The next delivery is in 2 m"), "{sentence}");
+
+    player.wait(180_000);
+    let note = player.report().note;
+    assert!(
+        note.starts_with("Every message was processed once and in order. A1 finished 2 m"),
+        "{note}"
+    );
 }

@@ -4,18 +4,22 @@ use std::collections::BTreeSet;
 
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::summary::Summary;
-use lockstep_scenario::{load, SetupItem, SetupKey};
-use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
+use lockstep_scenario::{load, SetupEdit, SetupItem, SetupKey};
+use lockstep_sim::base::ids::{BrokerId, ClientId, Ms, MsgId, ProducerId};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::actions::{available_actions, ActionTarget};
 
-use super::super::{Behaviour, Challenge, Control};
+use super::super::{Behaviour, Challenge, Control, STARTER, STARTER_READY_MS};
 use super::{claims, start, Player};
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::LESSONS;
 
 const SEQUENCES: u64 = 200;
 const CONTROLS: usize = 7;
+const FAULT_SEQUENCES: u64 = 300;
+const FAULTS: usize = 3;
 
 /// Opens a step of a lesson for odd seeds, and the starter or a challenge for even ones.
 fn open(random: &mut fastrand::Rng, seed: u64) -> Player {
@@ -34,7 +38,8 @@ fn open(random: &mut fastrand::Rng, seed: u64) -> Player {
 
 /// Chooses one of the controls that the playground shows.
 fn control(random: &mut fastrand::Rng, player: &mut Player) -> Option<Control> {
-    let board = player.report().board;
+    let board =
+        player.with_present(|experiment, present| experiment.report(present, &|| true).board);
     let world = player.session.world();
     let group = SetupItem::Group(world.shared.names.groups.first()?.name.clone());
     let client = ClientId(random.choice(0..world.clients.len())? as u16);
@@ -97,33 +102,195 @@ fn replayed(session: &Session, until_ms: Ms) -> Session {
     replay
 }
 
+/// Returns the ways in which the counters or the sentence disagree with the run, and adds the kind of
+/// the sentence to `kinds`.
+fn check_report(player: &mut Player, kinds: &mut BTreeSet<&'static str>) -> Vec<String> {
+    let report = player.report();
+    let why = player.with_present(|experiment, present| experiment.why(present));
+    kinds.insert(report.kind);
+
+    let mut faults = Vec::new();
+    let mut require = |holds: bool, fault: &str| {
+        if !holds {
+            faults.push(format!(
+                "{fault} at {} ms: {} {:?} {}",
+                player.now_ms, report.lead, report.sentence, report.note
+            ));
+        }
+    };
+    require(report.sentence.is_some() && report.has_why == why.is_some(), "no sentence or cause");
+
+    let session = &player.session;
+    let counters = report.counters;
+    let total = Summary::of(session, &FactIndex::of(session.facts()), player.now_ms).total();
+    let counted = [counters.processed, counters.duplicates, counters.dead_letters];
+    require(
+        counted.map(|count| count as u32)
+            == [total.processed, total.duplicates, total.dead_letters],
+        "the counters differ from the summary",
+    );
+    require(counters.out_of_order <= counters.processed, "more out of order than processed");
+
+    let counter = match report.kind {
+        "out-of-order" => Some(counters.out_of_order),
+        "duplicate" => Some(counters.duplicates),
+        "dead-letter" => Some(counters.dead_letters),
+        "missing" => Some(counters.missing),
+        "send-failed" => Some(counters.failed_sends),
+        _ => None,
+    };
+    require(counter != Some(0), "its counter is 0");
+
+    let narrator = &player.experiment.narrator;
+    let Some(statement) = &narrator.statement else { return faults };
+    let baseline = narrator.baseline(session).map(|replay| &replay.session);
+    let stated = || [&statement.main].into_iter().chain(&statement.other);
+    for claim in stated() {
+        require(claims::holds(&claim.consequence, claim.group, session, baseline), "false");
+    }
+
+    let harms = counters.out_of_order
+        + counters.duplicates
+        + counters.dead_letters
+        + counters.missing
+        + counters.failed_sends
+        + session.violations().len();
+    let is_mentioned = stated().any(|claim| claim.consequence.is_harm());
+    require(harms == 0 || is_mentioned || report.kind == "refused", "harm is not mentioned");
+
+    for index in &statement.blamed {
+        let mut journal = session.journal().to_vec();
+        journal.remove(*index);
+        let mut replay = Session::new(session.seed(), session.model().clone(), journal);
+        replay.run_until(player.now_ms);
+        require(claims::differs(&statement.main, session, &replay), "an action is not needed");
+        kinds.insert("blame");
+    }
+    if statement.is_of_last_change && statement.main.consequence.is_harm() {
+        require(
+            claims::differs(&statement.main, session, baseline.unwrap()),
+            "the last change is not needed",
+        );
+    }
+    faults
+}
+
+/// Opens the starter on 4.x or 5.x, with one or two each of brokers, producers and consumer groups.
+fn open_system(random: &mut fastrand::Rng) -> Player {
+    let mut text = STARTER.to_owned();
+    if random.u8(..3) == 0 {
+        text += "group audit reads orders concurrent, handles in 1s\nconsumer d1 in audit\n";
+    }
+
+    let mut set = |item, key, value: &str| {
+        text = SetupEdit::Set(item, key, value.to_owned()).apply(&text).unwrap();
+    };
+    if random.u8(..3) == 0 {
+        set(SetupItem::Group("billing".into()), SetupKey::Client, "grpc push");
+        set(SetupItem::Group("billing".into()), SetupKey::Listener, "fifo");
+    }
+    match random.u8(..4) {
+        0 => set(SetupItem::Run, SetupKey::Brokers, "2"),
+        1 => set(SetupItem::Run, SetupKey::Slaves, "1"),
+        _ => {}
+    }
+
+    if random.u8(..3) == 0 {
+        text += "producer p2 selects by hash\n";
+    }
+    Player::new(&text, STARTER_READY_MS)
+}
+
+/// Runs one of the actions in the menus of the nodes, the queues and the messages.
+fn use_menu(random: &mut fastrand::Rng, player: &mut Player) {
+    let command = player.with_present(|_, present| {
+        let world = &present.run.world;
+        let names = &world.shared.names;
+        let target = match random.u8(..6) {
+            0 | 1 => ActionTarget::Broker(BrokerId(random.usize(..names.brokers.len()) as _)),
+            2 => ActionTarget::Subject(Subject::Producer(ProducerId(
+                random.usize(..names.producers.len()) as _,
+            ))),
+            3 => ActionTarget::Subject(Subject::Message(
+                random.choice(0..world.shared.messages.len() as u32).map(MsgId)?,
+            )),
+            _ => ActionTarget::Subject(Subject::Client(random.choice(world.clients.iter())?.id())),
+        };
+        Some(
+            random
+                .choice(available_actions(&present.run.run(), target, Some(present.group)))?
+                .command,
+        )
+    });
+    if let Some(command) = command {
+        player.run_command(command);
+    }
+}
+
+#[test]
+fn after_several_faults_the_sentence_is_true_and_blames_only_needed_actions() {
+    let mut faults = Vec::new();
+    let mut kinds = BTreeSet::new();
+    for seed in 0..FAULT_SEQUENCES {
+        let mut random = fastrand::Rng::with_seed(seed);
+        let mut player = open_system(&mut random);
+        let mut check = |player: &mut Player, wait_ms| {
+            player.wait(wait_ms);
+            faults.extend(
+                check_report(player, &mut kinds)
+                    .iter()
+                    .map(|fault| format!("seed {seed}: {fault}")),
+            );
+        };
+
+        for _ in 0..FAULTS {
+            player.send(random.choice(["A", "A", "B"]).unwrap());
+            // Traffic makes a sequence ten times as costly, so only some have it.
+            let is_wanted =
+                |control: &Control| seed % 5 == 0 || !matches!(control, Control::Traffic(_));
+            if let Some(control) = control(&mut random, &mut player).filter(is_wanted) {
+                player.try_use(&control);
+            }
+            player.wait(300);
+            use_menu(&mut random, &mut player);
+            check(&mut player, random.choice([500, 2_500, 8_000, 35_000]).unwrap());
+        }
+
+        player.send("A");
+        for wait_ms in [3_000, 30_000, 120_000] {
+            check(&mut player, wait_ms);
+        }
+    }
+
+    assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
+    for kind in [
+        "blame",
+        "out-of-order",
+        "duplicate",
+        "dead-letter",
+        "missing",
+        "send-failed",
+        "overlap",
+        "blocked",
+        "stalled",
+        "rerouted",
+        "awaiting",
+    ] {
+        assert!(kinds.contains(kind), "no sequence led to {kind}: {kinds:?}");
+    }
+}
+
 #[test]
 fn counters_sentences_and_links_agree_with_the_run() {
     let (mut faults, mut checked_kinds) = (Vec::new(), BTreeSet::new());
     for seed in 0..SEQUENCES {
         play_randomly(seed, |player| {
-            let report = player.report();
-            let (session, counters) = (&player.session, report.counters);
-            let total =
-                Summary::of(session, &FactIndex::of(session.facts()), player.now_ms).total();
-            let counted = [
-                counters.processed,
-                counters.out_of_order,
-                counters.duplicates,
-                counters.dead_letters,
-            ];
-            let expected =
-                [total.processed, total.out_of_order, total.duplicates, total.dead_letters];
-            if counted.map(|count| count as u32) != expected {
-                faults.push(format!("seed {seed}: counters {counted:?}, summary {expected:?}"));
-            }
-            if let Some((consequence, group)) = &player.experiment.consequence {
-                if claims::holds(consequence, *group, session, player.experiment.baseline()) {
-                    checked_kinds.insert(report.kind);
-                } else {
-                    faults.push(format!("seed {seed}: {:?} is false", report.sentence));
-                }
-            }
+            faults.extend(
+                check_report(player, &mut checked_kinds)
+                    .iter()
+                    .map(|fault| format!("seed {seed}: {fault}")),
+            );
+            let session = &player.session;
             let linked = start(&player.text(), player.now_ms).1;
             if !outcome(&linked).eq(outcome(session)) {
                 let difference = outcome(&linked).zip(outcome(session)).find(|(a, b)| a != b);
@@ -131,10 +298,6 @@ fn counters_sentences_and_links_agree_with_the_run() {
             }
             if linked.hash() != replayed(session, player.now_ms).hash() {
                 faults.push(format!("seed {seed}: the link has another hash"));
-            }
-            if report.sentence.is_none() || report.has_why != player.why().is_some() {
-                faults
-                    .push(format!("seed {seed}: {} lacks its sentence or its cause", report.kind));
             }
         });
     }

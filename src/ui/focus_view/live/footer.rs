@@ -19,7 +19,7 @@ use crate::platform::paint::Timed;
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::live::context::{use_live, Live, Request};
-use crate::state::live::{Counters, Why};
+use crate::state::live::{Counters, OutcomeText, Why};
 use crate::state::msg::Msg;
 use crate::state::playground::use_playground;
 use crate::ui::focus;
@@ -27,6 +27,8 @@ use crate::ui::icon::{icon, sized, Icon};
 use crate::ui::select::{Choice, Select};
 
 const SPEEDS: [f64; 6] = [0.25, 0.5, 1.0, 2.0, 5.0, 10.0];
+/// The longest text in large type, in Latin characters.
+const MAX_LARGE_WIDTH: usize = 110;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -42,24 +44,27 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
     let report = &live.report;
     let sentence = live.error.as_ref().or(report.sentence.as_ref()).map_or("", String::as_str);
     let lead = if live.error.is_some() { "" } else { &report.lead };
+    let note = if live.error.is_some() { "" } else { &report.note };
     // Counts and times within one kind of sentence change too often to be read aloud.
-    let announced =
-        use_memo((lead.to_owned(), report.kind, live.error.clone(), frame.locale), |_| {
-            format!("{lead} {sentence}")
-        });
+    let announced = use_memo(
+        (report.last_change.clone(), report.kind, live.error.clone(), frame.locale),
+        |_| format!("{lead} {sentence} {note}"),
+    );
     let skip = live.send.reform(|_: MouseEvent| {
         // The button disappears.
         focus::first_seen(&["[data-testid=play]"]);
         Request::SkipWait
     });
+    let size = size_class(&[lead, sentence, note]);
     // A phone has no room for the events behind the labels.
     let has_events = !has_sending;
     let can_undo = use_playground().can_undo;
     html! {
         <section class="live-footer" onkeydown={live.why.is_some().then(|| on_escape(close_why(&live)))} aria-label={text.consequence()}>
-            <p key="sentence" class="live-sentence" data-kind={report.kind} data-testid="sentence">
+            <p key="sentence" class={classes!("live-sentence", size)} tabindex={size.map(|_| "0")} data-kind={report.kind} data-testid="sentence">
                 <b>{ with_code(frame, lead, has_events) }</b>{ " " }<span>{ with_code(frame, sentence, has_events) }</span>{ " " }
                 <button hidden={!report.has_why} aria-expanded={live.why.is_some().to_string()} onclick={live.on(Request::ShowWhy(live.why.is_none()))}>{ text.why() }</button>
+                <small>{ " " }{ with_code(frame, note, false) }</small>
             </p>
             <p key="status" class="visually-hidden" role="status">{ (*announced).clone() }</p>
             <div key="why" aria-live="polite">{ live.why.as_ref().map(|why| why_card(frame, &live, why, on)) }</div>
@@ -74,6 +79,13 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
             </div>
         </section>
     }
+}
+
+/// Returns the class that makes long text fit the footer, whose height is fixed.
+fn size_class(texts: &[&str]) -> Option<&'static str> {
+    let characters = texts.iter().flat_map(|text| text.chars());
+    let width: usize = characters.map(|c| if c.is_ascii() { 1 } else { 2 }).sum();
+    (width > MAX_LARGE_WIDTH).then_some("is-long")
 }
 
 fn close_why(live: &Live) -> Callback<()> {
@@ -112,7 +124,15 @@ fn counters(counters: Counters, text: LiveText) -> Html {
         ("duplicates", counters.duplicates, text.duplicates(), false),
         ("dead-letters", counters.dead_letters, text.dead_letters(), false),
     ];
-    let items = all.into_iter().map(|(id, count, name, is_alert)| {
+    let words = OutcomeText(text.0);
+    let (missing, failed) = (words.missing_count(), words.failed_count());
+    let rare = [
+        ("missing", counters.missing, missing.as_str(), true),
+        ("failed-sends", counters.failed_sends, failed.as_str(), true),
+    ];
+    let rare = rare.into_iter().filter(|(_, count, ..)| *count > 0);
+
+    let items = all.into_iter().chain(rare).map(|(id, count, name, is_alert)| {
         let class = (count > 0).then_some(if is_alert { "is-alert" } else { "is-counted" });
         html! { <div {class}><dt>{ name }</dt><dd data-testid={id}>{ number(count as i64) }</dd></div> }
     });

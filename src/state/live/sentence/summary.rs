@@ -1,0 +1,81 @@
+//! The note about the whole run, below the sentence.
+
+use lockstep_analysis::explain::Reason;
+use lockstep_analysis::processed::Mark;
+use lockstep_sim::base::ids::{Ms, MsgId};
+use lockstep_sim::protocol::fact::{Fact, StoredKind};
+
+use super::Writer;
+use crate::i18n::span;
+use crate::state::live::consequence::{Claim, MAX_MESSAGES};
+use crate::state::live::controls::is_failure;
+use crate::state::live::Counters;
+
+/// A message that took less than this from its send to its outcome is not mentioned.
+const MIN_LATENCY_MS: Ms = 10_000;
+/// The backlog is said to grow if it has gained so many messages in this period.
+const MIN_GROWTH: usize = 5;
+const RATE_PERIOD_MS: Ms = 10_000;
+
+impl Writer<'_> {
+    pub(super) fn earlier(&self, claim: &Claim) -> String {
+        self.words.earlier(&self.sentence(claim).1)
+    }
+
+    /// Compares the recent arrivals with the successful calls, if they are far ahead.
+    fn backlog(&self) -> Option<String> {
+        let since_ms = self.run.now_ms() - RATE_PERIOD_MS;
+        let mut stored = 0;
+        let mut processed = 0;
+        for record in self.run.session.facts().iter().rev().take_while(|one| one.at_ms > since_ms) {
+            match record.fact {
+                Fact::MessageStored { kind: StoredKind::Sent, .. } => stored += 1,
+                Fact::HandlingEnded { outcome, .. } if !is_failure(outcome) => processed += 1,
+                _ => {}
+            }
+        }
+        (stored >= processed + MIN_GROWTH)
+            .then(|| self.words.backlog(&span(RATE_PERIOD_MS), stored, processed))
+    }
+
+    /// Sums up a run without harm; `None` while its few messages are unfinished.
+    pub(super) fn summary(&self, counters: Counters) -> Option<String> {
+        let run = self.run;
+        if run.is_busy() {
+            return Some(self.backlog().unwrap_or_else(|| self.words.no_harm_so_far()));
+        }
+
+        let is_done = |msg| run.groups().all(|group| run.state(msg, group) == Reason::Done);
+        if counters.processed < 2
+            || counters.waiting > 0
+            || !run.newest_messages(MAX_MESSAGES).all(is_done)
+        {
+            return None;
+        }
+
+        let mut slowest: Option<(Ms, MsgId)> = None;
+        for group in run.groups() {
+            for row in run.processed.rows(&run.world, group, MAX_MESSAGES) {
+                if !row.has_message_group || row.consumer.is_some() {
+                    return None;
+                }
+                for entry in row.entries.iter().filter(|entry| entry.mark == Mark::InOrder) {
+                    let sent_ms = run.facts_of(entry.msg).last()?.at_ms;
+                    slowest = slowest.max(Some((entry.at_ms - sent_ms, entry.msg)));
+                }
+            }
+        }
+
+        let verdict = if run.groups().count() > 1 {
+            self.words.all_in_order_in_each_group()
+        } else {
+            self.words.all_in_order()
+        };
+        let (latency_ms, msg) = slowest?;
+        if latency_ms < MIN_LATENCY_MS {
+            return Some(verdict);
+        }
+        let latency = self.words.latency(&self.speaker.msg(msg), &span(latency_ms / 1_000 * 1_000));
+        Some(self.join([verdict, latency]))
+    }
+}
