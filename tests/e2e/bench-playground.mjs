@@ -15,6 +15,33 @@ const PLAYS = {
   '20 messages a second': (seconds) => `at 3s p1 sends ${20 * seconds} messages over 8 groups, 20 a second\n`,
 };
 
+const CLICK_TARGET_MS = 100;
+const REPLAY_TARGET_MS = 300;
+/** In multiples of the floor. A median above its limit fails the benchmark. */
+const MEDIAN_FRAME_LIMIT = 1.6;
+const SLOW_FRAME_TARGET = 1.5;
+
+const BUSY_QUEUES = `topic orders 16 queues
+group billing reads orders orderly, handles in 800ms
+producer p1 selects by hash
+consumer c1 in billing
+consumer c2 in billing
+consumer c3 in billing
+consumer c4 in billing
+at 3s p1 sends 12000 messages over 96 groups, 20 a second
+run until 20m
+`;
+
+/** The runs whose frames are measured. Each link opens paused, and must keep moving for 10 s. */
+const FRAME_CASES = [
+  { name: '20 messages a second', address: link(STARTER + PLAYS['20 messages a second'](600), 6_000, 'playground') },
+  { name: '16 queues, playground', address: link(BUSY_QUEUES, 45_000, 'playground') },
+  { name: '16 queues, workbench', address: link(BUSY_QUEUES, 45_000, 'workbench') },
+];
+
+const report = (name, text) => console.log(`${name.padEnd(26)} ${text}`);
+const verdict = (value, most) => (value <= most ? 'met' : 'MISSED');
+
 /** Runs before the page, and gives it the functions that the measurements call. */
 function instrument() {
   const memories = new Set();
@@ -62,19 +89,26 @@ async function openAfter(browser, play, seconds) {
   return page;
 }
 
-async function underTraffic(browser) {
+async function frameRatios(browser, { name, address, viewport = VIEWPORT }) {
   const ratios = { 0.5: [], 0.95: [] };
   for (let round = 0; round < 3; round += 1) {
     const bare = await floor(browser, 300, 1);
-    const page = await open(browser, './#playground');
-    await page.getByRole('slider', { name: /^Traffic/ }).press('End');
-    await page.waitForTimeout(5_000);
+    const page = await pageOf(browser, viewport);
+    await page.goto(new URL(address, baseURL).href);
+    await stands(page);
+    await page.getByTestId('play').click();
+    await page.waitForTimeout(2_000);
     const measured = await frames(browser, page);
     await page.close();
-    line('20 messages a second', measured);
+    line(name, measured);
     for (const [share, list] of Object.entries(ratios)) list.push(at(measured.main, share) / at(bare.main, share));
   }
-  console.log(`${'playground'.padEnd(26)} times the floor: p50 ${medianAndRange(ratios[0.5])}, p95 ${medianAndRange(ratios[0.95])}`);
+
+  const median = at(ratios[0.5], 0.5);
+  const slow = at(ratios[0.95], 0.5);
+  report(name, `times the floor: p50 ${medianAndRange(ratios[0.5])}; limit ${MEDIAN_FRAME_LIMIT} ${verdict(median, MEDIAN_FRAME_LIMIT)}`);
+  report(name, `times the floor: p95 ${medianAndRange(ratios[0.95])}; target ${SLOW_FRAME_TARGET} ${verdict(slow, SLOW_FRAME_TARGET)}`);
+  if (median > MEDIAN_FRAME_LIMIT) process.exitCode = 1;
 }
 
 async function clickToMotion(browser) {
@@ -89,17 +123,15 @@ async function clickToMotion(browser) {
     times.push(time);
   }
   await page.close();
-  console.log(`${'click to motion'.padEnd(26)} p50 ${ms(at(times, 0.5))}, p95 ${ms(at(times, 0.95))}`);
+  const slow = at(times, 0.95);
+  report('click to motion', `p50 ${ms(at(times, 0.5))}, p95 ${ms(slow)}; target ${CLICK_TARGET_MS} ms ${verdict(slow, CLICK_TARGET_MS)}`);
 }
 
 /** Switches the listener, and returns the time until the sentence states the consequence. */
 const replay = (page) =>
-  page.locator('.live-switch > [aria-pressed="false"]').evaluate((button) =>
-    window.timeClick(button, () => {
-      const [lead, consequence] = document.querySelector('.live-sentence').children;
-      return lead.textContent.includes(button.textContent) && consequence.textContent !== '';
-    }),
-  );
+  page
+    .getByRole('button', { name: /^(Orderly|Concurrent)$/, pressed: false })
+    .evaluate((button) => window.timeClick(button, () => document.querySelector('.live-sentence').textContent.includes(`with ${button.textContent}`)));
 
 async function replays(browser, name, play) {
   const page = await openAfter(browser, play, 600);
@@ -109,7 +141,8 @@ async function replays(browser, name, play) {
     times.push(await replay(page));
   }
   await page.close();
-  console.log(`${'replay of 10 minutes'.padEnd(26)} p50 ${ms(at(times, 0.5))}, longest ${ms(at(times, 1))} (${name})`);
+  const median = at(times, 0.5);
+  report('replay of 10 minutes', `p50 ${ms(median)}, longest ${ms(at(times, 1))}; target ${REPLAY_TARGET_MS} ms ${verdict(median, REPLAY_TARGET_MS)} (${name})`);
 }
 
 async function memory(browser, name, play) {
@@ -120,12 +153,12 @@ async function memory(browser, name, play) {
   const sizes = [await page.evaluate(() => window.wasmBytes()), (await session.send('Runtime.getHeapUsage')).usedSize];
   const [wasm, script] = sizes.map((bytes) => (bytes / 2 ** 20).toFixed(0));
   await page.close();
-  console.log(`${'memory after an hour'.padEnd(26)} wasm ${wasm} MiB, JavaScript ${script} MiB (${name})`);
+  report('memory after an hour', `wasm ${wasm} MiB, JavaScript ${script} MiB (${name})`);
 }
 
 const browser = await chromium.launch(launchOptions);
 try {
-  await underTraffic(browser);
+  for (const frameCase of FRAME_CASES) await frameRatios(browser, frameCase);
   await clickToMotion(browser);
   for (const [name, play] of Object.entries(PLAYS)) {
     await replays(browser, name, play);
