@@ -1,4 +1,5 @@
 // Challenges and the experiments at the end of lessons.
+import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 
 import { caption, openAt } from './focus-view.mjs';
@@ -11,6 +12,13 @@ test.beforeEach(({ page }) => fixFrameTime(page, 40));
 
 const goal = (page) => page.getByTestId('goal');
 const card = (page) => page.getByTestId('task-card');
+
+/** Skips every wait until the goal is reached. */
+const skipToGoal = (page) =>
+  expect(async () => {
+    if (await button(page, 'Skip the wait').isVisible()) await button(page, 'Skip the wait').click({ timeout: 1_000 });
+    await expect(goal(page)).toContainText('Goal reached', { timeout: 500 });
+  }).toPass({ intervals: [0] });
 
 test('a challenge from the course page has hints and a takeaway, and stays solved', { tag: '@journey' }, async ({ page }) => {
   await page.goto('./#course');
@@ -29,11 +37,11 @@ test('a challenge from the course page has hints and a takeaway, and stays solve
   await button(page, 'Takeaway').click();
   await expect(card(page)).toContainText('offset');
   await button(page, 'Next challenge').click();
-  await expect(page.locator('#task-title')).toHaveText('Challenge 4 of 10: Ship before payment');
+  await expect(page.locator('#task-title')).toHaveText('Challenge 4 of 13: Ship before payment');
   await expect(goal(page)).not.toContainText('reached');
   await page.reload();
   await button(page, 'Challenges').click();
-  await expect(page.getByRole('dialog')).toContainText('1 of 10 solved');
+  await expect(page.getByRole('dialog')).toContainText('1 of 13 solved');
   await expect(page.getByRole('link', { name: /Bill one order twice/ }).getByRole('img', { name: 'solved' })).toBeVisible();
 });
 
@@ -41,9 +49,11 @@ test("a phone reaches the producer's settings", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./#challenge=6');
   await button(page, 'Orderly').click();
+  await expect(goal(page)).toContainText('That helps');
   await button(page, 'Producer Shop').click();
   await page.locator('.live-setting').getByRole('combobox').selectOption({ label: 'By hash (4.x)' });
-  await expect(goal(page)).toContainText('Goal reached');
+  await expect(goal(page)).toContainText('On track');
+  await skipToGoal(page);
 });
 
 test("a teacher's own challenge opens from its link", async ({ page }) => {
@@ -73,7 +83,7 @@ test('a slide opens its challenge, and Back returns to it', async ({ page }) => 
     await expect(open).toBeVisible({ timeout: 300 });
   }).toPass({ intervals: [0] });
   await open.click();
-  await expect(page.locator('.live.is-slide #task-title')).toHaveText('Challenge 6 of 10: Survive a slow payment');
+  await expect(page.locator('.live.is-slide #task-title')).toHaveText('Challenge 6 of 13: Survive a slow payment');
   await page.getByRole('button', { name: /^Back to slide \d+$/ }).click();
   await expect(open).toBeVisible();
 });
@@ -105,7 +115,7 @@ test("the keyboard reaches a consumer's settings, and Escape closes a hint", asy
   await page.keyboard.press('Tab');
   await expect(page.getByLabel('Idempotent listener')).toBeFocused();
   await page.keyboard.press('ArrowDown');
-  await expect(goal(page)).toContainText('Goal reached');
+  await skipToGoal(page);
 });
 
 test('a phone scrolls to the delayed message', async ({ page }) => {
@@ -114,4 +124,40 @@ test('a phone scrolls to the delayed message', async ({ page }) => {
   await page.getByRole('combobox', { name: 'Delay' }).selectOption({ label: 'Delay 1m' });
   await page.locator('.live-send').click();
   await expect(page.locator('.diagram .scene').getByText(/^Level 5/)).toBeInViewport({ ratio: 1 });
+});
+
+test('a challenge plays the run that led to it', async ({ page }) => {
+  await page.goto('./#challenge=6');
+  await expect(page.getByTestId('processed')).toHaveText('3');
+  await button(page, 'Watch the run').click();
+  await expect(page.getByTestId('processed')).not.toHaveText('3');
+  await expect(page.getByTestId('sentence')).toContainText('was processed before');
+});
+
+test('a lost attempt is announced at once', async ({ page }) => {
+  await page.goto('./#challenge=9');
+  await page.locator('.live-send').click();
+  await expect(goal(page)).toContainText('This attempt will miss it');
+});
+
+test('an edited copy of a challenge keeps its own goal', async ({ page }) => {
+  const source = readFileSync(new URL('../../www/challenges/03-bill-twice.scn', import.meta.url), 'utf8');
+  await page.goto('./#challenge=3');
+  await expect(goal(page)).toContainText('a second time');
+  await page.goto(`./#x=${encodeURIComponent(source.replace('a second time', 'three times').replace('2 times', '3 times'))}`);
+  await expect(goal(page)).toContainText('three times');
+  await expect(page.locator('#task-title')).toHaveText('Challenge: Bill one order twice');
+});
+
+const select = (page, name) => page.getByRole('list', { name: 'Nodes of the diagram' }).getByRole('button', { name }).first().press('Enter');
+const choose = (page, option) =>
+  page.locator('.diagram .details select', { has: page.locator('option', { hasText: option }) }).first().selectOption({ label: option });
+
+test('the challenge on 5.x needs two settings', async ({ page }) => {
+  await page.goto('./#challenge=11');
+  await button(page, 'Orderly').click();
+  await expect(goal(page)).toContainText('That helps');
+  await select(page, /^Consumer c1/);
+  await choose(page, 'PushConsumer (gRPC)');
+  await skipToGoal(page);
 });

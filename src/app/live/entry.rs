@@ -137,7 +137,7 @@ impl Root {
             let is_revisit =
                 Link::of_page().is_some_and(|link| matches!(link.at, Some(Start::Stood(_))));
             let own = read_for_tab(OWN_CHALLENGE).filter(|own| is_revisit && !own.is_empty());
-            let own = own.filter(|own| has_same_title(own)).map(Rc::from);
+            let own = own.filter(|own| Challenge::is_attempt_at(own, &text)).map(Rc::from);
             return Challenge::original_of(&text).map(Rc::from).or(own).unwrap_or(text);
         }
         if has_same_title(STARTER) {

@@ -1,6 +1,7 @@
 //! The app's side of the live playground: its requests, its report and its page. The first module
 //! reaches this code only through the chunk's table.
 
+mod challenge;
 mod entry;
 mod runs;
 
@@ -99,7 +100,6 @@ impl Root {
             group: GroupId(self.state.group as u16),
             topic: self.state.topic,
             locale: self.settings.locale,
-            is_playing: self.play.clock.playing(),
         };
         Some(work(live, &present))
     }
@@ -140,6 +140,7 @@ impl Root {
             }
             Some(Ok(Edit::Rewrite(source))) => {
                 self.rewrite(control, source);
+                self.rewind_challenge();
                 self.watch();
             }
             Some(Err(error)) => {

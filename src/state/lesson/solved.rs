@@ -31,7 +31,7 @@ impl SolvedExercises {
     pub(crate) fn remember(id: &str) {
         let solved = Self::load();
         if !solved.contains(id) {
-            storage::write_quietly(&IDS, SOLVED, &union(&solved.0, id));
+            storage::write(&IDS, SOLVED, &union(&solved.0, id));
         }
     }
 }

@@ -1,19 +1,21 @@
 //! Challenges: scenarios with a goal and a list of allowed controls.
 
+mod identity;
+pub(super) mod outlook;
+
 use std::rc::Rc;
 
 use lockstep_scenario::{achieved, evaluate, Evidence, PlaygroundControl, State, Text};
 use lockstep_sim::base::ids::Ms;
 
-use super::{Observed, STARTER_READY_MS};
+use super::{board, Observed, STARTER_READY_MS};
 use crate::i18n::live::ChallengeText;
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::{lang, Scenario};
-use crate::state::storage::title_of;
 
 /// The built-in challenges. Links, tracks and stored results refer to them by number, from 1, so a
 /// new one goes at the end.
-const BUILT_IN: [&str; 10] = [
+const BUILT_IN: [&str; 13] = [
     include_str!("../../../www/challenges/01-innocent-order.scn"),
     include_str!("../../../www/challenges/02-never-paid.scn"),
     include_str!("../../../www/challenges/03-bill-twice.scn"),
@@ -24,7 +26,15 @@ const BUILT_IN: [&str; 10] = [
     include_str!("../../../www/challenges/08-crash.scn"),
     include_str!("../../../www/challenges/09-more-queues.scn"),
     include_str!("../../../www/challenges/10-late-payment.scn"),
+    include_str!("../../../www/challenges/11-slow-payment-on-5x.scn"),
+    include_str!("../../../www/challenges/12-power-loss.scn"),
+    include_str!("../../../www/challenges/13-skipped-payment.scn"),
 ];
+
+/// The number of controls that an `allow` line can name. A line with all of them restricts nothing.
+const NAMED_CONTROLS: usize = 15;
+/// The replay of a challenge starts this long before its first send.
+const LEAD_IN_MS: Ms = 500;
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Challenge {
@@ -37,6 +47,8 @@ pub(crate) struct Challenge {
     pub takeaway: Text,
     /// The time at which it opens: that of its first step.
     pub start_ms: Ms,
+    /// The time from which its run is worth watching; `None` if its script sends nothing.
+    pub replay_ms: Option<Ms>,
 }
 
 impl Challenge {
@@ -48,7 +60,10 @@ impl Challenge {
         scenario.presentation().allowed_controls()?;
         let program = scenario.program;
         let goal = program.goals.into_iter().next()?;
+        let first_send =
+            program.commands.iter().find(|one| board::labels(&one.command).next().is_some());
         Some(Self {
+            replay_ms: first_send.map(|send| (send.at_ms - LEAD_IN_MS).max(0)),
             number: BUILT_IN.iter().position(|known| *known == source).map(|index| index + 1),
             source: scenario.text,
             title: program.title,
@@ -69,8 +84,12 @@ impl Challenge {
 
     /// Returns the source of the built-in challenge that `text` is an attempt at.
     pub(crate) fn original_of(text: &str) -> Option<&'static str> {
-        let title = title_of(text);
-        BUILT_IN.into_iter().find(|known| title_of(known) == title)
+        BUILT_IN.into_iter().find(|known| Self::is_attempt_at(known, text))
+    }
+
+    /// Whether `text` is the challenge `original`, with changes that the user could have made.
+    pub(crate) fn is_attempt_at(original: &str, text: &str) -> bool {
+        identity::is_attempt_at(original, text)
     }
 
     /// Returns the title, with the word "Challenge" and the number.
@@ -99,7 +118,12 @@ pub(crate) struct Allowed(Option<Rc<[PlaygroundControl]>>);
 
 impl Allowed {
     pub(crate) fn of(scenario: &Scenario) -> Self {
-        Self(scenario.presentation().allowed_controls().map(Rc::from))
+        let restricts = |listed: &&[PlaygroundControl]| {
+            let distinct =
+                (0..listed.len()).filter(|index| !listed[..*index].contains(&listed[*index]));
+            distinct.count() < NAMED_CONTROLS
+        };
+        Self(scenario.presentation().allowed_controls().filter(restricts).map(Rc::from))
     }
 
     pub(crate) fn has(&self, control: PlaygroundControl) -> bool {

@@ -10,6 +10,7 @@ use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId, TopicId};
 use lockstep_sim::protocol::command::Command;
 
 use super::actions::{source_with, Journal, Script};
+use super::challenge::outlook::{Attempts, Outlook};
 use super::controls::{Change, Situation};
 use super::sentence::{LastChange, Narrator, Without};
 use super::{skip, Allowed, Board, Control, Counters, EarlierRow, Edit, GoalState, Observed, Why};
@@ -31,6 +32,7 @@ pub(crate) struct Experiment {
     setup: Option<(Rc<str>, Option<Setup>)>,
     rewrite: Option<Rewrite>,
     wait: Option<Wait>,
+    attempts: Attempts,
     pub(super) narrator: Narrator,
 }
 
@@ -58,6 +60,7 @@ pub(crate) struct Report {
     pub counters: Counters,
     /// `None` outside a challenge.
     pub goal: Option<GoalState>,
+    pub outlook: Option<Outlook>,
     /// The changes that the outcome needs. At the start of a challenge, the heading of its step.
     pub lead: String,
     /// The most important outcome and its cause; `None` while replays are being simulated.
@@ -103,14 +106,21 @@ pub(crate) struct Present<'a> {
     /// The topic that the user chose, if any.
     pub topic: Option<TopicId>,
     pub locale: Locale,
-    pub is_playing: bool,
 }
 
 impl Experiment {
     /// Starts an experiment whose actions are the commands that `script` lacks.
     pub(crate) fn new(script: &str) -> Self {
+        let attempts = Attempts::new(script);
         let script = Script::of(script);
-        Self { script, setup: None, rewrite: None, wait: None, narrator: Narrator::default() }
+        Self {
+            script,
+            setup: None,
+            rewrite: None,
+            wait: None,
+            attempts,
+            narrator: Narrator::default(),
+        }
     }
 
     /// Returns the edit that a control makes.
@@ -182,6 +192,7 @@ impl Experiment {
         let mut report = Report {
             board: self.board(present),
             goal: GoalState::of(present.scenario, run),
+            outlook: self.attempts.outlook(present, !actions.is_empty()),
             counters: Counters::of(run),
             wait_until_ms: self.wait_until_ms(present).filter(|ms| ms - now_ms >= MIN_WAIT_MS),
             timeline_ms: lengths.find(|ms| *ms >= end_ms).unwrap_or(end_ms),

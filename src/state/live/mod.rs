@@ -36,6 +36,7 @@ pub(crate) use actions::source_with;
 pub(crate) use additions::Addition;
 pub(crate) use board::{Board, MAX_CONSUMERS, MAX_QUEUES};
 pub(crate) use card::{setting_values, Card, CardSection};
+pub(crate) use challenge::outlook::Outlook;
 pub(crate) use challenge::{Allowed, Challenge, GoalState};
 pub(crate) use clients::{Clients, Conversion, Difference};
 pub(crate) use control_text::ControlText;

@@ -10,6 +10,7 @@ use lockstep_analysis::explain::{Bound, Reason};
 use lockstep_analysis::processed::{Entry, Mark};
 use lockstep_scenario::SetupKey;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::nodes::proxy::validate::type_name;
 use lockstep_sim::protocol::fact::SendFailure;
 
 use super::consequence::{Claim, Consequence};
@@ -46,7 +47,8 @@ impl<'a> Writer<'a> {
         let text = step.map_or("", |step| step.text.get(lang(locale)));
         let rest = step.map(|step| step.rest(lang(locale))).filter(|rest| !rest.is_empty());
         let heading = text.strip_suffix(rest.unwrap_or("")).unwrap_or(text).trim_end();
-        let mut sentences: Vec<&str> = allowed.card_hints(locale).collect();
+        let mut sentences: Vec<&str> =
+            allowed.card_hints(locale).filter(|_| !allowed.is_all()).collect();
         sentences.splice(..0, rest);
         (heading.to_owned(), sentences.join(locale.pick(" ", "")))
     }
@@ -163,10 +165,8 @@ impl<'a> Writer<'a> {
             SendFailure::DiskFull => words.disk_full(),
             SendFailure::GroupWithDelay => words.group_with_delay(),
             SendFailure::TypeConflict { expected: None, .. } => words.topic_unknown(),
-            SendFailure::TypeConflict { expected: Some(expected), actual, .. } => {
-                let [topic, message] =
-                    [expected, actual].map(|kind| format!("{kind:?}").to_ascii_uppercase());
-                words.wrong_type(&topic, &message)
+            SendFailure::TypeConflict { expected, actual, .. } => {
+                words.wrong_type(type_name(expected), type_name(Some(actual)))
             }
             SendFailure::Grpc(code) => words.proxy_answered(&self.speaker.code(Some(code))),
         }

@@ -324,7 +324,8 @@ impl Narrator {
 
         report.note = match &statement.other {
             Some(other) if statement.is_of_last_change => writer.earlier(other),
-            Some(other) if is_named => writer.sentence(other).1,
+            Some(other) if is_named && other.consequence == Consequence::Unchanged => String::new(),
+            Some(other) if is_named || is_progress(other, last) => describe(writer, other, last).1,
             Some(other) => writer.words.last_change(
                 &writer.join([report.last_change.clone(), describe(writer, other, last).1]),
             ),
@@ -332,6 +333,15 @@ impl Narrator {
             None => writer.summary(report.counters).unwrap_or_default(),
         };
     }
+}
+
+/// Whether a claim only follows the message that the user has just sent.
+fn is_progress(claim: &Claim, last: Option<&LastChange<'_>>) -> bool {
+    last.is_some_and(LastChange::is_routine)
+        && matches!(
+            claim.consequence,
+            Consequence::InProgress { .. } | Consequence::Processed { .. }
+        )
 }
 
 /// Returns the statement about a run that the user has not changed, or writes the invitation.

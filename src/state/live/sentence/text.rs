@@ -82,11 +82,19 @@ texts! {
     // The note
     earlier(sentence: &str) = "Earlier: {sentence}", "此前：{sentence}";
     last_change(sentences: &str) = "Last change: {sentences}", "最近的更改：{sentences}";
-    no_harm_so_far() = "So far, the Processed rows show no disorder, loss or duplicate.", "到目前为止，“已处理”中没有乱序、丢失或重复。";
+    no_harm_so_far() = "So far, the Processed rows show no disorder, loss or duplicate.", "到目前为止，处理结果中没有乱序、丢失或重复。";
     backlog(time: &str, stored: usize, processed: usize) = "The backlog grows: in the last {time}, {stored} messages arrived and the consumers finished {processed}.", "积压在增长：最近 {time} 内写入 {stored} 条，只处理完 {processed} 条。";
     all_in_order() = "Every message was processed once and in order.", "每条消息都按顺序处理了一次。";
     all_in_order_in_each_group() = "Each consumer group processed every message once and in order.", "每个消费组都按顺序把每条消息处理了一次。";
     latency(label: &str, time: &str) = "{label} finished {time} after its send.", "{label} 在发送 {time} 后才处理完成。";
+
+    // Challenges
+    watch() = "Watch the run", "观看经过";
+    succeeds() = "On track: let it run.", "方向正确，让它继续运行。";
+    needs_setting() = "That helps. One more setting is needed.", "有进展，还需要再改一项设置。";
+    fails() = "This attempt will miss it. Undo, or reset.", "这次尝试将无法达成目标。请撤销或重置。";
+    closer() = "That meets part of it. Keep going.", "已满足部分目标，请继续。";
+    insufficient() = "This alone will not reach it. Do more, or reset.", "仅凭这些还无法达成。请继续操作，或者重置。";
 
     // Counters
     missing_count() = "missing", "缺失";

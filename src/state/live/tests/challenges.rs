@@ -3,11 +3,17 @@
 use lockstep_scenario::{
     format, missing_translations, parse, warnings, PlaygroundControl, SetupItem, SetupKey,
 };
-use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::ids::{BrokerId, Ms};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::actions::{available_actions, ActionTarget};
 
-use super::super::{setting_control, Behaviour, Challenge, Control, GoalState};
+use super::super::{setting_control, Behaviour, Challenge, Control, GoalState, Outlook};
 use super::Player;
-use Step::{Crash, Delayed, Queues, RemoveConsumer, Selector, Send, Set, SkipUntil, Toggle};
+use Step::{
+    Crash, Delayed, Queues, RemoveConsumer, Restart, Rewind, Selector, Send, Set, SkipUntil,
+    StartBroker, SyncFlush, Toggle,
+};
 
 #[derive(Clone, Copy, Debug)]
 enum Step {
@@ -19,6 +25,11 @@ enum Step {
     Selector(&'static str),
     Crash(&'static str),
     RemoveConsumer,
+    Restart(&'static str),
+    SyncFlush,
+    StartBroker,
+    /// Resets the offset to a message, from its menu.
+    Rewind(&'static str),
     Queues(u16),
     /// Skips waits until so many messages have been processed.
     SkipUntil(usize),
@@ -27,6 +38,8 @@ enum Step {
 const FAIL_A2: Step = Toggle("A2", Behaviour::FailAlways);
 const CONCURRENT: Step = Set(SetupKey::Listener, "concurrent");
 const ORDERLY: Step = Set(SetupKey::Listener, "orderly");
+const PUSH: Step = Set(SetupKey::Client, "grpc push");
+const IDEMPOTENT: Step = Set(SetupKey::Idempotent, "idempotent");
 
 const fn limit(count: &'static str) -> Step {
     Set(SetupKey::MaxReconsumeTimes, count)
@@ -41,9 +54,12 @@ const SOLUTIONS: [&[Step]; Challenge::COUNT] = [
     &[FAIL_A2, CONCURRENT],
     &[ORDERLY, Selector("by hash")],
     &[limit("5")],
-    &[Set(SetupKey::Idempotent, "idempotent")],
+    &[IDEMPOTENT],
     &[SkipUntil(2), Send("A")],
     &[Delayed(5)],
+    &[ORDERLY, PUSH],
+    &[SyncFlush, StartBroker, SkipUntil(2), Send("A")],
+    &[IDEMPOTENT, Rewind("A2"), SkipUntil(4), Send("A")],
 ];
 
 /// Plausible attempts that miss the point, by challenge.
@@ -67,6 +83,14 @@ const DETOURS: &[(usize, &[Step])] = &[
     (9, &[Queues(2), Send("A")]),
     (10, &[Delayed(4)]),
     (10, &[Delayed(6)]),
+    (11, &[ORDERLY]),
+    (11, &[PUSH]),
+    (11, &[ORDERLY, IDEMPOTENT]),
+    (11, &[ORDERLY, Toggle("A2", Behaviour::Slow)]),
+    (12, &[StartBroker, Send("A")]),
+    (12, &[SyncFlush, StartBroker, Send("A")]),
+    (13, &[Crash("c1"), Restart("c1"), Send("A")]),
+    (13, &[Rewind("A2"), SkipUntil(4), Send("A")]),
 ];
 
 /// Takes a step with a control that the challenge allows.
@@ -105,9 +129,37 @@ fn take(player: &mut Player, step: Step) {
             player.use_control(&Control::Queues(count));
             PlaygroundControl::Queues
         }
+        Restart(name) => {
+            player.use_control(&Control::Restart(player.client(name)));
+            PlaygroundControl::Restart
+        }
+        StartBroker => {
+            player.use_control(&Control::StartHost(ActionTarget::Broker(BrokerId(0))));
+            PlaygroundControl::Restart
+        }
+        SyncFlush => {
+            player.use_control(&Control::Set(
+                SetupItem::Run,
+                SetupKey::FlushDiskType,
+                "SYNC_FLUSH".into(),
+            ));
+            return assert!(player.report().board.allowed.is_all());
+        }
+        Rewind(label) => {
+            let target = ActionTarget::Subject(Subject::Message(player.message(label)));
+            let menu = player
+                .with_present(|_, now| available_actions(&now.run.run(), target, Some(now.group)));
+            let reset =
+                menu.into_iter().find(|one| matches!(one.command, Command::ResetOffset { .. }));
+            player.run_command(reset.unwrap().command);
+            return assert!(player.report().board.allowed.is_all());
+        }
         SkipUntil(count) => {
             while player.report().counters.processed < count {
-                player.skip();
+                assert!(player.now_ms < 900_000, "{count} messages are never processed");
+                if player.report().wait_until_ms.is_some() {
+                    player.skip();
+                }
                 player.wait(1_000);
             }
             return;
@@ -116,13 +168,23 @@ fn take(player: &mut Player, step: Step) {
     assert!(player.report().board.allowed.has(control), "{step:?} is not allowed");
 }
 
-/// Takes the steps, and returns whether the goal is reached at any time in the next `watch_ms`.
-fn reaches_goal(number: usize, steps: &[Step], pause_ms: Ms, watch_ms: Ms) -> bool {
-    let challenge = Challenge::built_in(number).unwrap();
+fn attempt(challenge: &Challenge, steps: &[Step], pause_ms: Ms) -> Player {
     let mut player = Player { pause_ms, ..Player::new(&challenge.source, challenge.start_ms) };
     steps.iter().for_each(|step| take(&mut player, *step));
+    assert!(Challenge::is_attempt_at(&challenge.source, &player.text()), "{steps:?}");
+    player
+}
+
+/// Takes the steps, and returns whether the goal is reached at any time in the next `watch_ms`.
+fn reaches_goal(number: usize, steps: &[Step], pause_ms: Ms, watch_ms: Ms) -> bool {
+    watch(attempt(&Challenge::built_in(number).unwrap(), steps, pause_ms), watch_ms)
+}
+
+fn watch(mut player: Player, watch_ms: Ms) -> bool {
     let end_ms = player.now_ms + watch_ms;
-    while player.report().goal != Some(GoalState::Reached) {
+    while player.with_present(|_, now| GoalState::of(now.scenario, &now.run))
+        != Some(GoalState::Reached)
+    {
         let Some(next_ms) = player.session.next_event_at().filter(|at_ms| *at_ms <= end_ms) else {
             return false;
         };
@@ -190,4 +252,57 @@ fn every_file_is_a_complete_challenge_in_both_languages() {
         assert_eq!(format(&source), *source, "{number}");
         assert_eq!(Challenge::original_of(&format!("{source}at 9m c1 crashes\n")), Some(&*source));
     }
+}
+
+#[test]
+fn the_example_in_the_manual_has_a_solution() {
+    let manual = std::fs::read_to_string("docs/challenges.md").unwrap();
+    let (_, rest) = manual.split_once("```scenario\n").unwrap();
+    let challenge = Challenge::read(rest.split_once("```").unwrap().0).unwrap();
+
+    let mut untouched = attempt(&challenge, &[], 300);
+    assert_eq!(untouched.report().counters.processed, 1);
+    assert!(!watch(untouched, 60_000));
+
+    let steps = [Toggle("A1", Behaviour::FailAlways), Send("A")];
+    assert!(watch(attempt(&challenge, &steps, 300), 60_000));
+}
+
+#[test]
+fn an_attempt_is_judged_before_its_outcome() {
+    let outlook = |number, steps: &[Step]| {
+        attempt(&Challenge::built_in(number).unwrap(), steps, 300).report().outlook
+    };
+    assert_eq!(outlook(6, &[]), None);
+    assert_eq!(outlook(6, &[ORDERLY]), Some(Outlook::NeedsSetting));
+    assert_eq!(outlook(8, &[limit("0")]), Some(Outlook::Fails));
+    assert_eq!(outlook(9, &[Send("A")]), Some(Outlook::Fails));
+    assert_eq!(outlook(3, &[Crash("c2")]), Some(Outlook::Insufficient));
+    assert_eq!(outlook(11, &[ORDERLY]), Some(Outlook::NeedsSetting));
+    assert_eq!(outlook(12, &[SyncFlush]), Some(Outlook::Closer));
+    assert!(matches!(outlook(3, &[Crash("c1")]), Some(Outlook::Succeeds(_))));
+}
+
+#[test]
+fn the_same_title_with_other_content_is_another_challenge() {
+    let source = Challenge::built_in(3).unwrap().source;
+    for (old, new) in [
+        ("1 queue", "3 queues"),
+        ("at least 2 times", "at least 3 times"),
+        ("at 21.5s", "at 20s"),
+        ("send, consumers", "consumers"),
+    ] {
+        let other = source.replace(old, new);
+        assert!(Challenge::read(&other).is_some());
+        assert_eq!(Challenge::original_of(&other), None, "{new}");
+    }
+}
+
+#[test]
+fn the_opening_sentence_gives_way_when_the_run_goes_on() {
+    let challenge = Challenge::built_in(9).unwrap();
+    assert!(attempt(&challenge, &[], 300).says().contains("A2 waits for the lock"));
+
+    let mut later = attempt(&challenge, &[SkipUntil(2)], 300);
+    assert_eq!(later.says().trim(), "Messages processed so far: 2. Unfinished: 0.");
 }

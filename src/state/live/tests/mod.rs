@@ -83,7 +83,6 @@ impl Player {
             group: GroupId(0),
             topic: None,
             locale: self.locale,
-            is_playing: false,
         };
         work(&mut self.experiment, &present)
     }
@@ -129,9 +128,7 @@ impl Player {
 
     /// Runs a command of a menu, and waits until the user's next action.
     fn run_command(&mut self, command: lockstep_sim::protocol::command::Command) {
-        self.now_ms = self.session.do_at(self.now_ms, command);
-        self.generation += 1;
-        self.wait(self.pause_ms);
+        self.use_control(&Control::Do(command));
     }
 
     fn send(&mut self, series: &str) {

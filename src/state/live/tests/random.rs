@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::summary::Summary;
-use lockstep_scenario::{load, SetupEdit, SetupItem, SetupKey};
+use lockstep_scenario::{load, SetupItem, SetupKey};
 use lockstep_sim::base::ids::{BrokerId, ClientId, Ms, MsgId, ProducerId};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::{available_actions, ActionTarget};
 
-use super::super::{Behaviour, Challenge, Control, STARTER, STARTER_READY_MS};
+use super::super::{Addition, Behaviour, Challenge, Clients, Control, SendStyle};
 use super::{claims, start, Player};
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::LESSONS;
@@ -175,30 +175,18 @@ fn check_report(player: &mut Player, kinds: &mut BTreeSet<&'static str>) -> Vec<
     faults
 }
 
-/// Opens the starter on 4.x or 5.x, with one or two each of brokers, producers and consumer groups.
+/// Opens the starter on 4.x or 5.x, with some of the nodes that Add offers.
 fn open_system(random: &mut fastrand::Rng) -> Player {
-    let mut text = STARTER.to_owned();
+    let mut player = Player::starter();
     if random.u8(..3) == 0 {
-        text += "group audit reads orders concurrent, handles in 1s\nconsumer d1 in audit\n";
+        player.use_control(&Control::Clients(Clients::Grpc));
     }
-
-    let mut set = |item, key, value: &str| {
-        text = SetupEdit::Set(item, key, value.to_owned()).apply(&text).unwrap();
-    };
-    if random.u8(..3) == 0 {
-        set(SetupItem::Group("billing".into()), SetupKey::Client, "grpc push");
-        set(SetupItem::Group("billing".into()), SetupKey::Listener, "fifo");
+    for addition in [Addition::Producer, Addition::Broker, Addition::Slave, Addition::Group] {
+        if random.u8(..4) == 0 {
+            player.use_control(&Control::Add(addition));
+        }
     }
-    match random.u8(..4) {
-        0 => set(SetupItem::Run, SetupKey::Brokers, "2"),
-        1 => set(SetupItem::Run, SetupKey::Slaves, "1"),
-        _ => {}
-    }
-
-    if random.u8(..3) == 0 {
-        text += "producer p2 selects by hash\n";
-    }
-    Player::new(&text, STARTER_READY_MS)
+    player
 }
 
 /// Runs one of the actions in the menus of the nodes, the queues and the messages.
@@ -244,7 +232,12 @@ fn after_several_faults_the_sentence_is_true_and_blames_only_needed_actions() {
         };
 
         for _ in 0..FAULTS {
-            player.send(random.choice(["A", "A", "B"]).unwrap());
+            let producers = player.session.world().shared.names.producers.len();
+            player.use_control(&Control::SendFrom {
+                producer: ProducerId(random.usize(..producers) as _),
+                series: random.choice(["A", "A", "B"]).unwrap().to_owned(),
+                style: SendStyle::default(),
+            });
             // Traffic makes a sequence ten times as costly, so only some have it.
             let is_wanted =
                 |control: &Control| seed % 5 == 0 || !matches!(control, Control::Traffic(_));

@@ -45,12 +45,12 @@ fn the_talk_and_the_workshop_open_with_text_and_end_with_an_address() {
 }
 
 #[test]
-fn the_hands_on_workshop_has_the_core_course_and_every_challenge_with_notes() {
+fn the_hands_on_workshop_has_the_core_course_and_the_first_ten_challenges_with_notes() {
     let track = Track::built_in(HANDS_ON).unwrap();
     let mut numbers: Vec<_> =
         track.items.iter().filter_map(|item| item.challenge()?.number).collect();
     numbers.sort_unstable();
-    assert!(numbers.into_iter().eq(1..=Challenge::COUNT));
+    assert!(numbers.into_iter().eq(1..=10));
     assert_eq!(track.lessons().count(), 12);
     for item in &track.items {
         for target in item.content.note_targets(item.ending) {

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use lockstep_scenario::Text;
+use lockstep_sim::base::ids::Ms;
 use yew::prelude::*;
 
 use super::super::prose::with_code;
@@ -10,11 +11,12 @@ use super::on_escape;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::live::ChallengeText;
 use crate::i18n::presenter::PresenterText;
+use crate::i18n::Locale;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
 use crate::state::lesson::solved::SolvedExercises;
 use crate::state::live::context::use_live;
-use crate::state::live::{Challenge, GoalState};
+use crate::state::live::{Challenge, GoalState, OutcomeText, Outlook, Report};
 use crate::state::msg::Msg;
 use crate::state::teaching::context::{use_teaching, Request};
 use crate::ui::focus;
@@ -79,7 +81,8 @@ pub(super) fn ChallengeBar(ChallengeProps { frame, challenge, on }: &ChallengePr
     let kind = challenge
         .number
         .map_or(text.challenge().to_owned(), |number| text.numbered(number, Challenge::COUNT));
-    let is_missed = report.goal == Some(GoalState::Missed) && report.kind != "invitation";
+    let watch =
+        challenge.replay_ms.filter(|_| !is_reached).map(|from_ms| watch_button(frame, from_ms, on));
     let onkeydown = on_escape(closing(&is_open));
     html! {
         <section {onkeydown} class={classes!("live-task", is_reached.then_some("is-reached"))} id="task" tabindex="-1" aria-labelledby="task-title">
@@ -87,15 +90,43 @@ pub(super) fn ChallengeBar(ChallengeProps { frame, challenge, on }: &ChallengePr
             <p role="status" data-testid="goal">
                 <b>if is_reached { { sized(Icon::Check, 20) }{ text.reached() } } else { { text.goal() } }</b>
                 { " " }<span>{ say(&challenge.goal) }</span>{ " " }
-                <span class="live-missed">{ is_missed.then(|| text.missed()) }</span>
+                <span class="live-missed">{ progress(&report, frame.locale) }</span>
             </p>
             <div class="live-task-actions">
+                <>{ watch }</>
                 <>if has_card { { toggle(name, &is_open, is_takeaway_next, on) } }</>
                 { next }
             </div>
             { card(frame, name, &is_open, content) }
         </section>
     }
+}
+
+/// Says how the user's attempt stands, until it has reached the goal.
+fn progress(report: &Report, locale: Locale) -> Option<String> {
+    let text = OutcomeText(locale);
+    Some(match (report.goal?, report.outlook) {
+        (GoalState::Reached, _) => return None,
+        (_, Some(Outlook::NeedsSetting)) => text.needs_setting(),
+        (GoalState::Missed, outlook) if outlook.is_some() || !report.last_change.is_empty() => {
+            ChallengeText(locale).missed().to_owned()
+        }
+        (_, Some(Outlook::Succeeds(_))) => text.succeeds(),
+        (_, Some(Outlook::Fails)) => text.fails(),
+        (_, Some(Outlook::Closer)) => text.closer(),
+        (_, Some(Outlook::Insufficient)) => text.insufficient(),
+        (_, None) => return None,
+    })
+}
+
+fn watch_button(frame: &Frame, from_ms: Ms, on: &Callback<Msg>) -> Html {
+    let name = OutcomeText(frame.locale).watch();
+    let on = on.clone();
+    let onclick = move |_: MouseEvent| {
+        on.emit(Msg::SeekTime(from_ms));
+        on.emit(Msg::Play);
+    };
+    html! { <button class="button live-watch" aria-label={name.clone()} {onclick}>{ icon(Icon::Play) }<span>{ name }</span></button> }
 }
 
 #[derive(PartialEq, Properties)]
