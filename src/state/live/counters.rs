@@ -1,5 +1,7 @@
 //! The playground's counters.
 
+use std::collections::BTreeSet;
+
 use lockstep_analysis::processed::Mark;
 
 use super::consequence::{problems, Claim, Consequence};
@@ -34,7 +36,8 @@ impl Counters {
                     row.earlier - row.repeated - row.deduplicated - row.dead_lettered - missing;
                 total.out_of_order += row.out_of_order;
                 total.duplicates += row.repeated;
-                total.dead_letters += row.dead_lettered;
+                let dead = entries.iter().filter(|entry| entry.mark == Mark::DeadLettered);
+                total.dead_letters += dead.map(|entry| entry.msg).collect::<BTreeSet<_>>().len();
                 total.missing += row.missing;
                 total.waiting += row.waiting;
             }

@@ -5,8 +5,8 @@ mod narrator;
 mod summary;
 pub(super) mod text;
 
-use lockstep_analysis::diagnose::{Cause, Issue};
-use lockstep_analysis::explain::{Bound, Reason};
+use lockstep_analysis::diagnose::{Cause, Issue, RootFactor};
+use lockstep_analysis::explain::{Bound, Doing, Reason};
 use lockstep_analysis::processed::{Entry, Mark};
 use lockstep_scenario::SetupKey;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
@@ -129,7 +129,12 @@ impl<'a> Writer<'a> {
         if issue.code() == "dead-lettered" {
             return Some(self.words.retries_exhausted());
         }
-        Some(self.words.cause(self.speaker.issue_title(issue)))
+
+        let cause = self.words.cause(self.speaker.issue_title(issue));
+        if matches!(issue.factor, Some(RootFactor::SendPath { slave: Some(_), .. })) {
+            return Some(self.join([cause, self.words.slave_is_read_only()]));
+        }
+        Some(cause)
     }
 
     /// Names the message that was processed although the claim's message never was.
@@ -224,7 +229,9 @@ impl<'a> Writer<'a> {
                 let (queue, other) = (queue_name(*queue), queue_name(*previous_queue));
                 ("rerouted", text.rerouted(&label(msg), &queue, &label(previous), &other))
             }
-            Consequence::Stalled { messages, reason } => ("stalled", self.state(messages, reason)),
+            Consequence::Stalled { messages, reason } => {
+                ("stalled", self.stall(messages, reason, group))
+            }
             Consequence::TakenOver { queue, from, to }
                 if self.client(*from) == self.client(*to) =>
             {
@@ -332,6 +339,20 @@ impl<'a> Writer<'a> {
         }
     }
 
+    /// Describes a wait, after the invisible message that causes it.
+    fn stall(&self, messages: &[MsgId], reason: &Reason, group: Option<GroupId>) -> String {
+        let wait = self.state(messages, reason);
+        let (Reason::BehindInvisible { head, .. }, Some(group)) = (*reason, group) else {
+            return wait;
+        };
+        match self.run.state(head, group) {
+            state @ (Reason::Invisible { .. } | Reason::TooLong { .. }) => {
+                self.join([self.state(&[head], &state), wait])
+            }
+            _ => wait,
+        }
+    }
+
     /// Describes unfinished messages that have the same reason.
     fn state(&self, messages: &[MsgId], reason: &Reason) -> String {
         let (text, labels) = (self.text, &self.messages(messages));
@@ -351,6 +372,9 @@ impl<'a> Writer<'a> {
                 self.words.behind_invisible(labels, &self.speaker.msg(head))
             }
             Reason::TooLong { client, .. } => self.words.outlasts(self.client(client), labels),
+            Reason::Behind { client, head, doing: Doing::Handled { .. }, .. } => {
+                self.words.behind_call(labels, self.client(client), &self.speaker.msg(head))
+            }
             Reason::NoConsumer { .. } => text.waits_for_consumer(labels),
             Reason::Handled { client, .. } => text.processing(self.client(client), labels),
             _ => {

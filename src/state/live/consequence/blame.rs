@@ -6,11 +6,13 @@ use lockstep_analysis::explain::Reason;
 use lockstep_analysis::processed::{Entry, Mark};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::fact::{Fact, GrantKind};
 use lockstep_sim::protocol::pop::PopCommand;
 
 use super::{problems, waits, Claim, Consequence};
 use crate::state::live::{outcomes, Observed};
+
+const MIN_HOLD_UP_MS: Ms = 5_000;
 
 /// Whether a command only supplies messages or declares a name. Every outcome needs some of these,
 /// so they explain none.
@@ -77,7 +79,8 @@ pub(in crate::state::live) fn recurs(
                 let entries = outcomes::anomalies(run, group).into_iter();
                 entries.filter(|other| other.msg == msg && other.mark == entry.mark).count()
             };
-            count(replay, same(entry.msg)?) >= count(run, entry.msg)
+            let is_repeat = matches!(entry.mark, Mark::Repeated | Mark::Deduplicated);
+count(replay, same(entry.msg)?) >= if is_repeat { count(run, entry.msg) } else { 1 }
         }
         Consequence::SendFailed { msg, .. } => {
             replay.facts_of(same(msg)?).any(|record| matches!(record.fact, Fact::SendFailed { .. }))
@@ -90,12 +93,17 @@ pub(in crate::state::live) fn recurs(
         }
         Consequence::Stalled { ref messages, reason } => {
             let state = replay.state(same(messages[0])?, group?);
-            discriminant(&state) == discriminant(&reason)
+            let head = waits::head_of(&reason).and_then(same);
+let has_same_head = head.is_some() && head == waits::head_of(&state);
+(has_same_head || discriminant(&state) == discriminant(&reason))
                 && !waits::is_ordinary(replay, group?, &state)
         }
         Consequence::Rerouted { msg, previous, .. } => {
             replay.queue_of(same(msg)?)? != replay.queue_of(same(previous)?)?
         }
+Consequence::TakenOver { queue: taken, .. } => replay.facts_since(since_ms).iter().any(|record| {
+matches!(record.fact, Fact::LockGranted { queue, how: GrantKind::Expired { .. }, .. } if queue == taken)
+}),
         _ => return None,
     })
 }
@@ -129,4 +137,22 @@ pub(super) fn has_same_facts(claim: &Claim, run: &Observed<'_>, replay: &Observe
             .is_some_and(|same| matches!(replay.state(same, group), Reason::Passed { .. })),
         _ => false,
     }
+}
+
+/// Returns how much later the message of a claim was processed in `run` than in `replay`, if that is
+/// long enough to be the news.
+pub(in crate::state::live) fn hold_up(
+    claim: &Claim,
+    run: &Observed<'_>,
+    replay: &Observed<'_>,
+) -> Option<Consequence> {
+    let Consequence::Processed { msg, .. } = claim.consequence else { return None };
+    let group = claim.group?;
+    let end_ms = |run: &Observed<'_>, msg| {
+        let event = run.first_calls(msg, group).succeeded?;
+        Some(run.facts_of(msg).find(|record| record.event == event)?.at_ms)
+    };
+
+    let later_ms = end_ms(run, msg)? - end_ms(replay, replay.same_message(run, msg)?)?;
+    (later_ms >= MIN_HOLD_UP_MS).then_some(Consequence::Shifted { msg, later_ms })
 }

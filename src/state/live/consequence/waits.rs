@@ -10,7 +10,7 @@ use lockstep_sim::protocol::fact::Fact;
 
 use super::{Consequence, MAX_MESSAGES};
 use crate::state::live::controls::is_failure;
-use crate::state::live::{Behaviour, Observed};
+use crate::state::live::Observed;
 
 /// Returns the states of the newest unfinished messages, except those that `baseline` shares.
 pub(super) fn unfinished(
@@ -75,7 +75,12 @@ fn has_outcome(state: &Reason) -> bool {
 
 /// Whether a message is on its usual way, or waits for one that is.
 pub(super) fn is_ordinary(run: &Observed<'_>, group: GroupId, state: &Reason) -> bool {
-    let is_slow = |head| Behaviour::Slow.is_on(&run.world, group, head);
+    let is_slow = |head| match run.state(head, group) {
+        Reason::Handled { from_ms, until_ms, .. } => {
+            until_ms - from_ms > run.world.shared.group(group).handle_ms.1
+        }
+        _ => false,
+    };
     if head_of(state).is_some_and(is_slow) {
         return false;
     }
@@ -108,7 +113,7 @@ fn stalled_alike<'a>(known: &'a mut Consequence, state: &Reason) -> Option<&'a m
     }
 }
 
-fn head_of(state: &Reason) -> Option<MsgId> {
+pub(super) fn head_of(state: &Reason) -> Option<MsgId> {
     match *state {
         Reason::Behind { head, .. } | Reason::BehindInvisible { head, .. } => Some(head),
         _ => None,

@@ -215,7 +215,12 @@ impl Narrator {
         });
 
         let is_of_rewrite = statement.is_of_last_change && last.action().is_none();
-        if statement.main.consequence.is_problem() && !is_of_rewrite {
+        let main = &statement.main.consequence;
+        if matches!(main, Consequence::Processed { .. }) && last.is_routine() && !run.is_busy() {
+            self.blame_hold_up(&mut statement, run, &suspects, is_late)?;
+        } else if (main.is_problem() || matches!(main, Consequence::TakenOver { .. }))
+            && !is_of_rewrite
+        {
             statement.blamed = self.needed(&statement.main, run, &suspects, is_late)?;
         }
         Some(statement)
@@ -258,6 +263,30 @@ impl Narrator {
         Some(comparison.consequence())
     }
 
+    /// If an earlier action held up the message that the user has sent, states that instead of its
+    /// arrival. Returns `None` if `is_late`.
+    fn blame_hold_up(
+        &mut self,
+        statement: &mut Statement,
+        run: &Observed<'_>,
+        suspects: &[usize],
+        is_late: &dyn Fn() -> bool,
+    ) -> Option<()> {
+        for &index in suspects.iter().rev() {
+            let replay = self.replay_without(run, index).advance(run.now_ms(), is_late)?;
+            if let Some(hold_up) = blame::hold_up(&statement.main, run, &replay) {
+                statement.main.consequence = hold_up;
+                statement.blamed = vec![index];
+                break;
+            }
+        }
+        Some(())
+    }
+
+    fn replay_without(&mut self, run: &Observed<'_>, action: usize) -> &mut Replay {
+        self.replays.entry(Some(action)).or_insert_with(|| Replay::without(run.session, &[action]))
+    }
+
     /// Returns the latest suspects without which the problem does not occur; `None` if `is_late`.
     fn needed(
         &mut self,
@@ -269,11 +298,7 @@ impl Narrator {
         let journal = run.session.journal();
         let mut needed = Vec::new();
         for &index in suspects {
-            let replay = self
-                .replays
-                .entry(Some(index))
-                .or_insert_with(|| Replay::without(run.session, &[index]));
-            let replay = replay.advance(run.now_ms(), is_late)?;
+            let replay = self.replay_without(run, index).advance(run.now_ms(), is_late)?;
             let is_complete = !replay.session.is_cut_short(run.now_ms());
             if is_complete && blame::recurs(claim, run, &replay, journal[index].0) == Some(false) {
                 needed.push(index);

@@ -61,6 +61,7 @@ texts! {
     started_before_ack(later: &str, earlier: &str) = "{later} started while {earlier} was unacknowledged.", "{earlier} 尚未被确认，{later} 就已开始处理。";
     invisible(labels: &str, time: &str) = "The broker has no ack for {labels}, and redelivers only after the invisible time, of which {time} is left.", "Broker 没有 {labels} 的确认，要等不可见时间结束才会重新投递，还剩 {time}。";
     behind_invisible(labels: &str, head: &str) = "{labels} must wait until {head} is acknowledged, because the consumer group is ordered.", "消费组按顺序消费，{labels} 必须等到 {head} 被确认。";
+    behind_call(labels: &str, client: &str, head: &str) = "{labels} must wait until {client} has finished {head}, which is ahead in line.", "{head} 排在前面，{labels} 必须等 {client} 处理完它。";
     outlasts(client: &str, labels: &str) = "{client} needs longer for {labels} than the invisible time, after which the broker can deliver it again.", "{client} 处理 {labels} 的时间超过了不可见时间，到期后 Broker 可以再次投递它。";
     next_call(time: &str) = "The next delivery is in {time}.", "下一次投递在 {time} 后。";
 
@@ -77,6 +78,7 @@ texts! {
     group_with_delay() = "a 5.x message cannot have both a message group and a delay", "5.x 的消息不能同时带有消息组和延迟";
     wrong_type(topic: &str, message: &str) = "a topic of type {topic} accepts no {message} message", "{topic} 类型的主题不接受 {message} 消息";
     topic_unknown() = "the proxy could not find the type of the topic", "Proxy 无法获知主题的类型";
+    slave_is_read_only() = "A slave accepts no sends.", "从节点不接受发送。";
     proxy_answered(code: &str) = "the error was {code}", "错误为 {code}";
 
     // The note

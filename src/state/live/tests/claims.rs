@@ -219,7 +219,15 @@ pub(super) fn differs(claim: &Claim, session: &Session, replay: &Session) -> boo
                 entry.msg = same(entry.msg)?;
                 match &mut entry.mark {
                     Mark::OutOfOrder { before } => {
-                        *before = same(*before).filter(|msg| other.is_stored(*msg))?;
+                        // A message that is given up is not overtaken.
+                        let is_gone = |msg| {
+                            matches!(
+                                state(msg),
+                                Reason::Dead | Reason::Lost | Reason::Passed { .. }
+                            )
+                        };
+                        *before =
+                            same(*before).filter(|msg| other.is_stored(*msg) && !is_gone(*msg))?;
                     }
                     Mark::Repeated | Mark::Deduplicated => {
                         return Some(other.successes(entry.msg).len() >= calls)
@@ -243,9 +251,19 @@ pub(super) fn differs(claim: &Claim, session: &Session, replay: &Session) -> boo
             Consequence::SendFailed { msg, .. } | Consequence::Failing { msg, .. } => {
                 *msg = same(*msg)?
             }
-            Consequence::Stalled { reason: Reason::BehindInvisible { head, .. }, .. } => {
-                return Some(state(same(*head)?) == state_in(session, *head));
+            Consequence::Stalled { messages, reason: wait @ Reason::BehindInvisible { .. } } => {
+                let Reason::BehindInvisible { head, .. } = *wait else { unreachable!() };
+                return Some(
+                    state(same(messages[0])?) == *wait
+                        && state(same(head)?) == state_in(session, head),
+                );
             }
+            Consequence::Shifted { msg, later_ms } => {
+                let end_ms =
+                    |facts: &Facts<'_>, msg| facts.session.facts()[facts.successes(msg)[0].0].at_ms;
+                return Some(end_ms(&own, *msg) - end_ms(&other, same(*msg)?) != *later_ms);
+            }
+            Consequence::TakenOver { .. } => {}
             Consequence::Stalled { messages, reason } => {
                 return Some(state(same(messages[0])?) == *reason)
             }

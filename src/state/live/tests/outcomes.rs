@@ -4,7 +4,7 @@ use lockstep_scenario::{Setup, SetupItem, SetupKey};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
 
-use super::super::{setting_values, Behaviour, Control};
+use super::super::{setting_values, Behaviour, Control, Question};
 use super::Player;
 use crate::state::lesson::catalogue::LessonPosition;
 
@@ -226,4 +226,44 @@ fn the_wait_for_a_frozen_consumer_has_a_reason_and_an_end() {
         note.starts_with("Every message was processed once and in order. A1 finished 2 m"),
         "{note}"
     );
+}
+
+#[test]
+fn the_ready_questions_end_with_their_answers() {
+    let answers = [
+        ("two-producers", "Several producers send"),
+        ("asynchronous-sends", "Asynchronous sends overtake"),
+        ("round-robin", "Round-robin sends spread"),
+        ("delayed-step", "You sent A2 with a delay. A3 was processed before A2"),
+        ("lost-send-response", "A retried send stores a second copy"),
+        ("wrong-topic-type", "NORMAL accepts no FIFO message"),
+        ("more-queues", "A new queue count moves"),
+        ("one-queue", "You made A1 take 10 s. C1 finished"),
+        ("broker-outage", "A broker leaving or joining moves"),
+        ("broker-restart", "A3 was processed without A2"),
+        ("master-outage", "A slave accepts no sends"),
+        ("consumer-crash", "You crashed c1. c2 took over the lock"),
+        ("consumer-crash-pop", "You crashed c1. A2 finished"),
+        ("long-pause", "A hung consumer resumes"),
+        ("idle-consumer", "c3 has no queue"),
+        ("concurrent-listener", "A concurrent listener ignores order"),
+        ("invisible-time", "The invisible time is too short"),
+        ("poison-message", "its retries block A2 and C1"),
+        ("retries-run-out", "A3 was processed without A2"),
+        ("fifo-retry", "You made A1 fail. B1 finished"),
+        ("crash-before-commit", "before committing their offsets"),
+        ("offset-reset", "An offset reset repeats messages"),
+        ("different-tags", "subscribe differently"),
+    ];
+
+    let mut unanswered = Vec::new();
+    for (id, answer) in answers {
+        let question = Question::all().iter().find(|question| question.id == id).unwrap();
+        let (source, at_ms) = question.scenario().unwrap();
+        let mut player = Player::starter();
+        player.reopen(source);
+        player.wait(at_ms + 180_000);
+        unanswered.extend(Some(player.says()).filter(|sentence| !sentence.contains(answer)));
+    }
+    assert_eq!(unanswered, [""; 0]);
 }

@@ -127,7 +127,10 @@ fn check_report(player: &mut Player, kinds: &mut BTreeSet<&'static str>) -> Vec<
     require(
         counted.map(|count| count as u32)
             == [total.processed, total.duplicates, total.dead_letters],
-        "the counters differ from the summary",
+        &format!(
+            "the counters {counted:?} differ from {:?}",
+            [total.processed, total.duplicates, total.dead_letters]
+        ),
     );
     require(counters.out_of_order <= counters.processed, "more out of order than processed");
 
@@ -236,7 +239,7 @@ fn after_several_faults_the_sentence_is_true_and_blames_only_needed_actions() {
             player.use_control(&Control::SendFrom {
                 producer: ProducerId(random.usize(..producers) as _),
                 series: random.choice(["A", "A", "B"]).unwrap().to_owned(),
-                style: SendStyle::default(),
+                style: SendStyle::Level(0),
             });
             // Traffic makes a sequence ten times as costly, so only some have it.
             let is_wanted =
