@@ -1,11 +1,14 @@
 //! The playground's diagram after random sequences of controls.
 
 use lockstep_analysis::processed::Processed;
+use lockstep_sim::session::Session;
 use lockstep_view::history::History;
 
 use super::super::layout::{install_rows, Area as _, Picture, Shape, Slot, Viewport};
 use super::super::scene::{Cue, LiveCue, Outline, Scene, Source};
 use super::geometry::faults;
+use crate::state::lesson::scenario::Scenario;
+use crate::state::lesson::stops::Stop;
 use crate::state::live::tests::{play_randomly, Player};
 
 /// The diagram areas of a desktop, a laptop, a slide and a phone.
@@ -78,4 +81,19 @@ fn nothing_overlaps() {
     }
     found.dedup();
     assert!(found.is_empty(), "{} faults:\n{}", found.len(), found.join("\n"));
+}
+
+#[test]
+fn what_if_keeps_the_parts_of_its_step() {
+    let source = "topic orders\nbeat 1s One.\nbeat 2s Two.\nshow offsets, repeats, no locks\n";
+    let scenario = Scenario::read("", source).unwrap();
+    let program = &scenario.program;
+    let session = Session::new(program.seed, program.model.clone(), program.journal());
+    let outline = Outline::of(&session, program.until_ms);
+
+    for (step, is_shown) in [(0, false), (1, true)] {
+        let live = LiveCue { lesson_stop: Some(Stop::Step(step)), ..LiveCue::default() };
+        let parts = Cue::live(&outline, &live).with_lesson_parts(&scenario, &outline).parts;
+        assert_eq!((parts.offsets, parts.repeats, parts.locks), (is_shown, is_shown, true));
+    }
 }
