@@ -189,11 +189,11 @@ test('a slide keeps the size of its diagram at a question and reveals the answer
 });
 
 test('an embed keeps a stalled queue in view', async ({ page }) => {
-  const source = 'topic t FIFO 8 queues\nseries A message-group 7\ngroup g reads t orderly\nproducer p1 selects by modulo\nconsumer c1 in g\n'
+  const source = 'topic t FIFO 16 queues\nseries A message-group 15\ngroup g reads t orderly\nproducer p1 selects by modulo\nconsumer c1 in g\n'
     + 'at 2s p1 sends 40 messages over 20 groups, 100 a second\nat 4s A1 fails always\nat 4s p1 sends A1 A2\n';
   await page.setViewportSize({ width: 600, height: 340 });
   await page.goto(`./?embed#x=${encodeURIComponent(source)}&t=4500`);
-  await expect(diagram(page).getByText('q7', { exact: true })).toBeInViewport();
+  await expect(diagram(page).getByText('q15', { exact: true })).toBeInViewport();
   await expect(page.getByRole('button', { name: 'More above' })).toBeVisible();
 });
 
