@@ -16,6 +16,8 @@ pub struct Presentation {
     pub(crate) callouts: Vec<(u32, Callout)>,
     /// The line of the step, the part, and whether it is shown.
     pub(crate) parts: Vec<(u32, Part, bool)>,
+    /// The line of the step, and the name of the node that it opens.
+    pub(crate) open_nodes: Vec<(u32, String)>,
     pub(crate) control: Option<Control>,
     pub(crate) options: Vec<ExerciseOption>,
     pub(crate) solved: Option<Text>,
@@ -61,6 +63,12 @@ impl Presentation {
     pub fn part(&self, step_line: u32, part: Part) -> Option<bool> {
         let mut declared = self.parts.iter();
         declared.find(|(line, of, _)| (*line, *of) == (step_line, part)).map(|(.., shown)| *shown)
+    }
+
+    /// Returns the name of the producer, broker or consumer that a step or question looks inside.
+    pub fn open_node(&self, step_line: u32) -> Option<&str> {
+        let (_, name) = self.open_nodes.iter().find(|(line, _)| *line == step_line)?;
+        Some(name)
     }
 
     /// Returns the words of the exercise's switch.
@@ -175,6 +183,14 @@ pub enum Part {
     Receives,
     /// The time that a gRPC consumer waited for its message.
     Pauses,
+    /// Inside a consumer: the local lock and the consume lock of each queue.
+    LocalLocks,
+    /// Inside a consumer: the messages that a crash would repeat.
+    WouldRepeat,
+    /// Inside a broker: the tag of each entry, and the groups' filters.
+    Tags,
+    /// The lifecycle of the step's message.
+    Lifecycle,
 }
 
 /// A further position of an exercise's switch.

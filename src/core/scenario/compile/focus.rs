@@ -17,7 +17,14 @@ pub fn focuses(scenario: &Scenario) -> Vec<Focus> {
 
 /// Reports misplaced `show` lines and unknown names in them.
 pub(super) fn validate(scenario: &Scenario, scope: &Scope, problems: &mut Vec<Diagnostic>) {
-    for Show { focus, .. } in shows(scenario, problems) {
+    for Show { focus, inside, .. } in shows(scenario, problems) {
+        if let Some(node) = &inside {
+            // A proxy cannot be opened.
+            let is_proxy = scope.names(NameKind::Proxy).any(|name| name == node.value);
+            let kind = if is_proxy { NameKind::Broker } else { NameKind::Party };
+            scope.needs(kind, node, None, problems);
+        }
+
         let names = [
             (NameKind::Group, &focus.group),
             (NameKind::Topic, &focus.topic),
@@ -87,14 +94,17 @@ pub(super) fn shows(scenario: &Scenario, problems: &mut Vec<Diagnostic>) -> Vec<
             },
             LineKind::Unreadable => above = Above::Unreadable,
             LineKind::Comment if is_show(&line.text) => match (above, show(place)) {
-                (Above::Step { line: step_line, is_question }, Ok(Show { focus, parts })) => {
+                (
+                    Above::Step { line: step_line, is_question },
+                    Ok(Show { focus, parts, inside }),
+                ) => {
                     // A question needs the Lesson tab for its options.
                     if let Some(view) = focus.view.as_ref().filter(|_| is_question) {
                         let word = view.value.word();
                         let kind = DiagnosticKind::DoesNotApply { word, event: "ask" };
                         problems.push(Diagnostic::new(view.span, kind));
                     }
-                    found.push(Show { focus: Focus { step_line, ..focus }, parts });
+                    found.push(Show { focus: Focus { step_line, ..focus }, parts, inside });
                     above = Above::Show(line.number);
                 }
                 (Above::Show(line), _) => {

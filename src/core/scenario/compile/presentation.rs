@@ -136,6 +136,7 @@ fn collect(
     let mut all = Presentation::default();
     for show in shows(scenario, &mut Vec::new()) {
         let line = show.focus.step_line;
+        all.open_nodes.extend(show.inside.map(|node| (line, node.value)));
         all.parts.extend(show.parts.into_iter().map(|(part, shown)| (line, part, shown)));
     }
     let mut taken: Vec<(Slot, u32)> = Vec::new();

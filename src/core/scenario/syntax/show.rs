@@ -13,11 +13,14 @@ use crate::presentation::Part;
 
 /// The keyword.
 pub(crate) const SHOW: &str = "show";
+/// The word that opens a node.
+pub(crate) const INSIDE: &str = "inside";
+
 /// The word that hides a part.
 pub(crate) const NO: &str = "no";
 
 /// The words that are followed by a name.
-pub(crate) const SUBJECTS: [&str; 5] = ["message", "queue", "consumer", "group", "topic"];
+pub(crate) const SUBJECTS: [&str; 6] = ["message", "queue", "consumer", "group", "topic", INSIDE];
 /// The subjects that Why and Inspect can describe.
 const SELECTABLE: [&str; 3] = ["message", "queue", "consumer"];
 
@@ -43,6 +46,10 @@ pub(crate) const PARTS: &[(&str, Part)] = &[
     ("pulls", Part::Pulls),
     ("receives", Part::Receives),
     ("pauses", Part::Pauses),
+    ("local-locks", Part::LocalLocks),
+    ("would-repeat", Part::WouldRepeat),
+    ("tags", Part::Tags),
+    ("lifecycle", Part::Lifecycle),
 ];
 
 /// The content of a `show` line.
@@ -51,6 +58,8 @@ pub(crate) struct Show {
     pub focus: Focus,
     /// Each part that the line names, and whether it is shown.
     pub parts: Vec<(Part, bool)>,
+    /// The node that the line opens.
+    pub inside: Option<Spanned<String>>,
 }
 
 /// Whether a line starts with the keyword.
@@ -106,6 +115,7 @@ fn item(
         ("queue", _) => focus.queue = Some(cursor.value(&["queue"], queue_id)?),
         ("consumer", _) => focus.consumer = Some(cursor.value(&["consumer"], name)?),
         ("group", _) => focus.group = Some(cursor.value(&["group"], name)?),
+        (INSIDE, _) => show.inside = Some(cursor.value(&["consumer", "producer", "broker"], name)?),
         ("topic", _) => focus.topic = Some(cursor.value(&["topic"], name)?),
         _ => focus.view = view(cursor, word).map(|value| Spanned { value, span }),
     }

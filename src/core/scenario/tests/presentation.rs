@@ -306,3 +306,18 @@ option \"many queues\": Many | Invalid.
     assert!(edited.starts_with("topic") && edited.contains("t FIFO 2 queues\n"), "{edited}");
     assert_eq!(crate::solution_with(text, &many.replacement), None);
 }
+
+#[test]
+fn a_step_opens_a_producer_a_broker_or_a_consumer() {
+    const STEP_LINE: u32 = 6;
+    for name in ["p1", "broker", "c1"] {
+        let all = declared(&format!("Show Inside {name}, Would-Repeat\n"));
+        assert_eq!(all.open_node(STEP_LINE), Some(name));
+        assert_eq!(all.part(STEP_LINE, Part::WouldRepeat), Some(true));
+    }
+
+    for name in ["c2", "billing", "proxy"] {
+        let problem = problem(&format!("{RUN}show inside {name}\n"));
+        assert_eq!((problem.code(), problem.span.line), ("unknown-name", STEP_LINE + 1), "{name}");
+    }
+}

@@ -31,10 +31,17 @@ pub const PRESENTATION_SYNTAX: Section = Section {
             Make::Sentence,
         ),
         form(
-            "show [[no] (routing-keys | hash | locks | offsets | threads | delay-levels | dead-letters | repeats | pulls | receives | pauses)]*",
-            "Shows or hides parts of the diagram during the preceding step or question. `repeats` marks the messages that an earlier consumer group has processed too. `pulls` adds the pull position to `offsets`. For a gRPC consumer, `receives` shows its receive call, and `pauses` the time that it waited. The same line may name the step's subject and view.",
+            "show [[no] (routing-keys | hash | locks | offsets | threads | delay-levels | dead-letters | repeats | pulls | receives | pauses | lifecycle)]*",
+            "Shows or hides parts of the diagram during the preceding step or question. `repeats` marks the messages that an earlier consumer group has processed too. `pulls` adds the pull position to `offsets`. For a gRPC consumer, `receives` shows its receive call, and `pauses` the time that it waited. `lifecycle` lists the states of the step's message. The same line may name the step's subject and view.",
             "the parts that the run uses",
             "show message A2, threads, no locks",
+            Make::Sentence,
+        ),
+        form(
+            "show inside (<producer> | <broker> | <consumer>) [offsets | pulls | locks | local-locks | threads | would-repeat | tags | hash]*",
+            "Opens a node during the preceding step or question. A consumer shows its caches and listener calls, and takes `offsets`, `pulls`, `locks`, `local-locks`, `threads` and `would-repeat`. A broker shows its commit log and queues, and takes `offsets`, `locks` and `tags`. A producer shows its sends and its list of queues, and takes `threads` and `hash`. The step's other parts go on the same line.",
+            "none",
+            "show inside c1, offsets, would-repeat",
             Make::Sentence,
         ),
         form(
