@@ -4,13 +4,15 @@
 //! travel, and moves on when they have arrived, so it never shows a state too early. When there are
 //! too many legs to show one by one, the stage keeps up with the session and shows [`Flow`].
 
+use std::cell::Cell;
 use std::collections::VecDeque;
 
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
+use lockstep_sim::base::ids::ClientId;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
-use lockstep_view::itinerary::{is_movement, waves, Leg, Station, Wave};
+use lockstep_view::itinerary::{is_inner_movement, is_movement, waves_inside, Leg, Station, Wave};
 
 use super::flow::Flow;
 
@@ -92,6 +94,8 @@ pub struct Trail {
     /// Waves may take until this real time, even if that exceeds the usual lag.
     relaxed_until_ms: f64,
     expects_manual_send: bool,
+    /// The consumer whose inside the diagram draws. Its pulls and commits travel too.
+    pub(crate) open_consumer: Cell<Option<ClientId>>,
     /// Recent movements that travelled at a fixed speed; it decays with real time.
     load: f64,
     travel: Option<Travel>,
@@ -106,7 +110,8 @@ pub struct Trail {
 impl Trail {
     /// Jumps to the session's present without animation.
     pub fn jump(&mut self, session: &Session) {
-        *self = Self { event: session.event(), ..Self::default() };
+        let open_consumer = self.open_consumer.clone();
+        *self = Self { event: session.event(), open_consumer, ..Self::default() };
     }
 
     /// Jumps if the session has moved without [`Self::follow`], as in a seek or a step back.
@@ -139,7 +144,11 @@ impl Trail {
         let shown = std::mem::replace(&mut self.event, session.event());
         let facts = session.facts();
         let new = &facts[facts.partition_point(|record| record.event <= shown)..];
-        let movements = new.iter().filter(|record| is_movement(&record.fact)).count();
+        let open = self.open_consumer.get();
+        let is_inner =
+            |fact| open.is_some_and(|client| is_inner_movement(fact, session.world(), client));
+        let movements =
+            new.iter().filter(|record| is_movement(&record.fact) || is_inner(&record.fact)).count();
         if movements == 0 {
             return;
         }
@@ -164,7 +173,7 @@ impl Trail {
             Pace::Fixed(_) => self.relaxed_until_ms.max(self.real_ms + MAX_LAG_MS),
             _ => f64::INFINITY,
         };
-        let waves = waves(&Run::of(session, &index()), shown);
+        let waves = waves_inside(&Run::of(session, &index()), shown, open);
         self.queue.extend(waves.into_iter().map(|wave| (wave, due_ms)));
         let target_ms = match pace {
             Pace::Step => Some(STEP_MS / self.queue.len().max(1) as f64),

@@ -73,7 +73,7 @@ pub fn Travellers(Props { frame, layout, commit_log }: &Props) -> Html {
 pub(crate) fn use_travellers(frame: &Frame, travellers: Vec<Traveller>) -> Html {
     let is_reduced = !travellers.is_empty() && prefers_reduced_motion();
     // The last written position of each token, which outlives a render within the same wave.
-    let positions = use_mut_ref(Vec::<(u32, Written)>::new);
+    let positions = use_mut_ref(Vec::<(u64, Written)>::new);
     let known = positions.take();
     let mut moving = Vec::new();
     let tokens: Vec<Html> = travellers
@@ -88,13 +88,13 @@ pub(crate) fn use_travellers(frame: &Frame, travellers: Vec<Traveller>) -> Html 
             }
             shape_lettered(&mut draw, &look, corner, lettering.as_ref());
             let class = classes!("traveller", is_faded.then_some("is-other-group"));
-            let written = known.iter().find(|(fact, _)| *fact == leg.fact);
-            positions
-                .borrow_mut()
-                .push(written.copied().unwrap_or((leg.fact, Written::at((x, y)))));
+            // The messages of one pull share a fact.
+            let key = u64::from(leg.fact) << 32 | u64::from(leg.msg.0);
+            let written = known.iter().find(|(own, _)| *own == key);
+            positions.borrow_mut().push(written.copied().unwrap_or((key, Written::at((x, y)))));
             moving.push((node.clone(), path, rest));
             html! {
-                <g key={leg.fact} ref={node} {class} transform={translate(x, y)}
+                <g {key} ref={node} {class} transform={translate(x, y)}
                     data-subject={subject_id(Subject::Message(leg.msg))}>{ draw.finish() }</g>
             }
         })

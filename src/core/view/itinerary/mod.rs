@@ -4,15 +4,17 @@
 //! within one millisecond still has three legs. [`waves`] groups the legs of all messages into
 //! animation steps.
 
+mod inner;
 mod waves;
 
+pub use inner::is_inner_movement;
 use lockstep_analysis::explain::Run;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{Fact, StoredKind};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::runtime::names::TopicUse;
-pub use waves::{is_movement, waves, Wave};
+pub use waves::{is_movement, waves, waves_inside, Wave};
 
 /// A stop on a message's path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,6 +37,12 @@ pub enum Station {
     Acked { queue: MessageQueue, offset: i64 },
     /// In the dead-letter queue of the consumer group.
     DeadLetter,
+    /// In the cache of a classic consumer. Only [`waves_inside`] has this and the next stations.
+    Cache { client: ClientId, queue: MessageQueue },
+    /// A consumer's offset in memory. The message of a leg from here is the last that it covers.
+    LocalOffset { client: ClientId, queue: MessageQueue, offset: i64 },
+    /// The broker's copy of that offset.
+    CommittedOffset { queue: MessageQueue },
 }
 
 /// The move of a message from one station to the next.

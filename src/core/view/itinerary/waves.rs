@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use lockstep_analysis::explain::Run;
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{MessageQueue, Ms};
+use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::protocol::pop::PopFact;
 
-use super::{itinerary, Leg, Station};
+use super::{inner, itinerary, Leg, Station};
 
 /// One animation step.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,10 +45,21 @@ pub fn is_movement(fact: &Fact) -> bool {
 
 /// Returns the waves of everything that moved after `shown_event`, up to the present of a run.
 pub fn waves(run: &Run<'_>, shown_event: u32) -> Vec<Wave> {
-    let new = &run.facts[run.facts.partition_point(|record| record.event <= shown_event)..];
+    waves_inside(run, shown_event, None)
+}
+
+/// Like [`waves`], with the pulls and the commits of the consumer whose inside is drawn.
+pub fn waves_inside(run: &Run<'_>, shown_event: u32, open: Option<ClientId>) -> Vec<Wave> {
+    let first = run.facts.partition_point(|record| record.event <= shown_event);
+    let new = &run.facts[first..];
     let messages: BTreeSet<_> = new.iter().filter_map(|r| participants(&r.fact).msg).collect();
     let legs = messages.into_iter().flat_map(|msg| itinerary(run, msg));
     let mut legs: Vec<Leg> = legs.filter(|leg| leg.event > shown_event).collect();
+    if let Some(client) = open {
+        for index in first..run.facts.len() {
+            inner::add_legs(run, client, index, &mut legs);
+        }
+    }
     legs.order_by_key(|leg| leg.fact);
 
     let mut waves: Vec<Wave> = Vec::new();
@@ -96,6 +107,8 @@ fn queue_of(station: Station) -> Option<MessageQueue> {
     match station {
         Station::Queue { queue, .. }
         | Station::Consumer { queue, .. }
+        | Station::Cache { queue, .. }
+        | Station::CommittedOffset { queue }
         | Station::Acked { queue, .. } => Some(queue),
         _ => None,
     }

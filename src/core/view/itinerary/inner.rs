@@ -1,0 +1,68 @@
+//! The legs that can be seen only inside a classic consumer: its pulls and its commits.
+
+use lockstep_analysis::explain::Run;
+use lockstep_sim::base::ids::{ClientId, MessageQueue};
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::world::World;
+
+use super::{Leg, Station};
+
+/// Most messages of one pull that get a leg.
+const MAX_PULLED: u16 = 6;
+
+/// Whether a fact is a pull of a consumer, or a commit for one of its queues.
+pub fn is_inner_movement(fact: &Fact, world: &World, client: ClientId) -> bool {
+    match *fact {
+        Fact::MessagesPulled { client: puller, .. } => puller == client,
+        Fact::OffsetCommitted { group, queue, offset } => {
+            let own = world.clients.get(client.index()).and_then(|process| process.classic());
+            offset > 0
+                && own.is_some_and(|own| own.group == group && own.queues.contains_key(&queue))
+        }
+        _ => false,
+    }
+}
+
+/// Adds the legs that end in the fact at `index`.
+pub(super) fn add_legs(run: &Run<'_>, client: ClientId, index: usize, legs: &mut Vec<Leg>) {
+    let record = run.facts[index];
+    if !is_inner_movement(&record.fact, run.world, client) {
+        return;
+    }
+
+    let group = Some(run.world.clients[client.index()].group());
+    let mut add = |queue: MessageQueue, offset, from, to| {
+        if let Some(stored) = run.world.brokers[queue.broker.index()].store.at(queue, offset) {
+            let fact = index as u32;
+            legs.push(Leg {
+                msg: stored.msg,
+                group,
+                from,
+                to,
+                fact,
+                event: record.event,
+                at_ms: record.at_ms,
+            });
+        }
+    };
+
+    match record.fact {
+        Fact::MessagesPulled { queue, offset, count, .. } => {
+            let first = i64::from(offset);
+            for offset in first..first + i64::from(count.min(MAX_PULLED)) {
+                add(
+                    queue,
+                    offset,
+                    Station::Queue { queue, offset },
+                    Station::Cache { client, queue },
+                );
+            }
+        }
+        Fact::OffsetCommitted { queue, offset, .. } => {
+            let offset = i64::from(offset);
+            let from = Station::LocalOffset { client, queue, offset };
+            add(queue, offset - 1, from, Station::CommittedOffset { queue });
+        }
+        _ => {}
+    }
+}
