@@ -18,7 +18,7 @@
   `);
 
   /** The link parameter for each attribute. */
-  const LINK = { lesson: 's', source: 'x', step: 'b', time: 't', compare: 'c' };
+  const LINK = { lesson: 's', source: 'x', step: 'b', time: 't', compare: 'c', inside: 'inside' };
 
   /**
    * Formats the parameters that have a value. `URLSearchParams` would write a space as `+`.

@@ -8,6 +8,7 @@
 //!   truncated link still has it. A link without `n` is not checked.
 //! - `#k=…` replaces a link that is too long for a URL and is stored in the history entry's state.
 //! - `&view=results`, `&tab=why`, `&select=q.4.0.1` and `&group=2` give what was on the screen.
+//! - `&inside=c1` names the node that is open.
 //! - `&view=playground` opens the run in the live playground.
 //! - `#course` names the course page, and `#playground` the playground's own scenario.
 //! - `#challenge=3` names a built-in challenge, and `#what-if=round-robin` a ready question.
@@ -311,6 +312,6 @@ fn is_id(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'.'
 }
 
-fn decode(text: &str) -> Option<String> {
+pub(super) fn decode(text: &str) -> Option<String> {
     js_sys::decode_uri_component(text).ok()?.as_string()
 }

@@ -1,9 +1,10 @@
-//! The link parameters for what the sender was looking at: `tab`, `select` and `group`.
+//! The link parameters for what the sender was looking at: `tab`, `select`, `group` and `inside`.
 
-use super::link::{Link, LIVE_PARAMETER};
+use super::link::{decode, Link, LIVE_PARAMETER};
 use super::persistence::{subject, word};
 use super::Root;
 use crate::platform::embed::is_embedded;
+use crate::state::focus_view::Opened;
 use crate::state::msg::{Msg, Tab};
 
 /// The views of a tab that have a name of their own.
@@ -20,6 +21,10 @@ impl Root {
             Tab::Log if self.playground.shows_requests => Some(REQUESTS),
             tab => Some(tab.word()),
         };
+        let inside = match &self.focus.opened {
+            Opened::Node(name) => Some(format!("&inside={}", js_sys::encode_uri_component(name))),
+            Opened::ByStep | Opened::Closed => None,
+        };
         let parameters = [
             self.shows_live().then(|| LIVE_PARAMETER.to_owned()),
             tab.map(|tab| format!("&tab={tab}")),
@@ -27,6 +32,7 @@ impl Root {
                 .selection
                 .map(|subject| format!("&select={}", word(subject).replace(' ', "."))),
             (self.state.group > 0).then(|| format!("&group={}", self.state.group + 1)),
+            inside,
         ];
         parameters.into_iter().flatten().collect()
     }
@@ -36,6 +42,8 @@ impl Root {
         let link = Link::written();
         let parameter =
             |name: &str| link.split(['#', '&']).find_map(|part| part.strip_prefix(name));
+        let inside = parameter("inside=").and_then(decode);
+        self.focus.opened = inside.map_or(Opened::ByStep, |name| Opened::Node(name.into()));
         if is_embedded() {
             return;
         }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use lockstep_sim::base::ids::Party;
 use yew::prelude::*;
 
 use super::lesson::stops::Stop;
@@ -57,6 +58,20 @@ pub(crate) enum Request {
     WhatIf,
     /// Opens the lesson's experiment in the live playground.
     Experiment,
+    /// Opens a node, or closes the open one.
+    LookInside(Option<Party>),
+}
+
+/// The user's choice of the node whose inside is drawn.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) enum Opened {
+    /// The step decides.
+    #[default]
+    ByStep,
+    /// None, until the next stop.
+    Closed,
+    /// By its name, which outlasts a restart and a replay.
+    Node(Rc<str>),
 }
 
 /// The context value.
@@ -74,6 +89,7 @@ pub(crate) struct FocusView {
     pub has_sequel: bool,
     /// The source of the lesson before any change, if it is known.
     pub original: Option<Rc<str>>,
+    pub opened: Opened,
     pub send: Callback<Request>,
 }
 

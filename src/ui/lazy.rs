@@ -22,7 +22,7 @@ use crate::ui::focus_view::{install_rows, Controls, ControlsProps, Exercise, Ove
 use crate::ui::keys::Legend;
 use crate::ui::picker::Picker;
 use crate::ui::presenter::{PresenterStage, SlidePicker};
-use crate::ui::stage::Stage;
+use crate::ui::stage::{AccessibleList, Stage};
 use crate::ui::verdicts::Verdicts;
 
 pub(crate) enum Part<'a> {
@@ -32,6 +32,8 @@ pub(crate) enum Part<'a> {
     Overlay(Overlay<'a>),
     /// The controls, at their places in a diagram.
     Controls(ControlsProps),
+    /// The diagram in list form.
+    DiagramList,
     Challenges,
     Exercise,
     Takeaway,
@@ -99,6 +101,7 @@ fn render(part: Part<'_>, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
         Part::LastAction => html! { <LastActionNote {frame} on_second={on.clone()} {on} /> },
         Part::Overlay(overlay) => overlay.view(&frame, &on),
         Part::Controls(props) => html! { <Controls ..props /> },
+        Part::DiagramList => html! { <AccessibleList {frame} {on} /> },
         Part::Challenges => html! { <Challenges locale={frame.locale} /> },
         Part::Exercise => html! { <Exercise {frame} /> },
         Part::Takeaway => html! { <Takeaway {frame} /> },

@@ -9,13 +9,14 @@ export const WINDOWS = {
 
 /** Returns a sentence for each overlap in the diagram and each size that it misses. Runs in the page. */
 export function diagramFaults(sizes) {
-  const wanted = { ...sizes, ...sizes[document.querySelector('.diagram').dataset.detail] };
+  const { detail } = document.querySelector('.diagram').dataset;
+  const wanted = { ...sizes, ...sizes[detail === 'inside' ? 'rows' : detail] };
   const found = [];
   const all = (selector) => [...document.querySelectorAll(selector)].filter((element) => element.checkVisibility());
   const box = (element) => element.getBoundingClientRect();
   const fontSize = (element) => parseFloat(getComputedStyle(element).fontSize) * element.getScreenCTM().a;
   const area = box(document.querySelector(wanted.area ?? '.diagram-scroll'));
-  const texts = all('.scene text').filter((text) => text.textContent);
+  const texts = all('.diagram-scroll .scene text').filter((text) => text.textContent);
   for (const text of texts) {
     if (fontSize(text) < wanted.text - 0.01) found.push(`"${text.textContent}" has ${fontSize(text)} px`);
     const { left, right, top, bottom } = box(text);
@@ -27,7 +28,7 @@ export function diagramFaults(sizes) {
     const meets = (b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
     for (const b of inks.slice(0, index).filter(meets)) found.push(`"${a.text.textContent}" overlaps "${b.text.textContent}"`);
   });
-  for (const { width, height } of all('.scene .token-body').map((body) => body.getBBox())) {
+  for (const { width, height } of all('.diagram-scroll .scene .token-body').map((body) => body.getBBox())) {
     // The outline adds up to 2 px.
     if (width + 2 < wanted.token[0] || height + 2 < wanted.token[1]) found.push(`a token is ${width} x ${height}`);
   }

@@ -11,7 +11,7 @@ use super::component::RootMsg;
 use super::Root;
 use crate::i18n::Locale;
 use crate::platform::paint::Painter;
-use crate::state::focus_view::{FocusView, Request, Screen};
+use crate::state::focus_view::{FocusView, Opened, Request, Screen};
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::next_of;
 use crate::state::lesson::stops::Stop;
@@ -35,13 +35,22 @@ pub(super) struct FocusState {
     attempt: Option<navigation::Attempt>,
     /// Whether the lesson that is being fetched was chosen in the page, and not named by a link.
     pub is_chosen: bool,
+    pub opened: Opened,
 }
 
 impl FocusState {
     pub(crate) fn new(send: Callback<Request>) -> Self {
         let (screen, slide_screen) = screen::initial();
         let shared = FocusView { is_shown: screen == Screen::Focus, send, ..FocusView::default() };
-        Self { shared, screen, slide_screen, visited: None, attempt: None, is_chosen: false }
+        Self {
+            shared,
+            screen,
+            slide_screen,
+            visited: None,
+            attempt: None,
+            is_chosen: false,
+            opened: Opened::ByStep,
+        }
     }
 
     /// Lets the time alone decide the stop, as after a seek.
@@ -66,6 +75,12 @@ impl Root {
             Request::Replay => self.replay(),
             Request::GoTo(stop) => self.go_to(stop),
             Request::Answer(ask, option) => self.answer(ask, option),
+            Request::LookInside(None) => self.focus.opened = Opened::Closed,
+            Request::LookInside(Some(node)) => {
+                let name =
+                    self.frame.core.read().session.world().shared.names.party_name(node).into();
+                self.focus.opened = Opened::Node(name);
+            }
             Request::Course => self.go_to_course(false),
             Request::Resume => self.fetch_suggested(false),
             Request::Solve(_)
@@ -89,6 +104,10 @@ impl Root {
             (_, Some(step)) if has_new_step => Stop::Step(step),
             _ => last.stop,
         };
+        if stop != last.stop && self.focus.opened == Opened::Closed {
+            self.focus.opened = Opened::ByStep;
+        }
+
         let follows = self.play.scenario.lesson_id().and_then(next_of).is_some();
         let shared = FocusView {
             is_shown: self.shows_focus_view(),
@@ -98,6 +117,7 @@ impl Root {
             is_moving: is_travelling || self.play.clock.playing(),
             has_sequel: follows || self.is_in_track(),
             original: self.original(),
+            opened: self.focus.opened.clone(),
             send: last.send.clone(),
         };
         screen::publish(shared.is_shown);

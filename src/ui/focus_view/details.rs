@@ -2,11 +2,14 @@
 
 use std::rc::Rc;
 
+use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
+use super::lifecycle::LifecycleStrip;
 use super::live::CardActions;
+use super::look_inside::OpenButton;
 use super::prose::producer_name;
 use super::scene::Node;
 use crate::i18n::focus_view::FocusText;
@@ -42,15 +45,11 @@ pub(crate) fn Details(Props { frame, subject, beside, on }: &Props) -> Html {
         let name = producer_name(frame, *id).unwrap_or_default();
         summary.title = LiveText(frame.locale).producer(&name);
     }
-    let last = summary.states.len().saturating_sub(1);
+    let group = frame.stage.group.as_ref().map(|group| GroupId(group.index as u16));
     html! {
         <section class="details" {style} aria-live="polite">
-            { header(frame, summary.title, on.reform(|_| Msg::Select(None))) }
-            <ol class="details-states" hidden={summary.states.is_empty()}>
-                { for summary.states.iter().enumerate().map(|(index, state)| html! {
-                    <li aria-current={(index == last).then_some("step")}>{ *state }</li>
-                }) }
-            </ol>
+            { header(frame, summary.title, ActionTarget::Subject(*subject), on.reform(|()| Msg::Select(None))) }
+            <div class="details-life">if let Subject::Message(msg) = *subject { <LifecycleStrip frame={frame.clone()} {msg} {group} on={on.clone()} /> }</div>
             <p data-testid="why">{ summary.sentence }</p>
             <div>if is_live { <CardActions frame={frame.clone()} target={ActionTarget::Subject(*subject)} on={on.clone()} /> } else if !is_embedded() { <SelectionActions frame={frame.clone()} on={on.clone()} /> }</div>
         </section>
@@ -83,19 +82,21 @@ pub(super) fn HostDetails(HostProps { frame, node, beside, close, on }: &HostPro
 
     html! {
         <section class="details" style={position(frame, *beside)} aria-live="polite">
-            { header(frame, node.name.clone(), close.reform(drop)) }
+            { header(frame, node.name.clone(), node.id, close) }
             <p>{ node.status.clone() }</p>
             <div>if is_live { <CardActions frame={frame.clone()} target={node.id} on={act} /> } else if !is_embedded() { <TargetActions frame={frame.clone()} target={node.id} on={act} /> }</div>
         </section>
     }
 }
 
-fn header(frame: &Frame, title: String, onclick: Callback<MouseEvent>) -> Html {
-    let close = FocusText(frame.locale).close();
+fn header(frame: &Frame, title: String, target: ActionTarget, close: Callback<()>) -> Html {
+    let onclick = close.reform(drop);
+    let label = FocusText(frame.locale).close();
     html! {
         <header>
             <h2>{ title }</h2>
-            <button class="icon-button" aria-label={close} title={close} {onclick}>{ icon(Icon::Cross) }</button>
+            <OpenButton {target} locale={frame.locale} {close} />
+            <button class="icon-button" aria-label={label} title={label} {onclick}>{ icon(Icon::Cross) }</button>
         </header>
     }
 }

@@ -2,10 +2,12 @@
 
 use std::rc::Rc;
 
+use lockstep_sim::base::ids::Party;
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::itinerary::{Leg, Station};
+use lockstep_view::stage::NO_HUE;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -17,6 +19,7 @@ use super::scrolling::{use_scroll_to, use_visible};
 use super::shapes;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::stage::StageText;
+use crate::state::focus_view::{use_focus_view, Opened, Request};
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
 use crate::state::lesson::stops::Stop;
@@ -28,8 +31,7 @@ use crate::ui::lazy::{lazy, Part};
 use crate::ui::stage::layout::Rect;
 use crate::ui::stage::svg::num;
 use crate::ui::stage::{
-    select_by_arrow, skipping, travelling_state, use_size, use_travellers, AccessibleList,
-    Traveller,
+    select_by_arrow, skipping, travelling_state, use_size, use_travellers, Traveller,
 };
 use crate::ui::token::Look;
 
@@ -85,15 +87,24 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
 
     let selected = frame.selection.and_then(|subject| Target::Entity(subject).message());
     let key = (frame.generation, cue_stop, is_settled, topic, frame.locale, live.clone());
-    let cue = use_memo((key, selected, *expansions), |_| {
-        let cue = match live {
+    let view = use_focus_view();
+    let cue = use_memo((key, selected, *expansions, view.opened.clone()), |_| {
+        let mut cue = match live {
             Some(live) => Cue::live(&outline, live).with_lesson_parts(&frame.scenario, &outline),
             None => {
                 Cue::new(&frame.scenario, &outline, (cue_stop, is_settled), topic, frame.locale)
             }
         };
+        match &view.opened {
+            Opened::ByStep => {}
+            Opened::Closed => cue.open = None,
+            Opened::Node(name) => cue.look_inside(Rc::clone(name)),
+        }
         Cue { selected, expansions: *expansions, ..cue }
     });
+
+    let open = cue.open_node(run.shown_world());
+    use_inner_legs(frame, open);
 
     let lay_out = |world: &World, legs: &[Leg]| picture(frame, &run, (&outline, &cue), world, legs);
     let (scene, shown) = lay_out(run.shown_world(), travel.map_or(&[], |travel| &travel.wave.legs));
@@ -110,8 +121,14 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
     let (visible, onscroll) = use_visible(frame.size.1);
     let subject =
         selection.and_then(|selection| locate(&shown, selection)).or_else(|| subject(&shown, &cue));
-    let occasion =
-        (cue_stop, selection, frame.size, metrics.detail, live.as_ref().map(|live| live.kind));
+    let occasion = (
+        cue_stop,
+        selection,
+        open,
+        frame.size,
+        metrics.detail,
+        live.as_ref().map(|live| live.kind),
+    );
     use_scroll_to(&host, occasion, subject.map(|rect| rect.y * scale..rect.bottom() * scale));
 
     let select =
@@ -130,6 +147,13 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
         on_escape(select.reform(|()| {
             focus::first_seen(&[".diagram-scroll"]);
             None
+        }))
+    });
+    let can_close = scene.inside.is_some() && selection.is_none() && !frame.presenting;
+    let close_node = can_close.then(|| {
+        on_escape(view.send.reform(|()| {
+            focus::first_seen(&[".diagram-scroll"]);
+            Request::LookInside(None)
         }))
     });
     let arrow = use_callback((on.clone(), frame.clone()), |event: KeyboardEvent, (on, frame)| {
@@ -165,6 +189,8 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
     let collapse = (*expansions > 0).then(|| set_expansions(0));
     let overlay = Overlay {
         scene: &scene,
+        cue: &cue,
+        is_heading: heading.is_some(),
         picture: &shown,
         scroller: &host,
         visible,
@@ -175,6 +201,7 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
     };
 
     let detail = match metrics.detail {
+        _ if scene.inside.is_some() => "inside",
         Detail::Tiles => "tiles",
         Detail::Rows => "rows",
         Detail::Strips => "strips",
@@ -184,7 +211,7 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
     let view_box = AttrValue::from(format!("0 0 {width} {height}"));
     let font = AttrValue::from(format!("font-size:{}px", num(metrics.px)));
     html! {
-        <div {class} data-detail={detail} onkeydown={close_host}>
+        <div {class} data-detail={detail} onkeydown={close_host.or(close_node)}>
             <div key="drawing" class="diagram-scroll" ref={&host} tabindex="0" role="group"
                 aria-label={StageText(frame.locale).arrows()} onkeydown={arrow} {onclick} {onscroll} oncontextmenu={menu}>
                 <div class="stage-canvas" style={format!("height:{}px", (metrics.height * scale) as u32)}>
@@ -200,9 +227,23 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
             </div>
             <div key="skipping" class="stage-viewport-end">{ skipping(frame) }</div>
             <div key="overlay">{ lazy(Part::Overlay(overlay), calm, on) }</div>
-            <div key="list"><AccessibleList frame={calm.clone()} on={on.clone()} /></div>
+            <div key="list">{ lazy(Part::DiagramList, calm, on) }</div>
         </div>
     }
+}
+
+/// Lets the pulls and commits of an open consumer travel, for as long as the diagram is shown.
+#[hook]
+fn use_inner_legs(frame: &Frame, open: Option<Party>) {
+    let consumer = match open {
+        Some(Party::Client(id)) => Some(id),
+        _ => None,
+    };
+    use_effect_with((frame.core.clone(), frame.generation, consumer), |(run, _, consumer)| {
+        run.read().trail().open_consumer.set(*consumer);
+        let run = run.clone();
+        move || run.read().trail().open_consumer.set(None)
+    });
 }
 
 /// Draws a frame at rest at a stop, as an `svg` element without interaction.
@@ -295,7 +336,11 @@ fn traveller(
     after: &Picture,
 ) -> Option<Traveller> {
     let path = leg_path(leg, &world.shared.label(leg.msg).series, before, after);
-    let name = named(world, leg.msg);
+    let mut name = named(world, leg.msg);
+    if let Station::LocalOffset { offset, .. } = leg.from {
+        name.label = offset.to_string().into();
+        name.hue = NO_HUE;
+    }
     let event = frame.scenario.presentation().event(&name.label);
     let event = event.map(|text| text.get(lang(frame.locale)).to_owned());
     let face = Face::Token(lockstep_view::stage::TokenState::Ready);

@@ -4,12 +4,16 @@
 use std::ops::Range;
 use std::rc::Rc;
 
+use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
 use super::details::{Details, HostDetails};
 use super::layout::{Anchor, Picture};
-use super::scene::{Node, Scene, Target};
+use super::lifecycle::{LifecycleBar, LifecycleStrip};
+use super::look_inside::{in_words, CloseButton};
+use super::scene::inside::InsideText;
+use super::scene::{Cue, Node, Scene, Target};
 use super::scrolling;
 use super::text::DiagramText;
 use crate::i18n::focus_view::SceneText;
@@ -17,9 +21,13 @@ use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::focus;
 use crate::ui::stage::layout::Rect;
+use crate::ui::stage::svg::num;
 
 pub(crate) struct Overlay<'a> {
     pub scene: &'a Scene,
+    pub cue: &'a Cue,
+    /// Whether playback is on its way to the cue's stop.
+    pub is_heading: bool,
     pub picture: &'a Picture,
     /// The element that scrolls, and its visible part in CSS px.
     pub scroller: &'a NodeRef,
@@ -46,8 +54,49 @@ impl Overlay<'_> {
                 <span>if let Some(onclick) = self.collapse.clone() { <button {onclick}>{ text.show_fewer() }</button> }</span>
                 { self.out_of_view(self.visible.end..height, self.visible.end, text.more_below(), text) }
             </div>
-            <div>{ self.card(frame, &nodes, on) }</div>
+            <div>{ self.watch_hint(frame) }</div>
+            <div>{ self.open_node(frame) }</div>
+            <div>{ self.with_lifecycle(frame, self.card(frame, &nodes, on), on) }</div>
             { self.node_list(&nodes, text) }
+        </>}
+    }
+
+    /// Names the subject of the next step while the run moves under the caption of the last.
+    fn watch_hint(&self, frame: &Frame) -> Option<Html> {
+        let name = self.cue.watched.as_ref().filter(|_| self.is_heading)?;
+        Some(html! { <p class="watch-hint">{ InsideText(frame.locale).watch(name) }</p> })
+    }
+
+    /// Renders the text alternative of an open node, and its button, which stays in view.
+    fn open_node(&self, frame: &Frame) -> Option<Html> {
+        let rect = self.picture.at(&Anchor::Close)?;
+        let [x, y, w, h] = [rect.x, rect.y, rect.w, rect.h].map(|length| length * self.scale);
+        let top = if y + h > self.visible.end { 0.0 } else { (y - self.visible.start).max(0.0) };
+        let px = self.picture.metrics.px * self.scale;
+        let [x, top, width, height, px] = [x, top, w, h, px].map(num);
+        let style =
+            format!("left:{x}px;top:{top}px;width:{width}px;height:{height}px;font-size:{px}px");
+
+        Some(html! {<>
+            <CloseButton {style} has_label={w > h} locale={frame.locale} />
+            <p class="visually-hidden" data-testid="inside">{ in_words(self.picture) }</p>
+        </>})
+    }
+
+    /// Adds the lifecycle strip to the card of the selection, if a node is open or the step shows it.
+    fn with_lifecycle(&self, frame: &Rc<Frame>, card: Option<Html>, on: &Callback<Msg>) -> Html {
+        let is_message = matches!(self.selection, Some(ActionTarget::Subject(Subject::Message(_))));
+        let is_wanted = self.cue.parts.lifecycle || is_message && self.scene.inside.is_some();
+        let Some(msg) = self.cue.followed().next().filter(|_| is_wanted) else {
+            return card.unwrap_or_default();
+        };
+
+        let (own, other) = if is_message { (card, None) } else { (None, card) };
+        html! {<>
+            <LifecycleBar label={InsideText(frame.locale).details()} card={own}>
+                <LifecycleStrip frame={frame.clone()} {msg} group={self.scene.group} on={on.clone()} />
+            </LifecycleBar>
+            { other }
         </>}
     }
 

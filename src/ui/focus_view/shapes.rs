@@ -41,7 +41,7 @@ pub(crate) fn draw(picture: &Picture, selection: Option<ActionTarget>, range: Ra
         let subject = item.subject.filter(|_| is_selectable);
         if subject.is_some()
             && subject.map(ActionTarget::Subject) == selection
-            && !matches!(item.shape, Shape::Panel(class, _) if class == "vacancy" || class == "deleted" || class.starts_with("marker"))
+            && !matches!(item.shape, Shape::Panel(class, _) if ["vacancy", "deleted", "pole", "repeat"].contains(&class) || class.starts_with("marker"))
         {
             draw.rect("ring", "ring", item.rect.grown(3.0), picture.metrics.px);
         }
@@ -119,6 +119,7 @@ fn style_class(style: Style) -> &'static str {
         Style::Alert => "is-strong is-alert",
         Style::LargeAlert => "is-title is-alert",
         Style::Callout => "is-callout",
+        Style::Inverse => "is-inverse",
     }
 }
 

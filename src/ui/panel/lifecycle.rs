@@ -112,7 +112,7 @@ fn starts_at(visit: &Visit, event: u32, now_ms: Ms) -> bool {
     visit.from_ms == now_ms && visit.event.is_none_or(|own| own == event)
 }
 
-pub(super) fn name(state: State, locale: Locale) -> &'static str {
+pub(crate) fn name(state: State, locale: Locale) -> &'static str {
     let (stage, own) = (StageText(locale), LifecycleText(locale));
     match state {
         State::Initialized => stage.initialised(),

@@ -32,7 +32,7 @@ mod inspect_fields;
 mod inspect_pop;
 mod lesson;
 mod lesson_intro;
-mod lifecycle;
+pub(crate) mod lifecycle;
 mod log;
 mod lookup;
 mod order;

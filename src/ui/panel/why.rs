@@ -86,12 +86,7 @@ pub fn why_tab(frame: &Frame, on: &Callback<Msg>) -> Html {
 pub struct Summary {
     pub title: String,
     pub sentence: String,
-    /// The last lifecycle states of a message, oldest first.
-    pub states: Vec<&'static str>,
 }
-
-/// Most lifecycle states in a summary.
-const SUMMARY_STATES: usize = 4;
 
 /// Explains an entity in brief; `None` if it has no explanation.
 pub fn summary(frame: &Frame, subject: Subject) -> Option<Summary> {
@@ -100,15 +95,9 @@ pub fn summary(frame: &Frame, subject: Subject) -> Option<Summary> {
     let run = Run { world: &world, ..Run::of(&core.session, &index) };
     let explanation = why(&run, about(frame, subject)?)?;
     let speaker = Speaker { world: &world, locale: frame.locale };
-    let visits = match explanation.about {
-        About::Message { msg, group } => Lifecycle::of(&run, msg, group).visits,
-        _ => Vec::new(),
-    };
-    let last = visits.iter().skip(visits.len().saturating_sub(SUMMARY_STATES));
     Some(Summary {
         title: speaker.headline_title(&explanation.headline),
         sentence: speaker.said(&explanation, None),
-        states: last.map(|visit| super::lifecycle::name(visit.state, frame.locale)).collect(),
     })
 }
 

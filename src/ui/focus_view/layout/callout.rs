@@ -44,7 +44,7 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
         let panel = picture.items.iter().position(|item| item.rect == subject).unwrap_or(0);
         picture.items.insert(panel + usize::from(away == 0.0), outline);
     }
-    if let Some(Callout { text, with_name }) = cue.callout.as_ref().filter(|_| rank == 0) {
+    if let Some(Callout { text, with_name, .. }) = cue.callout.as_ref().filter(|_| rank == 0) {
         let token = picture.items.iter().rfind(|item| item.rect == subject);
         point(picture, text, Some(with_name), token.map_or(subject, extent), is_alert);
     }
@@ -62,7 +62,8 @@ fn point(
     let metrics = picture.metrics;
     let (px, line) = (Style::Callout.measuring_px(metrics.px), metrics.line() + 2.0);
     let content = picture.items.iter().filter(|item| is_content(&item.shape)).map(extent);
-    let controls = picture.slots().into_iter().map(|(_, rect)| rect);
+    let controls =
+        picture.slots().into_iter().map(|(_, rect)| rect).chain(picture.at(&Anchor::Close));
     let room = Room {
         whole: Rect { x: 2.0, y: 2.0, w: metrics.width - 4.0, h: metrics.height - 4.0 },
         taken: content.chain(controls).chain([subject]).collect(),

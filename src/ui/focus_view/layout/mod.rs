@@ -60,8 +60,9 @@ thread_local! {
     static ROWS: OnceCell<fn(&Context<'_>, &mut Picture)> = const { OnceCell::new() };
 }
 
-/// Makes rows available. In the page, only the chunk may call this.
+/// Makes rows and the insides of nodes available. In the page, only the chunk may call this.
 pub(crate) fn install_rows() {
+    super::scene::inside::install();
     ROWS.with(|cell| {
         // Otherwise the optimizer sees the cell's only value and calls it directly.
         cell.get_or_init(|| std::hint::black_box(rows::place));
@@ -87,7 +88,8 @@ impl Picture {
             scene.group,
         );
 
-        let needs_rows = cue.expansions > 0 || !tiles::fits(&context, picture.metrics);
+        let needs_rows =
+            scene.inside.is_some() || cue.expansions > 0 || !tiles::fits(&context, picture.metrics);
         match ROWS.with(|rows| rows.get().copied()) {
             Some(place_rows) if needs_rows => place_rows(&context, &mut picture),
             _ => tiles::place(&context, &mut picture),

@@ -13,10 +13,17 @@ use crate::ui::stage::route::Point;
 /// Number of segments that approximate a curve.
 const SEGMENTS: u32 = 10;
 
+/// Returns the path of a leg inside an open node, with the arguments of [`leg_path`].
+pub(super) type InnerPath = fn(&Leg, &str, &Picture, &Picture) -> Option<Vec<Point>>;
+
 /// Returns the points of a leg of a message of `series`, from the picture `before` it to the
 /// picture `after` it. The path is empty if one of its stations is not drawn. An acknowledged
 /// message travels on to the Processed column.
 pub(crate) fn leg_path(leg: &Leg, series: &str, before: &Picture, after: &Picture) -> Vec<Point> {
+    if let Some(path) = before.inner_path.and_then(|inner| inner(leg, series, before, after)) {
+        return path;
+    }
+
     let end = match (leg.to, leg.group) {
         (Station::Acked { .. }, Some(group)) => after.at(&Anchor::Processed(group, leg.msg)),
         _ => station(after, leg.to, leg.msg, series),
@@ -64,7 +71,12 @@ fn through_channel(channels: &[f64], from: Point, to: Point) -> Vec<Point> {
     vec![from, (x, from.1), (x, to.1), to]
 }
 
-fn station(picture: &Picture, station: Station, msg: MsgId, series: &str) -> Option<Rect> {
+pub(super) fn station(
+    picture: &Picture,
+    station: Station,
+    msg: MsgId,
+    series: &str,
+) -> Option<Rect> {
     let shelf = |kind| {
         let shelf = picture.at(&Anchor::Shelf(kind))?;
         Some(picture.at(&Anchor::Shelved(msg)).unwrap_or(shelf))

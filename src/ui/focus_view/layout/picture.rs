@@ -1,12 +1,15 @@
 //! The picture: positioned shapes, and the anchors that wires, callouts and travelling tokens use.
 
-use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId};
+use lockstep_sim::base::ids::{
+    BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId, RecordId,
+};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 
 use super::boxes::Area as _;
 use super::controls::Slot;
 use super::metrics::Metrics;
+use super::paths::InnerPath;
 use super::text::{truncated, width};
 use crate::ui::focus_view::scene::{Chip, Link, ShelfKind, Status, Target, Tone, Words};
 use crate::ui::stage::layout::Rect;
@@ -20,6 +23,8 @@ pub(crate) struct Picture {
     anchors: Vec<(Anchor, Rect)>,
     /// The x of each gap between columns in which wires and tokens turn; empty for tiles.
     pub(super) channels: Vec<f64>,
+    /// Set while a node is open. It is a pointer because its code is in the chunk.
+    pub(super) inner_path: Option<InnerPath>,
     /// The consumer group whose rows are preferred as targets.
     group: Option<GroupId>,
     /// The entity and emphasis of the items that are added next.
@@ -80,6 +85,8 @@ pub(crate) enum Style {
     Alert,
     LargeAlert,
     Callout,
+    /// On a dark marker.
+    Inverse,
 }
 
 impl Style {
@@ -88,7 +95,7 @@ impl Style {
         match self {
             Self::Title | Self::LargeAlert => (smallest * 1.2).round(),
             Self::Callout => (smallest * 1.1).round(),
-            Self::Strong | Self::Note | Self::Alert => smallest,
+            Self::Strong | Self::Note | Self::Alert | Self::Inverse => smallest,
         }
     }
 
@@ -160,6 +167,20 @@ pub(crate) enum Anchor {
     Shelved(MsgId),
     Stored(MsgId),
     Processed(GroupId, MsgId),
+    /// The panel of the open node, and the button that closes it.
+    Open,
+    Close,
+    /// A message inside its producer.
+    Built(MsgId),
+    /// The commit log, one of its records, and the index entry that points to a record.
+    Log,
+    Record(RecordId, MsgId),
+    Entry(RecordId),
+    /// The cache into which a classic consumer pulls from a queue, and a message in a cache.
+    PullsInto(ClientId, MessageQueue),
+    Cached(ClientId, MsgId),
+    /// A consumer's offset in memory, with its value.
+    LocalOffset(ClientId, MessageQueue, i64),
 }
 
 impl Picture {
@@ -169,6 +190,7 @@ impl Picture {
             items: Vec::new(),
             anchors: Vec::new(),
             channels: Vec::new(),
+            inner_path: None,
             group,
             subject: None,
             is_dim: false,
@@ -199,6 +221,10 @@ impl Picture {
     /// Removes shapes of a kind that a rectangle would cover in part.
     pub(super) fn remove_below(&mut self, rect: Rect, is_of_kind: fn(&Shape) -> bool) {
         self.items.retain(|item| !is_of_kind(&item.shape) || item.rect.overlap(&rect) == 0.0);
+    }
+
+    pub(super) fn forget(&mut self, is_unwanted: fn(&Anchor) -> bool) {
+        self.anchors.retain(|(anchor, _)| !is_unwanted(anchor));
     }
 
     pub(super) fn anchor(&mut self, anchor: Anchor, rect: Rect) {
@@ -331,6 +357,10 @@ impl Picture {
                 .or_else(|| self.at(&Anchor::Sending(msg)))
                 .or_else(|| self.at(&Anchor::Shelved(msg)))
                 .or_else(|| self.at(&Anchor::Stored(msg)))
+                .or_else(|| self.at(&Anchor::Built(msg)))
+                .or_else(|| {
+                    self.find(|anchor| matches!(anchor, Anchor::Record(_, own) if *own == msg))
+                })
                 .or_else(|| processed(msg)),
             Target::Entity(Subject::Queue(queue)) => self.at(&Anchor::Lane(queue)),
             Target::Entity(Subject::Lock(queue)) => {

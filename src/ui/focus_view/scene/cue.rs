@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lockstep_scenario::{parse_label, Focus, Lang, Part, Subject as Declared, Text};
-use lockstep_sim::base::ids::{BrokerId, MessageQueue, MsgId, ProducerId, TopicId};
+use lockstep_sim::base::ids::{BrokerId, MessageQueue, MsgId, Party, ProducerId, TopicId};
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 
@@ -51,6 +51,11 @@ pub(crate) struct Parts {
     pub repeats: bool,
     /// `None` shows the threads of concurrent listeners only.
     pub threads: Option<bool>,
+    /// These three exist only inside a node.
+    pub local_locks: bool,
+    pub would_repeat: bool,
+    pub tags: bool,
+    pub lifecycle: bool,
 }
 
 impl Parts {
@@ -80,6 +85,10 @@ impl Parts {
             pauses: shows(Part::Pauses, false),
             repeats: shows(Part::Repeats, false),
             threads: declared(Part::Threads),
+            local_locks: shows(Part::LocalLocks, false),
+            would_repeat: shows(Part::WouldRepeat, false),
+            tags: shows(Part::Tags, false),
+            lifecycle: shows(Part::Lifecycle, false),
         }
     }
 
@@ -119,6 +128,8 @@ pub(crate) struct Cue {
     pub targets: Vec<Target>,
     /// The text that points at the first target.
     pub callout: Option<Callout>,
+    /// The name of what the callout will point at.
+    pub watched: Option<String>,
     /// Whether the picture is at rest at this stop, so that its targets are marked.
     pub is_settled: bool,
     pub parts: Parts,
@@ -129,6 +140,8 @@ pub(crate) struct Cue {
     /// How often the user has opened a count of hidden items.
     pub expansions: usize,
     pub selected: Option<MsgId>,
+    /// The name of the node whose inside is drawn.
+    pub open: Option<Rc<str>>,
     /// `None` outside the playground.
     pub live: Option<LiveCue>,
 }
@@ -138,6 +151,8 @@ pub(crate) struct Callout {
     pub text: String,
     /// The text behind the name of its subject, for a place from which it cannot point.
     pub with_name: String,
+    /// That name.
+    pub name: Option<String>,
 }
 
 impl Callout {
@@ -150,11 +165,11 @@ impl Callout {
                 let label = scenario.presentation().label(name);
                 label.map_or(name.as_str(), |label| label.get(lang(locale))).to_owned()
             }
-            _ => return Self { with_name: text.clone(), text },
+            _ => return Self { with_name: text.clone(), text, name: None },
         };
         let is_named = words(&text).next() == Some(&name);
         let with_name = if is_named { text.clone() } else { SceneText(locale).about(&name, &text) };
-        Self { text, with_name }
+        Self { text, with_name, name: Some(name) }
     }
 }
 
@@ -282,10 +297,50 @@ impl Cue {
                 targets.push(target);
             }
         }
-        let callout = callout.filter(|_| pointed.is_some() && is_settled);
         let callout = callout.map(|callout| Callout::of(callout, scenario, locale));
+        let watched = callout.as_ref().and_then(|callout| callout.name.clone());
+        let callout = callout.filter(|_| pointed.is_some() && is_settled);
         let is_lesson = !program.beats.is_empty();
-        Self { targets, callout, is_settled, parts, reserved, is_lesson, ..Self::default() }
+        let open = step.and_then(|(line, _)| scenario.presentation().open_node(line)).map(Rc::from);
+        Self {
+            targets,
+            callout,
+            watched,
+            is_settled,
+            parts,
+            reserved,
+            is_lesson,
+            open,
+            ..Self::default()
+        }
+    }
+
+    /// Opens a node with all its parts, as the user does.
+    pub(crate) fn look_inside(&mut self, name: Rc<str>) {
+        self.open = Some(name);
+        self.parts = Parts {
+            hash: true,
+            locks: true,
+            offsets: true,
+            pulls: true,
+            delay_levels: true,
+            threads: Some(true),
+            local_locks: true,
+            would_repeat: true,
+            tags: true,
+            ..self.parts
+        };
+    }
+
+    /// Returns the open node, if it exists in a state of the run.
+    pub(crate) fn open_node(&self, world: &World) -> Option<Party> {
+        world.shared.names.party(self.open.as_deref()?)
+    }
+
+    /// Returns the messages to follow inside a node: the selected one, and those of the step.
+    pub(crate) fn followed(&self) -> impl Iterator<Item = MsgId> + '_ {
+        let of_step = self.targets.iter().filter(|_| self.live.is_none());
+        self.selected.into_iter().chain(of_step.filter_map(|target| target.message()))
     }
 
     /// Returns the position of the first target that `is_it` accepts.

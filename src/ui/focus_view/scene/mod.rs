@@ -9,6 +9,7 @@ mod cue;
 mod extent;
 mod gaps;
 mod hosts;
+pub(super) mod inside;
 mod model;
 mod nodes;
 mod outline;
@@ -23,7 +24,7 @@ mod tabs;
 mod views;
 
 use lockstep_analysis::processed::Processed;
-use lockstep_sim::base::ids::{Ms, MsgId, TopicId};
+use lockstep_sim::base::ids::{Ms, MsgId, Party, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::Blocking;
 use lockstep_sim::protocol::fact::FactRecord;
@@ -78,6 +79,7 @@ pub(crate) struct Source<'a> {
 
 impl Scene {
     pub(crate) fn of(source: &Source<'_>) -> Self {
+        let source = &source.with_group_of_open_consumer();
         let views = source.views();
         let lanes = broker::lanes(source, &views);
         let consumers = consumers::consumers(source, &views, &lanes);
@@ -98,7 +100,8 @@ impl Scene {
             _ => None,
         };
 
-        Self {
+        let mut scene = Self {
+            inside: None,
             group: views.first().and_then(group_of),
             group_name,
             topic_tabs: tabs::topics(source, &views),
@@ -139,11 +142,22 @@ impl Scene {
             routes,
             lanes,
             consumers,
-        }
+        };
+        scene.inside = inside::Inside::of(source, &views, &scene);
+        scene
     }
 }
 
 impl Source<'_> {
+    /// The queues beside an open consumer have the offsets and locks of its own group.
+    fn with_group_of_open_consumer(&self) -> Self {
+        let Some(Party::Client(id)) = self.cue.open_node(self.world) else { return *self };
+        let group = self.world.clients[id.index()].group();
+        let subscriptions = &self.world.shared.group(group).subscriptions;
+        let topic = self.topic.filter(|topic| subscriptions.iter().any(|own| own.topic == *topic));
+        Self { group: group.index(), topic, ..*self }
+    }
+
     fn text(&self) -> SceneText {
         SceneText(self.locale)
     }

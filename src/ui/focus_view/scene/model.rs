@@ -5,6 +5,7 @@ use lockstep_sim::base::ids::{
 };
 use lockstep_view::stage::{Named, SlotState, TokenState};
 
+use super::inside::Inside;
 use super::{Extent, Host, SendPath, Tab};
 
 /// Everything that the diagram can show at one instant. The layout omits what does not fit.
@@ -19,6 +20,8 @@ pub(crate) struct Scene {
     pub topic_tabs: Vec<Tab>,
     pub group_tabs: Vec<Tab>,
     pub extent: Extent,
+    /// The node that is open.
+    pub inside: Option<Inside>,
     /// The masters, in the order of their queues.
     pub brokers: Vec<Host>,
     pub proxies: Vec<Host>,

@@ -36,8 +36,10 @@ pub(super) fn crossed_texts(picture: &Picture) -> Vec<String> {
         // The rectangle of a text is slightly larger than its letters.
         let rect = item.rect.grown(-1.5);
         let rect = kurbo::Rect::new(rect.x, rect.y, rect.right(), rect.bottom());
-        // A callout is opaque, and lies above the wires.
-        if *style != Style::Callout && points.iter().any(|point| rect.contains(*point)) {
+        // Callouts and markers are opaque, and lie above the wires.
+        if !matches!(style, Style::Callout | Style::Inverse)
+            && points.iter().any(|point| rect.contains(*point))
+        {
             crossed.push(format!("a line crosses {:?}", words.text));
         }
     }

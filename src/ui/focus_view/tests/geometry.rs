@@ -39,7 +39,7 @@ fn every_step_of_every_lesson_shows_its_subject_and_nothing_overlaps() {
     let (mut found, mut subjects) = (Vec::new(), 0);
     for (id, text) in LESSONS {
         let mut player = Player::with_id(id, text);
-        let mut columns = [None; VIEWPORTS.len()];
+        let mut columns = [[None; 2]; VIEWPORTS.len()];
         for stop in stops(&player.scenario.program, true) {
             for locale in Locale::ALL {
                 let (scene, cue) = player.scene(stop, locale);
@@ -59,10 +59,12 @@ fn every_step_of_every_lesson_shows_its_subject_and_nothing_overlaps() {
                     }
                     let last_column =
                         picture.find(|anchor| matches!(anchor, Anchor::Row(_))).map(|rect| rect.x);
+                    // Opening a node narrows the columns.
                     let is_compared = locale == Locale::En && !picture.metrics.is_vertical;
                     if let Some(x) = last_column.filter(|_| is_compared) {
                         faults.extend(
-                            (*columns[index].get_or_insert(x) != x)
+                            (*columns[index][usize::from(scene.inside.is_some())].get_or_insert(x)
+                                != x)
                                 .then(|| "the columns moved".to_owned()),
                         );
                     }

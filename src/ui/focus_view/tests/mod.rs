@@ -8,6 +8,8 @@ mod contrast;
 #[cfg(not(target_arch = "wasm32"))]
 mod generated;
 mod geometry;
+#[cfg(not(target_arch = "wasm32"))]
+mod inside;
 mod live;
 mod rows;
 mod screens;
@@ -19,6 +21,7 @@ mod systems;
 use lockstep_analysis::processed::Processed;
 use lockstep_sim::base::ids::{ProducerId, TopicId};
 use lockstep_sim::session::Session;
+use lockstep_sim::world::World;
 use lockstep_view::history::History;
 
 use super::layout::{install_rows, Picture, Shape, Viewport};
@@ -112,11 +115,24 @@ impl Player {
         locale: Locale,
     ) -> Scene {
         self.session.seek_time(now_ms);
-        let Self { scenario, session, outline } = &*self;
-        let world = session.world();
+        self.scene_of(self.session.world(), cue, (group, topic), now_ms, locale)
+    }
+
+    /// Projects a state at or before that of the session.
+    fn scene_of(
+        &self,
+        world: &World,
+        cue: &Cue,
+        (group, topic): (usize, Option<TopicId>),
+        now_ms: i64,
+        locale: Locale,
+    ) -> Scene {
+        let Self { scenario, session, outline } = self;
 
         let mut history = History::default();
-        history.update(session.facts(), 0, &|id| world.clients.get(id.index()).map(|c| c.group()));
+        history.update(session.facts(), 0, &|id| {
+            session.world().clients.get(id.index()).map(|c| c.group())
+        });
         let mut processed = Processed::default();
         processed.feed(session);
 

@@ -7,6 +7,7 @@ mod brokers;
 mod consumer;
 mod consumers;
 mod headings;
+mod inside;
 mod processed;
 mod producers;
 mod queue;
@@ -20,6 +21,10 @@ use sizes::{Columns, SECTION_GAP};
 
 pub(super) fn place(context: &Context<'_>, picture: &mut Picture) {
     picture.metrics = sizes::row_metrics(picture.metrics);
+    if let Some(open) = &context.scene.inside {
+        return inside::place(context, picture, open);
+    }
+
     let metrics = picture.metrics;
     let columns = Columns::new(context, metrics);
 

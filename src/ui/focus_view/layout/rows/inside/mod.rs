@@ -1,0 +1,243 @@
+//! The layout with one open node. The other columns narrow; in a narrow diagram they follow below it.
+
+mod broker;
+mod cache;
+mod consumer;
+mod index;
+mod neighbours;
+mod path;
+mod producer;
+mod queue;
+mod sequence;
+mod table;
+mod travel;
+
+use super::sizes::SECTION_GAP;
+use super::{brokers, processed, producers};
+use crate::ui::focus_view::layout::host::BUTTON_EM;
+use crate::ui::focus_view::layout::{
+    Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style,
+};
+use crate::ui::focus_view::scene::inside::{Inside, InsideText, Timer};
+use crate::ui::focus_view::scene::Status;
+use crate::ui::stage::layout::Rect;
+
+/// A narrower diagram has only the open node at its top.
+const COLUMNS_EM: f64 = 70.0;
+/// In a narrower diagram, a lesson leaves out the neighbours that are furthest from the open node.
+const ALL_COLUMNS_EM: f64 = 80.0;
+/// A lower diagram packs its lines tightly.
+const TALL_EM: f64 = 36.0;
+
+const PRODUCERS_EM: f64 = 6.0;
+const PRODUCERS_WITH_BUTTONS_EM: f64 = 9.8;
+const BROKERS_EM: f64 = 24.0;
+const CONSUMERS_EM: f64 = 7.0;
+const PROCESSED_TOKENS: usize = 3;
+const PROCESSED_FRACTION: f64 = 0.125;
+/// Width of the gap between two columns.
+const CHANNEL: f64 = 18.0;
+const MARGIN: f64 = 14.0;
+/// Space above an open node that fills only half of the height.
+const SHORT_MARGIN_EM: f64 = 4.5;
+
+/// The least size of a lesson's diagram that has large text and tokens.
+const LARGE_AREA: (f64, f64) = (1_400.0, 560.0);
+const LARGE_TEXT_PX: f64 = 16.0;
+/// A broker needs the width for its records.
+const LARGE_BROKER_TEXT_PX: f64 = 15.0;
+const LARGE_TOKEN: (f64, f64) = (48.0, 44.0);
+
+pub(super) fn place(context: &Context<'_>, picture: &mut Picture, inside: &Inside) {
+    // This column has the same place beside every kind of node.
+    let processed_w = picture
+        .metrics
+        .strip_width(PROCESSED_TOKENS)
+        .max(PROCESSED_FRACTION * picture.metrics.width);
+
+    let is_large = picture.metrics.width >= LARGE_AREA.0 && picture.metrics.height >= LARGE_AREA.1;
+    if is_large && context.cue.live.is_none() && picture.metrics.px < LARGE_TEXT_PX {
+        if matches!(inside, Inside::Broker(_)) {
+            picture.metrics.px = LARGE_BROKER_TEXT_PX;
+        } else {
+            picture.metrics.px = LARGE_TEXT_PX;
+            picture.metrics.token = LARGE_TOKEN;
+        }
+    }
+    picture.inner_path = Some(travel::path);
+
+    let bottom = if picture.metrics.has_columns() {
+        in_columns(context, picture, inside, processed_w)
+    } else {
+        stacked(context, picture, inside)
+    };
+    picture.start_decoration();
+    if bottom > picture.metrics.height {
+        picture.metrics.height = (bottom + SECTION_GAP).ceil();
+    }
+}
+
+fn in_columns(
+    context: &Context<'_>,
+    picture: &mut Picture,
+    inside: &Inside,
+    processed_w: f64,
+) -> f64 {
+    let metrics = picture.metrics;
+    let is_live = context.cue.live.is_some();
+    let has_all = is_live || metrics.width >= ALL_COLUMNS_EM * metrics.px;
+    let is_producer = matches!(inside, Inside::Producer(_));
+    let mut rest = metrics.whole().inner(MARGIN, metrics.pad());
+    let mut bottom: f64 = 0.0;
+
+    let is_short = match inside {
+        Inside::Consumer(own) => own.queues.len() == 1,
+        Inside::Broker(own) => own.waiting.is_empty(),
+        Inside::Producer(_) => false,
+    };
+    if is_short && metrics.is_tall() && !is_live {
+        rest.take_top(SHORT_MARGIN_EM * metrics.px);
+    }
+
+    if is_live || has_all && !is_producer {
+        let em = if is_live { PRODUCERS_WITH_BUTTONS_EM } else { PRODUCERS_EM };
+        let column = rest.take_left(em * metrics.px);
+        bottom = producers::place(context, picture, column);
+
+        let gap = rest.take_left(if is_producer { CHANNEL } else { metrics.token.0 });
+        picture.forget(|anchor| matches!(anchor, Anchor::Route(..)));
+        if !is_producer {
+            neighbours::send_wires(context, picture, gap);
+        }
+    }
+
+    let column = rest.take_right(processed_w);
+    rest.take_right(CHANNEL);
+    bottom = bottom.max(processed::place_below(context, picture, column));
+
+    if matches!(inside, Inside::Broker(_)) || is_producer && has_all {
+        let column = rest.take_right(CONSUMERS_EM * metrics.px);
+        let gap = rest.take_right(CHANNEL);
+        bottom = bottom.max(neighbours::consumers_beside(context, picture, column, gap));
+    }
+
+    if is_producer {
+        let column = rest.take_right(BROKERS_EM * metrics.px);
+        let gap = rest.take_right(metrics.token.0 + metrics.pad());
+        bottom = bottom.max(open_node(context, picture, inside, rest));
+        bottom = bottom.max(brokers::place(context, picture, column).bottom);
+        neighbours::send_wires(context, picture, gap);
+        return bottom;
+    }
+    bottom.max(open_node(context, picture, inside, rest))
+}
+
+fn stacked(context: &Context<'_>, picture: &mut Picture, inside: &Inside) -> f64 {
+    let metrics = picture.metrics;
+    let whole = metrics.whole().inner(SECTION_GAP, SECTION_GAP);
+    let mut bottom = open_node(context, picture, inside, whole);
+
+    match inside {
+        Inside::Producer(_) => {
+            let gap = whole.below(bottom).take_top(metrics.token.1 + metrics.pad());
+            picture.anchor(Anchor::Transit, gap);
+            bottom = brokers::place(context, picture, whole.below(gap.bottom())).bottom;
+        }
+        Inside::Broker(_) => {
+            bottom = neighbours::consumers_below(context, picture, whole.below(bottom), None)
+        }
+        Inside::Consumer(_) => {}
+    }
+    processed::place_below(context, picture, whole.below(bottom + SECTION_GAP))
+}
+
+/// Places the open node from the top of an area, and returns its lower edge.
+fn open_node(context: &Context<'_>, picture: &mut Picture, inside: &Inside, area: Rect) -> f64 {
+    picture.start_decoration();
+    match inside {
+        Inside::Producer(own) => producer::place(context, picture, own, area),
+        Inside::Broker(own) => broker::place(context, picture, own, area),
+        Inside::Consumer(own) => consumer::place(context, picture, own, area),
+    }
+}
+
+impl Metrics {
+    fn has_columns(&self) -> bool {
+        self.width >= COLUMNS_EM * self.px
+    }
+
+    fn is_tall(&self) -> bool {
+        self.has_columns() && self.height >= TALL_EM * self.px
+    }
+
+    /// Height of the title line of an open node.
+    fn open_title(&self) -> f64 {
+        self.control() + self.pad()
+    }
+}
+
+impl Context<'_> {
+    fn inside_text(&self) -> InsideText {
+        InsideText(self.text.0)
+    }
+}
+
+/// A panel that is drawn before its content, and so before its height is known.
+struct Growing(usize);
+
+impl Growing {
+    fn start(picture: &mut Picture, shape: Shape, area: Rect) -> Self {
+        picture.add(shape, area);
+        Self(picture.items.len() - 1)
+    }
+
+    fn end_at(self, picture: &mut Picture, bottom: f64) -> Rect {
+        let rect = &mut picture.items[self.0].rect;
+        rect.h = bottom - rect.y;
+        *rect
+    }
+}
+
+impl Picture {
+    fn card(&mut self, rect: Rect) {
+        self.add(Shape::Panel("card", self.metrics.px * 0.7), rect);
+    }
+
+    /// Takes the place of a button from the end of a title line.
+    fn button_place(&self, line: &mut Rect) -> Rect {
+        let metrics = self.metrics;
+        let w = if metrics.is_vertical { metrics.control() } else { BUTTON_EM * metrics.px };
+        line.take_right(metrics.gap());
+        line.take_right(w).centred(w, metrics.control())
+    }
+
+    /// Draws the title of an open node.
+    fn open_title(&mut self, line: Rect, title: &str, status: &Status) {
+        let mut line = line.inner(self.metrics.pad() + self.metrics.gap(), 0.0);
+        self.lead(&mut line, Style::Title, title);
+        self.status(line, Align::Start, status);
+    }
+
+    /// Draws a plain label, followed by RocketMQ's name if that fits.
+    fn heading(&mut self, line: &mut Rect, label: &str, class: &str) {
+        self.lead(line, Style::Strong, label);
+        let used = self.remark(*line, Align::Start, class);
+        line.take_left(used + self.metrics.px);
+    }
+
+    /// Draws a note if it fits, and returns its width.
+    fn remark(&mut self, line: Rect, align: Align, text: &str) -> f64 {
+        self.optional_text(line, Style::Note, align, &[text.into()])
+    }
+
+    /// Draws a timer at the end of a line, in at most the fraction `share` of it.
+    fn timer(&mut self, line: &mut Rect, timer: &Timer, share: f64) {
+        let side = self.metrics.line();
+        let mut whole = *line;
+        let used = self.status(whole.take_right(line.w * share - side), Align::End, &timer.left);
+
+        line.take_right(used + self.metrics.pad());
+        self.add(Shape::Ring(Some(timer.span)), line.take_right(side).centred(side, side));
+        line.take_right(self.metrics.gap());
+    }
+}

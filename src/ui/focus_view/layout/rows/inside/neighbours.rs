@@ -1,0 +1,146 @@
+//! The closed nodes around an open one, in brief.
+
+use lockstep_sim::base::ids::BrokerId;
+
+use super::SECTION_GAP;
+use crate::ui::focus_view::layout::{wire, Align, Anchor, Area as _, Context, Picture, Style};
+use crate::ui::focus_view::scene::inside::Inside;
+use crate::ui::focus_view::scene::{Consumer, Link, Sign, Status, Task, Tone};
+use crate::ui::stage::layout::Rect;
+use crate::ui::stage::svg::Path;
+
+/// Least width of a consumer's card below the open node.
+const CARD_EM: f64 = 13.0;
+
+/// Draws a wire across a gap between columns. It is cut if its client reaches no drawn broker.
+fn across(
+    context: &Context<'_>,
+    picture: &mut Picture,
+    gap: Rect,
+    y: f64,
+    unreachable: &[BrokerId],
+) {
+    let is_cut = match &context.scene.inside {
+        Some(Inside::Broker(open)) => unreachable.contains(&open.id) || !open.host.is_up,
+        _ => unreachable.len() >= context.scene.brokers.len(),
+    };
+    let link = if is_cut { Link::Stopped } else { Link::Idle };
+
+    picture.start_decoration();
+    picture.path(wire::class(link), Path::at(gap.x, y).h(gap.right() - 2.0));
+    if is_cut {
+        picture.cut((gap.centre().0, y));
+    } else {
+        picture.arrow(link, (gap.right(), y), false);
+    }
+}
+
+/// Draws the wires of the producers beside a gap, which also holds the messages in transit.
+pub(super) fn send_wires(context: &Context<'_>, picture: &mut Picture, gap: Rect) {
+    let top = picture.metrics.two_lines();
+    picture.anchor(Anchor::Transit, Rect { h: 2.0 * top, ..gap });
+
+    for producer in &context.scene.producers {
+        let card = picture.at(&Anchor::Producer(producer.id));
+        if let Some(card) = card.filter(|card| (card.right() - gap.x).abs() < 1.0) {
+            across(context, picture, gap, card.y + top, &producer.unreachable);
+        }
+    }
+}
+
+/// Returns a consumer's most relevant task, and the one status that its card has room for.
+fn in_brief(consumer: &Consumer) -> (Option<&Task>, Status) {
+    let task = consumer.tasks.iter().min_by_key(|task| (task.chip().is_none(), task.rank));
+    let status = match task {
+        Some(task) if !task.is_routine() && consumer.status.tone != Tone::Alert => {
+            Status::new(Tone::Quiet, [&task.title])
+        }
+        _ => consumer.status.clone(),
+    };
+    (task, status)
+}
+
+fn sign(
+    context: &Context<'_>,
+    picture: &mut Picture,
+    consumer: &Consumer,
+    task: Option<&Task>,
+    cell: Rect,
+) {
+    let (w, h) = picture.metrics.token;
+    if let Some(id) = consumer.id {
+        context.sign(
+            picture,
+            id,
+            task.map_or(&Sign::Vacant, |task| &task.sign),
+            cell.centred(w, h),
+        );
+    }
+}
+
+/// Stacks all consumers in a narrow column, and returns its lower edge.
+pub(super) fn consumers_beside(
+    context: &Context<'_>,
+    picture: &mut Picture,
+    mut column: Rect,
+    gap: Rect,
+) -> f64 {
+    let metrics = picture.metrics;
+    for consumer in &context.scene.consumers {
+        let card = column.take_top(metrics.two_lines() + metrics.token.1 + 2.0 * metrics.pad());
+        column.take_top(SECTION_GAP);
+        context.consumer_panel(picture, consumer, card);
+
+        let (task, status) = in_brief(consumer);
+        let mut rest = card.inner(metrics.gap(), metrics.gap());
+        picture.label(rest.take_top(metrics.line()), Style::Strong, Align::Middle, &consumer.name);
+        picture.optional_text(
+            rest.take_top(metrics.line()),
+            status.tone.into(),
+            Align::Middle,
+            &status.words,
+        );
+        sign(context, picture, consumer, task, rest);
+
+        if consumer.id.is_some() && !consumer.has_ended {
+            across(context, picture, gap, rest.middle(), &consumer.unreachable);
+        }
+    }
+    column.y - SECTION_GAP
+}
+
+/// Places the consumers other than the open one in a grid, and returns its lower edge.
+pub(super) fn consumers_below(
+    context: &Context<'_>,
+    picture: &mut Picture,
+    mut area: Rect,
+    open: Option<usize>,
+) -> f64 {
+    let metrics = picture.metrics;
+    let all = context.scene.consumers.iter().enumerate();
+    let others: Vec<&Consumer> = all
+        .filter(|(index, own)| Some(*index) != open && own.id.is_some())
+        .map(|(_, own)| own)
+        .collect();
+    let per_line = ((area.w / (CARD_EM * metrics.px)) as usize).min(others.len()).max(1);
+
+    for line in others.chunks(per_line) {
+        area.take_top(SECTION_GAP);
+        let band = area.take_top(metrics.two_lines().max(metrics.token.1 + metrics.pad()));
+        for (consumer, card) in line.iter().zip(band.columns(per_line, SECTION_GAP)) {
+            context.consumer_panel(picture, consumer, card);
+
+            let (task, status) = in_brief(consumer);
+            let mut rest = card.centred(card.w - metrics.gap(), 2.0 * metrics.line());
+            sign(context, picture, consumer, task, rest.take_left(metrics.strip_width(1)));
+            picture.label(
+                rest.take_top(metrics.line()),
+                Style::Strong,
+                Align::Start,
+                &consumer.name,
+            );
+            picture.status(rest, Align::Start, &status);
+        }
+    }
+    area.y
+}

@@ -1,0 +1,98 @@
+//! The paths of the tokens that move inside an open node.
+
+use lockstep_sim::base::ids::{ClientId, MessageQueue};
+use lockstep_view::itinerary::{Leg, Station};
+
+use crate::ui::focus_view::layout::paths::station;
+use crate::ui::focus_view::layout::{Anchor, Area as _, Picture};
+use crate::ui::stage::layout::Rect;
+use crate::ui::stage::route::Point;
+
+/// Returns the points of a leg that passes the open node's parts; `None` for any other leg. The path
+/// is empty if the leg is not to be drawn.
+pub(super) fn path(
+    leg: &Leg,
+    series: &str,
+    before: &Picture,
+    after: &Picture,
+) -> Option<Vec<Point>> {
+    let msg = leg.msg;
+    let start = station(before, leg.from, msg, series);
+    let end = station(after, leg.to, msg, series);
+    let is_cut =
+        |client, queue: MessageQueue| before.at(&Anchor::Cache(client, queue.broker)).is_some();
+
+    let stops = match (leg.from, leg.to) {
+        (_, Station::Cache { client, queue }) => {
+            [start.filter(|_| !is_cut(client, queue)), after.at(&Anchor::Cached(client, msg))]
+        }
+        (Station::LocalOffset { client, queue, offset }, _) => {
+            // Otherwise the commit came from another consumer, or from a reset.
+            let own = Anchor::LocalOffset(client, queue, offset);
+            let local = before.at(&own).or_else(|| after.at(&own));
+            [local.filter(|_| !is_cut(client, queue)), after.at(&Anchor::Committed(queue))]
+        }
+        (Station::Queue { queue, .. }, Station::Consumer { client, .. }) => {
+            // A gRPC consumer receives its messages from the queue.
+            before.at(&Anchor::PullsInto(client, queue))?;
+            [cached(before, leg, client, queue), end]
+        }
+        (Station::Consumer { client, .. }, Station::Queue { queue, .. })
+            if after.at(&Anchor::PullsInto(client, queue)).is_some() =>
+        {
+            [start, cached(after, leg, client, queue)]
+        }
+        (Station::Producer(_), _) => [Some(after.at(&Anchor::Built(msg))?), end],
+        _ => return through_log(leg, start, end, before, after),
+    };
+
+    match stops {
+        [Some(start), Some(end)] => Some(vec![start.centre(), end.centre()]),
+        _ => Some(Vec::new()),
+    }
+}
+
+/// Returns the place of a leg's message in a cache, or of that cache if the message is only counted.
+fn cached(picture: &Picture, leg: &Leg, client: ClientId, queue: MessageQueue) -> Option<Rect> {
+    picture
+        .at(&Anchor::Cached(client, leg.msg))
+        .or_else(|| picture.at(&Anchor::PullsInto(client, queue)))
+}
+
+/// Returns the path of a leg that appends a record: into the log, and from there to its entry.
+fn through_log(
+    leg: &Leg,
+    start: Option<Rect>,
+    end: Option<Rect>,
+    before: &Picture,
+    after: &Picture,
+) -> Option<Vec<Point>> {
+    let log = after.at(&Anchor::Log)?;
+    let newest = |picture: &Picture, is_wanted: &dyn Fn(_) -> bool| {
+        let records = picture.anchors().filter_map(|(anchor, rect)| match anchor {
+            Anchor::Record(id, msg) if is_wanted(*msg) => Some((id.0, *rect)),
+            _ => None,
+        });
+        records.last()
+    };
+
+    let known = newest(before, &|_| true).map(|(number, _)| number);
+    let appended = newest(after, &|msg| msg == leg.msg).filter(|(number, _)| Some(*number) > known);
+    let Some((_, record)) = appended else {
+        // The delay levels and dead letters of another broker have the same stations.
+        let is_shelf =
+            |station| matches!(station, Station::Delay(_) | Station::Half(_) | Station::DeadLetter);
+        return (is_shelf(leg.from) || is_shelf(leg.to)).then(Vec::new);
+    };
+
+    let margin = after.metrics.px;
+    let start = start.map_or((0.0, log.y - margin), |start| start.centre());
+    let (x, y) = record.centre();
+    let mut points = vec![start, (start.0, log.y - margin), (x, log.y - margin), (x, y)];
+
+    if let Some(end) = end.map(|end| end.centre()) {
+        let channel = if end.1 < y { log.y - margin } else { log.bottom() + margin };
+        points.extend([(x, channel), (end.0, channel), end]);
+    }
+    Some(points)
+}

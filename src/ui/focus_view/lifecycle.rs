@@ -1,0 +1,133 @@
+//! The lifecycle strip: the states of one message, each of which leads to its instant.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use lockstep_analysis::explain::Run;
+use lockstep_sim::base::ids::{GroupId, MsgId};
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::lifecycle::{Lifecycle, State, Visit};
+use yew::prelude::*;
+
+use super::scene::inside::InsideText;
+use super::scene::named;
+use crate::i18n::clock;
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
+use crate::ui::draw::Draw;
+use crate::ui::panel::lifecycle::name;
+use crate::ui::token::{shape_lettered, Hue, Look, TokenState};
+
+const TOKEN: (f64, f64) = (36.0, 28.0);
+
+/// The states in the order of the strip, each with its look.
+const STATES: [(State, TokenState); 11] = [
+    (State::Initialized, TokenState::Initialised),
+    (State::Scheduled, TokenState::Scheduled),
+    (State::Ready, TokenState::Ready),
+    (State::Blocked, TokenState::Blocked),
+    (State::InFlight, TokenState::InFlight(None)),
+    (State::WaitingForRetry, TokenState::Retry(0)),
+    (State::Acknowledged, TokenState::Acknowledged),
+    (State::DeadLetter, TokenState::Dead),
+    (State::Skipped, TokenState::Passed),
+    (State::Discarded, TokenState::Passed),
+    (State::Deleted, TokenState::Passed),
+];
+
+/// The states that are listed even if the message has not reached them.
+const ALWAYS: [State; 5] =
+    [State::Initialized, State::Ready, State::InFlight, State::Acknowledged, State::Deleted];
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub frame: Rc<Frame>,
+    pub msg: MsgId,
+    pub group: Option<GroupId>,
+    pub on: Callback<Msg>,
+}
+
+#[component]
+pub(super) fn LifecycleStrip(Props { frame, msg, group, on }: &Props) -> Html {
+    // The visits that have been seen stay reachable after going back to an earlier one.
+    let seen = use_memo((frame.generation, *msg, *group), |_| RefCell::new(Vec::<Visit>::new()));
+
+    let core = frame.core.read();
+    if !Subject::Message(*msg).is_in(core.session.world()) {
+        return Html::default();
+    }
+    let world = core.world_at(frame.now_ms);
+    let index = core.ledger();
+    let run = Run { world: &world, ..Run::of(&core.session, &index) };
+    let visits = Lifecycle::of(&run, *msg, *group).visits;
+
+    let shown = core.shown_world().event();
+    let current =
+        visits.iter().rfind(|visit| visit.event.is_none_or(|event| event <= shown)).copied();
+    let mut seen = seen.borrow_mut();
+    if visits.len() > seen.len() {
+        *seen = visits;
+    }
+
+    let message = named(&world, *msg);
+    let entry = |(state, look): &(State, TokenState)| {
+        let present = current.filter(|visit| visit.state == *state);
+        let visit = present.or_else(|| seen.iter().find(|visit| visit.state == *state).copied());
+        if visit.is_none() && !ALWAYS.contains(state) {
+            return None;
+        }
+
+        let look = Look {
+            label: message.label.clone().into(),
+            hue: Hue(message.hue),
+            state: *look,
+            size: TOKEN,
+            again: false,
+        };
+        let mut token = Draw::new();
+        shape_lettered(&mut token, &look, (2.0, 2.0), None);
+
+        let name = name(*state, frame.locale);
+        let onclick = visit.map(|visit| {
+            on.reform(move |_: MouseEvent| {
+                visit.event.map_or(Msg::SeekTime(visit.from_ms), Msg::SeekEvent)
+            })
+        });
+        Some(html! {
+            <li key={name}>
+                <button {onclick} disabled={visit.is_none()} aria-current={present.map(|_| "step")}>
+                    <svg class="scene" viewBox="0 0 40 32" aria-hidden="true">{ token.finish() }</svg>
+                    <b>{ name }</b>
+                    <span>{ visit.map(|visit| clock(visit.from_ms)) }</span>
+                </button>
+            </li>
+        })
+    };
+    html! { <ol class="life-strip" aria-label={InsideText(frame.locale).lifecycle()}>{ for STATES.iter().filter_map(entry) }</ol> }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct BarProps {
+    pub label: &'static str,
+    /// The card of the selected message. It would cover an open node, so it is shown on request.
+    pub card: Option<Html>,
+    pub children: Html,
+}
+
+/// The strip's place below the diagram.
+#[component]
+pub(super) fn LifecycleBar(BarProps { label, card, children }: &BarProps) -> Html {
+    let is_open = use_state_eq(|| false);
+    let toggle = {
+        let is_open = is_open.clone();
+        move |_: MouseEvent| is_open.set(!*is_open)
+    };
+
+    html! {<>
+        <div class="life-bar">
+            <div>{ children.clone() }</div>
+            if card.is_some() { <button class="button" aria-expanded={is_open.to_string()} onclick={toggle}>{ *label }</button> }
+        </div>
+        <div>{ card.clone().filter(|_| *is_open) }</div>
+    </>}
+}

@@ -1,0 +1,81 @@
+//! The buttons that open and close a node, and its text alternative.
+
+use lockstep_sim::base::ids::Party;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::actions::ActionTarget;
+use yew::prelude::*;
+
+use super::layout::{Anchor, Area as _, Picture, Shape};
+use super::scene::inside::InsideText;
+use crate::i18n::focus_view::FocusText;
+use crate::i18n::Locale;
+use crate::state::focus_view::{use_focus_view, Request};
+use crate::ui::focus;
+use crate::ui::icon::{icon, Icon};
+
+#[derive(PartialEq, Properties)]
+pub(super) struct OpenProps {
+    pub target: ActionTarget,
+    pub locale: Locale,
+    /// Closes the card that has the button.
+    pub close: Callback<()>,
+}
+
+/// The button that opens a producer, a broker or a consumer. Other targets have none.
+#[component]
+pub(super) fn OpenButton(OpenProps { target, locale, close }: &OpenProps) -> Html {
+    let view = use_focus_view();
+    let node = match *target {
+        ActionTarget::Subject(Subject::Producer(id)) => Party::Producer(id),
+        ActionTarget::Subject(Subject::Client(id)) => Party::Client(id),
+        ActionTarget::Subject(Subject::Queue(queue)) => Party::Broker(queue.broker),
+        ActionTarget::Broker(id) => Party::Broker(id),
+        _ => return Html::default(),
+    };
+
+    let close = close.clone();
+    let onclick = view.send.reform(move |_: MouseEvent| {
+        close.emit(());
+        focus::when_drawn(".inside-close");
+        Request::LookInside(Some(node))
+    });
+    html! { <button class="button inside-open" {onclick}>{ icon(Icon::Search) }{ InsideText(*locale).look_inside() }</button> }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct CloseProps {
+    pub style: String,
+    pub has_label: bool,
+    pub locale: Locale,
+}
+
+#[component]
+pub(super) fn CloseButton(CloseProps { style, has_label, locale }: &CloseProps) -> Html {
+    let label = FocusText(*locale).close();
+    let onclick = use_focus_view().send.reform(|_: MouseEvent| {
+        focus::first_seen(&[".diagram-scroll"]);
+        Request::LookInside(None)
+    });
+    html! {
+        <button class="button inside-close" style={style.clone()} aria-label={label} {onclick}>
+            { icon(Icon::Cross) }if *has_label { { label } }
+        </button>
+    }
+}
+
+/// Returns the texts and the tokens of the open node and of the queues, in the order of the layout.
+pub(super) fn in_words(picture: &Picture) -> String {
+    let is_part = |anchor: &Anchor| matches!(anchor, Anchor::Open | Anchor::Zone(_));
+    let panels: Vec<_> = picture.anchors().filter(|(anchor, _)| is_part(anchor)).collect();
+
+    let mut words: Vec<&str> = Vec::new();
+    for item in &picture.items {
+        match &item.shape {
+            _ if panels.iter().all(|(_, panel)| panel.overlap(&item.rect) == 0.0) => {}
+            Shape::Text(_, _, own) => words.push(&own.text),
+            Shape::Token(chip) => words.push(&chip.name.label),
+            _ => {}
+        }
+    }
+    words.join("; ")
+}

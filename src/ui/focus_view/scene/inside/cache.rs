@@ -1,0 +1,377 @@
+//! The consumer's side of one queue: its cache, its locks, its listener calls and its offset.
+
+use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, MsgId};
+use lockstep_sim::base::listener::{ListenerKind, Outcome};
+use lockstep_sim::nodes::consumer::classic::{Client, ProcessQueue, Task};
+use lockstep_sim::nodes::consumer::grpc::{GrpcClient, LaneState};
+use lockstep_sim::nodes::consumer::process::Process;
+use lockstep_sim::protocol::event::{ClientTimer, Event};
+use lockstep_sim::protocol::fact::{Fact, PullPause};
+use lockstep_sim::protocol::pop::GrpcKind;
+use lockstep_sim::protocol::pop_packet::Act;
+use lockstep_view::itinerary::Station;
+use lockstep_view::stage::{StageView, TokenState};
+
+use super::{quiet, waiting, Excerpt, Timer, AWAY, BLOCKED, READY};
+use crate::ui::focus_view::scene::{Chip, Consumer, Face, Lane, Source, Status, Tone};
+
+#[derive(Clone, Debug)]
+pub(crate) struct Cache {
+    /// The messages in memory, in order. Those in a listener call are still among them.
+    pub messages: Excerpt<Chip>,
+    pub status: Status,
+    pub gate: Gate,
+    /// The messages that listeners are processing.
+    pub calls: Excerpt<Chip>,
+    pub call_status: Status,
+    /// A handover or an expired lease, or else the latest result.
+    pub remark: Status,
+    /// The offset in memory, and its periodic commit. A gRPC consumer has neither.
+    pub local_offset: Option<i64>,
+    pub commit: Option<Timer>,
+    /// The label and the invisible time of the first message of a gRPC consumer.
+    pub invisible: Option<(String, Timer)>,
+}
+
+/// What keeps the listener calls of a queue in order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Gate {
+    /// The local lock of an orderly listener.
+    Lock {
+        is_held: bool,
+    },
+    /// A concurrent listener takes no lock.
+    NoLock,
+    /// A gRPC push consumer: the messages of one receive in turn, those of each message group in
+    /// turn, or all at once.
+    ByReceive,
+    ByMessageGroup,
+    Unordered,
+    /// A `SimpleConsumer` leaves it to the application.
+    Application,
+}
+
+/// A message in a listener call, with the call's start and end.
+type Call = (MsgId, Ms, Ms);
+
+impl Cache {
+    pub(super) fn of(
+        source: &Source<'_>,
+        views: &[StageView],
+        consumer: &Consumer,
+        process: &Process,
+        lane: &Lane,
+    ) -> Result<Self, Status> {
+        let text = source.inside_text();
+        if consumer.has_ended {
+            return Err(quiet(text.memory_lost()));
+        }
+
+        match process {
+            Process::Grpc(client) => Ok(of_grpc(source, views, client, lane.queue)),
+            Process::Classic(client) => {
+                // A call can outlive the cache of its queue.
+                if client.queues.contains_key(&lane.queue)
+                    || client.handling(lane.queue).next().is_some()
+                {
+                    return Ok(of_classic(source, client, lane));
+                }
+                let task = consumer
+                    .tasks
+                    .iter()
+                    .find(|task| !task.is_routine() && task.sources.contains(&lane.queue));
+                Err(match task {
+                    Some(task) => waiting(&task.title),
+                    None => quiet(text.not_assigned(&lane.title, &consumer.name)),
+                })
+            }
+        }
+    }
+
+    pub(crate) fn is_grpc(&self) -> bool {
+        !matches!(self.gate, Gate::Lock { .. } | Gate::NoLock)
+    }
+
+    /// Whether the consume lock is held, which is the case during an orderly listener call.
+    pub(crate) fn holds_consume_lock(&self) -> bool {
+        matches!(self.gate, Gate::Lock { .. }) && !self.calls.range.is_empty()
+    }
+}
+
+fn of_classic(source: &Source<'_>, client: &Client, lane: &Lane) -> Cache {
+    let text = source.inside_text();
+    let queue = lane.queue;
+    let cache = client.process_queue(queue);
+    let task = cache.map_or(Task::Idle, |cache| cache.task);
+    let is_orderly = client.listener == ListenerKind::Orderly;
+
+    let mut calls: Vec<Call> = Vec::new();
+    for call in client.calls.iter().filter(|call| call.queue == queue && call.running) {
+        calls.extend(call.batch.iter().map(|cached| (cached.msg, call.since_ms, call.until_ms)));
+    }
+
+    let cached: Vec<_> =
+        cache.iter().flat_map(|cache| cache.taken().iter().chain(cache.waiting())).collect();
+    let ids: Vec<MsgId> = cached.iter().map(|cached| cached.msg).collect();
+    let messages = tokens(source, &ids, |index| {
+        let msg = ids[index];
+        let is_taken = calls.iter().any(|call| call.0 == msg)
+            || source.is_leaving(msg, |from| matches!(from, Station::Queue { .. }));
+        match source.stored_face(lane, cached[index].offset, msg) {
+            _ if is_taken => AWAY,
+            face @ Face::Token(_) => face,
+            _ => READY,
+        }
+    });
+
+    let call_status = match task {
+        _ if !client.is_running() => waiting(text.frozen()),
+        _ if !calls.is_empty() => progress(source, &calls),
+        Task::Suspended { until_ms } => source.countdown(Tone::Waiting, text.retry_in(), until_ms),
+        Task::SendingBack => waiting(text.sending_back()),
+        Task::Relock { .. } => waiting(text.needs_lock()),
+        _ if client.busy >= client.threads && client.works_on(queue) => {
+            waiting(source.stage_text().no_free_thread())
+        }
+        _ if cache.is_some_and(|cache| !cache.held.is_empty()) => waiting(text.suspended()),
+        _ => quiet(text.idle()),
+    };
+
+    let lease_ms = source.world.shared.model.client_lock_max_live_time_ms;
+    let has_expired =
+        |cache: &ProcessQueue| cache.locked && cache.is_lock_expired(source.now_ms, lease_ms);
+    let remark = match cache {
+        Some(cache) if cache.dropped && client.locks_queues() && !calls.is_empty() => {
+            waiting(text.handover_waits())
+        }
+        _ if cache.is_none_or(|cache| cache.dropped) => waiting(text.dropped()),
+        Some(cache) if client.locks_queues() && has_expired(cache) => waiting(text.lease_expired()),
+        _ if is_orderly => {
+            latest_result(source, client.id, queue, ["SUCCESS", "SUSPEND_CURRENT_QUEUE_A_MOMENT"])
+        }
+        _ => latest_result(source, client.id, queue, ["CONSUME_SUCCESS", "RECONSUME_LATER"]),
+    };
+
+    let is_held = !calls.is_empty() || matches!(task, Task::Running { .. } | Task::SendingBack);
+    Cache {
+        status: pull_status(source, cache),
+        messages,
+        gate: if is_orderly { Gate::Lock { is_held } } else { Gate::NoLock },
+        calls: call_tokens(source, client.id, &calls, client.is_running()),
+        call_status,
+        remark,
+        local_offset: client.offsets.get(&queue).copied().filter(|offset| *offset >= 0),
+        commit: next_commit(source, client),
+        invisible: None,
+    }
+}
+
+fn pull_status(source: &Source<'_>, cache: Option<&ProcessQueue>) -> Status {
+    let text = source.inside_text();
+    let count = text.cached(cache.map_or(0, ProcessQueue::count));
+
+    let (reason, short) = match cache.and_then(|cache| cache.pause) {
+        None => return quiet(count),
+        Some(PullPause::CachedCount | PullPause::CachedSize) => {
+            (text.over_limit(), text.pull_paused())
+        }
+        Some(PullPause::Span) => (text.span_too_wide(), text.pull_paused()),
+        Some(PullPause::Failed) => (text.pull_failed(), text.pull_failed()),
+        Some(_) => (text.pull_paused(), text.pull_paused()),
+    };
+    let with_count = |words| source.stage_text().joined(&count, words);
+    Status::new(Tone::Waiting, [with_count(reason), with_count(short), short.to_owned()])
+}
+
+fn next_commit(source: &Source<'_>, client: &Client) -> Option<Timer> {
+    let shared = &source.world.shared;
+    let is_commit = |event: &Event| matches!(event, Event::Client(id, ClientTimer::PushOffsets) if *id == client.id);
+    let (at_ms, _) = shared.agenda.unsorted().find(|(_, event)| is_commit(event))?;
+
+    let text = source.inside_text();
+    let words = if client.broadcasts() { text.save_in() } else { text.commit_in() };
+    client
+        .is_running()
+        .then(|| source.timer(words, at_ms, shared.model.persist_consumer_offset_interval_ms))
+}
+
+fn of_grpc(
+    source: &Source<'_>,
+    views: &[StageView],
+    client: &GrpcClient,
+    queue: MessageQueue,
+) -> Cache {
+    let text = source.inside_text();
+    let stage = source.stage_text();
+
+    let running =
+        client.calls.iter().filter(|call| call.running && call.delivery.handle.queue == queue);
+    let calls: Vec<Call> =
+        running.map(|call| (call.delivery.handle.msg, call.since_ms, call.until_ms)).collect();
+
+    let mut received = Vec::new();
+    let mut first_state = None;
+    for lane in &client.lanes {
+        let own =
+            lane.messages.iter().enumerate().filter(|(_, delivery)| delivery.handle.queue == queue);
+        for (index, delivery) in own {
+            let face = match (index, lane.state) {
+                (0, LaneState::Calling) => AWAY,
+                (0, LaneState::BackOff { .. }) => {
+                    Face::Token(TokenState::Retry(lane.attempt.saturating_sub(1)))
+                }
+                (_, LaneState::BackOff { .. }) => BLOCKED,
+                _ => Face::Token(TokenState::Held),
+            };
+            received.push((delivery.handle.msg, face));
+            if index == 0 {
+                first_state.get_or_insert(lane.state);
+            }
+        }
+    }
+    let held = client.held.iter().filter(|delivery| delivery.handle.queue == queue);
+    received.extend(held.map(|delivery| (delivery.handle.msg, Face::Token(TokenState::Held))));
+    let ids: Vec<MsgId> = received.iter().map(|(msg, _)| *msg).collect();
+
+    let call_status = match first_state {
+        _ if !client.is_running() => waiting(text.frozen()),
+        _ if !calls.is_empty() => progress(source, &calls),
+        Some(LaneState::BackOff { until_ms }) => {
+            source.countdown(Tone::Waiting, text.retry_in(), until_ms)
+        }
+        Some(LaneState::Ready) => waiting(stage.no_free_thread()),
+        Some(LaneState::Acting { act } | LaneState::ActAgain { act, .. }) => waiting(match act {
+            Act::Ack => stage.acking(),
+            Act::Change(_) => stage.changing(),
+            Act::Dead => stage.giving_up(),
+        }),
+        _ if ids.is_empty() => quiet(text.idle()),
+        _ => Status::default(),
+    };
+
+    let gate = match client.kind {
+        GrpcKind::Simple(_) => Gate::Application,
+        _ if client.fifo != Some(true) => Gate::Unordered,
+        _ if client.accelerator => Gate::ByMessageGroup,
+        _ => Gate::ByReceive,
+    };
+    let status = if ids.is_empty() && client.receives() > 0 {
+        quiet(text.receiving())
+    } else {
+        Status::new(Tone::Quiet, [text.unacknowledged(ids.len()), ids.len().to_string()])
+    };
+
+    Cache {
+        messages: tokens(source, &ids, |index| received[index].1),
+        status,
+        gate,
+        calls: call_tokens(source, client.id, &calls, client.is_running()),
+        call_status,
+        remark: latest_result(source, client.id, queue, ["SUCCESS", "FAILURE"]),
+        local_offset: None,
+        commit: None,
+        invisible: invisible_time(source, views, client.id, queue),
+    }
+}
+
+/// The stage knows the proxy's renewals, which the consumer's own receipt handle does not reflect.
+fn invisible_time(
+    source: &Source<'_>,
+    views: &[StageView],
+    id: ClientId,
+    queue: MessageQueue,
+) -> Option<(String, Timer)> {
+    let consumer =
+        views.iter().flat_map(|view| &view.consumers).find(|consumer| consumer.id == id)?;
+    let held =
+        consumer.holds.iter().flat_map(|hold| &hold.messages).find(|held| held.queue == queue)?;
+
+    let mut timer = source.timer(
+        source.inside_text().invisible_for(),
+        held.until_ms,
+        held.until_ms - held.from_ms,
+    );
+    if held.until_ms <= source.now_ms {
+        timer.left = waiting(source.text().lock_expired());
+    }
+    Some((held.name.label.to_string(), timer))
+}
+
+/// Returns the first messages of a list, and those that the cue follows.
+fn tokens(source: &Source<'_>, ids: &[MsgId], face: impl Fn(usize) -> Face) -> Excerpt<Chip> {
+    let followed = source.cue.followed().filter_map(|msg| ids.iter().position(|id| *id == msg));
+    let points: Vec<i64> = followed.chain([0]).map(|index| index as i64).collect();
+    Excerpt::around(0..ids.len() as i64, &points, |at| {
+        Some(source.token(ids[at as usize], face(at as usize)))
+    })
+}
+
+fn call_tokens(
+    source: &Source<'_>,
+    id: ClientId,
+    calls: &[Call],
+    is_running: bool,
+) -> Excerpt<Chip> {
+    let ids: Vec<MsgId> = calls.iter().map(|call| call.0).collect();
+    tokens(source, &ids, |index| {
+        let (msg, from_ms, until_ms) = calls[index];
+        if source.is_leaving(
+            msg,
+            |from| matches!(from, Station::Consumer { client, .. } if client == id),
+        ) {
+            AWAY
+        } else if is_running {
+            Face::Token(TokenState::InFlight { from_ms, until_ms, again: false })
+        } else {
+            Face::Token(TokenState::Held)
+        }
+    })
+}
+
+fn progress(source: &Source<'_>, calls: &[Call]) -> Status {
+    match calls {
+        [(_, _, until_ms)] => source.time_left(Tone::Quiet, *until_ms),
+        _ => quiet(source.inside_text().calls(calls.len())),
+    }
+}
+
+/// Says what the listener returned last for a queue, or what a gRPC consumer acknowledged last.
+fn latest_result(
+    source: &Source<'_>,
+    id: ClientId,
+    queue: MessageQueue,
+    [success, failure]: [&str; 2],
+) -> Status {
+    let text = source.inside_text();
+    let grpc = source.world.clients[id.index()].grpc();
+    let has_listener = grpc.is_none_or(|client| !matches!(client.kind, GrpcKind::Simple(_)));
+
+    for record in source.recent() {
+        match record.fact {
+            Fact::MessageAcknowledged { client, queue: own, msg, .. }
+                if grpc.is_some() && (client, own) == (id, queue) =>
+            {
+                return quiet(text.acknowledged(&source.name(msg).label));
+            }
+            Fact::HandlingEnded { client, queue: own, msg, outcome, .. }
+                if has_listener && (client, own) == (id, queue) =>
+            {
+                let label = source.name(msg).label;
+                let (tone, result) = match outcome {
+                    Outcome::Success => (Tone::Quiet, success),
+                    Outcome::Commit => (Tone::Quiet, "COMMIT"),
+                    Outcome::Later => (Tone::Waiting, failure),
+                    Outcome::Rollback => (Tone::Waiting, "ROLLBACK"),
+                    Outcome::Null => (Tone::Waiting, "null"),
+                    Outcome::Exception => return waiting(text.threw(&label)),
+                };
+                return Status::new(
+                    tone,
+                    [text.returned(&label, result), source.text().about(&label, result)],
+                );
+            }
+            _ => {}
+        }
+    }
+    Status::default()
+}

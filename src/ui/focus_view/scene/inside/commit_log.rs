@@ -1,0 +1,250 @@
+//! The inside of a broker: its commit log, and the path of one message through it.
+
+use lockstep_sim::base::ids::{BrokerId, MessageQueue, Ms, MsgId, RecordId};
+use lockstep_sim::nodes::broker::Broker;
+use lockstep_sim::protocol::message::Record;
+use lockstep_sim::runtime::names::{TopicUse, HALF_TOPIC, SCHEDULE_TOPIC, WHEEL_TOPIC};
+use lockstep_view::actions::ActionTarget;
+use lockstep_view::itinerary::Station;
+use lockstep_view::stage::TokenState;
+
+use super::{Excerpt, Index, TableRow, AWAY, READY, SCHEDULED};
+use crate::i18n::{clock, span};
+use crate::ui::focus_view::scene::{Chip, Face, Host, Scene, ShelfKind, Source, Words};
+
+/// Number of the latest records in which a message is searched.
+const SEARCHED_RECORDS: usize = 2_000;
+/// Number of the latest records among which a delayed message is followed without being selected.
+const RECENT_RECORDS: usize = 8;
+/// An instant before this one is written in seconds, as in the lessons.
+const SHORT_RUN_MS: Ms = 60_000;
+
+#[derive(Clone, Debug)]
+pub(crate) struct BrokerInside {
+    pub id: BrokerId,
+    pub host: Host,
+    /// The records that retention has left, by their number.
+    pub log: Excerpt<LogRecord>,
+    /// The delay levels, the timer wheel and the half messages.
+    pub waiting: Vec<Index>,
+    /// The queues that consumers read, and the dead-letter queues.
+    pub queues: Vec<Index>,
+    /// The number of queues that are only counted.
+    pub hidden: usize,
+    pub table: Vec<TableRow>,
+    /// The latest record of the followed message, after the one that it was copied from.
+    pub path: Vec<PathRecord>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct LogRecord {
+    pub chip: Chip,
+    /// Its physical offset, in bytes.
+    pub position: i64,
+    /// The queue that it is addressed to, longest name first.
+    pub address: Vec<Words>,
+    pub note: String,
+}
+
+/// A record on the path, with the words for its two legs: into the log, and into an index.
+#[derive(Clone, Debug)]
+pub(crate) struct PathRecord {
+    pub id: RecordId,
+    pub legs: [String; 2],
+}
+
+/// A broker's store, with the scene that gives its messages their states.
+pub(super) struct Reader<'a> {
+    pub source: &'a Source<'a>,
+    pub scene: &'a Scene,
+    pub broker: &'a Broker,
+    /// The records that have to be shown, most important first.
+    pub wanted: Vec<(RecordId, &'a Record)>,
+}
+
+impl BrokerInside {
+    pub(super) fn of(source: &Source<'_>, scene: &Scene, id: BrokerId) -> Self {
+        let broker = &*source.world.brokers[id.index()];
+        let mut reader = Reader { source, scene, broker, wanted: Vec::new() };
+
+        let followed = source.cue.followed().next().or_else(|| reader.recently_delayed());
+        reader.wanted = followed.map(|msg| reader.records_of(msg)).unwrap_or_default();
+        let path = reader.path();
+        for msg in source.cue.followed().skip(1) {
+            let latest = reader.newest().find(|(_, record)| record.msg == msg);
+            reader.wanted.extend(latest);
+        }
+
+        let (queues, hidden) = reader.queues();
+        Self {
+            id,
+            host: reader.host(),
+            log: reader.log(),
+            waiting: reader.waiting(),
+            table: reader.table(&queues),
+            queues,
+            hidden,
+            path,
+        }
+    }
+}
+
+/// Whether a record waits for a second one, which will be addressed to its real queue.
+fn is_parked(record: &Record) -> bool {
+    [SCHEDULE_TOPIC, WHEEL_TOPIC, HALF_TOPIC].contains(&record.topic)
+}
+
+pub(super) fn instant(at_ms: Ms) -> String {
+    if (0..SHORT_RUN_MS).contains(&at_ms) {
+        span(at_ms)
+    } else {
+        clock(at_ms)
+    }
+}
+
+impl<'a> Reader<'a> {
+    fn host(&self) -> Host {
+        let id = ActionTarget::Broker(self.broker.id);
+        if let Some(master) = self.scene.brokers.iter().find(|host| host.id == id) {
+            return master.clone();
+        }
+
+        let slave =
+            self.scene.slaves.iter().find(|slave| slave.kind == ShelfKind::Slave(self.broker.id));
+        Host {
+            id,
+            name: self.source.world.shared.names.brokers[self.broker.id.index()].clone(),
+            status: slave.map(|slave| slave.status.clone()).unwrap_or_default(),
+            is_up: self.broker.up,
+        }
+    }
+
+    /// The queues of a slave have the names of its master's.
+    pub(super) fn master(&self) -> BrokerId {
+        self.source.world.shared.names.master_of(self.broker.id)
+    }
+
+    pub(super) fn queue_of(&self, record: &Record) -> MessageQueue {
+        MessageQueue { topic: record.topic, broker: self.master(), id: record.queue }
+    }
+
+    fn newest(&self) -> impl Iterator<Item = (RecordId, &'a Record)> + use<'a> {
+        let store = &self.broker.store;
+        let ids = (0..store.record_count() as u32).rev().take(SEARCHED_RECORDS).map(RecordId);
+        ids.map_while(|id| Some((id, store.record(id)?)))
+    }
+
+    fn recently_delayed(&self) -> Option<MsgId> {
+        if self.source.cue.is_lesson {
+            return None;
+        }
+        let mut recent = self.newest().take(RECENT_RECORDS).map(|(_, record)| record);
+        Some(recent.find(|record| is_parked(record) || self.is_released(record))?.msg)
+    }
+
+    /// Whether a record is the second of a delayed or transactional message.
+    fn is_released(&self, record: &Record) -> bool {
+        let message = self.source.world.shared.message(record.msg);
+        let was_parked =
+            message.delay_level > 0 || message.timer_delay_ms > 0 || message.transaction;
+        was_parked && record.topic == message.topic
+    }
+
+    /// Returns the latest record of a message, and then the one that it was copied from.
+    fn records_of(&self, msg: MsgId) -> Vec<(RecordId, &'a Record)> {
+        let mut own = self.newest().filter(|(_, record)| record.msg == msg);
+        let Some((id, latest)) = own.next() else { return Vec::new() };
+
+        let original = own
+            .find(|(_, record)| is_parked(record) && record.real == (latest.topic, latest.queue));
+        [(id, latest)].into_iter().chain(original).collect()
+    }
+
+    fn path(&self) -> Vec<PathRecord> {
+        let text = self.source.inside_text();
+        let mut path = Vec::new();
+
+        for (id, record) in self.wanted.iter().rev() {
+            let time = instant(record.store_ms);
+            let queue = self.source.queue_names(self.queue_of(record)).swap_remove(0).text;
+            let legs = if record.topic == SCHEDULE_TOPIC || record.topic == WHEEL_TOPIC {
+                [text.stored_for(&time, &queue), text.indexed_with_due().to_owned()]
+            } else if path.is_empty() {
+                [text.stored_at(&time), text.indexed_in(&queue)]
+            } else {
+                [text.written_again(&time), text.indexed_in(&queue)]
+            };
+            path.push(PathRecord { id: *id, legs });
+        }
+        path
+    }
+
+    fn log(&self) -> Excerpt<LogRecord> {
+        let store = &self.broker.store;
+        let end = store.record_count() as i64;
+        let start = store.segments().next().map_or(end, |segment| segment.first.0.into());
+        let points: Vec<i64> = self.wanted.iter().map(|(id, _)| id.0.into()).chain([end]).collect();
+
+        Excerpt::around(start..end, &points, |number| {
+            let id = RecordId(number as u32);
+            let record = store.record(id)?;
+            Some(LogRecord {
+                chip: self.chip(id, record),
+                position: record.position,
+                address: self.source.queue_names(self.queue_of(record)),
+                note: self.note(record),
+            })
+        })
+    }
+
+    fn note(&self, record: &Record) -> String {
+        let text = self.source.inside_text();
+        let shared = &self.source.world.shared;
+
+        match shared.names.topics[record.topic.index()].usage {
+            TopicUse::Schedule => text.level(record.delay_level),
+            TopicUse::Retry(_) | TopicUse::PopRetry(..) => text.retry(record.reconsume_times),
+            _ if !self.is_released(record) => String::new(),
+            _ if shared.message(record.msg).delay_level > 0 => text.level_cleared().to_owned(),
+            _ => text.second_record().to_owned(),
+        }
+    }
+
+    /// Returns the token of a record, which the log and its index entry share.
+    pub(super) fn chip(&self, id: RecordId, record: &Record) -> Chip {
+        let source = self.source;
+        let queue = self.queue_of(record);
+
+        let face = if is_parked(record) {
+            let is_leaving = source.is_leaving(record.msg, |from| {
+                matches!(from, Station::Delay(_) | Station::Half(_))
+            });
+            if self.is_waiting(id, record) && !is_leaving {
+                SCHEDULED
+            } else {
+                AWAY
+            }
+        } else if let Some(lane) = self.scene.lanes.iter().find(|lane| lane.queue == queue) {
+            source.stored_face(lane, record.offset, record.msg)
+        } else if source.world.shared.names.dead_letters_of(record.topic).is_some() {
+            Face::Token(TokenState::Dead)
+        } else {
+            READY
+        };
+        source.token(record.msg, face)
+    }
+
+    fn is_waiting(&self, id: RecordId, record: &Record) -> bool {
+        match record.topic {
+            SCHEDULE_TOPIC => record.offset >= self.head(self.queue_of(record)),
+            WHEEL_TOPIC => self.broker.delay.wheel.values().any(|slot| slot.contains(&id)),
+            _ => self.broker.halves.contains_key(&record.offset),
+        }
+    }
+
+    /// Returns the offset that the timer of a delay queue reads next.
+    pub(super) fn head(&self, queue: MessageQueue) -> i64 {
+        let level = (queue.id + 1) as u8;
+        self.broker.delay.cursors.get(&level).copied().unwrap_or(0)
+    }
+}

@@ -1,0 +1,149 @@
+//! The inside of one node, read from the engine's state.
+//!
+//! The work is bounded by the number of queues and groups, and does not grow with the run.
+
+mod cache;
+mod commit_log;
+mod consumer;
+mod excerpt;
+mod indexes;
+mod producer;
+mod text;
+
+use std::cell::OnceCell;
+
+use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId, Party};
+use lockstep_sim::runtime::names::TopicUse;
+use lockstep_view::itinerary::Station;
+use lockstep_view::stage::{SlotState, StageView, TokenState};
+
+pub(crate) use cache::{Cache, Gate};
+pub(crate) use commit_log::{BrokerInside, LogRecord};
+pub(crate) use consumer::{ConsumerInside, Pool, Served};
+pub(crate) use excerpt::{Excerpt, Piece};
+pub(crate) use indexes::{Index, IndexEntry, TableRow};
+pub(crate) use producer::{ProducerInside, QueueList, Send, SendThread};
+pub(crate) use text::InsideText;
+
+use super::{Chip, Face, Lane, Scene, Source, Status, Tone, Words};
+
+#[derive(Clone, Debug)]
+pub(crate) enum Inside {
+    Producer(ProducerInside),
+    Broker(BrokerInside),
+    Consumer(ConsumerInside),
+}
+
+/// A periodic task or a wait: its start and end, and the time left in words.
+#[derive(Clone, Debug)]
+pub(crate) struct Timer {
+    pub span: (Ms, Ms),
+    pub left: Status,
+}
+
+type Project = fn(&Source<'_>, &[StageView], &Scene, Party) -> Option<Inside>;
+
+thread_local! {
+    /// The projection, which is in the chunk. Until that arrives, all nodes stay closed.
+    static PROJECT: OnceCell<Project> = const { OnceCell::new() };
+}
+
+/// Lets nodes be opened. In the page, only the chunk may call this.
+pub(crate) fn install() {
+    PROJECT.with(|cell| {
+        // Otherwise the optimizer sees the cell's only value and calls it directly.
+        cell.get_or_init(|| std::hint::black_box(project));
+    });
+}
+
+impl Inside {
+    /// Projects the node that the cue opens, if it exists at this instant.
+    pub(super) fn of(source: &Source<'_>, views: &[StageView], scene: &Scene) -> Option<Self> {
+        let project = PROJECT.with(|cell| cell.get().copied())?;
+        project(source, views, scene, source.cue.open_node(source.world)?)
+    }
+}
+
+fn project(source: &Source<'_>, views: &[StageView], scene: &Scene, node: Party) -> Option<Inside> {
+    match node {
+        Party::Producer(id) => Some(Inside::Producer(ProducerInside::of(source, id))),
+        Party::Broker(id) => Some(Inside::Broker(BrokerInside::of(source, scene, id))),
+        Party::Client(id) => ConsumerInside::of(source, views, scene, id).map(Inside::Consumer),
+        Party::Proxy(_) => None,
+    }
+}
+
+fn quiet(words: impl Into<Words>) -> Status {
+    Status::new(Tone::Quiet, [words])
+}
+
+fn waiting(words: impl Into<Words>) -> Status {
+    Status::new(Tone::Waiting, [words])
+}
+
+impl Source<'_> {
+    fn inside_text(&self) -> InsideText {
+        InsideText(self.locale)
+    }
+
+    fn token(&self, msg: MsgId, face: Face) -> Chip {
+        self.chip(&self.name(msg), face)
+    }
+
+    fn timer(&self, words: [&'static str; 2], until_ms: Ms, period_ms: Ms) -> Timer {
+        // The first period of a task may be longer than the others.
+        let from_ms = (until_ms - period_ms).min(self.now_ms);
+        Timer { span: (from_ms, until_ms), left: self.countdown(Tone::Quiet, words, until_ms) }
+    }
+
+    /// Whether the token of a message is travelling away from a kind of station.
+    fn is_leaving(&self, msg: MsgId, is_origin: impl Fn(Station) -> bool) -> bool {
+        self.legs.iter().any(|leg| leg.msg == msg && is_origin(leg.from))
+    }
+
+    /// Returns the names of a queue within its broker, longest first.
+    fn queue_names(&self, queue: MessageQueue) -> Vec<Words> {
+        let topic = &self.world.shared.names.topics[queue.topic.index()];
+        let text = self.inside_text();
+        let name = &topic.name;
+
+        match topic.usage {
+            TopicUse::User => {
+                vec![format!("{name} q{}", queue.id).into(), format!("q{}", queue.id).into()]
+            }
+            TopicUse::Retry(_) | TopicUse::PopRetry(..) => vec![name.into(), "%RETRY%".into()],
+            TopicUse::DeadLetter(_) => vec![name.into(), "%DLQ%".into()],
+            TopicUse::Schedule => vec![text.delay_queue(queue.id).into()],
+            TopicUse::Wheel => vec![text.timer_wheel().into()],
+            TopicUse::Transaction => vec![name.into(), text.half().into()],
+        }
+    }
+
+    /// Returns the state of a stored message for the consumer group of its lane.
+    fn stored_face(&self, lane: &Lane, offset: i64, msg: MsgId) -> Face {
+        let index = (offset as usize).checked_sub(lane.strip.first);
+        if let Some(chip) = index.and_then(|index| lane.strip.chips.get(index)) {
+            return chip.face;
+        }
+
+        let Some(group) = lane.group.filter(|_| offset < lane.next as i64) else {
+            let is_blocked = lane.strip.chips.last().is_some_and(|chip| chip.face == BLOCKED);
+            return if is_blocked && self.blocks_queue() { BLOCKED } else { READY };
+        };
+        if self.history.is_dead(group, msg, self.now_ms) {
+            Face::Slot(SlotState::Dead)
+        } else if self.history.has_failed(group, lane.queue, offset, self.world.event()) {
+            Face::Failed
+        } else if self.history.was_delivered(group, (lane.queue, offset), self.now_ms) {
+            Face::Slot(SlotState::Done)
+        } else {
+            Face::Slot(SlotState::Passed)
+        }
+    }
+}
+
+const READY: Face = Face::Token(TokenState::Ready);
+const BLOCKED: Face = Face::Token(TokenState::Blocked);
+const SCHEDULED: Face = Face::Token(TokenState::Scheduled);
+/// The place of a message that has been handed on.
+const AWAY: Face = Face::Slot(SlotState::Away);

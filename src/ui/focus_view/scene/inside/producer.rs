@@ -1,0 +1,269 @@
+//! The inside of a producer: its threads, its lists of queues and its latest sends.
+
+use lockstep_sim::base::ids::{MessageQueue, MsgId, Party, ProducerId};
+use lockstep_sim::nodes::producer::{selected_index, Producer, PublishInfo};
+use lockstep_sim::protocol::command::{Selector, SendMode};
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::pop::PopFact;
+use lockstep_view::stage::TokenState;
+
+use super::{quiet, waiting, Excerpt, Timer, AWAY};
+use crate::ui::focus_view::scene::{Chip, Face, Source, Status, Tone, Words};
+
+/// Most sends that are listed, apart from those of the messages that the cue follows.
+const MAX_SENDS: usize = 4;
+/// Most threads that are drawn until the user opens the count of the others.
+const MAX_THREADS: usize = 4;
+
+const INITIALIZED: Face = Face::Token(TokenState::Initialised);
+
+#[derive(Clone, Debug)]
+pub(crate) struct ProducerInside {
+    pub id: ProducerId,
+    pub name: String,
+    pub mode: Status,
+    pub is_grpc: bool,
+    pub threads: Vec<SendThread>,
+    pub hidden_threads: usize,
+    /// One for each topic that it has sent to.
+    pub lists: Vec<QueueList>,
+    /// The next poll of the name server.
+    pub refresh: Timer,
+    /// Oldest first.
+    pub sends: Vec<Send>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct SendThread {
+    /// The messages that await a response, followed by those that await their turn.
+    pub messages: Excerpt<Chip>,
+    pub status: Status,
+}
+
+/// The cached route of a topic.
+#[derive(Clone, Debug)]
+pub(crate) struct QueueList {
+    pub topic: String,
+    /// Each queue with its name.
+    pub queues: Excerpt<(MessageQueue, String)>,
+    pub status: Status,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Send {
+    pub chip: Chip,
+    /// The queue of its latest attempt, once that is selected.
+    pub queue: Option<MessageQueue>,
+    pub key: String,
+    /// The way from the key to the queue, longest form first.
+    pub selection: Vec<Words>,
+    pub status: Status,
+}
+
+/// What the recent facts say about one send.
+struct Recorded {
+    msg: MsgId,
+    attempt: Option<(MessageQueue, u8)>,
+    has_failed: bool,
+    /// Whether the list of queues is still the one that it used.
+    has_same_route: bool,
+}
+
+impl ProducerInside {
+    pub(super) fn of(source: &Source<'_>, id: ProducerId) -> Self {
+        let text = source.inside_text();
+        let shared = &source.world.shared;
+        let producer = &*source.world.producers[id.index()];
+
+        let total = producer.threads.len();
+        let count = if source.cue.expansions == 0 { total.min(MAX_THREADS) } else { total };
+        let sends: Vec<Send> =
+            recorded(source, id).iter().rev().map(|own| send(source, producer, own)).collect();
+
+        // The engine schedules only the polls that find a change.
+        let period_ms = shared.model.poll_name_server_interval_ms.max(1);
+        let first_ms = producer.created_ms + shared.model.route_poll_initial_delay_ms;
+        let polls = ((source.now_ms - first_ms).div_euclid(period_ms) + 1).max(0);
+        let refresh_ms = producer.route_poll_ms.unwrap_or(first_ms + polls * period_ms);
+
+        Self {
+            id,
+            name: source.display_name(&shared.names.producers[id.index()]),
+            is_grpc: producer.is_grpc(shared),
+            mode: quiet(if producer.mode == SendMode::Sync {
+                text.sync_send()
+            } else {
+                text.async_send()
+            }),
+            threads: (0..count).map(|index| thread(source, producer, index)).collect(),
+            hidden_threads: total - count,
+            lists: producer
+                .routes
+                .iter()
+                .map(|info| list(source, producer, info, sends.last()))
+                .collect(),
+            refresh: source.timer(text.refresh_in(), refresh_ms, period_ms),
+            sends,
+        }
+    }
+}
+
+fn thread(source: &Source<'_>, producer: &Producer, index: usize) -> SendThread {
+    let text = source.inside_text();
+    let own = producer.sending.iter().filter(|sending| usize::from(sending.thread) == index);
+    let sent: Vec<MsgId> = own.map(|sending| sending.msg).collect();
+    let unsent = &producer.threads[index].waiting;
+
+    let messages = Excerpt::around(0..(sent.len() + unsent.len()) as i64, &[0], |at| {
+        Some(match sent.get(at as usize) {
+            Some(msg) => source.token(*msg, AWAY),
+            None => source.token(unsent[at as usize - sent.len()], INITIALIZED),
+        })
+    });
+    let status = if !sent.is_empty() {
+        waiting(text.awaiting())
+    } else if unsent.is_empty()
+        && producer.local_transaction(&source.world.shared, index as u8).is_none()
+    {
+        quiet(text.idle())
+    } else {
+        Status::default()
+    };
+    SendThread { messages, status }
+}
+
+fn list(
+    source: &Source<'_>,
+    producer: &Producer,
+    info: &PublishInfo,
+    latest: Option<&Send>,
+) -> QueueList {
+    let text = source.inside_text();
+    let shared = &source.world.shared;
+
+    let listed = shared.name_server.route(&shared.names, info.topic).write_list(info.topic).len();
+    let status = if producer.is_grpc(shared) {
+        quiet(text.proxy_selects())
+    } else if listed != info.queues.len() {
+        waiting(text.route_outdated(listed))
+    } else if info.queues.is_empty() {
+        waiting(text.no_queues())
+    } else {
+        Status::default()
+    };
+
+    let selected =
+        info.queues.iter().position(|queue| Some(*queue) == latest.and_then(|send| send.queue));
+    let queues =
+        Excerpt::around(0..info.queues.len() as i64, &[selected.unwrap_or(0) as i64], |at| {
+            let queue = info.queues[at as usize];
+            Some((queue, queue_name(source, queue)))
+        });
+    QueueList { topic: shared.names.topics[info.topic.index()].name.clone(), queues, status }
+}
+
+fn queue_name(source: &Source<'_>, queue: MessageQueue) -> String {
+    let names = &source.world.shared.names;
+    if names.master_count() > 1 {
+        format!("{} q{}", names.brokers[queue.broker.index()], queue.id)
+    } else {
+        format!("q{}", queue.id)
+    }
+}
+
+/// Returns the latest sends of a producer and those that the cue follows, newest first.
+fn recorded(source: &Source<'_>, id: ProducerId) -> Vec<Recorded> {
+    let mut sends: Vec<Recorded> = Vec::new();
+    let mut has_same_route = true;
+
+    for record in source.recent() {
+        let (producer, msg, attempt) = match record.fact {
+            Fact::RouteChanged { party, .. } => {
+                has_same_route &= party != Party::Producer(id);
+                continue;
+            }
+            Fact::SendStarted { producer, msg, queue, attempt } => {
+                (producer, msg, Some((queue, attempt)))
+            }
+            Fact::SendFailed { producer, msg, .. }
+            | Fact::Pop(PopFact::EndpointChosen { producer, msg, .. }) => (producer, msg, None),
+            _ => continue,
+        };
+        if producer != id {
+            continue;
+        }
+
+        if let Some(known) = sends.iter_mut().find(|send| send.msg == msg) {
+            known.attempt = known.attempt.or(attempt);
+            known.has_same_route = has_same_route;
+        } else if sends.len() < MAX_SENDS || source.cue.followed().any(|followed| followed == msg) {
+            let has_failed = matches!(record.fact, Fact::SendFailed { .. });
+            sends.push(Recorded { msg, attempt, has_failed, has_same_route });
+        }
+    }
+    sends
+}
+
+fn send(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Send {
+    let text = source.inside_text();
+    let shared = &source.world.shared;
+    let msg = recorded.msg;
+    let series = &shared.names.series[shared.message(msg).series.index()];
+
+    let mut steps =
+        if source.cue.parts.hash { arithmetic(source, producer, recorded) } else { Vec::new() };
+    if let Some((queue, attempt)) = recorded.attempt {
+        if attempt > 1 {
+            steps.push(text.attempt(attempt));
+        }
+        steps.push(queue_name(source, queue));
+    }
+
+    let (face, status) = if producer.sending.iter().any(|sending| producer.is_in(sending, msg)) {
+        (AWAY, waiting(text.awaiting()))
+    } else if recorded.has_failed {
+        (Face::Failed, Status::new(Tone::Alert, [text.send_failed()]))
+    } else {
+        (AWAY, quiet(text.answered()))
+    };
+
+    Send {
+        chip: source.token(msg, face),
+        queue: recorded.attempt.map(|(queue, _)| queue),
+        key: series.key.as_ref().map(|key| source.diagram_text().key(key)).unwrap_or_default(),
+        selection: (0..steps.len()).map(|first| steps[first..].join(" → ").into()).collect(),
+        status,
+    }
+}
+
+/// Returns the steps by which a selector turned the key of a message into a position in the list.
+fn arithmetic(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Vec<String> {
+    let text = source.inside_text();
+    let shared = &source.world.shared;
+    let message = shared.message(recorded.msg);
+    let series = &shared.names.series[message.series.index()];
+
+    let key = match (producer.selector, &series.key) {
+        (Selector::Queue(_), _) => return Vec::new(),
+        (selector, Some(key)) if selector != Selector::RoundRobin && !message.transaction => key,
+        _ => return vec![text.round_robin().to_owned()],
+    };
+    let number = key.parse::<i64>().ok().filter(|_| producer.selector == Selector::Modulo);
+    let mut steps = if number.is_some() { Vec::new() } else { vec![text.hash(series.hash)] };
+
+    let info = producer
+        .publish_info(message.topic)
+        .filter(|info| recorded.has_same_route && !info.queues.is_empty());
+    let Some(count) = info.map(|info| info.queues.len()) else { return steps };
+    let Some(index) = selected_index(producer.selector, series, count) else { return steps };
+
+    steps.extend(match (producer.selector, number) {
+        (_, Some(number)) => Some(format!("{number} % {count} = {index}")),
+        (Selector::Hash, _) => Some(format!("abs(hash % {count}) = {index}")),
+        (Selector::AbsHash, _) => Some(format!("abs(hash) % {count} = {index}")),
+        (Selector::Modulo, _) => Some(format!("hash % {count} = {index}")),
+        // The proxy uses its own list.
+        _ => None,
+    });
+    steps
+}

@@ -1,0 +1,126 @@
+//! The paths of tokens inside an open node.
+
+use lockstep_analysis::explain::Run;
+use lockstep_analysis::index::FactIndex;
+use lockstep_sim::base::ids::{BrokerId, Party};
+use lockstep_view::actions::ActionTarget;
+use lockstep_view::itinerary::{waves_inside, Leg, Station};
+
+use super::{opened, Player, VIEWPORTS};
+use crate::i18n::Locale;
+use crate::state::lesson::stops::Stop;
+use crate::ui::focus_view::layout::{leg_path, Anchor, Picture};
+use crate::ui::stage::layout::Rect;
+use crate::ui::stage::route::Point;
+
+const SHOP: &str = "topic t 1 queue\ngroup g reads t orderly, handles in 2s\nproducer p1 selects by hash\nconsumer c1 in g\n";
+
+/// A leg that is drawn, with the picture in which it ends.
+struct Drawn {
+    leg: Leg,
+    path: Vec<Point>,
+    after: Picture,
+}
+
+impl Drawn {
+    fn passes(&self, rect: Rect) -> bool {
+        self.path.iter().any(|(x, y)| {
+            (rect.x..=rect.right()).contains(x) && (rect.y..=rect.bottom()).contains(y)
+        })
+    }
+}
+
+/// Returns the legs of the first 30 seconds, with one node open or none.
+fn drawn(commands: &str, node: Option<&str>) -> Vec<Drawn> {
+    let mut player = Player::new(&format!("{SHOP}{commands}"));
+    let (_, closed) = player.scene((Stop::Outcome, 30_000), Locale::En);
+    let cue = node.map_or(closed.clone(), |name| opened(&closed, name));
+
+    let session = &player.session;
+    let open = match cue.open_node(session.world()) {
+        Some(Party::Client(id)) => Some(id),
+        _ => None,
+    };
+
+    let mut all = Vec::new();
+    for wave in waves_inside(&Run::of(session, &FactIndex::of(session.facts())), 0, open) {
+        let [before, after] = [wave.before_event, wave.after_event].map(|event| {
+            let scene = player.scene_of(
+                &session.world_at(event, None),
+                &cue,
+                (0, None),
+                wave.at_ms,
+                Locale::En,
+            );
+            Picture::of(&scene, &cue, VIEWPORTS[0], Locale::En)
+        });
+        for leg in wave.legs {
+            all.push(Drawn {
+                path: leg_path(&leg, "A", &before, &after),
+                leg,
+                after: after.clone(),
+            });
+        }
+    }
+    all.retain(|drawn| !drawn.path.is_empty());
+    all
+}
+
+#[test]
+fn a_message_is_pulled_processed_and_committed_in_separate_legs() {
+    let all = drawn("at 3s p1 sends A1\n", Some("c1"));
+    let stations: Vec<Station> = all.iter().map(|drawn| drawn.leg.to).collect();
+
+    let is_complete = matches!(
+        stations[..],
+        [
+            Station::Routing(_),
+            Station::Queue { .. },
+            Station::Cache { .. },
+            Station::Consumer { .. },
+            Station::Acked { .. },
+            Station::CommittedOffset { .. }
+        ]
+    );
+    assert!(is_complete, "{stations:?}");
+    assert_eq!(all[2].path.last(), all[3].path.first());
+}
+
+#[test]
+fn a_delayed_message_passes_the_commit_log_twice() {
+    let all = drawn("at 3s p1 sends A1, delay level 2\n", Some("broker"));
+
+    let mut records = Vec::new();
+    for drawn in &all {
+        for (anchor, rect) in drawn.after.anchors() {
+            match anchor {
+                Anchor::Record(id, _) if drawn.passes(*rect) && drawn.leg.group.is_none() => {
+                    records.push((drawn.leg.at_ms, id.0))
+                }
+                _ => {}
+            }
+        }
+    }
+    assert_eq!(records, [(3_000, 0), (8_000, 1)]);
+}
+
+#[test]
+fn no_token_leaves_a_broker_that_is_down_or_crosses_a_cut_wire() {
+    for fault in ["broker crashes", "cut c1 from broker"] {
+        for node in [None, Some("c1"), Some("broker"), Some("p1")] {
+            let mut all = drawn(
+                &format!("at 1s A4 fails once\nat 3s p1 sends A1..A6\nat 6s {fault}\n"),
+                node,
+            );
+            all.retain(|drawn| drawn.leg.at_ms > 6_000);
+            assert!(all.len() >= 4, "{fault} {node:?}");
+
+            for drawn in all {
+                let broker = drawn.after.at(&Anchor::Zone(ActionTarget::Broker(BrokerId(0))));
+                let broker =
+                    broker.or_else(|| drawn.after.find(|anchor| matches!(anchor, Anchor::Lane(_))));
+                assert!(!drawn.passes(broker.unwrap()), "{fault} {node:?} {:?}", drawn.leg);
+            }
+        }
+    }
+}
