@@ -21,10 +21,6 @@ impl Root {
             Tab::Log if self.playground.shows_requests => Some(REQUESTS),
             tab => Some(tab.word()),
         };
-        let inside = match &self.focus.opened {
-            Opened::Node(name) => Some(format!("&inside={}", js_sys::encode_uri_component(name))),
-            Opened::ByStep | Opened::Closed => None,
-        };
         let parameters = [
             self.shows_live().then(|| LIVE_PARAMETER.to_owned()),
             tab.map(|tab| format!("&tab={tab}")),
@@ -32,9 +28,14 @@ impl Root {
                 .selection
                 .map(|subject| format!("&select={}", word(subject).replace(' ', "."))),
             (self.state.group > 0).then(|| format!("&group={}", self.state.group + 1)),
-            inside,
         ];
         parameters.into_iter().flatten().collect()
+    }
+
+    /// Returns the parameter of the open node, which embeds have too.
+    pub(super) fn inside_parameter(&self) -> Option<String> {
+        let Opened::Node(name) = &self.focus.opened else { return None };
+        Some(format!("&inside={}", js_sys::encode_uri_component(name)))
     }
 
     /// Applies the parameters of the link that has just been opened.

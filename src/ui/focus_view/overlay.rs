@@ -50,11 +50,13 @@ impl Overlay<'_> {
             <div class="diagram-edge is-top">
                 { self.out_of_view(0.0..self.visible.start, self.visible.start, text.more_above(), text) }
             </div>
-            <div class="diagram-edge">
-                <span>if let Some(onclick) = self.collapse.clone() { <button {onclick}>{ text.show_fewer() }</button> }</span>
-                { self.out_of_view(self.visible.end..height, self.visible.end, text.more_below(), text) }
+            <div class="diagram-foot">
+                <div class="diagram-edge">
+                    <span>if let Some(onclick) = self.collapse.clone() { <button {onclick}>{ text.show_fewer() }</button> }</span>
+                    { self.out_of_view(self.visible.end..height, self.visible.end, text.more_below(), text) }
+                </div>
+                <div>{ self.watch_hint(frame) }</div>
             </div>
-            <div>{ self.watch_hint(frame) }</div>
             <div>{ self.open_node(frame) }</div>
             <div>{ self.with_lifecycle(frame, self.card(frame, &nodes, on), on) }</div>
             { self.node_list(&nodes, text) }

@@ -114,7 +114,8 @@ fn forms(text: &str) -> impl Iterator<Item = Vec<&str>> {
 
 /// Whether a shape must stay visible.
 fn is_content(shape: &Shape) -> bool {
-    !matches!(shape, Shape::Panel(..) | Shape::Host(..) | Shape::Path(..) | Shape::Sliver(_))
+    matches!(shape, Shape::Panel("number", _))
+        || !matches!(shape, Shape::Panel(..) | Shape::Host(..) | Shape::Path(..) | Shape::Sliver(_))
 }
 
 /// Returns an item's rectangle, including the badge above a token.

@@ -72,7 +72,7 @@ fn sends_from_above(context: &Context<'_>, picture: &mut Picture, band: Rect) {
 }
 
 /// Connects all producers with all brokers through one shared wire.
-fn sends(context: &Context<'_>, picture: &mut Picture, trunk: f64) {
+pub(super) fn sends(context: &Context<'_>, picture: &mut Picture, trunk: f64) {
     let scene = context.scene;
     if scene.producers.is_empty() {
         return;

@@ -74,7 +74,8 @@ impl Cache {
                 if client.queues.contains_key(&lane.queue)
                     || client.handling(lane.queue).next().is_some()
                 {
-                    return Ok(of_classic(source, client, lane));
+                    let is_cut = consumer.unreachable.contains(&lane.queue.broker);
+                    return Ok(of_classic(source, client, lane, is_cut));
                 }
                 let task = consumer
                     .tasks
@@ -98,7 +99,7 @@ impl Cache {
     }
 }
 
-fn of_classic(source: &Source<'_>, client: &Client, lane: &Lane) -> Cache {
+fn of_classic(source: &Source<'_>, client: &Client, lane: &Lane, is_cut: bool) -> Cache {
     let text = source.inside_text();
     let queue = lane.queue;
     let cache = client.process_queue(queue);
@@ -127,6 +128,7 @@ fn of_classic(source: &Source<'_>, client: &Client, lane: &Lane) -> Cache {
     let call_status = match task {
         _ if !client.is_running() => waiting(text.frozen()),
         _ if !calls.is_empty() => progress(source, &calls),
+        _ if cache.is_none_or(|cache| cache.dropped) => quiet(text.idle()),
         Task::Suspended { until_ms } => source.countdown(Tone::Waiting, text.retry_in(), until_ms),
         Task::SendingBack => waiting(text.sending_back()),
         Task::Relock { .. } => waiting(text.needs_lock()),
@@ -146,13 +148,19 @@ fn of_classic(source: &Source<'_>, client: &Client, lane: &Lane) -> Cache {
         }
         _ if cache.is_none_or(|cache| cache.dropped) => waiting(text.dropped()),
         Some(cache) if client.locks_queues() && has_expired(cache) => waiting(text.lease_expired()),
+        Some(cache)
+            if client.locks_queues() && cache.locked && is_cut && source.cue.parts.locks =>
+        {
+            source.countdown(Tone::Waiting, text.own_lease(), cache.last_lock_ms + lease_ms)
+        }
         _ if is_orderly => {
             latest_result(source, client.id, queue, ["SUCCESS", "SUSPEND_CURRENT_QUEUE_A_MOMENT"])
         }
         _ => latest_result(source, client.id, queue, ["CONSUME_SUCCESS", "RECONSUME_LATER"]),
     };
 
-    let is_held = !calls.is_empty() || matches!(task, Task::Running { .. } | Task::SendingBack);
+    // The task of a dropped queue keeps its last state, although its thread has left.
+    let is_held = client.calls.iter().any(|call| call.queue == queue) || task == Task::SendingBack;
     Cache {
         status: pull_status(source, cache),
         messages,
@@ -345,33 +353,50 @@ fn latest_result(
     let text = source.inside_text();
     let grpc = source.world.clients[id.index()].grpc();
     let has_listener = grpc.is_none_or(|client| !matches!(client.kind, GrpcKind::Simple(_)));
+    let mut has_later_call = false;
 
-    for record in source.recent() {
-        match record.fact {
+    let mut facts = source.recent();
+    while let Some(record) = facts.next() {
+        let (msg, outcome) = match record.fact {
             Fact::MessageAcknowledged { client, queue: own, msg, .. }
                 if grpc.is_some() && (client, own) == (id, queue) =>
             {
                 return quiet(text.acknowledged(&source.name(msg).label));
             }
+            Fact::HandlingStarted { client, queue: own, .. } => {
+                has_later_call |= (client, own) == (id, queue);
+                continue;
+            }
             Fact::HandlingEnded { client, queue: own, msg, outcome, .. }
                 if has_listener && (client, own) == (id, queue) =>
             {
-                let label = source.name(msg).label;
-                let (tone, result) = match outcome {
-                    Outcome::Success => (Tone::Quiet, success),
-                    Outcome::Commit => (Tone::Quiet, "COMMIT"),
-                    Outcome::Later => (Tone::Waiting, failure),
-                    Outcome::Rollback => (Tone::Waiting, "ROLLBACK"),
-                    Outcome::Null => (Tone::Waiting, "null"),
-                    Outcome::Exception => return waiting(text.threw(&label)),
-                };
-                return Status::new(
-                    tone,
-                    [text.returned(&label, result), source.text().about(&label, result)],
-                );
+                (msg, outcome)
             }
-            _ => {}
+            _ => continue,
+        };
+
+        // A batch has one result, and one fact for each of its messages.
+        let mut of_event = facts.take_while(|other| other.event == record.event);
+        let is_batch = of_event.any(|other| matches!(other.fact, Fact::HandlingEnded { .. }));
+        let label = if is_batch { text.batch().into() } else { source.name(msg).label };
+
+        let (tone, result) = match outcome {
+            Outcome::Success => (Tone::Quiet, success),
+            Outcome::Commit => (Tone::Quiet, "COMMIT"),
+            Outcome::Later => (Tone::Waiting, failure),
+            Outcome::Rollback => (Tone::Waiting, "ROLLBACK"),
+            Outcome::Null => (Tone::Waiting, "null"),
+            Outcome::Exception => (Tone::Waiting, "Exception"),
+        };
+        let long = if outcome == Outcome::Exception {
+            text.threw(&label)
+        } else {
+            text.returned(&label, result)
+        };
+        if has_later_call {
+            return Status::new(Tone::Quiet, [text.earlier(&long), text.earlier(result)]);
         }
+        return Status::new(tone, [long, source.text().about(&label, result), result.to_owned()]);
     }
     Status::default()
 }

@@ -2,6 +2,7 @@
 
 use lockstep_sim::base::ids::{BrokerId, MessageQueue, Ms, MsgId, RecordId};
 use lockstep_sim::nodes::broker::Broker;
+use lockstep_sim::protocol::fact::BrokerStop;
 use lockstep_sim::protocol::message::Record;
 use lockstep_sim::runtime::names::{TopicUse, HALF_TOPIC, SCHEDULE_TOPIC, WHEEL_TOPIC};
 use lockstep_view::actions::ActionTarget;
@@ -51,6 +52,17 @@ pub(crate) struct LogRecord {
 pub(crate) struct PathRecord {
     pub id: RecordId,
     pub legs: [String; 2],
+    pub origin: Origin,
+}
+
+/// The side from which a record reached the log.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Origin {
+    Producer,
+    /// A retry or a dead letter.
+    Consumer,
+    /// A copy that the broker or its master made.
+    Broker,
 }
 
 /// A broker's store, with the scene that gives its messages their states.
@@ -94,6 +106,11 @@ fn is_parked(record: &Record) -> bool {
     [SCHEDULE_TOPIC, WHEEL_TOPIC, HALF_TOPIC].contains(&record.topic)
 }
 
+/// Whether a record only notes that a transaction was decided.
+fn is_decision(record: &Record) -> bool {
+    record.topic == HALF_TOPIC && record.queue > 0
+}
+
 pub(super) fn instant(at_ms: Ms) -> String {
     if (0..SHORT_RUN_MS).contains(&at_ms) {
         span(at_ms)
@@ -131,7 +148,7 @@ impl<'a> Reader<'a> {
     fn newest(&self) -> impl Iterator<Item = (RecordId, &'a Record)> + use<'a> {
         let store = &self.broker.store;
         let ids = (0..store.record_count() as u32).rev().take(SEARCHED_RECORDS).map(RecordId);
-        ids.map_while(|id| Some((id, store.record(id)?)))
+        ids.map_while(|id| Some((id, store.record(id)?))).filter(|(_, record)| !is_decision(record))
     }
 
     fn recently_delayed(&self) -> Option<MsgId> {
@@ -174,7 +191,19 @@ impl<'a> Reader<'a> {
             } else {
                 [text.written_again(&time), text.indexed_in(&queue)]
             };
-            path.push(PathRecord { id: *id, legs });
+            let topic = if is_parked(record) { record.real.0 } else { record.topic };
+            let origin = match self.source.world.shared.names.topics[topic.index()].usage {
+                _ if !path.is_empty()
+                    || self.master() != self.broker.id
+                    || self.is_released(record) =>
+                {
+                    Origin::Broker
+                }
+                TopicUse::User => Origin::Producer,
+                TopicUse::Retry(_) | TopicUse::DeadLetter(_) => Origin::Consumer,
+                _ => Origin::Broker,
+            };
+            path.push(PathRecord { id: *id, legs, origin });
         }
         path
     }
@@ -185,6 +214,8 @@ impl<'a> Reader<'a> {
         let start = store.segments().next().map_or(end, |segment| segment.first.0.into());
         let points: Vec<i64> = self.wanted.iter().map(|(id, _)| id.0.into()).chain([end]).collect();
 
+        let flushed = self.flushed().unwrap_or(u32::MAX);
+
         Excerpt::around(start..end, &points, |number| {
             let id = RecordId(number as u32);
             let record = store.record(id)?;
@@ -192,9 +223,22 @@ impl<'a> Reader<'a> {
                 chip: self.chip(id, record),
                 position: record.position,
                 address: self.source.queue_names(self.queue_of(record)),
-                note: self.note(record),
+                note: if id.0 < flushed {
+                    self.note(record)
+                } else {
+                    self.source.inside_text().not_flushed().to_owned()
+                },
             })
         })
+    }
+
+    /// Returns the number of records on disk, if the broker loses power in this run. Finding it takes
+    /// a pass over the log, so a long log has none.
+    fn flushed(&self) -> Option<u32> {
+        let furthest = self.source.furthest_world().brokers.get(self.broker.id.index())?;
+        let matters = self.broker.up && furthest.stopped == Some(BrokerStop::PowerLoss);
+        let is_short = self.broker.store.record_count() <= SEARCHED_RECORDS;
+        (matters && is_short).then(|| self.broker.flushed_records(&self.source.world.shared))
     }
 
     fn note(&self, record: &Record) -> String {
@@ -238,7 +282,7 @@ impl<'a> Reader<'a> {
         match record.topic {
             SCHEDULE_TOPIC => record.offset >= self.head(self.queue_of(record)),
             WHEEL_TOPIC => self.broker.delay.wheel.values().any(|slot| slot.contains(&id)),
-            _ => self.broker.halves.contains_key(&record.offset),
+            _ => !is_decision(record) && self.broker.halves.contains_key(&record.offset),
         }
     }
 

@@ -4,12 +4,13 @@ use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::classic::Client;
 use lockstep_sim::nodes::consumer::process::Process;
+use lockstep_sim::nodes::consumer::status::Status as ProcessStatus;
 use lockstep_sim::protocol::command::FromWhere;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::GrpcKind;
 use lockstep_view::stage::StageView;
 
-use super::{Cache, Excerpt, AWAY};
+use super::{waiting, Cache, Excerpt, AWAY};
 use crate::ui::focus_view::scene::{
     Chip, Consumer, Face, Lane, Scene, Source, Status, Tone, TROUBLED, UNUSED,
 };
@@ -91,7 +92,9 @@ impl ConsumerInside {
                 lane: index,
                 stored: stored(source, lane, process, consumer.has_ended),
                 pull: cache.filter(|cache| !cache.dropped).map(|cache| cache.next_offset),
-                renewal: client.map(|client| renewal(source, client, lane)).unwrap_or_default(),
+                renewal: client
+                    .map(|client| renewal(source, consumer, client, lane))
+                    .unwrap_or_default(),
                 cache: Cache::of(source, views, consumer, process, lane),
             }
         };
@@ -198,16 +201,28 @@ fn was_started(source: &Source<'_>, group: GroupId, queue: MessageQueue, offset:
         })
 }
 
-fn renewal(source: &Source<'_>, client: &Client, lane: &Lane) -> Status {
-    let renews =
-        client.is_running() && client.locks_queues() && client.queues.contains_key(&lane.queue);
-    if !renews || lane.holder != Some(client.id) || client.renew_at_ms < source.now_ms {
+fn renewal(source: &Source<'_>, consumer: &Consumer, client: &Client, lane: &Lane) -> Status {
+    let text = source.inside_text();
+    let is_owner = lane.lock.as_ref().is_some_and(|lock| lock.owner == Some(client.id));
+    let Some(cache) = client.process_queue(lane.queue).filter(|_| is_owner) else {
         return Status::default();
+    };
+
+    if client.status != ProcessStatus::Running
+        || cache.dropped && source.world.shared.model.renew_dropped == 0
+    {
+        return waiting(text.not_renewed());
+    }
+    if client
+        .locks_at(lane.queue.broker)
+        .is_none_or(|broker| consumer.unreachable.contains(&broker))
+    {
+        return waiting(text.cannot_renew());
     }
 
     // The bare time would read like the lease above it.
     let mut status =
-        source.countdown(Tone::Quiet, source.inside_text().renews_in(), client.renew_at_ms);
+        source.countdown(Tone::Quiet, text.renews_in(), client.renew_at_ms.max(source.now_ms));
     status.words.truncate(1);
     status
 }

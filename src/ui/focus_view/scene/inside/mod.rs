@@ -13,12 +13,12 @@ mod text;
 use std::cell::OnceCell;
 
 use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId, Party};
-use lockstep_sim::runtime::names::TopicUse;
+use lockstep_sim::runtime::names::{TopicUse, HALF_TOPIC};
 use lockstep_view::itinerary::Station;
 use lockstep_view::stage::{SlotState, StageView, TokenState};
 
 pub(crate) use cache::{Cache, Gate};
-pub(crate) use commit_log::{BrokerInside, LogRecord};
+pub(crate) use commit_log::{BrokerInside, LogRecord, Origin};
 pub(crate) use consumer::{ConsumerInside, Pool, Served};
 pub(crate) use excerpt::{Excerpt, Piece};
 pub(crate) use indexes::{Index, IndexEntry, TableRow};
@@ -107,7 +107,18 @@ impl Source<'_> {
         let text = self.inside_text();
         let name = &topic.name;
 
+        let has_others = self
+            .world
+            .shared
+            .names
+            .topics
+            .iter()
+            .any(|other| other.usage == TopicUse::User && other.name != *name);
+
         match topic.usage {
+            TopicUse::User if has_others => {
+                vec![format!("{name} q{}", queue.id).into(), name.into()]
+            }
             TopicUse::User => {
                 vec![format!("{name} q{}", queue.id).into(), format!("q{}", queue.id).into()]
             }
@@ -115,6 +126,8 @@ impl Source<'_> {
             TopicUse::DeadLetter(_) => vec![name.into(), "%DLQ%".into()],
             TopicUse::Schedule => vec![text.delay_queue(queue.id).into()],
             TopicUse::Wheel => vec![text.timer_wheel().into()],
+            TopicUse::Transaction if queue.id > 0 => vec![text.decision().into()],
+            TopicUse::Transaction if queue.topic != HALF_TOPIC => vec![name.into()],
             TopicUse::Transaction => vec![name.into(), text.half().into()],
         }
     }

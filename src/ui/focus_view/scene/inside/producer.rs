@@ -3,7 +3,7 @@
 use lockstep_sim::base::ids::{MessageQueue, MsgId, Party, ProducerId};
 use lockstep_sim::nodes::producer::{selected_index, Producer, PublishInfo};
 use lockstep_sim::protocol::command::{Selector, SendMode};
-use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::fact::{Fact, SendFailure};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_view::stage::TokenState;
 
@@ -64,7 +64,7 @@ pub(crate) struct Send {
 struct Recorded {
     msg: MsgId,
     attempt: Option<(MessageQueue, u8)>,
-    has_failed: bool,
+    failure: Option<SendFailure>,
     /// Whether the list of queues is still the one that it used.
     has_same_route: bool,
 }
@@ -197,8 +197,11 @@ fn recorded(source: &Source<'_>, id: ProducerId) -> Vec<Recorded> {
             known.attempt = known.attempt.or(attempt);
             known.has_same_route = has_same_route;
         } else if sends.len() < MAX_SENDS || source.cue.followed().any(|followed| followed == msg) {
-            let has_failed = matches!(record.fact, Fact::SendFailed { .. });
-            sends.push(Recorded { msg, attempt, has_failed, has_same_route });
+            let failure = match record.fact {
+                Fact::SendFailed { reason, .. } => Some(reason),
+                _ => None,
+            };
+            sends.push(Recorded { msg, attempt, failure, has_same_route });
         }
     }
     sends
@@ -221,8 +224,10 @@ fn send(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Send {
 
     let (face, status) = if producer.sending.iter().any(|sending| producer.is_in(sending, msg)) {
         (AWAY, waiting(text.awaiting()))
-    } else if recorded.has_failed {
-        (Face::Failed, Status::new(Tone::Alert, [text.send_failed()]))
+    } else if let Some(failure) = recorded.failure {
+        let word =
+            if failure == SendFailure::TimedOut { text.timed_out() } else { text.send_failed() };
+        (Face::Failed, Status::new(Tone::Alert, [word]))
     } else {
         (AWAY, quiet(text.answered()))
     };

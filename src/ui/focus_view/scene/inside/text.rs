@@ -122,7 +122,7 @@ impl InsideText {
     }
 
     pub(crate) fn dropped(self) -> &'static str {
-        self.0.pick("Queue dropped", "队列已被丢弃")
+        self.0.pick("Queue given up: results are discarded", "已放弃该队列：处理结果将被丢弃")
     }
 
     pub(crate) fn memory_lost(self) -> &'static str {
@@ -217,7 +217,35 @@ impl InsideText {
     }
 
     pub(crate) fn second_record(self) -> &'static str {
-        self.0.pick("second record", "第二条记录")
+        self.0.pick("new record", "新记录")
+    }
+
+    pub(crate) fn batch(self) -> &'static str {
+        self.0.pick("The batch", "整批消息")
+    }
+
+    pub(crate) fn decision(self) -> &'static str {
+        self.0.pick("op record", "操作记录")
+    }
+
+    pub(crate) fn not_flushed(self) -> &'static str {
+        self.0.pick("not on disk", "尚未刷盘")
+    }
+
+    pub(crate) fn timed_out(self) -> &'static str {
+        self.0.pick("timed out", "已超时")
+    }
+
+    pub(crate) fn no_local_offset(self) -> &'static str {
+        self.0.pick("No local offset yet", "尚无本地位点")
+    }
+
+    pub(crate) fn cannot_renew(self) -> &'static str {
+        self.0.pick("cannot renew", "无法续期")
+    }
+
+    pub(crate) fn not_renewed(self) -> &'static str {
+        self.0.pick("not renewed", "不再续期")
     }
 
     pub(crate) fn no_tag(self) -> &'static str {
@@ -344,6 +372,10 @@ impl InsideText {
         self.0.pick(format!("{label} returned {result}"), format!("{label} 返回 {result}"))
     }
 
+    pub(crate) fn earlier(self, result: &str) -> String {
+        self.0.pick(format!("Earlier: {result}"), format!("此前：{result}"))
+    }
+
     pub(crate) fn threw(self, label: &str) -> String {
         self.0.pick(format!("{label} threw an exception"), format!("{label} 抛出异常"))
     }
@@ -437,6 +469,10 @@ impl InsideText {
 
     pub(crate) fn renews_in(self) -> [&'static str; 2] {
         self.0.pick(["renews in ", ""], ["", " 后续期"])
+    }
+
+    pub(crate) fn own_lease(self) -> [&'static str; 2] {
+        self.0.pick(["Its own lease ends in ", ""], ["本地租约 ", " 后到期"])
     }
 
     pub(crate) fn retry_in(self) -> [&'static str; 2] {

@@ -16,6 +16,8 @@ const RECORD_EM: f64 = 7.6;
 /// Height of the space above and below the log, in which the path runs.
 const CHANNEL_EM: f64 = 1.8;
 const TALL_CHANNEL_EM: f64 = 4.0;
+/// The usual height of everything else. The two channels share what it leaves.
+const CONTENT_EM: f64 = 27.5;
 /// The table's part of the width, beside the queues.
 const TABLE_FRACTION: f64 = 0.46;
 
@@ -29,10 +31,9 @@ pub(super) fn place(
     let text = context.inside_text();
     let host = &inside.host;
     let is_wide = metrics.has_columns();
-    let channel_h = if metrics.is_tall() {
-        TALL_CHANNEL_EM * metrics.px
-    } else if is_wide {
-        CHANNEL_EM * metrics.px
+    let channel_h = if is_wide {
+        ((metrics.height / metrics.px - CONTENT_EM) / 2.0).clamp(CHANNEL_EM, TALL_CHANNEL_EM)
+            * metrics.px
     } else {
         metrics.gap()
     };
@@ -95,7 +96,7 @@ pub(super) fn place(
     }
 
     rest = rest.below(bottom.max(queues.y) + metrics.gap());
-    path::draw(picture, inside, [above, below], area.x, &mut rest);
+    path::draw(picture, inside, [above, below], area, &mut rest);
     if !is_wide && !inside.table.is_empty() {
         rest = rest.below(table::draw(context, picture, &inside.table, rest));
     }

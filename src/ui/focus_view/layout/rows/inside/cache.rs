@@ -1,6 +1,7 @@
 //! The consumer's side of a queue: the cache, the locks, the listener and the local offset.
 
 use lockstep_sim::base::ids::ClientId;
+use lockstep_view::stage::TokenState;
 
 use super::queue::{Bands, Lines};
 use super::sequence;
@@ -8,7 +9,7 @@ use crate::ui::focus_view::layout::{
     wire, Align, Anchor, Area as _, Context, Glyph, Picture, Shape, Style,
 };
 use crate::ui::focus_view::scene::inside::{Cache, Gate};
-use crate::ui::focus_view::scene::{Lane, Link, Tone, Words};
+use crate::ui::focus_view::scene::{Face, Lane, Link, Tone, Words};
 use crate::ui::stage::layout::Rect;
 use crate::ui::stage::svg::Path;
 
@@ -55,9 +56,19 @@ pub(super) fn draw(
     let names: Vec<Words> = if cache.is_grpc() {
         vec![text.received().into()]
     } else {
-        vec![text.cache_of(&lane.title).into(), text.cache().into()]
+        lane.names
+            .iter()
+            .map(|name| text.cache_of(&name.text).into())
+            .chain([text.cache().into()])
+            .collect()
     };
-    let class = if cache.gate == Gate::Application { "" } else { "ProcessQueue" };
+    // The number of failures above a token takes the place of the class name.
+    let has_badge = cache
+        .messages
+        .items
+        .iter()
+        .any(|(_, chip)| matches!(chip.face, Face::Token(TokenState::Retry(1..))));
+    let class = if has_badge || cache.gate == Gate::Application { "" } else { "ProcessQueue" };
     let note = heading(picture, &bands, stored, Align::Start, &names, class);
     picture.status(note, Align::Start, &cache.status);
 
@@ -203,7 +214,14 @@ fn footer(
         picture.heading(&mut line, label, "ReceiptHandle");
     }
 
-    let Some(offset) = cache.local_offset.filter(|_| context.cue.parts.offsets) else { return };
+    if cache.is_grpc() || !context.cue.parts.offsets {
+        return;
+    }
+    let Some(offset) = cache.local_offset else {
+        picture.remark(line, Align::Start, context.inside_text().no_local_offset());
+        return;
+    };
+
     picture.anchor(Anchor::LocalOffset(id, lane.queue, offset), Rect { w: 0.0, ..line });
     if let Some(timer) = &cache.commit {
         picture.timer(&mut line, timer, TIMER_FRACTION);

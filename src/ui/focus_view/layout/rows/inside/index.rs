@@ -8,17 +8,16 @@ use crate::ui::focus_view::layout::{
     strip, Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Style,
 };
 use crate::ui::focus_view::scene::inside::{Index, IndexEntry};
-use crate::ui::focus_view::scene::{Face, ShelfKind};
+use crate::ui::focus_view::scene::{Face, ShelfKind, Words};
 use crate::ui::stage::layout::Rect;
 
 /// Space beside and between the rows, in which the path runs.
 pub(super) const GUTTER: f64 = 14.0;
 /// Least width of a row in a grid of two columns.
 const ROW_EM: f64 = 24.0;
-const NAME_EM: f64 = 5.6;
+const NAME_EM: f64 = 6.4;
 const TIMED_NAME_EM: f64 = 9.2;
-/// Least and greatest width of an entry's texts.
-const MIN_TEXT_EM: f64 = 4.0;
+/// Greatest width of an entry's texts.
 const MAX_TEXT_EM: f64 = 7.0;
 
 /// Draws indexes from the top of an area, and removes their room from it.
@@ -79,15 +78,7 @@ fn row(context: &Context<'_>, picture: &mut Picture, index: &Index, card: Rect) 
     picture.status(lines, Align::Start, &index.status);
     band.take_left(metrics.gap());
 
-    let widths = index.entries.items.iter().map(|(_, entry)| text_width(metrics, entry));
-    let text_w =
-        widths.fold(MIN_TEXT_EM * metrics.px, f64::max).min(MAX_TEXT_EM * metrics.px).ceil();
-    let cells = sequence::cells(
-        metrics,
-        &index.entries,
-        band,
-        metrics.token.0 + text_w + 2.0 * metrics.gap(),
-    );
+    let cells = sequence::cells(metrics, &index.entries, band, entry_width(metrics, index, band.w));
     for (offset, own, rect) in sequence::draw_counts(picture, &cells) {
         let token = entry(context, picture, own, rect);
         let msg = own.chip.name.msg;
@@ -108,9 +99,31 @@ fn row(context: &Context<'_>, picture: &mut Picture, index: &Index, card: Rect) 
     }
 }
 
-fn text_width(metrics: Metrics, entry: &IndexEntry) -> f64 {
-    let tag = entry.tag.first().map_or(0.0, |tag| metrics.measure(Style::Note, &tag.text));
-    tag.max(metrics.measure(Style::Note, &format!("@{}", entry.position)))
+/// Returns the width of each entry. Their texts take the short form if that lets a second one fit.
+fn entry_width(metrics: Metrics, index: &Index, room: f64) -> f64 {
+    let width = |form: fn(&[Words]) -> Option<&Words>| {
+        let mut text_w: f64 = 0.0;
+        for (_, entry) in &index.entries.items {
+            text_w = text_w.max(metrics.measure(Style::Note, &format!("@{}", entry.position)));
+            text_w = text_w
+                .max(form(&entry.tag).map_or(0.0, |tag| metrics.measure(Style::Note, &tag.text)));
+        }
+        metrics.token.0 + text_w.min(MAX_TEXT_EM * metrics.px).ceil() + 2.0 * metrics.gap()
+    };
+    let long = width(<[Words]>::first);
+    let short = width(<[Words]>::last);
+
+    let shown = |w| {
+        sequence::cells(metrics, &index.entries, Rect { w: room, ..Rect::default() }, w)
+            .iter()
+            .filter(|cell| cell.item.is_some())
+            .count()
+    };
+    if shown(long) < 2 && shown(short) > shown(long) {
+        short
+    } else {
+        long
+    }
 }
 
 /// Draws an entry, and returns the place of its token.

@@ -13,7 +13,7 @@ mod table;
 mod travel;
 
 use super::sizes::SECTION_GAP;
-use super::{brokers, processed, producers};
+use super::{brokers, processed, producers, wires};
 use crate::ui::focus_view::layout::host::BUTTON_EM;
 use crate::ui::focus_view::layout::{
     Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style,
@@ -24,29 +24,31 @@ use crate::ui::stage::layout::Rect;
 
 /// A narrower diagram has only the open node at its top.
 const COLUMNS_EM: f64 = 70.0;
-/// In a narrower diagram, a lesson leaves out the neighbours that are furthest from the open node.
-const ALL_COLUMNS_EM: f64 = 80.0;
+/// In a narrower diagram, the neighbours that are furthest from the open node are left out.
+const ALL_COLUMNS_EM: f64 = 84.0;
 /// A lower diagram packs its lines tightly.
-const TALL_EM: f64 = 36.0;
+const TALL_EM: f64 = 35.0;
 
 const PRODUCERS_EM: f64 = 6.0;
 const PRODUCERS_WITH_BUTTONS_EM: f64 = 9.8;
 const BROKERS_EM: f64 = 24.0;
+const BROKERS_FRACTION: f64 = 0.45;
 const CONSUMERS_EM: f64 = 7.0;
 const PROCESSED_TOKENS: usize = 3;
-const PROCESSED_FRACTION: f64 = 0.125;
+const PROCESSED_FRACTION: f64 = 0.135;
 /// Width of the gap between two columns.
 const CHANNEL: f64 = 18.0;
 const MARGIN: f64 = 14.0;
 /// Space above an open node that fills only half of the height.
 const SHORT_MARGIN_EM: f64 = 4.5;
 
-/// The least size of a lesson's diagram that has large text and tokens.
+/// The least sizes of a lesson's diagram that have larger text and tokens than rows.
 const LARGE_AREA: (f64, f64) = (1_400.0, 560.0);
-const LARGE_TEXT_PX: f64 = 16.0;
-/// A broker needs the width for its records.
-const LARGE_BROKER_TEXT_PX: f64 = 15.0;
-const LARGE_TOKEN: (f64, f64) = (48.0, 44.0);
+const MEDIUM_AREA: (f64, f64) = (1_200.0, 380.0);
+const LARGE: (f64, (f64, f64)) = (18.0, (52.0, 48.0));
+const MEDIUM: (f64, (f64, f64)) = (16.0, (48.0, 44.0));
+/// A broker with delay queues needs the width for their entries.
+const DENSE: (f64, (f64, f64)) = (15.0, (40.0, 32.0));
 
 pub(super) fn place(context: &Context<'_>, picture: &mut Picture, inside: &Inside) {
     // This column has the same place beside every kind of node.
@@ -55,14 +57,8 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture, inside: &Insid
         .strip_width(PROCESSED_TOKENS)
         .max(PROCESSED_FRACTION * picture.metrics.width);
 
-    let is_large = picture.metrics.width >= LARGE_AREA.0 && picture.metrics.height >= LARGE_AREA.1;
-    if is_large && context.cue.live.is_none() && picture.metrics.px < LARGE_TEXT_PX {
-        if matches!(inside, Inside::Broker(_)) {
-            picture.metrics.px = LARGE_BROKER_TEXT_PX;
-        } else {
-            picture.metrics.px = LARGE_TEXT_PX;
-            picture.metrics.token = LARGE_TOKEN;
-        }
+    if context.cue.live.is_none() {
+        enlarge(&mut picture.metrics, inside);
     }
     picture.inner_path = Some(travel::path);
 
@@ -77,6 +73,30 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture, inside: &Insid
     }
 }
 
+/// Whether an open node fills only about half of the height.
+fn is_short(inside: &Inside) -> bool {
+    match inside {
+        Inside::Consumer(own) => own.queues.len() == 1,
+        Inside::Broker(own) => own.waiting.is_empty(),
+        Inside::Producer(_) => false,
+    }
+}
+
+fn enlarge(metrics: &mut Metrics, inside: &Inside) {
+    let fits = |(w, h): (f64, f64)| metrics.width >= w && metrics.height >= h;
+    let (px, token) = match inside {
+        Inside::Consumer(_) if fits(LARGE_AREA) && is_short(inside) => LARGE,
+        Inside::Broker(_) if fits(LARGE_AREA) && !is_short(inside) => DENSE,
+        _ if fits(LARGE_AREA) || fits(MEDIUM_AREA) && is_short(inside) => MEDIUM,
+        _ => return,
+    };
+
+    if px > metrics.px {
+        metrics.px = px;
+        metrics.token = token;
+    }
+}
+
 fn in_columns(
     context: &Context<'_>,
     picture: &mut Picture,
@@ -85,17 +105,12 @@ fn in_columns(
 ) -> f64 {
     let metrics = picture.metrics;
     let is_live = context.cue.live.is_some();
-    let has_all = is_live || metrics.width >= ALL_COLUMNS_EM * metrics.px;
+    let has_all = metrics.width >= ALL_COLUMNS_EM * metrics.px;
     let is_producer = matches!(inside, Inside::Producer(_));
     let mut rest = metrics.whole().inner(MARGIN, metrics.pad());
     let mut bottom: f64 = 0.0;
 
-    let is_short = match inside {
-        Inside::Consumer(own) => own.queues.len() == 1,
-        Inside::Broker(own) => own.waiting.is_empty(),
-        Inside::Producer(_) => false,
-    };
-    if is_short && metrics.is_tall() && !is_live {
+    if is_short(inside) && metrics.is_tall() && !is_live {
         rest.take_top(SHORT_MARGIN_EM * metrics.px);
     }
 
@@ -106,7 +121,10 @@ fn in_columns(
 
         let gap = rest.take_left(if is_producer { CHANNEL } else { metrics.token.0 });
         picture.forget(|anchor| matches!(anchor, Anchor::Route(..)));
-        if !is_producer {
+        if is_producer {
+            // Only the open producer has a wire.
+            picture.forget(|anchor| matches!(anchor, Anchor::Producer(_)));
+        } else {
             neighbours::send_wires(context, picture, gap);
         }
     }
@@ -122,11 +140,13 @@ fn in_columns(
     }
 
     if is_producer {
-        let column = rest.take_right(BROKERS_EM * metrics.px);
+        let column = rest.take_right((BROKERS_EM * metrics.px).min(rest.w * BROKERS_FRACTION));
         let gap = rest.take_right(metrics.token.0 + metrics.pad());
         bottom = bottom.max(open_node(context, picture, inside, rest));
         bottom = bottom.max(brokers::place(context, picture, column).bottom);
-        neighbours::send_wires(context, picture, gap);
+        picture.start_decoration();
+        picture.anchor(Anchor::Transit, Rect { h: 2.0 * metrics.two_lines(), ..gap });
+        wires::sends(context, picture, gap.centre().0);
         return bottom;
     }
     bottom.max(open_node(context, picture, inside, rest))

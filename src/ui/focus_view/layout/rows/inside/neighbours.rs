@@ -41,8 +41,7 @@ pub(super) fn send_wires(context: &Context<'_>, picture: &mut Picture, gap: Rect
     picture.anchor(Anchor::Transit, Rect { h: 2.0 * top, ..gap });
 
     for producer in &context.scene.producers {
-        let card = picture.at(&Anchor::Producer(producer.id));
-        if let Some(card) = card.filter(|card| (card.right() - gap.x).abs() < 1.0) {
+        if let Some(card) = picture.at(&Anchor::Producer(producer.id)) {
             across(context, picture, gap, card.y + top, &producer.unreachable);
         }
     }

@@ -3,7 +3,7 @@
 use super::index::GUTTER;
 use crate::ui::focus_view::layout::wire::HEAD;
 use crate::ui::focus_view::layout::{Align, Anchor, Area as _, Picture, Shape, Style};
-use crate::ui::focus_view::scene::inside::BrokerInside;
+use crate::ui::focus_view::scene::inside::{BrokerInside, Origin};
 use crate::ui::stage::layout::Rect;
 use crate::ui::stage::route::Point;
 use crate::ui::stage::svg::Path;
@@ -15,12 +15,12 @@ const OUTLET: f64 = 0.8;
 const TRACKS: [f64; 3] = [0.68, 0.44, 0.2];
 
 /// Outlines the followed records and their entries, joins them, and lists the legs at the top of
-/// `legend`. `channels` lie above and below the log, and the first leg starts at `left`.
+/// `legend`. `channels` lie above and below the log, and the first leg starts at a side of `panel`.
 pub(super) fn draw(
     picture: &mut Picture,
     inside: &BrokerInside,
     channels: [Rect; 2],
-    left: f64,
+    panel: Rect,
     legend: &mut Rect,
 ) {
     let [above, below] = channels;
@@ -41,9 +41,11 @@ pub(super) fn draw(
 
         let x = record.x + record.w * INLET;
         let y = track(2 * index);
-        let mut inbound = match previous {
-            Some(entry) => to_channel(picture, entry, OUTLET, y),
-            None => vec![(left, y)],
+        let mut inbound = match (previous, own.origin) {
+            (Some(entry), _) => to_channel(picture, entry, OUTLET, y),
+            (None, Origin::Producer) => vec![(panel.x, y)],
+            (None, Origin::Consumer) => vec![(panel.right(), y)],
+            (None, Origin::Broker) => Vec::new(),
         };
         inbound.extend([(x, y), (x, record.y)]);
         wire(picture, &inbound);
@@ -104,7 +106,7 @@ fn wire(picture: &mut Picture, points: &[Point]) {
 fn badge(picture: &mut Picture, number: usize, (x, y): Point) {
     let side = picture.metrics.line();
     let rect = Rect { x, y, w: 0.0, h: 0.0 }.centred(side, side);
-    picture.add(Shape::Panel("marker", side / 2.0), rect);
+    picture.add(Shape::Panel("number", side / 2.0), rect);
     picture.label(rect, Style::Inverse, Align::Middle, &number.to_string());
 }
 

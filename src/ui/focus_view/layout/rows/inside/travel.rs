@@ -43,6 +43,12 @@ pub(super) fn path(
             [start, cached(after, leg, client, queue)]
         }
         (Station::Producer(_), _) => [Some(after.at(&Anchor::Built(msg))?), end],
+        // The producers are not drawn.
+        (Station::Routing(_), Station::Queue { .. })
+            if start.is_none() && after.at(&Anchor::Log).is_none() =>
+        {
+            [end.map(|end| Rect { x: -end.w, ..end }), end]
+        }
         _ => return through_log(leg, start, end, before, after),
     };
 
