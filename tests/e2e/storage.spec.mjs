@@ -127,7 +127,7 @@ test.describe('tracks', () => {
     await expect(dialog.locator('.track-details')).toContainText(/Line 5: This lesson has \d steps/);
     expect(await saved(page, 'Save as file')).toBe(text);
     for (const name of ['Delete', 'Confirm deletion']) await button(dialog, name).click();
-    await expect(dialog.locator('.track-entry')).toHaveCount(3);
+    await expect(dialog.locator('.track-entry')).toHaveCount(4);
   });
 });
 

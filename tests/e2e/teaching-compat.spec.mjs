@@ -57,9 +57,9 @@ test('the built-in tracks keep their links', async ({ page }) => {
 test('a link to a track that is no longer listed opens its lessons, and stores no copy', async ({ page }) => {
   const dialog = await openTrack(page, '20-minutes');
   await expect(dialog.locator('.picker-item')).toHaveText([/^1\.1 /, /^2\.3 /, /^3\.1 /, /^5\.1 /]);
-  await expect(dialog.locator('.track-entry')).toHaveCount(4);
+  await expect(dialog.locator('.track-entry')).toHaveCount(5);
   await dialog.locator('.track-entry').first().click();
-  await expect(dialog.locator('.track-entry')).toHaveCount(3);
+  await expect(dialog.locator('.track-entry')).toHaveCount(4);
 });
 
 test('a progress file is imported', async ({ page }) => {

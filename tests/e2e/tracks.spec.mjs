@@ -40,7 +40,7 @@ test('a teacher picks, reorders and annotates lessons, and shares the track as a
   // The editor takes the focus on the next frame, which would cancel the confirmation.
   await expect(dialog.getByLabel('Track name')).toBeFocused();
   for (const name of ['Delete track', 'Confirm deletion']) await button(dialog, name).click();
-  await expect(dialog.locator('.track-entry')).toHaveCount(3);
+  await expect(dialog.locator('.track-entry')).toHaveCount(4);
   await page.goto(link.slice(0, -30));
   await expect(dialog.getByRole('alert')).toContainText('incomplete or damaged');
   await page.goto(link);
@@ -48,7 +48,7 @@ test('a teacher picks, reorders and annotates lessons, and shares the track as a
   expect((await download(page, 'Save as file')).bytes).toEqual(file.bytes);
   await upload(page, 'Open track file', 'again.track', Buffer.from(`\ufeff${String(file.bytes).replaceAll('\n', '\r\n')}`, 'utf16le'));
   await upload(page, 'Open track file', 'other.track', String(file.bytes).replace('break 15', 'break 5'));
-  await expect(dialog.locator('.track-entry')).toHaveCount(5);
+  await expect(dialog.locator('.track-entry')).toHaveCount(6);
 });
 
 test('a teacher adds a text slide and chooses the ending of a lesson', { tag: '@slow' }, async ({ page }) => {

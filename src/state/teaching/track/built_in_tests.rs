@@ -8,16 +8,17 @@ use crate::state::teaching::slides::{notes, slides_with, SlideKind};
 
 const TALKS: [&str; 2] = ["20-minute-talk", "90-minute-workshop"];
 const HANDS_ON: &str = "90-minute-hands-on";
+const INSIDE: &str = "how-it-works-inside";
 
 #[test]
 fn built_in_tracks_take_their_stated_time() {
     let minutes = BUILT_IN.map(|(_, source)| Track::parse(source).unwrap().total_minutes());
-    assert_eq!(minutes, [20, 90, 90, 210, 20, 90]);
+    assert_eq!(minutes, [20, 90, 90, 20, 210, 20, 90]);
 }
 
 #[test]
-fn the_talk_and_the_workshop_have_a_note_for_exactly_their_slides_in_both_languages() {
-    for id in TALKS {
+fn the_talks_and_the_workshop_have_a_note_for_exactly_their_slides_in_both_languages() {
+    for id in TALKS.into_iter().chain([INSIDE]) {
         for item in Track::built_in(id).unwrap().items {
             let (title, shown) =
                 (item.content.title(Locale::En), item.content.note_targets(item.ending));
@@ -62,7 +63,8 @@ fn the_hands_on_workshop_has_the_core_course_and_the_first_ten_challenges_with_n
 /// A note that points at a message or consumer would be wrong if the lesson lost it.
 #[test]
 fn notes_name_only_messages_and_consumers_of_their_lesson() {
-    for (_, item) in Track::built_in(TALKS[1]).unwrap().lessons() {
+    let tracks = [TALKS[1], INSIDE].map(|id| Track::built_in(id).unwrap());
+    for (_, item) in tracks.iter().flat_map(Track::lessons) {
         let id = item.content.result_id().unwrap();
         let source = std::fs::read_to_string(format!("www/lessons/{id}.scn")).unwrap();
         let texts = item.notes.iter().flat_map(|note| note.text.zh.iter().chain([&note.text.en]));
@@ -77,7 +79,7 @@ fn notes_name_only_messages_and_consumers_of_their_lesson() {
 /// times for the animations, the votes and the exercises.
 #[test]
 fn the_planned_time_of_each_lesson_covers_its_slides() {
-    for id in TALKS.into_iter().chain([HANDS_ON]) {
+    for id in TALKS.into_iter().chain([HANDS_ON, INSIDE]) {
         for (_, item) in Track::built_in(id).unwrap().lessons() {
             let program = program(&item.content.result_id().unwrap());
             let seconds = |kind: SlideKind| {

@@ -38,10 +38,11 @@ const SLIDES_VERSION: u32 = 2;
 const CHALLENGES_VERSION: u32 = 3;
 
 /// Ids and sources of the built-in tracks.
-const BUILT_IN: [(&str, &str); 6] = [
+const BUILT_IN: [(&str, &str); 7] = [
     ("20-minute-talk", include_str!("../../../../www/tracks/20-minute-talk.track")),
     ("90-minute-workshop", include_str!("../../../../www/tracks/90-minute-workshop.track")),
     ("90-minute-hands-on", include_str!("../../../../www/tracks/90-minute-hands-on.track")),
+    ("how-it-works-inside", include_str!("../../../../www/tracks/how-it-works-inside.track")),
     ("half-day", include_str!("../../../../www/tracks/half-day.track")),
     ("20-minutes", include_str!("../../../../www/tracks/20-minutes.track")),
     ("90-minutes", include_str!("../../../../www/tracks/90-minutes.track")),
