@@ -13,6 +13,18 @@ use lockstep_core::scenario::{load, Ask, Program};
 /// title`. Lines are only ever appended.
 const RELEASED: &str = include_str!("lessons.txt");
 
+/// Questions that are asked earlier than in a release, before the diagram shows their answer: the
+/// lesson, the released time and the current one. Each is the only question of its lesson, so stored
+/// answers and notes still refer to it.
+const MOVED_QUESTIONS: [(&str, i64, i64); 6] = [
+    ("core-01-why-order-matters", 6_200, 3_500),
+    ("core-05-consumer-offsets", 9_500, 8_500),
+    ("core-07-consumer-crash", 28_000, 26_000),
+    ("core-08-poison-message", 5_500, 4_500),
+    ("core-10-idempotence", 28_000, 23_200),
+    ("core-12-delay-levels", 7_000, 4_800),
+];
+
 fn released() -> impl Iterator<Item = [&'static str; 5]> {
     RELEASED.lines().map(|line| {
         line.splitn(5, '|').collect::<Vec<_>>().try_into().expect("a line has five columns")
@@ -92,7 +104,12 @@ fn released_beats_keep_their_order_in_the_source() {
 fn stored_answers_and_hints_keep_their_positions() {
     for [id, _, questions, hints, _] in released() {
         let lesson = lesson(id);
-        assert_starts_with(id, lesson.asks.iter().map(question), questions);
+        let questions = match MOVED_QUESTIONS.iter().find(|(moved, ..)| *moved == id) {
+            Some((_, from, to)) => questions.replace(&format!("{from}:"), &format!("{to}:")),
+            None => questions.to_owned(),
+        };
+        assert_starts_with(id, lesson.asks.iter().map(question), &questions);
+
         for (goal, count) in hints.split_whitespace().enumerate() {
             let current = lesson.goals.get(goal).map(|goal| goal.hints.len());
             assert!(current >= Some(count.parse().unwrap()), "lesson {id}, goal {goal}");

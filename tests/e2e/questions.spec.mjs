@@ -19,7 +19,7 @@ for (const [name, { viewport }] of Object.entries(WINDOWS)) {
 }
 
 test('a wrong answer is followed by the right one, and is stored by its place in the source', async ({ page }) => {
-  await openAt(page, 'core-12-delay-levels', 'b=2');
+  await openAt(page, 'core-12-delay-levels', 'b=1');
   await skipToNext(page);
   await expect(page.locator('.option').first()).toHaveAttribute('data-option', '2');
   await page.keyboard.press('2');
