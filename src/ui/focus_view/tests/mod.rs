@@ -165,6 +165,16 @@ impl Player {
         self.picture(Stop::Step(index), self.scenario.program.beats[index].at_ms)
     }
 
+    /// Like [`Self::step`], after the user has closed the step's node.
+    fn closed_step(&mut self, index: usize) -> Picture {
+        let at_ms = self.scenario.program.beats[index].at_ms;
+        let (mut scene, mut cue) = self.scene((Stop::Step(index), at_ms), Locale::En);
+        scene.inside = None;
+        cue.open = None;
+
+        Picture::of(&scene, &cue, VIEWPORTS[0], Locale::En)
+    }
+
     /// Returns the texts of the desktop picture at a time.
     fn texts(&mut self, now_ms: i64) -> Vec<String> {
         texts(&self.picture(Stop::Outcome, now_ms))

@@ -136,7 +136,7 @@ fn labels_describe_the_state_that_their_step_is_about() {
         ("core-11-invisible-time", 1, "waiting", "ready"),
     ];
     for (id, step, present, absent) in cases {
-        assert_texts(&texts(&Player::lesson(id).step(step)), &[present], &[absent]);
+        assert_texts(&texts(&Player::lesson(id).closed_step(step)), &[present], &[absent]);
     }
 }
 

@@ -175,7 +175,7 @@ fn the_causes_that_captions_name_are_drawn() {
         ("11-3-failed-but-delivered", 2, &["no response yet"]),
     ];
     for (id, step, wanted) in cases {
-        assert_texts(&texts(&Player::lesson(id).step(step - 1)), wanted, &[]);
+        assert_texts(&texts(&Player::lesson(id).closed_step(step - 1)), wanted, &[]);
     }
     assert_texts(&Player::lesson("core-09-dead-letters").texts(8_500), &["Retry 2 of 2"], &[]);
 }
