@@ -31,7 +31,10 @@ pub(in crate::app) fn is_live_linked() -> bool {
 
 /// Returns the screen that the link or the embed names.
 fn linked() -> Option<Screen> {
-    Screen::of_name(&linked_view()?).or(is_live_linked().then_some(Screen::Focus))
+    let needs_focus_view = is_live_linked() || Link::written().contains("&inside=");
+    linked_view()
+        .and_then(|name| Screen::of_name(&name))
+        .or(needs_focus_view.then_some(Screen::Focus))
 }
 
 fn remembered(key: &str) -> Option<Screen> {
