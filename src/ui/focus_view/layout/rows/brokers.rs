@@ -77,6 +77,15 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture, mut column: Re
     for section in &sections {
         let mut zone = area.take_top(height(section));
         area.take_top(SECTION_GAP);
+
+        // The frame of an outage does not include the slaves.
+        if section.host.is_some_and(|host| !host.is_up) {
+            let slaves = section.lines.iter().filter(|line| matches!(line, Line::Slave(_)));
+            let slaves_h: f64 = slaves.map(line_height).sum();
+            if slaves_h > 0.0 {
+                zone.take_bottom(slaves_h + SECTION_GAP / 2.0);
+            }
+        }
         header(context, picture, section, &mut zone);
 
         for line in &section.lines {
