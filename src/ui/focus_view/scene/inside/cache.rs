@@ -10,7 +10,7 @@ use lockstep_sim::protocol::fact::{Fact, PullPause};
 use lockstep_sim::protocol::pop::GrpcKind;
 use lockstep_sim::protocol::pop_packet::Act;
 use lockstep_view::itinerary::Station;
-use lockstep_view::stage::{StageView, TokenState};
+use lockstep_view::stage::{SlotState, StageView, TokenState};
 
 use super::{quiet, waiting, Excerpt, Timer, AWAY, BLOCKED, READY};
 use crate::ui::focus_view::scene::{Chip, Consumer, Face, Lane, Source, Status, Tone};
@@ -114,12 +114,18 @@ fn of_classic(source: &Source<'_>, client: &Client, lane: &Lane, is_cut: bool) -
     let cached: Vec<_> =
         cache.iter().flat_map(|cache| cache.taken().iter().chain(cache.waiting())).collect();
     let ids: Vec<MsgId> = cached.iter().map(|cached| cached.msg).collect();
+    let starting =
+        client.calls.iter().filter(|call| call.queue == queue).map(|call| call.batch.len());
+    let taken = cache.map_or(0, |cache| cache.taken().len()).saturating_sub(starting.sum());
+    let auto_commit = source.world.shared.group(client.group).auto_commit;
     let messages = tokens(source, &ids, |index| {
         let msg = ids[index];
         let is_taken = calls.iter().any(|call| call.0 == msg)
             || source.is_leaving(msg, |from| matches!(from, Station::Queue { .. }));
         match source.stored_face(lane, cached[index].offset, msg) {
             _ if is_taken => AWAY,
+            // Without autoCommit, a processed message stays among the taken ones.
+            _ if index < taken && !auto_commit => Face::Slot(SlotState::Done),
             face @ Face::Token(_) => face,
             _ => READY,
         }

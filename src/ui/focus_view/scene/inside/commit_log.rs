@@ -185,7 +185,7 @@ impl<'a> Reader<'a> {
             let time = instant(record.store_ms);
             let queue = self.source.queue_names(self.queue_of(record)).swap_remove(0).text;
             let legs = if record.topic == SCHEDULE_TOPIC || record.topic == WHEEL_TOPIC {
-                [text.stored_for(&time, &queue), text.indexed_with_due().to_owned()]
+                [text.stored_at(&time), text.indexed_with_due().to_owned()]
             } else if path.is_empty() {
                 [text.stored_at(&time), text.indexed_in(&queue)]
             } else {

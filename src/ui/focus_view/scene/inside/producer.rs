@@ -10,7 +10,7 @@ use lockstep_view::stage::TokenState;
 use super::{quiet, waiting, Excerpt, Timer, AWAY};
 use crate::ui::focus_view::scene::{Chip, Face, Source, Status, Tone, Words};
 
-/// Most sends that are listed, apart from those of the messages that the cue follows.
+/// Most sends that are listed.
 const MAX_SENDS: usize = 4;
 /// Most threads that are drawn until the user opens the count of the others.
 const MAX_THREADS: usize = 4;
@@ -203,6 +203,13 @@ fn recorded(source: &Source<'_>, id: ProducerId) -> Vec<Recorded> {
             };
             sends.push(Recorded { msg, attempt, failure, has_same_route });
         }
+    }
+
+    // The oldest of the others make room for the followed sends.
+    while sends.len() > MAX_SENDS {
+        let is_other = |send: &Recorded| source.cue.followed().all(|msg| msg != send.msg);
+        let Some(oldest) = sends.iter().rposition(is_other) else { break };
+        sends.remove(oldest);
     }
     sends
 }

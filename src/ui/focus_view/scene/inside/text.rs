@@ -418,11 +418,7 @@ impl InsideText {
     }
 
     pub(crate) fn stored_at(self, time: &str) -> String {
-        self.0.pick(format!("Appended at {time}"), format!("{time} 追加写入"))
-    }
-
-    pub(crate) fn stored_for(self, time: &str, queue: &str) -> String {
-        self.0.pick(format!("Stored at {time} for {queue}"), format!("{time} 写入，目标为{queue}"))
+        self.0.pick(format!("Stored at {time}"), format!("{time} 追加写入"))
     }
 
     pub(crate) fn written_again(self, time: &str) -> String {

@@ -74,7 +74,6 @@ fn a_message_is_pulled_processed_and_committed_in_separate_legs() {
     let is_complete = matches!(
         stations[..],
         [
-            Station::Routing(_),
             Station::Queue { .. },
             Station::Cache { .. },
             Station::Consumer { .. },

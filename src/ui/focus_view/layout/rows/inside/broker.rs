@@ -84,7 +84,8 @@ pub(super) fn place(
         section(picture, &mut queues, text.real_queues(), "ConsumeQueue", "");
     }
     index::grid(context, picture, &inside.queues, &mut queues);
-    if is_wide {
+    let has_room = metrics.height - queues.y > 2.0 * metrics.title() + metrics.px;
+    if is_wide && has_room {
         section(picture, &mut queues, text.real_queues(), "ConsumeQueue", text.queues_legend());
     }
     if inside.hidden > 0 {

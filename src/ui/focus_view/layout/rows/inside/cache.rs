@@ -140,8 +140,15 @@ fn draw_gate(
         Gate::Unordered | Gate::Application => (text.order(), "", None, text.no_lock()),
     };
 
-    let note =
-        heading(picture, bands, column.inner(2.0, 0.0), Align::Middle, &[name.into()], class);
+    let short = if name == text.local_lock() { text.lock() } else { name };
+    let note = heading(
+        picture,
+        bands,
+        column.inner(2.0, 0.0),
+        Align::Middle,
+        &[name.into(), short.into()],
+        class,
+    );
     picture.label(note, Style::Note, Align::Middle, state);
 
     if let Some(glyph) = glyph {

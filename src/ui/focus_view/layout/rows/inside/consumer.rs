@@ -241,12 +241,12 @@ fn one_above_the_other(
     }
 
     let gap = area.take_top(CHANNEL - metrics.gap());
+    let wire_x = gap.right() - metrics.control();
     if rows.iter().any(|row| row.is_cut) {
-        picture.cut((gap.centre().0, gap.bottom() - CHANNEL / 2.0));
+        picture.cut((wire_x, gap.bottom() - CHANNEL / 2.0));
     } else if rows.iter().any(|row| row.link() == Link::Idle) {
-        picture
-            .path("wire", Path::at(gap.centre().0, gap.bottom() - CHANNEL).v(gap.bottom() - 2.0));
-        picture.arrow(Link::Idle, (gap.centre().0, gap.bottom()), true);
+        picture.path("wire", Path::at(wire_x, gap.bottom() - CHANNEL).v(gap.bottom() - 2.0));
+        picture.arrow(Link::Idle, (wire_x, gap.bottom()), true);
     }
 
     let panel = start_panel(context, picture, inside, area);

@@ -247,11 +247,10 @@ pub(super) fn lock_in_line(
         line.take_left(side).centred(side, side),
     );
 
-    for (style, status) in
-        [(Style::Strong, &lock.note), (Style::Note, &lock.left), (Style::Note, &served.renewal)]
-    {
+    for (style, status) in [(Style::Strong, &lock.note), (Style::Note, &lock.left)] {
         line.take_left(metrics.pad());
         let used = picture.optional_text(line, style, Align::Start, &status.words);
         line.take_left(used);
     }
+    picture.status(line, Align::End, &served.renewal);
 }
