@@ -92,7 +92,7 @@ fn a_missing_message_stands_at_its_place_without_an_ordinal() {
         let (scene, _) = player.scene((Stop::Step(step), at_ms), Locale::En);
         let labels: Vec<&str> = scene.rows[0].strip.chips.iter().map(|c| &*c.name.label).collect();
         assert_eq!(labels, order);
-        assert_texts(&texts(&player.step(step)), &[status, "missing", "1st"], &["yet"]);
+        assert_texts(&texts(&player.closed_step(step)), &[status, "missing", "1st"], &["yet"]);
     }
 }
 
