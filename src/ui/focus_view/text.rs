@@ -70,6 +70,14 @@ impl DiagramText {
         self.0.pick("crashed", "已宕机")
     }
 
+    /// Longest form first.
+    pub(crate) fn unfinished(self) -> [&'static str; 2] {
+        self.0.pick(
+            ["Acknowledged, not finished", "Not finished"],
+            ["已确认，但未处理完", "未处理完"],
+        )
+    }
+
     pub(crate) fn stop(self) -> &'static str {
         self.0.pick("Stop", "停止")
     }

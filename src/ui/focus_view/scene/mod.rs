@@ -143,6 +143,7 @@ impl Scene {
             lanes,
             consumers,
         };
+        rows::mark_unfinished(source, &groups, &mut scene.rows);
         scene.inside = inside::Inside::of(source, &views, &scene);
         scene
     }

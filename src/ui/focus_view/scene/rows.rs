@@ -3,6 +3,7 @@
 use lockstep_analysis::processed::{self, Entry, Mark};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MsgId};
+use lockstep_view::pool::pools;
 use lockstep_view::stage::{
     hue, LaneView, Named, SlotState, SlotView, StageView, StallCause, TokenLocation, TokenView,
 };
@@ -334,5 +335,21 @@ fn status(
             Status::new(Tone::Good, [text.processed_in_order(len), text.in_order().to_owned()])
         }
         _ => Status::new(Tone::Quiet, [text.processed_count(len)]),
+    }
+}
+
+/// Withdraws the good verdict of a row whose messages were acknowledged before their work was done.
+pub(super) fn mark_unfinished(source: &Source<'_>, groups: &[GroupId], rows: &mut [Row]) {
+    for group in groups {
+        let pools = pools(source.session.facts(), source.world, *group, source.now_ms);
+        for work in pools.iter().flat_map(|pool| &pool.tasks) {
+            let own = rows
+                .iter_mut()
+                .find(|row| row.group == *group && row.strip.position(work.name.msg).is_some());
+            if let Some(row) = own.filter(|row| row.status.tone == Tone::Good) {
+                let tone = if work.stopped_ms.is_some() { Tone::Alert } else { Tone::Waiting };
+                row.status = Status::new(tone, source.diagram_text().unfinished());
+            }
+        }
     }
 }

@@ -148,3 +148,9 @@ fn a_long_run_of_missing_messages_is_drawn_without_a_hole() {
     let labels: Vec<String> = gaps.map(|chip| chip.name.label.to_string()).collect();
     assert_eq!(labels, (11..=20).map(|number| format!("A{number}")).collect::<Vec<_>>());
 }
+
+#[test]
+fn work_that_a_crash_interrupted_is_not_called_in_order() {
+    let texts = Player::lesson("03-5-answers-early").texts(5_000);
+    assert_texts(&texts, &["Acknowledged, not finished"], &["2 in order"]);
+}
