@@ -152,7 +152,6 @@ fn highlight_send(context: &Context<'_>, picture: &mut Picture, trunk: f64) {
 fn deliveries(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
     let metrics = picture.metrics;
     let channel = columns.brokers.right();
-    let tracks = if metrics.is_vertical { 1 } else { TRACKS };
 
     let inlets: Vec<_> = picture
         .anchors()
@@ -175,8 +174,18 @@ fn deliveries(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
             start = (text.right() + metrics.gap()).min(channel);
         }
 
-        let x = channel + TRACK_GAP * (1 + usize::from(queue.id) % tracks) as f64;
-        elbow(picture, link, (start, row.middle()), x, (inlet.x, inlet.middle()));
+        let x = channel + TRACK_GAP * (1 + usize::from(queue.id) % TRACKS) as f64;
+        let rise = inlet.middle() - row.middle();
+        if metrics.is_vertical && rise.abs() > 1.0 {
+            // A phone has room for one track only, on which the wires would merge.
+            picture.path(
+                class(link),
+                Path::at(start, row.middle()).h(channel).l(inlet.x - channel, rise),
+            );
+        } else {
+            let x = x.min(inlet.x - HEAD);
+            elbow(picture, link, (start, row.middle()), x, (inlet.x, inlet.middle()));
+        }
         if is_cut {
             picture.cut(((channel + columns.consumers.x) / 2.0, inlet.middle()));
         }
