@@ -162,7 +162,9 @@ impl Builder<'_> {
                 let with_name = [stage.joined(&name, &kind), name];
                 let with_name =
                     with_name.into_iter().filter(|_| view.groups.len() > 1 && source.shows_all());
-                return Status::new(Tone::Quiet, with_name.chain([kind.clone()]));
+                let client_id = id.and_then(|id| source.world.shared.names.fixed_client_id(id));
+                let client_id = client_id.map(|own| format!("ID {own}")).into_iter();
+                return Status::new(Tone::Quiet, client_id.chain(with_name).chain([kind.clone()]));
             }
         };
         Status::new(tone, [words])
