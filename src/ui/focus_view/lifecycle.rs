@@ -89,8 +89,12 @@ pub(super) fn LifecycleStrip(Props { frame, msg, group, on }: &Props) -> Html {
 
         let name = name(*state, frame.locale);
         let onclick = visit.map(|visit| {
+            // A state that outlasts its millisecond is shown with everything that happened in it.
+            let is_passing =
+                seen.iter().rfind(|other| other.from_ms == visit.from_ms) != Some(&visit);
+            let event = visit.event.filter(|_| is_passing);
             on.reform(move |_: MouseEvent| {
-                visit.event.map_or(Msg::SeekTime(visit.from_ms), Msg::SeekEvent)
+                event.map_or(Msg::SeekTime(visit.from_ms), Msg::SeekEvent)
             })
         });
         Some(html! {

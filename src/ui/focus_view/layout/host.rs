@@ -38,6 +38,16 @@ impl Context<'_> {
 
     /// Draws a host's name and status, and places its button. Returns the room that is left.
     pub(super) fn host_line(&self, picture: &mut Picture, host: &Host, rect: Rect) -> Rect {
+        self.titled_host_line(picture, host, &host.name, rect)
+    }
+
+    pub(super) fn titled_host_line(
+        &self,
+        picture: &mut Picture,
+        host: &Host,
+        title: &str,
+        rect: Rect,
+    ) -> Rect {
         let metrics = picture.metrics;
         picture.start_decoration();
         picture.add(Shape::Host(host.id, "host-line"), rect);
@@ -52,11 +62,13 @@ impl Context<'_> {
         }
 
         line = line.inner(metrics.gap(), 0.0);
-        picture.lead(&mut line, Style::Title, &host.name);
+        picture.lead(&mut line, Style::Title, title);
 
         // In rows, the broker that receives a send says how its queue was selected.
         let path = self.scene.send_path.as_ref().filter(|path| {
-            let has_room = metrics.detail != Detail::Tiles && !metrics.is_vertical;
+            let has_room = metrics.detail != Detail::Tiles
+                && !metrics.is_vertical
+                && self.scene.inside.is_none();
             has_room && host.is_up && host.id == ActionTarget::Broker(path.queue.broker)
         });
         let used = match path {

@@ -62,9 +62,13 @@ fn outage(source: &Source<'_>, lanes: &[Lane], id: BrokerId) -> Status {
     Status::new(Tone::Alert, long.into_iter().chain([stage.down().to_owned()]))
 }
 
-/// Returns the proxies that the drawn clients use. A lesson has them only if one fails.
+/// Returns the proxies that the drawn clients use. A lesson has them only if one fails, or beside an
+/// open node.
 pub(super) fn proxies(source: &Source<'_>, views: &[StageView]) -> Vec<Host> {
-    if source.cue.is_lesson && !source.outline.has_proxy_outage {
+    if source.cue.is_lesson
+        && !source.outline.has_proxy_outage
+        && source.cue.open_node(source.world).is_none()
+    {
         return Vec::new();
     }
 

@@ -6,7 +6,7 @@ use crate::ui::focus_view::layout::panel::verdict;
 use crate::ui::focus_view::layout::{
     strip, Align, Anchor, Area as _, Context, Metrics, Picture, Style,
 };
-use crate::ui::focus_view::scene::{row_limit, Tone, Words};
+use crate::ui::focus_view::scene::{row_limit, Status, Tone, Words};
 use crate::ui::stage::layout::Rect;
 
 /// Width of the title and the verdict where they are beside the tokens.
@@ -133,9 +133,17 @@ fn card(context: &Context<'_>, picture: &mut Picture, index: usize, mut rect: Re
     } else {
         let mut line = band.take_top(metrics.title()).inner(metrics.inset(), 0.0);
         line.y += 2.0;
+        // In the narrow column beside an open node, the sign alone says that all is well.
+        let is_brief = row.status.tone == Tone::Good
+            && context.scene.inside.is_some()
+            && metrics.measure(Style::Strong, &row.title) + verdict_w > line.w;
+        let sign = Status { words: Vec::new(), tone: Tone::Good };
+        let (status, verdict_w) =
+            if is_brief { (&sign, metrics.title()) } else { (&row.status, verdict_w) };
+
         let room = Rect { w: (line.w - verdict_w).max(line.w / 3.0), ..line };
         line.take_left(picture.text(room, Style::Strong, Align::Start, &titles) + metrics.gap());
-        verdict(picture, line, &row.status, false);
+        verdict(picture, line, status, false);
     }
 
     let cells = strip::window(picture, &row.strip, band, strip::ONE_LINE);

@@ -63,7 +63,9 @@ impl Cache {
         lane: &Lane,
     ) -> Result<Self, Status> {
         let text = source.inside_text();
-        if consumer.has_ended {
+        let had_queue =
+            process.classic().is_none_or(|client| client.queues.contains_key(&lane.queue));
+        if consumer.has_ended && (had_queue || consumer.holds(lane)) {
             return Err(quiet(text.memory_lost()));
         }
 

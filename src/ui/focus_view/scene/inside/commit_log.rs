@@ -7,7 +7,7 @@ use lockstep_sim::protocol::message::Record;
 use lockstep_sim::runtime::names::{TopicUse, HALF_TOPIC, SCHEDULE_TOPIC, WHEEL_TOPIC};
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::itinerary::Station;
-use lockstep_view::stage::TokenState;
+use lockstep_view::stage::{SlotState, TokenState};
 
 use super::{Excerpt, Index, TableRow, AWAY, READY, SCHEDULED};
 use crate::i18n::{clock, span};
@@ -266,10 +266,14 @@ impl<'a> Reader<'a> {
             if self.is_waiting(id, record) && !is_leaving {
                 SCHEDULED
             } else {
-                AWAY
+                Face::Slot(SlotState::Done)
             }
         } else if let Some(lane) = self.scene.lanes.iter().find(|lane| lane.queue == queue) {
-            source.stored_face(lane, record.offset, record.msg)
+            match source.stored_face(lane, record.offset, record.msg) {
+                // A record stays in the log while a consumer has its message.
+                AWAY => Face::Token(TokenState::Held),
+                face => face,
+            }
         } else if source.world.shared.names.dead_letters_of(record.topic).is_some() {
             Face::Token(TokenState::Dead)
         } else {

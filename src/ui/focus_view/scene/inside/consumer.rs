@@ -161,10 +161,18 @@ fn stored(source: &Source<'_>, lane: &Lane, process: &Process, has_ended: bool) 
         points.extend(cache.map(|cache| cache.next_offset));
     }
 
+    // The queue may belong to another member of the group.
+    let members = source.world.clients.iter().filter_map(Process::classic).filter(|member| {
+        let shares_offsets = member.group == process.group() && !member.broadcasts();
+        (shares_offsets || member.id == process.id())
+            && !matches!(member.status, ProcessStatus::Ended(_))
+    });
+    let caches: Vec<_> = members.filter_map(|member| member.process_queue(queue)).collect();
+
     Excerpt::around(min..max, &points, |offset| {
         let msg = store.at(queue, offset)?.msg;
         let face = match source.stored_face(lane, offset, msg) {
-            Face::Token(_) if cache.is_some_and(|cache| cache.contains(offset)) => AWAY,
+            Face::Token(_) if caches.iter().any(|cache| cache.contains(offset)) => AWAY,
             face => face,
         };
         let would_repeat = restart.is_some_and(|restart| offset >= restart)

@@ -62,7 +62,7 @@ impl InsideText {
     }
 
     pub(crate) fn order(self) -> &'static str {
-        self.0.pick("Order", "顺序")
+        self.0.pick("Ordering", "顺序")
     }
 
     pub(crate) fn listener(self) -> &'static str {
@@ -162,7 +162,7 @@ impl InsideText {
     }
 
     pub(crate) fn position_legend(self) -> &'static str {
-        self.0.pick("@ = byte", "@ 字节位置")
+        self.0.pick("@ position", "@ 字节位置")
     }
 
     pub(crate) fn delay_queues(self) -> &'static str {
@@ -171,8 +171,8 @@ impl InsideText {
 
     pub(crate) fn delay_legend(self) -> &'static str {
         self.0.pick(
-            "The tag field holds the due time. The timer checks only the head.",
-            "标签字段存放到期时间，定时任务只检查队头。",
+            "Queue = level - 1. The tag field holds the due time.",
+            "队列 ID = 级别 - 1。标签字段存放到期时间。",
         )
     }
 
@@ -273,7 +273,7 @@ impl InsideText {
     }
 
     pub(crate) fn indexed_with_due(self) -> &'static str {
-        self.0.pick("Indexed with its due time", "连同到期时间写入索引")
+        self.0.pick("Due time indexed", "连同到期时间写入索引")
     }
 
     pub(crate) fn sends(self) -> &'static str {

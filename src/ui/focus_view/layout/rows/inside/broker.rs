@@ -7,7 +7,6 @@ use crate::ui::focus_view::layout::{
     strip, Align, Anchor, Area as _, Context, Picture, Shape, Style,
 };
 use crate::ui::focus_view::scene::inside::{BrokerInside, LogRecord};
-use crate::ui::focus_view::scene::Host;
 use crate::ui::stage::layout::Rect;
 
 /// Width of the commit log's name beside it, and of a record.
@@ -43,7 +42,7 @@ pub(super) fn place(
     let mut rest = area;
     let mut title = rest.take_top(metrics.open_title());
     picture.anchor(Anchor::Close, picture.button_place(&mut title));
-    context.host_line(picture, &Host { name: text.inside(&host.name), ..host.clone() }, title);
+    context.titled_host_line(picture, host, &text.inside(&host.name), title);
     rest = rest.inner(if is_wide { index::GUTTER } else { metrics.gap() }, 0.0);
 
     if !inside.waiting.is_empty() {

@@ -77,11 +77,17 @@ pub(super) fn place(
         has_footer: parts.offsets || is_grpc,
     };
 
-    let (panel, others) = if metrics.has_columns() {
+    let (panel, bottom) = if metrics.has_columns() {
         side_by_side(context, picture, inside, &rows, lines, area)
     } else {
         let panel = one_above_the_other(context, picture, inside, &rows, lines, area);
-        (panel, area.below(panel.bottom()))
+        let bottom = neighbours::consumers_below(
+            context,
+            picture,
+            area.below(panel.bottom()),
+            Some(inside.index),
+        );
+        (panel, neighbours::rest_of_brokers(context, picture, area.below(bottom + SECTION_GAP)))
     };
 
     for id in &consumer.ids {
@@ -91,10 +97,10 @@ pub(super) fn place(
         picture.anchor(Anchor::Cache(inside.id, *broker), panel);
     }
     picture.anchor(Anchor::Open, panel);
-    neighbours::consumers_below(context, picture, others, Some(inside.index))
+    bottom
 }
 
-/// Returns the consumer's panel, and the area below it.
+/// Returns the consumer's panel, and the lower edge of both sides.
 fn side_by_side(
     context: &Context<'_>,
     picture: &mut Picture,
@@ -102,7 +108,7 @@ fn side_by_side(
     rows: &[Row<'_>],
     lines: Lines,
     area: Rect,
-) -> (Rect, Rect) {
+) -> (Rect, f64) {
     let metrics = picture.metrics;
     let lock_w = if rows.iter().any(|row| row.lock.is_some()) { LOCK_EM * metrics.px } else { 0.0 };
     let pitch = lines.height(metrics) + SECTION_GAP;
@@ -154,7 +160,7 @@ fn side_by_side(
     }
 
     let top = (left.y - SECTION_GAP).max(right.y + metrics.open_title());
-    let mut bottom = end_of_panel(context, picture, inside, right.below(top));
+    let bottom = end_of_panel(context, picture, inside, right.below(top));
     let panel = panel.end_at(picture, bottom);
 
     let mut stored = rows.iter().flat_map(|row| &row.served.stored.items);
@@ -164,9 +170,12 @@ fn side_by_side(
             Align::Start,
             context.inside_text().repeat_legend(),
         );
-        bottom = bottom.max(left.y);
     }
-    (panel, right.below(bottom))
+
+    let left_bottom = neighbours::rest_of_brokers(context, picture, left);
+    let right_bottom =
+        neighbours::consumers_below(context, picture, right.below(bottom), Some(inside.index));
+    (panel, left_bottom.max(right_bottom))
 }
 
 /// Draws the way of the next commit, while the broker's offset differs from the consumer's.

@@ -3,6 +3,7 @@
 use lockstep_sim::base::ids::BrokerId;
 
 use super::SECTION_GAP;
+use crate::ui::focus_view::layout::rows::shelf;
 use crate::ui::focus_view::layout::{wire, Align, Anchor, Area as _, Context, Picture, Style};
 use crate::ui::focus_view::scene::inside::Inside;
 use crate::ui::focus_view::scene::{Consumer, Link, Sign, Status, Task, Tone};
@@ -142,4 +143,29 @@ pub(super) fn consumers_below(
         }
     }
     area.y
+}
+
+/// Lists the proxies, and the messages that wait outside the queues. Returns the lower edge.
+pub(super) fn rest_of_brokers(context: &Context<'_>, picture: &mut Picture, mut area: Rect) -> f64 {
+    let scene = context.scene;
+    let metrics = picture.metrics;
+
+    for proxy in &scene.proxies {
+        let line = area.take_top(context.host_height(metrics));
+        area.take_top(SECTION_GAP);
+        context.host_panel(picture, proxy, line);
+        context.host_line(picture, proxy, line);
+    }
+
+    let delayed = scene.shelves.iter().filter(|_| context.cue.parts.delay_levels);
+    for own in delayed.chain(&scene.dead_letters).filter(|own| own.strip.len > 0) {
+        shelf::draw(
+            context,
+            picture,
+            own,
+            area.take_top(metrics.two_lines().max(metrics.token.1 + metrics.pad())),
+        );
+        area.take_top(SECTION_GAP);
+    }
+    area.y - SECTION_GAP
 }

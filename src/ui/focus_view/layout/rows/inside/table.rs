@@ -76,13 +76,16 @@ fn cell(
     row: &TableRow,
     mut rect: Rect,
 ) {
+    if matches!(column, Column::Lock) && picture.at(&Anchor::Lock(row.queue)).is_none() {
+        picture.anchor(Anchor::Lock(row.queue), rect);
+    }
+
     let none = context.inside_text().no_lock();
     let words = match (column, &row.lock, row.committed) {
         (Column::Group, ..) => vec![row.group.as_str().into()],
         (Column::Queue, ..) => row.names.clone(),
         (Column::Filter, ..) => vec![row.filter.as_str().into()],
         (Column::Lock, Some((owner, left)), _) => {
-            picture.anchor(Anchor::Lock(row.queue), rect);
             picture.lead(&mut rect, Style::Strong, owner);
             left.words.clone()
         }
