@@ -37,6 +37,9 @@ const FRAME_CASES = [
   { name: '20 messages a second', address: link(STARTER + PLAYS['20 messages a second'](600), 6_000, 'playground') },
   { name: '16 queues, playground', address: link(BUSY_QUEUES, 45_000, 'playground') },
   { name: '16 queues, workbench', address: link(BUSY_QUEUES, 45_000, 'workbench') },
+  { name: 'inside a consumer', address: `${link(BUSY_QUEUES, 45_000, 'playground')}&inside=c1` },
+  { name: 'inside, 840 records', address: `${link(BUSY_QUEUES, 45_000, 'playground')}&inside=broker` },
+  { name: 'inside, 8,400 records', address: `${link(BUSY_QUEUES, 423_000, 'playground')}&inside=broker` },
 ];
 
 const report = (name, text) => console.log(`${name.padEnd(26)} ${text}`);
