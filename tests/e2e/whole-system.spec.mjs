@@ -125,3 +125,15 @@ for (const screen of ['desktop', 'laptop', 'phone']) {
     });
   }
 }
+
+test('a click selects its message although the diagram changes while the button is down', async ({ page }) => {
+  await open(page, shop(4));
+  const token = page.locator('.scene .tok', { hasText: 'B1' }).last();
+  await token.hover();
+  await page.mouse.down();
+
+  await button(page, 'Crash c3').evaluate((crash) => crash.click());
+  await expect(button(page, 'Restart c3')).toBeVisible();
+  await page.mouse.up();
+  await expect(page.locator('.details h2')).toContainText('B1');
+});

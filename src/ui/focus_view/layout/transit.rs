@@ -1,6 +1,7 @@
 //! Messages between their producer and the broker.
 
 use lockstep_sim::base::ids::ProducerId;
+use lockstep_sim::world::subject::Subject;
 
 use super::boxes::Area as _;
 use super::picture::{Anchor, Picture, Shape};
@@ -37,7 +38,9 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
         let Some(rect) = nearby.find(is_free) else { continue };
         taken.push(rect);
         picture.remove_below(rect, |shape| matches!(shape, Shape::Letter(..) | Shape::Text(..)));
+        picture.subject = Some(Subject::Message(chip.name.msg));
         picture.add(Shape::Sending(chip.clone()), rect);
+        picture.subject = None;
         picture.anchor(Anchor::Sending(chip.name.msg), rect);
     }
 }
