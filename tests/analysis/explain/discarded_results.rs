@@ -64,6 +64,9 @@ fn call_in_a_reallocated_queue_reports_the_new_owner_and_release_time() {
         (JOINS.to_owned(), 7_000, 14_000),
         (format!("model 4.9\n{JOINS}"), 7_000, 14_000),
         (format!("model 5.1\n{JOINS}"), 7_000, 14_000),
+        // The rebalance still waits for the listener, and the next one follows the end of that wait.
+        (JOINS.to_owned(), 5_200, 14_000),
+        (format!("model 4.9\n{JOINS}"), 5_700, 14_000),
         // The wait ends at most 20 s after the last renewal.
         (JOINS.replace("takes 10s", "takes 45s"), 20_000, 49_000),
     ] {

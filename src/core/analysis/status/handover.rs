@@ -55,15 +55,19 @@ pub(crate) fn predicted_release_ms(
     last(run, client.id, queue).filter(|_| entry.dropped && client.status == Status::Running)?;
     let (now_ms, model) = (run.now_ms(), &run.world.shared.model);
     let call_ms = call_ms(client, (queue, entry)).map_or(now_ms, |end_ms| end_ms.max(now_ms));
-    if client.round.waits_until_ms(queue).is_some_and(|until_ms| call_ms < until_ms) {
+    let wait_end_ms = client.round.waits_until_ms(queue);
+    if wait_end_ms.is_some_and(|until_ms| call_ms < until_ms) {
         return Some(call_ms);
     }
     let own = ownership::allocated(run.world, client.group, queue) == Some(client.id);
     let idle_ms = entry.last_pull_ms + model.pull_max_idle_time_ms;
     let pause_ms = client.round.pause_ms(model).max(1);
     let running = client.round.running;
-    let mut round_ms =
-        if running { now_ms } else { client.round.due_ms.filter(|_| !client.suspended)? };
+    let mut round_ms = if running {
+        wait_end_ms.unwrap_or(now_ms)
+    } else {
+        client.round.due_ms.filter(|_| !client.suspended)?
+    };
     if own && round_ms <= idle_ms {
         round_ms += (idle_ms - round_ms) / pause_ms * pause_ms + pause_ms;
     } else if running {
