@@ -96,17 +96,10 @@ fn item(
     accepted.extend(VIEWS.iter().map(StepView::word).filter(|_| focus.view.is_none()));
     accepted.extend(parts.iter().chain(parts.first().and(Some(&NO))));
     let end = (!seen.is_empty()).then_some(Expected::End);
-    let is_view =
-        cursor.peek().is_some_and(|next| VIEWS.iter().any(|view| view.word() == next.raw));
-    let Spanned { value: mut word, span } =
-        cursor.keyword(&accepted, end).map_err(|mut problem| {
-            // A second view is not a misspelt part.
-            problem.fix.take_if(|_| is_view);
-            problem
-        })?;
+    let Spanned { value: mut word, span } = new_keyword(cursor, &accepted, end, seen)?;
     let is_shown = word != NO;
     if !is_shown {
-        word = cursor.keyword(&parts, None)?.value;
+        word = new_keyword(cursor, &parts, None, seen)?.value;
     }
     let name = |text: &str| Some(text.to_owned());
     match (word, value_of(PARTS, word)) {
@@ -120,6 +113,23 @@ fn item(
         _ => focus.view = view(cursor, word).map(|value| Spanned { value, span }),
     }
     Ok(word)
+}
+
+/// Reads one of the `accepted` words. A repeated word or a second view is not taken for a misspelling.
+fn new_keyword(
+    cursor: &mut Cursor<'_>,
+    accepted: &[&'static str],
+    end: Option<Expected>,
+    seen: &[&str],
+) -> Result<Spanned<&'static str>, Box<Diagnostic>> {
+    let is_known = cursor.peek().is_some_and(|next| {
+        seen.contains(&next.raw) || VIEWS.iter().any(|view| view.word() == next.raw)
+    });
+
+    cursor.keyword(accepted, end).map_err(|mut problem| {
+        problem.fix.take_if(|_| is_known);
+        problem
+    })
 }
 
 /// Returns the view with this keyword. A log takes the quoted filter text that follows.

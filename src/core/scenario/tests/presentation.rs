@@ -241,7 +241,7 @@ fn keywords_and_names_are_completed_and_highlighted() {
     assert_eq!(suggested("callout consumer "), ["c1"]);
     assert_eq!(suggested("label "), ["p1", "c1", "billing"]);
     assert_eq!(suggested("show threads, no d"), ["delay-levels", "dead-letters"]);
-    assert_eq!(suggested("show message A1, lo"), ["log", "locks"]);
+    assert_eq!(suggested("show message A1, lo"), ["log", "locks", "local-locks"]);
     assert_eq!(suggested("label p1: "), [""; 0]);
     assert!(completions("", 1, 1).iter().any(|c| c.text == "event" && c.meaning.is_some()));
     let text = format!("{RUN}event A1 A2: paid\n");
