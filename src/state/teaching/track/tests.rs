@@ -166,6 +166,6 @@ fn a_track_with_challenges_is_printed_as_version_3_and_read_back() {
     let numbers = track.items.iter().map(|item| item.challenge().unwrap().number);
     assert!(numbers.eq([Some(3), None]));
     assert_eq!(track.print(), text);
-    let error = Track::parse("track 3\nchallenge 11").unwrap_err().message(Locale::En);
-    assert!(error.contains("from 1 to 10"), "{error}");
+    let error = Track::parse("track 3\nchallenge 14").unwrap_err().message(Locale::En);
+    assert!(error.contains("from 1 to 13"), "{error}");
 }
