@@ -131,12 +131,13 @@ fn counters(counters: Counters, text: LiveText) -> Html {
         ("failed-sends", counters.failed_sends, failed.as_str(), true),
     ];
     let rare = rare.into_iter().filter(|(_, count, ..)| *count > 0);
+    let class = classes!("live-counters", (rare.clone().count() > 0).then_some("is-crowded"));
 
     let items = all.into_iter().chain(rare).map(|(id, count, name, is_alert)| {
         let class = (count > 0).then_some(if is_alert { "is-alert" } else { "is-counted" });
         html! { <div {class}><dt>{ name }</dt><dd data-testid={id}>{ number(count as i64) }</dd></div> }
     });
-    html! { <dl key="counters" class="live-counters">{ for items }</dl> }
+    html! { <dl key="counters" {class}>{ for items }</dl> }
 }
 
 fn transport(frame: &Rc<Frame>, live: &Live, can_undo: bool, on: &Callback<Msg>) -> Html {

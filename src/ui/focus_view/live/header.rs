@@ -43,9 +43,14 @@ pub(super) fn Header(Props { frame, on }: &Props) -> Html {
     let has_menu = can_add && frame.size.0 < FULL_WIDTH;
     let has_room_for_switch = frame.size.0 >= SWITCH_WIDTH;
     let links = links(frame, &playground, is_free, has_menu, on);
+    let class = classes!(
+        "focus-header",
+        has_menu.then_some("has-menu"),
+        live.can_leave.then_some("can-leave")
+    );
 
     html! {
-        <header class="focus-header" hidden={is_embedded()}>
+        <header {class} hidden={is_embedded()}>
             <span class="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span>
             <span class="header-rule"></span>
             { way_back(&live, locale) }
