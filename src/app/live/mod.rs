@@ -30,7 +30,7 @@ use crate::state::slice::{Slice, SLICE_MS};
 use crate::ui::focus_view::LivePage;
 
 /// The time between two reports during playback, in real ms. While tokens travel, a report waits
-/// for them for up to the longer time.
+/// for them for up to the longer time, unless fast playback would leave it far behind.
 const REPORT_MS: f64 = 200.0;
 const TRAVELLING_REPORT_MS: f64 = 700.0;
 /// "Skip the wait" stops this long before the change, so that the user sees it happen.
@@ -312,8 +312,8 @@ impl Root {
     fn is_report_due(&self) -> bool {
         let Some(live) = &self.live else { return false };
         let Some((generation, at_ms, locale)) = live.reported else { return true };
-        let interval_ms =
-            if self.play.stage_ms().is_some() { TRAVELLING_REPORT_MS } else { REPORT_MS };
+        let can_wait = self.play.stage_ms().is_some() && self.play.clock.speed() <= 1.0;
+        let interval_ms = if can_wait { TRAVELLING_REPORT_MS } else { REPORT_MS };
         let is_outdated =
             !self.play.clock.playing() || self.real_ms - live.reported_real_ms >= interval_ms;
         generation != self.play.core.read().generation

@@ -10,7 +10,7 @@ use crate::app::Root;
 use crate::platform::embed::is_embedded;
 use crate::state::history::{History, Version};
 use crate::state::live::context::Notice;
-use crate::state::live::{Experiment, Question, SavedRun, STARTER, STARTER_READY_MS};
+use crate::state::live::{Clients, Experiment, Question, SavedRun, STARTER, STARTER_READY_MS};
 use crate::state::msg::Start;
 use crate::state::storage::title_of;
 
@@ -23,7 +23,10 @@ impl Root {
     }
 
     pub(super) fn ask(&mut self, question: Question) {
-        let Some((source, at_ms)) = question.scenario() else { return };
+        let chosen = self.live.as_ref().and_then(|live| live.shared.report.board.clients);
+        let Some((source, at_ms)) = question.scenario(chosen.unwrap_or(Clients::Remoting)) else {
+            return;
+        };
         let start = Version { text: STARTER.into(), at_ms: Some(STARTER_READY_MS) };
 
         self.replace_run(&Version { text: source.into(), at_ms: Some(at_ms) }, start);

@@ -28,10 +28,15 @@ const ALL: &[Question] = questions![
     "lost-send-response",
     "wrong-topic-type",
     "more-queues",
+    "fewer-queues",
     "one-queue",
+    "hot-key",
     "broker-outage",
+    "pinned-queues",
     "broker-restart",
     "master-outage",
+    "power-loss",
+    "consumer-joins",
     "consumer-crash",
     "consumer-crash-pop",
     "long-pause",
@@ -86,8 +91,9 @@ impl Question {
         lines.find(|(first, _)| *first == keyword).map(|(_, rest)| rest.trim())
     }
 
-    /// Returns its scenario, and the time from which that plays.
-    pub(crate) fn scenario(self) -> Option<(String, Ms)> {
+    /// Returns its scenario, and the time from which that plays. A question that concerns both kinds
+    /// of clients uses the `chosen` ones.
+    pub(crate) fn scenario(self, chosen: Clients) -> Option<(String, Ms)> {
         let base = match self.clients() {
             Some("5.x") => Conversion::of(STARTER, Clients::Grpc).ok()?.text,
             _ => STARTER.to_owned(),
@@ -110,7 +116,11 @@ impl Question {
             }
         }
 
-        let source = lines.join("\n");
+        let mut source = lines.join("\n");
+        if self.clients().is_none() && chosen == Clients::Grpc {
+            source = Conversion::of(&source, chosen).ok()?.text;
+        }
+
         let program = load(&source).ok()?;
         let first = program.commands.iter().find(|planned| planned.at_ms > 0)?;
         Some((source, first.at_ms - LEAD_IN_MS))

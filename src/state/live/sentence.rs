@@ -342,6 +342,12 @@ impl<'a> Writer<'a> {
     /// Describes a wait, after the invisible message that causes it.
     fn stall(&self, messages: &[MsgId], reason: &Reason, group: Option<GroupId>) -> String {
         let wait = self.state(messages, reason);
+        if matches!(reason, Reason::Hangs { .. })
+            && group.is_some_and(|group| self.run.is_classic(group))
+        {
+            return self.join([wait, self.words.stays_member()]);
+        }
+
         let (Reason::BehindInvisible { head, .. }, Some(group)) = (*reason, group) else {
             return wait;
         };
@@ -377,15 +383,19 @@ impl<'a> Writer<'a> {
             }
             Reason::NoConsumer { .. } => text.waits_for_consumer(labels),
             Reason::Handled { client, .. } => text.processing(self.client(client), labels),
+            Reason::NotFetchedYet { client, .. } => {
+                self.words.not_fetched(self.client(client), labels)
+            }
+            Reason::Next { client } => self.words.is_next(self.client(client), labels),
+            Reason::InVain { client, .. } => self.words.discarded(self.client(client), labels),
+            Reason::SendLost { producer, until_ms, .. } => {
+                let producer = self.name(self.speaker.producer(producer));
+                self.words.send_lost(labels, producer, &self.time_until(until_ms))
+            }
             _ => {
                 let title = text.state(&self.speaker.reason_title(messages[0], reason));
-                // These pass too quickly for more to be read.
-                if matches!(
-                    reason,
-                    Reason::Travels { attempt: 0 | 1, .. }
-                        | Reason::NotFetchedYet { .. }
-                        | Reason::Next { .. }
-                ) {
+                // This passes too quickly for more to be read.
+                if matches!(reason, Reason::Travels { attempt: 0 | 1, .. }) {
                     return title;
                 }
                 self.join([title, self.speaker.reason(Some(messages[0]), reason)])

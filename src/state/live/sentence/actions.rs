@@ -4,6 +4,7 @@ use lockstep_scenario::SetupKey;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::command::{Attempts, Command, GroupSetting, HandlerRule};
+use lockstep_sim::protocol::event::PacketKind;
 use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
 use lockstep_sim::protocol::pop::PopCommand;
 
@@ -64,6 +65,15 @@ impl Writer<'_> {
             Command::SetLatency { from: Some(from), to: None, ms } => {
                 words.set_latency(self.name(from), &span(*ms))
             }
+            Command::DropNext { to: Some(to), kind: PacketKind::SendAnswer, count: 1, .. } => {
+                words.drops_send_response(self.name(to))
+            }
+            Command::Subscribe { consumer, subscriptions } => match &subscriptions[..] {
+                [only] if !only.tags.is_empty() => {
+                    words.subscribed(self.name(consumer), &only.tags.join(" || "))
+                }
+                _ => generic(),
+            },
             Command::Handle(rule) => self.rule(rule).unwrap_or_else(generic),
             _ => generic(),
         }
@@ -90,9 +100,12 @@ impl Writer<'_> {
         let words = self.words;
         let run = self.run;
         let shared = &run.world.shared;
+        let has_future = run.session.journal().iter().any(|(at_ms, _)| *at_ms > run.now_ms());
+        let prompt = if has_future { words.actions_follow() } else { words.nothing_sent() };
+
         let command = match change {
             Change::Action(command) => command,
-            _ if shared.messages.is_empty() => return Some(words.nothing_sent()),
+            _ if shared.messages.is_empty() => return Some(prompt),
             Change::Setting {
                 key: SetupKey::MaxReconsumeTimes | SetupKey::RetryMaxTimes, ..
             } => return Some(words.limit_unused()),
@@ -118,7 +131,9 @@ impl Writer<'_> {
             run.world.masters().any(|master| Some(master.id) == id)
         };
         Some(match command {
-            Command::StopBroker { broker, .. } if is_master(broker) => words.master_down(),
+            Command::StopBroker { broker, .. } if is_master(broker) => {
+                self.join([words.master_down(), prompt])
+            }
             Command::StopBroker { .. } => words.slave_down(),
             Command::StartBroker { broker } if is_master(broker) && has_locks => {
                 words.locks_forgotten()
@@ -134,9 +149,7 @@ impl Writer<'_> {
             Command::AddBroker { .. } => words.route_grows(),
             Command::SetGroup { setting: GroupSetting::Paused(true), .. } => words.pulls_paused(),
             Command::ResetOffset { .. } => words.reset_awaited(),
-            _ if shared.messages.is_empty() && board::labels(command).next().is_none() => {
-                words.nothing_sent()
-            }
+            _ if shared.messages.is_empty() && board::labels(command).next().is_none() => prompt,
             _ => return None,
         })
     }

@@ -380,7 +380,12 @@ fn before_changes(writer: &Writer<'_>, report: &mut Report) -> Option<Statement>
         return Some(Statement::of(worst.unwrap_or_else(|| report.counters.totals())));
     }
 
-    let (lead, sentence) = writer.invitation(&report.board.allowed);
+    let has_actions = report.marks.iter().any(|mark| !mark.is_scripted);
+    let (lead, sentence) = if has_actions && report.goal.is_none() {
+        (String::new(), writer.words.actions_follow())
+    } else {
+        writer.invitation(&report.board.allowed)
+    };
     report.lead = lead;
     report.sentence = Some(sentence);
     report.kind = "invitation";

@@ -1,8 +1,9 @@
 //! The note about the whole run, below the sentence.
 
-use lockstep_analysis::explain::Reason;
+use lockstep_analysis::explain::{Doing, Reason};
 use lockstep_analysis::processed::Mark;
-use lockstep_sim::base::ids::{Ms, MsgId};
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
+use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::fact::{Fact, StoredKind};
 
 use super::Writer;
@@ -16,6 +17,8 @@ const MIN_LATENCY_MS: Ms = 10_000;
 /// The backlog is said to grow if it has gained so many messages in this period.
 const MIN_GROWTH: usize = 5;
 const RATE_PERIOD_MS: Ms = 10_000;
+/// The least number of waiting messages with which an idle consumer is mentioned.
+const MIN_HOT_QUEUE: usize = 3;
 
 impl Writer<'_> {
     pub(super) fn earlier(&self, claim: &Claim) -> String {
@@ -38,7 +41,32 @@ impl Writer<'_> {
             .then(|| self.words.backlog(&span(RATE_PERIOD_MS), stored, processed))
     }
 
-    /// Sums up a run without harm; `None` while its few messages are unfinished.
+    /// Says that messages line up behind one orderly listener while another consumer has no work.
+    fn hot_queue(&self, group: GroupId) -> Option<String> {
+        let run = self.run;
+        let members = run.world.clients.iter().filter_map(Process::classic);
+        let idle = members
+            .filter(|one| one.group == group && one.is_running() && one.locks_queues())
+            .find(|one| {
+                one.calls.is_empty() && one.queues.values().all(|cache| cache.count() == 0)
+            })?;
+
+        let is_in_line = |msg: &MsgId| {
+            matches!(run.state(*msg, group), Reason::Behind { doing: Doing::Handled { .. }, .. })
+        };
+        let queues: Vec<_> = run
+            .newest_messages(MAX_MESSAGES)
+            .filter(is_in_line)
+            .filter_map(|msg| run.queue_of(msg))
+            .collect();
+        let queue = *queues.last()?;
+        let count = queues.iter().filter(|other| **other == queue).count();
+
+        (count >= MIN_HOT_QUEUE)
+            .then(|| self.words.hot_queue(count, &self.speaker.queue(queue), self.client(idle.id)))
+    }
+
+    /// Sums up a run without harm; `None` while its few messages are on their usual way.
     pub(super) fn summary(&self, counters: Counters) -> Option<String> {
         let run = self.run;
         if run.is_busy() {
@@ -50,7 +78,7 @@ impl Writer<'_> {
             || counters.waiting > 0
             || !run.newest_messages(MAX_MESSAGES).all(is_done)
         {
-            return None;
+            return run.groups().find_map(|group| self.hot_queue(group));
         }
 
         let mut slowest: Option<(Ms, MsgId)> = None;

@@ -34,12 +34,15 @@ texts! {
     made_fail_once(label: &str) = "You made {label} fail once.", "你让 {label} 失败一次。";
     made_succeed(label: &str) = "You let {label} succeed.", "你让 {label} 消费成功。";
     made_take(label: &str, time: &str) = "You made {label} take {time}.", "你让 {label} 的处理耗时 {time}。";
+    drops_send_response(name: &str) = "You made the network drop the next send response to {name}.", "你让网络丢弃发给 {name} 的下一个发送响应。";
+    subscribed(name: &str, tags: &str) = "You subscribed {name} to only {tags}.", "你让 {name} 只订阅 {tags}。";
 
     // Changes that no message shows yet
+    actions_follow() = "The next action is on the timeline.", "下一个操作已排在时间线上。";
     nothing_sent() = "Send a message to see the effect.", "发送一条消息，看看效果。";
     limit_unused() = "No difference so far: the limit matters only when a message has failed that often.", "目前没有变化：只有消息的失败次数达到上限时，它才起作用。";
     idempotence_unused() = "No difference so far: it matters only when a processed message is delivered again.", "目前没有变化：只有已处理的消息被再次投递时，它才起作用。";
-    master_down() = "It stores no message until it is back. Send one to see what the producer does.", "恢复之前，它无法写入消息。发送一条消息，看看生产者会怎么做。";
+    master_down() = "It stores no message until it is back.", "恢复之前，它无法写入消息。";
     slave_down() = "It copies nothing from its master until it is back.", "恢复之前，它不再从主节点复制消息。";
     locks_forgotten() = "A broker keeps queue locks only in memory, so each goes to the first consumer that asks after the restart.", "Broker 只在内存中保存队列锁，重启后哪个消费者先申请，锁就归谁。";
     silent_member() = "It processes nothing, and stays in its consumer group until its heartbeat times out.", "它不再处理消息，但在心跳超时之前仍是消费组的成员。";
@@ -63,6 +66,11 @@ texts! {
     behind_invisible(labels: &str, head: &str) = "{labels} must wait until {head} is acknowledged, because the consumer group is ordered.", "消费组按顺序消费，{labels} 必须等到 {head} 被确认。";
     behind_call(labels: &str, client: &str, head: &str) = "{labels} must wait until {client} has finished {head}, which is ahead in line.", "{head} 排在前面，{labels} 必须等 {client} 处理完它。";
     outlasts(client: &str, labels: &str) = "{client} needs longer for {labels} than the invisible time, after which the broker can deliver it again.", "{client} 处理 {labels} 的时间超过了不可见时间，到期后 Broker 可以再次投递它。";
+    stays_member() = "A hung consumer stays in its consumer group until its heartbeat times out.", "假死的消费者在心跳超时之前仍是消费组的成员。";
+    not_fetched(client: &str, labels: &str) = "{client} has not fetched {labels} yet.", "{client} 还没有拉取到 {labels}。";
+    is_next(client: &str, labels: &str) = "{client} has {labels} next in line.", "{client} 接下来处理 {labels}。";
+    send_lost(labels: &str, producer: &str, time: &str) = "The network dropped the send of {labels}. {producer} waits {time} more for a response.", "{labels} 的发送请求在网络中丢失，{producer} 还会等待响应 {time}。";
+    discarded(client: &str, labels: &str) = "{client} is still processing {labels}, but has stopped consuming that queue, so it will not commit the result.", "{client} 仍在处理 {labels}，但已停止消费该队列，因此不会提交处理结果。";
     next_call(time: &str) = "The next delivery is in {time}.", "下一次投递在 {time} 后。";
 
     // Failed sends
@@ -86,6 +94,7 @@ texts! {
     last_change(sentences: &str) = "Last change: {sentences}", "最近的更改：{sentences}";
     no_harm_so_far() = "So far, the Processed rows show no disorder, loss or duplicate.", "到目前为止，处理结果中没有乱序、丢失或重复。";
     backlog(time: &str, stored: usize, processed: usize) = "The backlog grows: in the last {time}, {stored} messages arrived and the consumers finished {processed}.", "积压在增长：最近 {time} 内写入 {stored} 条，只处理完 {processed} 条。";
+    hot_queue(count: usize, queue: &str, idle: &str) = "{count} messages wait their turn in {queue}. {idle} is idle but cannot help, because they are processed in order.", "{queue} 中有 {count} 条消息在排队。它们必须按顺序处理，{idle} 虽然空闲也帮不上忙。";
     all_in_order() = "Every message was processed once and in order.", "每条消息都按顺序处理了一次。";
     all_in_order_in_each_group() = "Each consumer group processed every message once and in order.", "每个消费组都按顺序把每条消息处理了一次。";
     latency(label: &str, time: &str) = "{label} finished {time} after its send.", "{label} 在发送 {time} 后才处理完成。";

@@ -4,7 +4,7 @@ use lockstep_scenario::{Setup, SetupItem, SetupKey};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
 
-use super::super::{setting_values, Behaviour, Control, Question};
+use super::super::{setting_values, Behaviour, Clients, Control, Question};
 use super::Player;
 use crate::state::lesson::catalogue::LessonPosition;
 
@@ -240,6 +240,10 @@ fn the_ready_questions_end_with_their_answers() {
         ("more-queues", "A new queue count moves"),
         ("one-queue", "You made A1 take 10 s. C1 finished"),
         ("broker-outage", "A broker leaving or joining moves"),
+        ("fewer-queues", "You changed the topic to 1 queue. B3 was processed before B1"),
+        ("pinned-queues", "You crashed broker. The send of A2 failed"),
+        ("power-loss", "before the message was flushed"),
+        ("consumer-joins", "Rebalances move queues before offsets are committed"),
         ("broker-restart", "A3 was processed without A2"),
         ("master-outage", "A slave accepts no sends"),
         ("consumer-crash", "You crashed c1. c2 took over the lock"),
@@ -259,7 +263,7 @@ fn the_ready_questions_end_with_their_answers() {
     let mut unanswered = Vec::new();
     for (id, answer) in answers {
         let question = Question::all().iter().find(|question| question.id == id).unwrap();
-        let (source, at_ms) = question.scenario().unwrap();
+        let (source, at_ms) = question.scenario(Clients::Remoting).unwrap();
         let mut player = Player::starter();
         player.reopen(source);
         player.wait(at_ms + 180_000);

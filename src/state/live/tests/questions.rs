@@ -1,14 +1,14 @@
 //! The ready questions.
 
-use super::super::{ControlText, Question};
+use super::super::{Clients, ControlText, Question};
 use super::Player;
 use crate::i18n::Locale;
 
 const WATCHED_MS: i64 = 180_000;
 
-fn asked(question: Question) -> Player {
+fn asked(question: Question, clients: Clients) -> Player {
     let (source, at_ms) =
-        question.scenario().unwrap_or_else(|| panic!("{} has errors", question.id));
+        question.scenario(clients).unwrap_or_else(|| panic!("{} has errors", question.id));
     let mut player = Player::starter();
     player.now_ms = at_ms;
     player.reopen(source);
@@ -19,19 +19,26 @@ fn asked(question: Question) -> Player {
 fn every_question_has_its_expected_outcome_and_a_sentence() {
     let mut missed = Vec::new();
 
-    for question in Question::all() {
-        let mut player = asked(*question);
+    let cases =
+        Question::all().iter().flat_map(|one| [(one, Clients::Remoting), (one, Clients::Grpc)]);
+    for (question, clients) in cases {
+        let mut player = asked(*question, clients);
         player.wait(WATCHED_MS);
         if !player.holds(question.value("expect").unwrap()) {
-            missed.push(question.id);
+            missed.push((question.id, clients));
         }
 
         let report = player.report();
         assert!(player.session.world().shared.refusals.is_empty(), "{}", question.id);
+        assert!(
+            question.clients().is_some() || report.board.clients == Some(clients),
+            "{}",
+            question.id
+        );
         assert!(report.marks.iter().all(|mark| !mark.is_scripted), "{}", question.id);
         assert!(report.kind != "invitation" && report.sentence.is_some(), "{}", question.id);
     }
-    assert_eq!(missed, [""; 0]);
+    assert_eq!(missed, []);
 }
 
 #[test]
@@ -44,4 +51,17 @@ fn every_file_is_listed_under_a_subject_in_both_languages() {
         assert!(question.title(Locale::Zh).starts_with("如果"), "{}", question.id);
         assert!(ControlText(Locale::En).subject(question.subject()).is_some(), "{}", question.id);
     }
+}
+
+#[test]
+fn a_hot_key_lines_up_beside_an_idle_consumer() {
+    let mut player = asked(Question::with_id("hot-key").unwrap(), Clients::Remoting);
+    assert_eq!(player.says().trim(), "The next action is on the timeline.");
+
+    player.wait(2_000);
+    assert_eq!(player.report().note, "", "c2 is processing B1");
+
+    player.wait(2_000);
+    let note = player.report().note;
+    assert!(note.starts_with("18 messages wait their turn in q0. c2 is idle"), "{note}");
 }
