@@ -109,4 +109,27 @@ impl DiagramText {
     pub(crate) fn faults(self, count: usize) -> String {
         self.0.pick(resolve_plurals(format!("{count} ‹fault|faults›")), format!("{count} 处故障"))
     }
+
+    pub(crate) fn dropped(self) -> &'static str {
+        self.0.pick("lost", "丢包")
+    }
+
+    pub(crate) fn request_lost(self) -> &'static str {
+        self.0.pick("request lost", "请求已丢失")
+    }
+
+    pub(crate) fn disk_used(self, percent: u8) -> String {
+        self.0.pick(format!("disk {percent}% full"), format!("磁盘已用 {percent}%"))
+    }
+
+    pub(crate) fn owned_by(self, consumer: &str) -> String {
+        self.0.pick(format!("owned by {consumer}"), format!("属于 {consumer}"))
+    }
+
+    pub(crate) fn after_attempt(self, label: &str, attempt: u32) -> String {
+        self.0.pick(
+            format!("{label} after attempt {attempt}"),
+            format!("{label} 共投递 {attempt} 次"),
+        )
+    }
 }

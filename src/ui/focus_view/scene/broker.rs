@@ -8,6 +8,7 @@ use lockstep_view::stage::{
     LaneView, LockView, SlotState, SlotView, StageView, StallCause, TokenState,
 };
 
+use super::inside::InsideText;
 use super::{
     group_of, slaves, Face, Lane, Lock, Source, Status, Strip, Target, Tone, Words, IN_USE,
     TROUBLED, UNUSED,
@@ -327,7 +328,21 @@ fn status(
     if let Some(group) = group.filter(|_| source.cue.parts.offsets && lane.max > 0) {
         return Status::new(tone, offsets(source, group, lane, pull));
     }
-    Status::new(tone, words)
+    invisible_time(source, lane).unwrap_or_else(|| Status::new(tone, words))
+}
+
+/// Counts down to the end of the first invisible time, if the queue has no order block that does.
+fn invisible_time(source: &Source<'_>, lane: &LaneView) -> Option<Status> {
+    if !matches!(lane.lock, LockView::None) {
+        return None;
+    }
+
+    // Until the broker revives a message, the projection extends its time by 1 ms.
+    let until_ms = lane.slots.iter().find_map(|slot| match slot.state {
+        SlotState::Invisible { until_ms, .. } if until_ms > source.now_ms + 1 => Some(until_ms),
+        _ => None,
+    })?;
+    Some(source.countdown(Tone::Waiting, InsideText(source.locale).invisible_for(), until_ms))
 }
 
 /// Returns the consumer offset with the pull position or the lag, longest form first.

@@ -36,7 +36,7 @@ pub(super) fn brokers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) 
     masters.into_iter().map(host).collect()
 }
 
-/// Says whether a broker has slaves, and to which topic its drawn queues belong.
+/// Says whether a broker has slaves, to which topic its drawn queues belong, and how full its disk is.
 fn role(source: &Source<'_>, views: &[StageView], id: BrokerId) -> Status {
     let text = source.diagram_text();
     let mut words = Vec::new();
@@ -51,7 +51,16 @@ fn role(source: &Source<'_>, views: &[StageView], id: BrokerId) -> Status {
             words.iter().map(|topic| source.stage_text().joined(text.master(), topic)).collect();
         words.push(text.master().to_owned());
     }
-    Status::new(Tone::Quiet, words)
+
+    let broker = &source.world.brokers[id.index()];
+    if broker.disk_used_percent == 0 {
+        return Status::new(Tone::Quiet, words);
+    }
+
+    let disk = text.disk_used(broker.disk_used_percent);
+    let tone = if broker.disk_full { Tone::Alert } else { Tone::Waiting };
+    let long = words.iter().map(|role| source.stage_text().joined(role, &disk));
+    Status::new(tone, long.chain([disk.clone()]))
 }
 
 fn outage(source: &Source<'_>, lanes: &[Lane], id: BrokerId) -> Status {

@@ -187,7 +187,13 @@ pub(crate) fn sending(source: &Source<'_>, views: &[StageView]) -> Vec<(Chip, St
     let tokens = views.first().into_iter().flat_map(|view| &view.tokens);
     let on_wire = tokens.filter(|token| matches!(token.place, TokenLocation::Wire { .. }));
     let with_series = |token: &lockstep_view::stage::TokenView| {
-        let chip = source.chip(&token.name, Face::Token(token.state));
+        let mut chip = source.chip(&token.name, Face::Token(token.state));
+        if source.is_request_lost(token.name.msg) {
+            chip.face = Face::Failed;
+            chip.is_alert = true;
+            chip.badge = Some(source.diagram_text().dropped());
+        }
+
         let shared = &source.world.shared;
         (chip, shared.label(token.name.msg).series, shared.message(token.name.msg).producer)
     };

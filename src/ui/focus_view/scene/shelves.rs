@@ -3,12 +3,14 @@
 
 use lockstep_scenario::write_time;
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{Ms, MsgId};
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
+use lockstep_sim::protocol::fact::Fact;
 use lockstep_view::itinerary::Station;
 use lockstep_view::stage::{LevelView, StageView, TokenLocation, TokenState};
 
 use super::{
-    Chip, Face, Level, Rank, Shelf, ShelfKind, Source, Status, Strip, Tone, IN_USE, UNUSED,
+    group_of, Chip, Face, Level, Rank, Shelf, ShelfKind, Source, Status, Strip, Tone, IN_USE,
+    UNUSED,
 };
 
 /// Most messages of a delay level that are projected.
@@ -108,8 +110,29 @@ pub(crate) fn dead_letters(source: &Source<'_>, views: &[StageView]) -> Option<S
         owner.map(|group| source.stage_text().joined(title, &source.display_name(&group.name)));
     let titles = owned.into_iter().chain([title.to_owned()]).collect();
     let chips = chips(source, view, &|at| matches!(at, TokenLocation::Tray { .. }));
-    let shelf = shelf(source, ShelfKind::Dead, titles, view.tray.count, chips);
+    let mut shelf = shelf(source, ShelfKind::Dead, titles, view.tray.count, chips);
+    if let ([only], Some(group)) = (&shelf.strip.chips[..], group_of(view)) {
+        if let Some(attempt) = last_attempt(source, group, only.name.msg) {
+            let words = source.diagram_text().after_attempt(&only.name.label, attempt);
+            shelf.status.words.insert(0, words.into());
+        }
+    }
     Some(Shelf { is_of_other_group: view.group != views[0].group, ..shelf })
+}
+
+/// Returns the number of the last listener call before a message became a dead letter.
+fn last_attempt(source: &Source<'_>, group: GroupId, msg: MsgId) -> Option<u32> {
+    let is_death = |fact: &Fact| matches!(*fact, Fact::DeadLettered { group: of, msg: own, .. } if (of, own) == (group, msg));
+    let mut before = source.recent().map(|record| record.fact).skip_while(|fact| !is_death(fact));
+
+    before.find_map(|fact| match fact {
+        Fact::HandlingStarted { client, msg: own, attempt, .. }
+            if own == msg && source.world.clients[client.index()].group() == group =>
+        {
+            Some(attempt)
+        }
+        _ => None,
+    })
 }
 
 fn chips(

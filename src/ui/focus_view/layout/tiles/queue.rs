@@ -7,7 +7,8 @@ use crate::ui::focus_view::layout::strip::Cell;
 use crate::ui::focus_view::layout::{
     strip, width, Align, Anchor, Area as _, Context, Metrics, Picture, Style,
 };
-use crate::ui::focus_view::scene::{Chip, Face, Lane, Lock};
+use crate::ui::focus_view::scene::{Chip, Face, Lane, Lock, Status};
+use crate::ui::focus_view::text::DiagramText;
 use crate::ui::stage::layout::Rect;
 
 impl Metrics {
@@ -33,7 +34,7 @@ impl Context<'_> {
             picture,
             rest.take_top(metrics.title()).inner(metrics.inset(), 0.0),
             &lane.title,
-            &lane.status,
+            &self.lane_status(lane),
         );
         let below = rest.take_bottom(if has_line { metrics.line() } else { 0.0 });
         let cells = strip::window(picture, &lane.strip, rest, strip::ONE_LINE);
@@ -61,6 +62,22 @@ impl Context<'_> {
                 picture.text(line, Style::Note, Align::Middle, &words);
             }
         }
+    }
+
+    /// A queue that stays empty has no wire, so its status says which of several consumers has it.
+    fn lane_status(&self, lane: &Lane) -> Status {
+        let consumers = &self.scene.consumers;
+        let mut status = lane.status.clone();
+        if lane.is_used() || consumers.len() < 2 {
+            return status;
+        }
+
+        let holder = consumers.iter().find(|consumer| consumer.holds(lane) && !consumer.has_ended);
+        if let (Some(holder), Some(state)) = (holder, lane.status.words.first()) {
+            let owner = DiagramText(self.text.0).owned_by(&holder.name);
+            status.words.insert(0, self.stage.joined(&state.text, &owner).into());
+        }
+        status
     }
 
     /// Returns the lifecycle state of an unprocessed message in one word.

@@ -1,6 +1,8 @@
 //! The layout for phones: bands from the producer at the top to Processed at the bottom. A band has
 //! two columns, so that a queue, its lock and its owner can share one.
 
+use lockstep_sim::base::compact_sort::CompactSort as _;
+
 use super::{hosts, hosts_height};
 use crate::i18n::processed::ProcessedText;
 use crate::ui::focus_view::layout::boxes::{strongest, Area as _};
@@ -18,6 +20,8 @@ const PRODUCER_H: f64 = 32.0;
 const ROUTING_H: f64 = 40.0;
 const LOCK_H: f64 = 46.0;
 const WIRE_H: f64 = 18.0;
+/// Width of a route with its key.
+const KEY_EM: f64 = 11.0;
 
 /// Whether every node of the run has a column.
 pub(super) fn fits(context: &Context<'_>) -> bool {
@@ -306,6 +310,10 @@ fn lanes(context: &Context<'_>, picture: &mut Picture, [heading, band, locks]: [
 /// Places the letters of the message groups above their queues.
 fn routes(context: &Context<'_>, picture: &mut Picture, band: Rect) {
     let (all, side) = (&context.scene.routes, picture.metrics.letter());
+    if context.cue.parts.keys && all.len() <= COLUMNS && band.h >= ROUTING_H {
+        return routes_with_keys(context, picture, band);
+    }
+
     let mut taken: Vec<Rect> = Vec::new();
     for route in all {
         let siblings = || all.iter().filter(|other| other.queue == route.queue);
@@ -319,6 +327,18 @@ fn routes(context: &Context<'_>, picture: &mut Picture, band: Rect) {
             taken.push(rect);
             context.route(picture, route, rect);
         }
+    }
+}
+
+/// Gives each message group a column, with its key and the selector's arithmetic.
+fn routes_with_keys(context: &Context<'_>, picture: &mut Picture, band: Rect) {
+    let metrics = picture.metrics;
+    let mut routes: Vec<_> = context.scene.routes.iter().collect();
+    routes.order_by_key(|route| (route.queue.is_none(), route.queue));
+
+    for (route, cell) in routes.iter().zip(band.columns(routes.len(), metrics.gap())) {
+        let w = cell.w.min(KEY_EM * metrics.px);
+        context.route(picture, route, cell.centred(w, 2.0 * metrics.line()));
     }
 }
 

@@ -1,18 +1,18 @@
 //! The consumer's side of one queue: its cache, its locks, its listener calls and its offset.
 
 use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, MsgId};
-use lockstep_sim::base::listener::{ListenerKind, Outcome};
+use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::classic::{Client, ProcessQueue, Task};
 use lockstep_sim::nodes::consumer::grpc::{GrpcClient, LaneState};
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::event::{ClientTimer, Event};
-use lockstep_sim::protocol::fact::{Fact, PullPause};
+use lockstep_sim::protocol::fact::PullPause;
 use lockstep_sim::protocol::pop::GrpcKind;
 use lockstep_sim::protocol::pop_packet::Act;
 use lockstep_view::itinerary::Station;
 use lockstep_view::stage::{SlotState, StageView, TokenState};
 
-use super::{quiet, waiting, Excerpt, Timer, AWAY, BLOCKED, READY};
+use super::{quiet, remark, waiting, Excerpt, Timer, AWAY, BLOCKED, READY};
 use crate::ui::focus_view::scene::{Chip, Consumer, Face, Lane, Source, Status, Tone};
 
 #[derive(Clone, Debug)]
@@ -79,6 +79,10 @@ impl Cache {
                     let is_cut = consumer.unreachable.contains(&lane.queue.broker);
                     return Ok(of_classic(source, client, lane, is_cut));
                 }
+                if let Some(correction) = remark::correction(source, client.id, lane.queue) {
+                    return Err(correction);
+                }
+
                 let task = consumer
                     .tasks
                     .iter()
@@ -154,7 +158,9 @@ fn of_classic(source: &Source<'_>, client: &Client, lane: &Lane, is_cut: bool) -
         Some(cache) if cache.dropped && client.locks_queues() && !calls.is_empty() => {
             waiting(text.handover_waits())
         }
-        _ if cache.is_none_or(|cache| cache.dropped) => waiting(text.dropped()),
+        _ if cache.is_none_or(|cache| cache.dropped) => {
+            remark::correction(source, client.id, queue).unwrap_or_else(|| waiting(text.dropped()))
+        }
         Some(cache) if client.locks_queues() && has_expired(cache) => waiting(text.lease_expired()),
         Some(cache)
             if client.locks_queues() && cache.locked && is_cut && source.cue.parts.locks =>
@@ -162,9 +168,9 @@ fn of_classic(source: &Source<'_>, client: &Client, lane: &Lane, is_cut: bool) -
             source.countdown(Tone::Waiting, text.own_lease(), cache.last_lock_ms + lease_ms)
         }
         _ if is_orderly => {
-            latest_result(source, client.id, queue, ["SUCCESS", "SUSPEND_CURRENT_QUEUE_A_MOMENT"])
+            remark::latest(source, client.id, queue, ["SUCCESS", "SUSPEND_CURRENT_QUEUE_A_MOMENT"])
         }
-        _ => latest_result(source, client.id, queue, ["CONSUME_SUCCESS", "RECONSUME_LATER"]),
+        _ => remark::latest(source, client.id, queue, ["CONSUME_SUCCESS", "RECONSUME_LATER"]),
     };
 
     // The task of a dropped queue keeps its last state, although its thread has left.
@@ -283,7 +289,7 @@ fn of_grpc(
         gate,
         calls: call_tokens(source, client.id, &calls, client.is_running()),
         call_status,
-        remark: latest_result(source, client.id, queue, ["SUCCESS", "FAILURE"]),
+        remark: remark::latest(source, client.id, queue, ["SUCCESS", "FAILURE"]),
         local_offset: None,
         commit: None,
         invisible: invisible_time(source, views, client.id, queue),
@@ -349,62 +355,4 @@ fn progress(source: &Source<'_>, calls: &[Call]) -> Status {
         [(_, _, until_ms)] => source.time_left(Tone::Quiet, *until_ms),
         _ => quiet(source.inside_text().calls(calls.len())),
     }
-}
-
-/// Says what the listener returned last for a queue, or what a gRPC consumer acknowledged last.
-fn latest_result(
-    source: &Source<'_>,
-    id: ClientId,
-    queue: MessageQueue,
-    [success, failure]: [&str; 2],
-) -> Status {
-    let text = source.inside_text();
-    let grpc = source.world.clients[id.index()].grpc();
-    let has_listener = grpc.is_none_or(|client| !matches!(client.kind, GrpcKind::Simple(_)));
-    let mut has_later_call = false;
-
-    let mut facts = source.recent();
-    while let Some(record) = facts.next() {
-        let (msg, outcome) = match record.fact {
-            Fact::MessageAcknowledged { client, queue: own, msg, .. }
-                if grpc.is_some() && (client, own) == (id, queue) =>
-            {
-                return quiet(text.acknowledged(&source.name(msg).label));
-            }
-            Fact::HandlingStarted { client, queue: own, .. } => {
-                has_later_call |= (client, own) == (id, queue);
-                continue;
-            }
-            Fact::HandlingEnded { client, queue: own, msg, outcome, .. }
-                if has_listener && (client, own) == (id, queue) =>
-            {
-                (msg, outcome)
-            }
-            _ => continue,
-        };
-
-        // A batch has one result, and one fact for each of its messages.
-        let mut of_event = facts.take_while(|other| other.event == record.event);
-        let is_batch = of_event.any(|other| matches!(other.fact, Fact::HandlingEnded { .. }));
-        let label = if is_batch { text.batch().into() } else { source.name(msg).label };
-
-        let (tone, result) = match outcome {
-            Outcome::Success => (Tone::Quiet, success),
-            Outcome::Commit => (Tone::Quiet, "COMMIT"),
-            Outcome::Later => (Tone::Waiting, failure),
-            Outcome::Rollback => (Tone::Waiting, "ROLLBACK"),
-            Outcome::Null => (Tone::Waiting, "null"),
-            Outcome::Exception => (Tone::Waiting, "Exception"),
-        };
-        let long = if outcome == Outcome::Exception {
-            text.threw(&label)
-        } else {
-            text.returned(&label, result)
-        };
-        if has_later_call {
-            return Status::new(Tone::Quiet, [text.earlier(&long), text.earlier(result)]);
-        }
-        return Status::new(tone, [long, source.text().about(&label, result), result.to_owned()]);
-    }
-    Status::default()
 }

@@ -224,7 +224,7 @@ impl<'a> Reader<'a> {
                 position: record.position,
                 address: self.source.queue_names(self.queue_of(record)),
                 note: if id.0 < flushed {
-                    self.note(record)
+                    self.note(id, record)
                 } else {
                     self.source.inside_text().not_flushed().to_owned()
                 },
@@ -241,16 +241,26 @@ impl<'a> Reader<'a> {
         (matters && is_short).then(|| self.broker.flushed_records(&self.source.world.shared))
     }
 
-    fn note(&self, record: &Record) -> String {
+    fn note(&self, id: RecordId, record: &Record) -> String {
         let text = self.source.inside_text();
         let shared = &self.source.world.shared;
 
         match shared.names.topics[record.topic.index()].usage {
             TopicUse::Schedule => text.level(record.delay_level),
             TopicUse::Retry(_) | TopicUse::PopRetry(..) => text.retry(record.reconsume_times),
-            _ if !self.is_released(record) => String::new(),
+            _ if !self.is_released(record) => self.file(id).to_owned(),
             _ if shared.message(record.msg).delay_level > 0 => text.level_cleared().to_owned(),
             _ => text.second_record().to_owned(),
+        }
+    }
+
+    /// Says whether a record is in the newest file, if there are others. Retention deletes whole files.
+    fn file(&self, id: RecordId) -> &'static str {
+        let text = self.source.inside_text();
+        match self.broker.store.segments().last().map(|newest| newest.first.0) {
+            None | Some(0) => "",
+            Some(first) if id.0 >= first => text.newest_file(),
+            Some(_) => text.older_file(),
         }
     }
 

@@ -8,6 +8,7 @@ mod consumer;
 mod excerpt;
 mod indexes;
 mod producer;
+mod remark;
 mod text;
 
 use std::cell::OnceCell;

@@ -230,7 +230,11 @@ fn send(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Send {
     }
 
     let (face, status) = if producer.sending.iter().any(|sending| producer.is_in(sending, msg)) {
-        (AWAY, waiting(text.awaiting()))
+        if source.is_request_lost(msg) {
+            (AWAY, Status::new(Tone::Alert, [source.diagram_text().request_lost()]))
+        } else {
+            (AWAY, waiting(text.awaiting()))
+        }
     } else if let Some(failure) = recorded.failure {
         let word =
             if failure == SendFailure::TimedOut { text.timed_out() } else { text.send_failed() };

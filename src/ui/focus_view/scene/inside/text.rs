@@ -486,4 +486,52 @@ impl InsideText {
     pub(crate) fn refresh_in(self) -> [&'static str; 2] {
         self.0.pick(["refresh in ", ""], ["", " 后刷新"])
     }
+
+    pub(crate) fn started_at(self, offset: u32) -> String {
+        self.0
+            .pick(format!("Took the queue at offset {offset}"), format!("从位点 {offset} 接手队列"))
+    }
+
+    pub(crate) fn offset_corrected(self, offset: u32, corrected: u32) -> String {
+        self.0.pick(
+            format!("The broker corrected offset {offset} to {corrected}"),
+            format!("Broker 把位点 {offset} 纠正为 {corrected}"),
+        )
+    }
+
+    pub(crate) fn filtered_by_broker(self, count: u16) -> String {
+        self.0.pick(
+            format!("The broker's tag filter skipped {count}"),
+            format!("Broker 按 Tag 过滤掉 {count} 条"),
+        )
+    }
+
+    pub(crate) fn filtered_by_client(self, count: u16) -> String {
+        self.0.pick(
+            format!("Its own tag filter discarded {count}"),
+            format!("客户端按 Tag 丢弃 {count} 条"),
+        )
+    }
+
+    pub(crate) fn renewed(self, label: &str, times: u16) -> String {
+        self.0.pick(
+            format!("The proxy renewed {label} ×{times}"),
+            format!("Proxy 已为 {label} 续期 {times} 次"),
+        )
+    }
+
+    pub(crate) fn ack_rejected(self, label: &str, code: u32) -> String {
+        self.0.pick(
+            format!("Ack of {label} rejected: {code}"),
+            format!("{label} 的确认被拒绝：{code}"),
+        )
+    }
+
+    pub(crate) fn newest_file(self) -> &'static str {
+        self.0.pick("newest file", "最新的文件")
+    }
+
+    pub(crate) fn older_file(self) -> &'static str {
+        self.0.pick("older file", "较早的文件")
+    }
 }

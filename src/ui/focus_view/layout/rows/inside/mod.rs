@@ -175,7 +175,10 @@ fn stacked(context: &Context<'_>, picture: &mut Picture, inside: &Inside) -> f64
 fn open_node(context: &Context<'_>, picture: &mut Picture, inside: &Inside, area: Rect) -> f64 {
     picture.start_decoration();
     match inside {
-        Inside::Producer(own) => producer::place(context, picture, own, area),
+        Inside::Producer(own) => {
+            let bottom = producer::place(context, picture, own, area);
+            neighbours::producers_below(context, picture, area.below(bottom), own.id)
+        }
         Inside::Broker(own) => broker::place(context, picture, own, area),
         Inside::Consumer(own) => consumer::place(context, picture, own, area),
     }

@@ -1,6 +1,6 @@
 //! The closed nodes around an open one, in brief.
 
-use lockstep_sim::base::ids::BrokerId;
+use lockstep_sim::base::ids::{BrokerId, ProducerId};
 
 use super::SECTION_GAP;
 use crate::ui::focus_view::layout::rows::shelf;
@@ -46,6 +46,31 @@ pub(super) fn send_wires(context: &Context<'_>, picture: &mut Picture, gap: Rect
             across(context, picture, gap, card.y + top, &producer.unreachable);
         }
     }
+}
+
+/// Lists the producers other than the open one, and returns the lower edge. In the playground, they
+/// stay beside their send buttons.
+pub(super) fn producers_below(
+    context: &Context<'_>,
+    picture: &mut Picture,
+    mut area: Rect,
+    open: ProducerId,
+) -> f64 {
+    let metrics = picture.metrics;
+    if context.cue.live.is_some() {
+        return area.y;
+    }
+
+    for producer in context.scene.producers.iter().filter(|other| other.id != open) {
+        area.take_top(SECTION_GAP);
+        let card = area.take_top(metrics.title() + metrics.pad());
+        context.producer_panel(picture, producer, card);
+
+        let mut line = card.inner(metrics.pad() + metrics.gap(), 0.0);
+        picture.lead(&mut line, Style::Strong, &producer.name);
+        picture.status(line, Align::End, &producer.status);
+    }
+    area.y
 }
 
 /// Returns a consumer's most relevant task, and the one status that its card has room for.
