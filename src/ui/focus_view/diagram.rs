@@ -207,7 +207,13 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
         Detail::Strips => "strips",
     };
     let (width, height) = (num(metrics.width), num(metrics.height));
-    let class = classes!("stage", "diagram", travel.is_some().then_some("is-travelling"));
+    // Until a seek has indexed its facts, a processed message looks like a skipped one.
+    let class = classes!(
+        "stage",
+        "diagram",
+        travel.is_some().then_some("is-travelling"),
+        (!run.is_fed()).then_some("is-incomplete")
+    );
     let view_box = AttrValue::from(format!("0 0 {width} {height}"));
     let font = AttrValue::from(format!("font-size:{}px", num(metrics.px)));
     html! {

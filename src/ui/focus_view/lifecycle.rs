@@ -38,6 +38,8 @@ const STATES: [(State, TokenState); 11] = [
 /// The states that are listed even if the message has not reached them.
 const ALWAYS: [State; 5] =
     [State::Initialized, State::Ready, State::InFlight, State::Acknowledged, State::Deleted];
+/// The states that take the place of an acknowledgement.
+const GIVEN_UP: [State; 3] = [State::DeadLetter, State::Skipped, State::Discarded];
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -70,10 +72,12 @@ pub(super) fn LifecycleStrip(Props { frame, msg, group, on }: &Props) -> Html {
     }
 
     let message = named(&world, *msg);
+    let is_given_up = seen.iter().any(|visit| GIVEN_UP.contains(&visit.state));
     let entry = |(state, look): &(State, TokenState)| {
         let present = current.filter(|visit| visit.state == *state);
         let visit = present.or_else(|| seen.iter().find(|visit| visit.state == *state).copied());
-        if visit.is_none() && !ALWAYS.contains(state) {
+        let is_ruled_out = is_given_up && *state == State::Acknowledged;
+        if visit.is_none() && (is_ruled_out || !ALWAYS.contains(state)) {
             return None;
         }
 

@@ -132,4 +132,36 @@ impl DiagramText {
             format!("{label} 共投递 {attempt} 次"),
         )
     }
+
+    pub(crate) fn group_with_delay(self) -> &'static str {
+        self.0.pick("FIFO + delay", "顺序 + 延迟")
+    }
+
+    pub(crate) fn via_proxy(self) -> &'static str {
+        self.0.pick("via proxy", "经 Proxy")
+    }
+
+    pub(crate) fn direct(self) -> &'static str {
+        self.0.pick("direct", "直连")
+    }
+
+    pub(crate) fn starts_at_first(self) -> &'static str {
+        self.0.pick("from first", "从最早开始")
+    }
+
+    pub(crate) fn starts_at_last(self) -> &'static str {
+        self.0.pick("from last", "从最新开始")
+    }
+
+    pub(crate) fn starts_at_time(self) -> &'static str {
+        self.0.pick("from a time", "按时间开始")
+    }
+
+    pub(crate) fn rebalance_in(self) -> [&'static str; 2] {
+        self.0.pick(["rebalance in ", ""], ["", " 后重平衡"])
+    }
+
+    pub(crate) fn retry_limit(self, limit: u32) -> String {
+        self.0.pick(format!("retry limit {limit}"), format!("重试上限 {limit}"))
+    }
 }

@@ -2,6 +2,7 @@
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, MsgId, ProducerId};
+use lockstep_sim::protocol::fact::SendFailure;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::stage::{
@@ -72,10 +73,22 @@ fn mark_unstored(source: &Source<'_>, views: &[StageView], lanes: &mut [Lane]) {
             continue;
         };
         let topic = source.world.shared.message(unstored.msg).topic;
+        let conflict = match unstored.reason {
+            Some(SendFailure::TypeConflict { expected: Some(expected), actual, .. }) => {
+                Some(format!("{} ≠ {}", type_name(actual), type_name(expected)))
+            }
+            Some(SendFailure::GroupWithDelay) => {
+                Some(source.diagram_text().group_with_delay().to_owned())
+            }
+            _ => None,
+        };
+        let is_by_proxy = unstored.reason.is_some_and(SendFailure::is_by_proxy);
+        let is_rejected = is_by_proxy || conflict.is_some();
+
         let routed = || routed_queue(source, views, unstored.msg);
-        let queue = unstored.queue.or_else(|| routed().filter(|_| unstored.is_rejected_by_proxy));
+        let queue = unstored.queue.or_else(|| routed().filter(|_| is_rejected));
         let is_target = |lane: &&mut Lane| {
-            let is_refused_here = unstored.is_rejected_by_proxy && lane.queue.topic == topic;
+            let is_refused_here = is_rejected && lane.queue.topic == topic;
             queue.map_or(is_refused_here, |queue| queue == lane.queue)
         };
         let Some(lane) =
@@ -84,9 +97,14 @@ fn mark_unstored(source: &Source<'_>, views: &[StageView], lanes: &mut [Lane]) {
             continue;
         };
         let (text, label) = (source.text(), source.name(unstored.msg).label);
-        let rejected = unstored.is_rejected_by_proxy.then(|| text.rejected_by_proxy(&label));
-        lane.status =
-            Status::new(Tone::Alert, rejected.into_iter().chain([text.not_stored(&label)]));
+        let outcome =
+            if is_by_proxy { text.rejected_by_proxy(&label) } else { text.not_stored(&label) };
+        let mut words = Vec::new();
+        if let Some(conflict) = &conflict {
+            words = vec![text.about(&outcome, conflict), text.about(&label, conflict)];
+        }
+        words.extend([outcome, text.not_stored(&label)]);
+        lane.status = Status::new(Tone::Alert, words);
         lane.rank = lane.rank.min(rank);
     }
 }
@@ -264,6 +282,11 @@ fn pull_position(source: &Source<'_>, group: GroupId, lane: &LaneView) -> Option
 
 /// Whether a consumer group has an offset for a queue, or is consuming it from offset 0.
 fn has_offset(source: &Source<'_>, group: GroupId, lane: &LaneView) -> bool {
+    // Each broadcasting consumer has an offset of its own.
+    if source.world.shared.names.group_broadcasts(group) {
+        return false;
+    }
+
     let broker = &source.world.brokers[lane.queue.broker.index()];
     lane.next != lane.min
         || broker.offsets.contains_key(&(group, lane.queue))

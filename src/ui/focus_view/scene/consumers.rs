@@ -14,8 +14,8 @@ use lockstep_view::stage::{
 };
 
 use super::{
-    by_group, group_of, hosts, receives, Consumer, Face, Lane, Link, Sign, Source, Status, Target,
-    Task, Tone, IN_USE, TROUBLED, UNUSED,
+    by_group, group_of, hosts, receives, settings, Consumer, Face, Lane, Link, Sign, Source,
+    Status, Target, Task, Tone, IN_USE, TROUBLED, UNUSED,
 };
 
 /// A higher retry limit does not fit a task's title.
@@ -28,8 +28,12 @@ const MIN_COUNTDOWN_MS: Ms = 200;
 /// Returns the consumers of the projected groups, including those that start later.
 pub(crate) fn consumers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> Vec<Consumer> {
     let world = source.furthest_world();
-    let is_answer =
-        |fact: &Fact| matches!(fact, Fact::LockRefused { .. } | Fact::LockGranted { .. });
+    let is_answer = |fact: &Fact| {
+        matches!(
+            fact,
+            Fact::LockRefused { .. } | Fact::LockGranted { .. } | Fact::RebalanceStarted { .. }
+        )
+    };
     let lock_answers: Vec<Fact> =
         source.recent().map(|record| record.fact).filter(is_answer).collect();
 
@@ -63,7 +67,7 @@ struct Builder<'a> {
     group: GroupId,
     views: &'a [&'a StageView],
     lanes: &'a [Lane],
-    /// The recent answers to lock requests, newest first.
+    /// The recent rebalances and answers to lock requests, newest first.
     lock_answers: &'a [Fact],
 }
 
@@ -162,9 +166,19 @@ impl Builder<'_> {
                 let with_name = [stage.joined(&name, &kind), name];
                 let with_name =
                     with_name.into_iter().filter(|_| view.groups.len() > 1 && source.shows_all());
-                let client_id = id.and_then(|id| source.world.shared.names.fixed_client_id(id));
-                let client_id = client_id.map(|own| format!("ID {own}")).into_iter();
-                return Status::new(Tone::Quiet, client_id.chain(with_name).chain([kind.clone()]));
+                let mut words: Vec<String> = with_name.chain([kind]).collect();
+                let gives_up = source.cue.is_lesson && source.outline.has_dead_letters;
+                let limit = view.tray.limit.filter(|limit| gives_up && *limit <= MAX_SHOWN_LIMIT);
+                if let Some(limit) = limit {
+                    words.insert(
+                        0,
+                        stage.joined(&words[0], &source.diagram_text().retry_limit(limit)),
+                    );
+                }
+                if let Some(setting) = id.and_then(|id| settings::notable(source, id)) {
+                    words.splice(..0, [stage.joined(&words[0], &setting), setting]);
+                }
+                return Status::new(Tone::Quiet, words);
             }
         };
         Status::new(tone, [words])
@@ -305,11 +319,22 @@ impl Builder<'_> {
                 let cache = client.and_then(|client| client.queues.get(&lane.queue));
                 if cache.is_none_or(|cache| cache.dropped) {
                     task.title = if has_lock { text.gives_up(name) } else { text.gave_up(name) };
+                    if !has_lock {
+                        task.link = Link::Stopped;
+                    }
                 }
             }
             _ if self.is_refused(id, lane) => wait(text.lock_refused(), Link::Refused),
             None if has_lock => task.title = text.has_locked(name),
-            None => return None,
+            None => {
+                let due_ms = self.next_lock_request_ms(id, lane)?;
+                wait("", Link::Stopped);
+                task.note = self.source.countdown(
+                    Tone::Waiting,
+                    self.source.diagram_text().rebalance_in(),
+                    due_ms,
+                );
+            }
             Some(RowState::Suspended { from_ms, until_ms, .. }) => {
                 (task.title, task.link) = (text.paused(name), Link::Stopped);
                 task.sign = Sign::Paused(*from_ms, *until_ms);
@@ -353,6 +378,23 @@ impl Builder<'_> {
             _ => None,
         };
         holder != id && self.lock_answers.iter().find_map(answer) == Some(true)
+    }
+
+    /// Returns the time of a consumer's next rebalance, if its last one was refused a lock that is now free.
+    fn next_lock_request_ms(&self, id: ClientId, lane: &LaneView) -> Option<Ms> {
+        if !matches!(lane.lock, LockView::Free) {
+            return None;
+        }
+
+        let was_refused = self.lock_answers.iter().find_map(|fact| match *fact {
+            Fact::LockRefused { client, queue, .. } if (client, queue) == (id, lane.queue) => {
+                Some(true)
+            }
+            Fact::RebalanceStarted { client, .. } if client == id => Some(false),
+            _ => None,
+        })?;
+        let client = self.source.world.clients[id.index()].classic()?;
+        client.round.due_ms.filter(|_| was_refused && client.is_running())
     }
 
     fn holds(&self, id: ClientId) -> Vec<Task> {

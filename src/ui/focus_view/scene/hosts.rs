@@ -72,12 +72,11 @@ fn outage(source: &Source<'_>, lanes: &[Lane], id: BrokerId) -> Status {
 }
 
 /// Returns the proxies that the drawn clients use. A lesson has them only if one fails, or beside an
-/// open node.
+/// open client that uses one.
 pub(super) fn proxies(source: &Source<'_>, views: &[StageView]) -> Vec<Host> {
-    if source.cue.is_lesson
-        && !source.outline.has_proxy_outage
-        && source.cue.open_node(source.world).is_none()
-    {
+    let of_open_node =
+        source.cue.open_node(source.world).and_then(|node| proxy_of(source.world, node));
+    if source.cue.is_lesson && !source.outline.has_proxy_outage && of_open_node.is_none() {
         return Vec::new();
     }
 

@@ -18,6 +18,7 @@ mod receives;
 mod rows;
 mod send_path;
 mod sends;
+mod settings;
 mod shelves;
 mod slaves;
 mod tabs;
@@ -123,7 +124,7 @@ impl Scene {
             dead_letters: shelves::dead_letters(source, &views),
             slaves: slaves::slaves(source, &lanes),
             rows: rows::rows(source, &views, &lanes),
-            delaying_producer: source.outline.delaying_producer,
+            delaying_producer: source.outline.shelf_senders.first().map(|(_, producer)| *producer),
             can_lock: source
                 .outline
                 .world

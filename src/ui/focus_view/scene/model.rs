@@ -215,6 +215,8 @@ pub(crate) struct Shelf {
     pub master: Option<BrokerId>,
     /// Start and end of the wait of the message that the step names, or else of the first.
     pub wait: Option<(Ms, Ms)>,
+    /// The first producer that sends to it.
+    pub sender: Option<ProducerId>,
     /// The queue into which the first message is released.
     pub destination: Option<MessageQueue>,
     pub strip: Strip,
@@ -353,7 +355,7 @@ pub(crate) struct Row {
     pub strip: Strip,
     /// The number of messages that were processed before the strip's first, if it is known.
     pub processed_before: Option<usize>,
-    /// The consumer that processed its latest message.
+    /// The consumer that processed the message that the step is about, or else the latest.
     pub consumer: Option<ClientId>,
     pub earlier: Option<Earlier>,
     pub rank: Rank,

@@ -12,7 +12,7 @@ use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
 use super::sends::Sends;
-use super::SendState;
+use super::{SendState, ShelfKind};
 
 /// Most events that the copy runs ahead, and most past facts that are read. Whatever a longer run
 /// uses later is drawn when it appears.
@@ -42,8 +42,8 @@ pub(crate) struct Outline {
     pub has_lock_conflict: bool,
     /// Whether an offset is reset or corrected.
     pub has_offset_jump: bool,
-    /// The first producer whose delayed or transactional message the broker accepts.
-    pub delaying_producer: Option<ProducerId>,
+    /// For each shelf, the first producer whose message the broker accepts for it.
+    pub shelf_senders: Vec<(ShelfKind, ProducerId)>,
     /// Whether a listener call fails.
     pub has_failures: bool,
     /// Whether the user may add any action, so that every queue may receive messages.
@@ -93,7 +93,7 @@ impl Outline {
             has_dead_letters: false,
             has_lock_conflict: false,
             has_offset_jump: false,
-            delaying_producer: None,
+            shelf_senders: Vec::new(),
             is_open: false,
             written: Vec::new(),
             has_failures: false,
@@ -137,7 +137,14 @@ impl Outline {
             let is_delayed =
                 message.delay_level > 0 || message.timer_delay_ms > 0 || message.transaction;
             if is_delayed && outline.sends.state(msg, &outline.world) != SendState::Failed {
-                outline.delaying_producer.get_or_insert(message.producer);
+                let kind = if message.transaction {
+                    ShelfKind::Half
+                } else {
+                    ShelfKind::Delay(message.delay_level)
+                };
+                if outline.shelf_senders.iter().all(|(other, _)| *other != kind) {
+                    outline.shelf_senders.push((kind, message.producer));
+                }
             }
         }
         outline

@@ -132,10 +132,26 @@ fn status(
         words.extend(threads.iter().map(line).reduce(|all, next| stage.joined(&all, &next)));
         words.push(text.threads(threads.len()));
     }
+    if let Some(path) = path(source, view.id) {
+        words.extend([stage.joined(path, &stage.sent(&sent.to_string())), path.to_owned()]);
+    }
     let has_total = own.len() >= sent.max(1) && source.cue.live.is_none();
     words.extend(has_total.then(|| text.sent_of(sent, own.len())));
     words.extend([stage.sent(&sent.to_string()), sent.to_string()]);
     Status::new(Tone::Quiet, words)
+}
+
+/// Says whether a producer uses a proxy, if another one differs from it in that.
+fn path(source: &Source<'_>, id: ProducerId) -> Option<&'static str> {
+    let world = source.world;
+    let has_proxy = |index: usize| world.producers[index].speaks_to(&world.shared).is_some();
+    let own = has_proxy(id.index());
+    if (0..world.producers.len()).all(|other| has_proxy(other) == own) {
+        return None;
+    }
+
+    let text = source.diagram_text();
+    Some(if own { text.via_proxy() } else { text.direct() })
 }
 
 pub(crate) fn routes(source: &Source<'_>, views: &[StageView]) -> Vec<Route> {

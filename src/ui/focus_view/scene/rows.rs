@@ -196,7 +196,8 @@ fn fill(
     };
     let is_complete = found.missing + found.dead_lettered == 0;
     row.processed_before = (first == 0 || is_complete).then_some(first);
-    row.consumer = found.entries.last().and_then(|entry| entry.client);
+    let shown = entries.get(anchor - first).and_then(|entry| entry.client);
+    row.consumer = shown.or(found.entries.last().and_then(|entry| entry.client));
     row.reader = found.consumer.map(|id| reader(source, id)).unwrap_or_default();
 
     let at_anchor = entries.get(anchor - first);

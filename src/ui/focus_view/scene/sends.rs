@@ -1,7 +1,7 @@
 //! The progress of every send of a run.
 
 use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId, Party};
-use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::fact::{Fact, SendFailure};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::world::World;
 
@@ -33,14 +33,14 @@ struct SendLog {
     response_ms: Option<Ms>,
     /// Its failure, unless it is sent again.
     failure: Option<Instant>,
-    is_rejected_by_proxy: bool,
+    reason: Option<SendFailure>,
 }
 
 /// A message whose send has failed without storing it.
 pub(crate) struct Unstored {
     pub msg: MsgId,
     pub queue: Option<MessageQueue>,
-    pub is_rejected_by_proxy: bool,
+    pub reason: Option<SendFailure>,
 }
 
 fn has_happened(instant: Option<Instant>, world: &World) -> bool {
@@ -67,7 +67,8 @@ impl Sends {
             Fact::SendCompleted { msg, .. } => self.log(msg).response_ms = Some(at_ms),
             Fact::SendFailed { msg, reason, .. } => {
                 let send = self.log(msg);
-                (send.failure, send.is_rejected_by_proxy) = (Some(now), reason.is_by_proxy());
+                send.failure = Some(now);
+                send.reason = Some(reason);
             }
             Fact::MessageStored { msg, .. }
             | Fact::MessageScheduled { msg, .. }
@@ -124,11 +125,7 @@ impl Sends {
         };
         self.all()
             .filter(move |(msg, send)| has_happened(send.failure, world) && !is_stored(*msg))
-            .map(|(msg, send)| Unstored {
-                msg,
-                queue: send.queue,
-                is_rejected_by_proxy: send.is_rejected_by_proxy,
-            })
+            .map(|(msg, send)| Unstored { msg, queue: send.queue, reason: send.reason })
     }
 
     /// Returns the message that a label means at a time: the last one with the label of `msg` that

@@ -3,7 +3,7 @@
 
 use lockstep_scenario::write_time;
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
+use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_view::itinerary::Station;
 use lockstep_view::stage::{LevelView, StageView, TokenLocation, TokenState};
@@ -81,8 +81,26 @@ fn level(source: &Source<'_>, views: &[StageView], number: u8) -> Shelf {
         let is_next = view.shelf.next.as_ref().is_some_and(|next| next.1 == due_ms);
         let destination = |view: &StageView| Some(view.lanes[view.shelf.lane?].queue);
         shelf.destination = views.iter().find_map(destination).filter(|_| is_next);
+    } else if source.cue.is_lesson {
+        shelf.destination = released_into(source, number);
     }
     shelf
+}
+
+/// Returns the queue into which a delay level has released the step's first message.
+fn released_into(source: &Source<'_>, level: u8) -> Option<MessageQueue> {
+    let msg = source.cue.messages().next()?;
+    let release =
+        source.recent().find(|record| record.fact == Fact::MessagePutBack { msg, level })?;
+
+    source.recent().find_map(|record| match record.fact {
+        Fact::MessageStored { msg: own, queue, .. }
+            if own == msg && record.event == release.event =>
+        {
+            Some(queue)
+        }
+        _ => None,
+    })
 }
 
 /// Returns the first messages of a delay level on all brokers, with their due times.
@@ -159,6 +177,7 @@ fn shelf(
     let usual: Rank = if len > 0 { IN_USE } else { UNUSED };
     let status = if len == 0 { source.text().empty().to_owned() } else { len.to_string() };
     let status = Status::new(Tone::Quiet, [status]);
+    let mut senders = source.outline.shelf_senders.iter();
     Shelf {
         kind,
         titles,
@@ -166,6 +185,7 @@ fn shelf(
         is_of_other_group: false,
         master: None,
         wait: None,
+        sender: senders.find(|(own, _)| *own == kind).map(|(_, producer)| *producer),
         destination: None,
         strip,
         rank: named.unwrap_or(usual),

@@ -71,9 +71,11 @@ fn slave(source: &Source<'_>, id: BrokerId, lane: &Lane, names_queue: bool) -> S
         is_of_other_group: false,
         master: Some(queue.broker),
         wait: None,
+        sender: None,
         destination: None,
         strip,
-        rank: IN_USE,
+        // It is not dimmed while it stands in for its master.
+        rank: if world.brokers[queue.broker.index()].up { IN_USE } else { lane.rank.min(IN_USE) },
     }
 }
 

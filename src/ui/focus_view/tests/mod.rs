@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
 #[cfg(not(target_arch = "wasm32"))]
+mod causes;
 mod clearance;
 mod contrast;
 #[cfg(not(target_arch = "wasm32"))]

@@ -81,10 +81,14 @@ pub(super) fn draw(context: &Context<'_>, picture: &mut Picture, card: &Card<'_>
 
         let link = task
             .map_or(if consumer.has_ended { Link::Stopped } else { Link::Idle }, |task| task.link);
-        let delivered =
-            task.filter(|task| task.chip().is_some()).and_then(|task| task.sources.first());
-        if let Some(queue) = line.queue.or(delivered.copied()) {
-            picture.anchor(Anchor::Inlet(id, queue, link), rect);
+
+        // A lesson about one consumer group also draws which queues an idle consumer has.
+        let has_wires = |task: &&Task| {
+            task.chip().is_some() || context.cue.is_lesson && context.scene.group_name.is_some()
+        };
+        let sources = task.filter(has_wires).map_or(&[][..], |task| &task.sources);
+        for queue in if line.queue.is_some() { line.queue.as_slice() } else { sources } {
+            picture.anchor(Anchor::Inlet(id, *queue, link), rect);
         }
     }
 }

@@ -73,8 +73,12 @@ fn aligned<'a>(
         }
 
         let mut card = Card { consumer, rect: column, lines, hidden: 0 };
-        let lacks_line =
-            card.other_tasks().any(|task| matches!(task.sign, Sign::Message(_) | Sign::Paused(..)));
+        let lacks_line = card.other_tasks().any(|task| match task.sign {
+            Sign::Message(_) | Sign::Paused(..) => true,
+            // A queue that two consumers have has no holder.
+            Sign::Vacant => context.cue.is_lesson && task.sources.len() == 1,
+            Sign::Waiting => false,
+        });
         let lists_threads =
             consumer.has_threads && (context.cue.is_lesson || context.cue.expansions > 0);
         if lacks_line || lists_threads {
@@ -151,7 +155,7 @@ fn line_counts(context: &Context<'_>, room: usize) -> Vec<usize> {
     let mut room = room.saturating_sub(all.len());
     for _ in 1..MAX_TASKS {
         for (count, consumer) in counts.iter_mut().zip(all) {
-            if room > 0 && *count < consumer.final_tasks {
+            if room > 0 && consumer.id.is_some() && *count < consumer.final_tasks {
                 *count += 1;
                 room -= 1;
             }

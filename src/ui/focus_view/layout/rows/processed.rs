@@ -15,6 +15,7 @@ const TEXT_EM: f64 = 7.6;
 const MIN_TOKENS: usize = 3;
 /// Least width of a card below the rest of the diagram.
 const CARD_EM: f64 = 13.5;
+const MAX_LINES: usize = 3;
 
 /// Returns the height that is kept free for one line of cards below the rest of the diagram.
 pub(super) fn reserved_height(context: &Context<'_>, metrics: Metrics) -> f64 {
@@ -59,7 +60,8 @@ fn cards(
     let card_w = area.w / per_line as f64;
     let is_wide = card_w >= TEXT_EM * metrics.px + metrics.strip_width(MIN_TOKENS)
         && all.iter().all(|row| row.reader.is_empty());
-    let card_h = card_height(metrics, is_wide);
+    let lines = if is_wide { 1 } else { token_lines(context, metrics, area) };
+    let card_h = card_height(metrics, is_wide) + (lines - 1) as f64 * line_pitch(metrics);
 
     let earlier_lines = all.iter().filter(|row| row.earlier.is_some()).count().div_ceil(per_line);
     let room = area.h - (earlier_lines as f64 * metrics.earlier_height()).min(area.h / 2.0);
@@ -80,10 +82,28 @@ fn cards(
         let band = area.take_top(card_h + if has_earlier { metrics.earlier_height() } else { 0.0 });
         area.take_top(SECTION_GAP);
         for (index, rect) in indices.iter().zip(band.columns(per_line, SECTION_GAP)) {
-            card(context, picture, *index, rect, is_wide);
+            card(context, picture, *index, rect, is_wide, lines);
         }
     }
     area.y - SECTION_GAP
+}
+
+/// Returns the number of lines of tokens in a card. They wrap in the narrow column beside an open node.
+fn token_lines(context: &Context<'_>, metrics: Metrics, area: Rect) -> usize {
+    let rows = &context.scene.rows;
+    if context.scene.inside.is_none() || !context.cue.is_lesson || area.w > metrics.width / 2.0 {
+        return 1;
+    }
+
+    let longest = rows.iter().map(|row| row.strip.final_len).max().unwrap_or(0);
+    let spare = area.h / rows.len().max(1) as f64 - card_height(metrics, false) - SECTION_GAP;
+    let fitting = 1 + (spare / line_pitch(metrics)) as usize;
+    longest.div_ceil(metrics.capacity(area.w)).min(fitting).clamp(1, MAX_LINES)
+}
+
+/// The space between two lines of tokens has room for a badge.
+fn line_pitch(metrics: Metrics) -> f64 {
+    metrics.token.1 + 2.0 * metrics.gap()
 }
 
 fn card_height(metrics: Metrics, is_wide: bool) -> f64 {
@@ -94,7 +114,14 @@ fn card_height(metrics: Metrics, is_wide: bool) -> f64 {
     }
 }
 
-fn card(context: &Context<'_>, picture: &mut Picture, index: usize, mut rect: Rect, is_wide: bool) {
+fn card(
+    context: &Context<'_>,
+    picture: &mut Picture,
+    index: usize,
+    mut rect: Rect,
+    is_wide: bool,
+    lines: usize,
+) {
     let metrics = picture.metrics;
     let row = &context.scene.rows[index];
     let is_stalled = row.status.tone == Tone::Waiting && !context.cue.is_lesson;
@@ -108,7 +135,8 @@ fn card(context: &Context<'_>, picture: &mut Picture, index: usize, mut rect: Re
     picture.is_dim &= row.status.tone != Tone::Alert;
     picture.anchor(Anchor::Row(index), rect);
 
-    let mut band = rect.take_top(card_height(metrics, is_wide));
+    let mut band =
+        rect.take_top(card_height(metrics, is_wide) + (lines - 1) as f64 * line_pitch(metrics));
     if let Some(earlier) = &row.earlier {
         context.earlier(picture, earlier, row.hue, rect);
     }
@@ -146,6 +174,6 @@ fn card(context: &Context<'_>, picture: &mut Picture, index: usize, mut rect: Re
         verdict(picture, line, status, false);
     }
 
-    let cells = strip::window(picture, &row.strip, band, strip::ONE_LINE);
+    let cells = strip::window(picture, &row.strip, band, (lines, line_pitch(metrics)));
     context.processed_messages(picture, row, &cells);
 }

@@ -36,10 +36,16 @@ impl Widths {
             names.map(|name| metrics.measure(Style::Strong, &name.text)).fold(0.0, f64::max);
         let has_long_status = context.cue.is_lesson && !is_narrow(metrics, column_w);
 
+        // A name may also take the room of the tokens that no queue ever has.
+        let lock = lock_width(context, metrics, column_w);
+        let most_tokens = context.scene.lanes.iter().map(|lane| lane.strip.final_len).max();
+        let unused =
+            column_w - lock - metrics.pad() - metrics.strip_width(most_tokens.unwrap_or(0));
+
         Self {
-            name: widest.ceil().min(column_w / 3.0),
+            name: widest.ceil().min(unused.max(column_w / 3.0)),
             status: metrics.px * if has_long_status { STATUS_EM } else { LAG_EM },
-            lock: lock_width(context, metrics, column_w),
+            lock,
         }
     }
 }

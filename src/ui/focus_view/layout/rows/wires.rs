@@ -34,7 +34,7 @@ pub(super) fn draw(context: &Context<'_>, picture: &mut Picture, columns: &Colum
 }
 
 /// Draws a wire that turns at `x`. It ends in an arrow unless it is stopped.
-fn elbow(picture: &mut Picture, link: Link, from: Point, x: f64, to: Point) {
+pub(super) fn elbow(picture: &mut Picture, link: Link, from: Point, x: f64, to: Point) {
     let has_arrow = matches!(link, Link::Idle | Link::Active);
     let end = if has_arrow { to.0 - HEAD + 1.0 } else { to.0 };
     picture.path(class(link), Path::at(from.0, from.1).h(x).v(to.1).h(end));
@@ -117,8 +117,11 @@ pub(super) fn sends(context: &Context<'_>, picture: &mut Picture, trunk: f64) {
             joints.push(route.middle());
         }
         let has_unrouted =
-            scene.lanes.iter().any(|lane| is_host(lane.queue.broker) && !lane.producers.is_empty());
-        if ends.is_empty() || has_unrouted || is_cut {
+            scene.lanes.iter().any(|lane| is_host(lane.queue.broker) && !lane.producers.is_empty())
+                || scene.routes.iter().any(|route| route.queue.is_none() && !route.is_invalid);
+        let is_written = !context.cue.is_lesson
+            || scene.lanes.iter().any(|lane| is_host(lane.queue.broker) && lane.is_used());
+        if is_written && (ends.is_empty() || has_unrouted) || is_cut {
             let y = zone.y + context.host_height(picture.metrics) / 2.0;
             elbow(picture, link, (trunk, y), trunk, (zone.x, y));
             joints.push(y);

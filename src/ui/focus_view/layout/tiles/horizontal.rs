@@ -2,10 +2,12 @@
 //!
 //! Column widths depend only on the whole run, so they do not change between steps.
 
+use lockstep_view::stage::NO_HUE;
+
 use super::{hosts, hosts_height};
 use crate::i18n::processed::ProcessedText;
 use crate::ui::focus_view::layout::boxes::{choose, stack, strongest, Area as _};
-use crate::ui::focus_view::layout::picture::{Align, Anchor, Picture, Style};
+use crate::ui::focus_view::layout::picture::{Align, Anchor, Picture, Shape, Style};
 use crate::ui::focus_view::layout::text::width;
 use crate::ui::focus_view::layout::{ruler, Context, Metrics, Slot};
 use crate::ui::focus_view::scene::{
@@ -329,7 +331,13 @@ fn routes(context: &Context<'_>, picture: &mut Picture, column: Rect) {
         let rect = Rect { y, h: 0.0, ..column }.centred(size.0, size.1);
         if nth < count && taken.iter().all(|other| other.overlap(&rect) == 0.0) {
             taken.push(rect);
-            context.route(picture, route, rect);
+            let left_out = siblings().count() - count;
+            if left_out > 0 && nth > 0 && nth + 1 == count {
+                let rest = Shape::Letter(format!("+{}", left_out + 1), NO_HUE);
+                picture.add(rest, rect.centred(metrics.letter(), metrics.letter()));
+            } else {
+                context.route(picture, route, rect);
+            }
         }
     }
 }

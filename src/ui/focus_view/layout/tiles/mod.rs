@@ -10,7 +10,7 @@ mod shelf;
 mod vertical;
 mod wires;
 
-use super::{Area as _, Context, Metrics, Picture};
+use super::{Anchor, Area as _, Context, Metrics, Picture, Shape};
 use crate::ui::focus_view::scene::{Host, Status};
 use crate::ui::stage::layout::Rect;
 
@@ -77,9 +77,27 @@ fn hosts(context: &Context<'_>, picture: &mut Picture, mut zone: Rect) -> Rect {
     zone
 }
 
+/// Keeps the slaves, which are below the queues, out of the frame that marks their master's outage.
+fn end_outage_above_slaves(context: &Context<'_>, picture: &mut Picture) {
+    let scene = context.scene;
+    let Some(master) = scene.brokers.first().filter(|host| !host.is_up) else { return };
+    let Some(slave) = scene.slaves.iter().find_map(|slave| picture.at(&Anchor::Shelf(slave.kind)))
+    else {
+        return;
+    };
+
+    let bottom = slave.y - picture.metrics.gap() / 2.0;
+    for item in &mut picture.items {
+        if matches!(item.shape, Shape::Host(id, _) if id == master.id) {
+            item.rect.h = bottom - item.rect.y;
+        }
+    }
+}
+
 pub(super) fn place(context: &Context<'_>, picture: &mut Picture) {
     if !picture.metrics.is_vertical {
         horizontal::place(context, picture);
+        end_outage_above_slaves(context, picture);
     } else if context.cue.live.is_some() {
         vertical::place_live(context, picture);
     } else {

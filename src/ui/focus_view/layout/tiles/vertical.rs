@@ -6,9 +6,11 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use super::{hosts, hosts_height};
 use crate::i18n::processed::ProcessedText;
 use crate::ui::focus_view::layout::boxes::{strongest, Area as _};
-use crate::ui::focus_view::layout::picture::{Align, Anchor, Picture, Style};
+use crate::ui::focus_view::layout::picture::{Align, Anchor, Picture, Shape, Style};
 use crate::ui::focus_view::layout::{ruler, Context};
-use crate::ui::focus_view::scene::{Consumer, Lane, Rank, Row, Scene, Words, IN_USE, TROUBLED};
+use crate::ui::focus_view::scene::{
+    Consumer, Lane, Rank, Row, Scene, Shelf, ShelfKind, Words, IN_USE, TROUBLED,
+};
 use crate::ui::stage::layout::Rect;
 
 const COLUMNS: usize = 2;
@@ -44,6 +46,8 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let when = |is_needed: bool, h: f64| if is_needed { h } else { 0.0 };
     let shelves: Vec<_> =
         scene.shelves.iter().chain(&scene.slaves).chain(&scene.dead_letters).collect();
+    // Above the queues, their messages would seem to come from the producer.
+    let are_shelves_last = scene.delaying_producer.is_none();
     let routing_h = if scene.routes.is_empty() { WIRE_H } else { ROUTING_H };
     let shelf_h = when(!shelves.is_empty(), metrics.strip_height() + 3.0 * gap);
     let lane_h = metrics.title()
@@ -59,7 +63,11 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
         if has_one_task { metrics.task_height() } else { metrics.token.1 + 2.0 * line + gap };
     let consumer_h = metrics.title() + 2.0 * gap + task_h;
     let row_h = metrics.strip_height() + line;
-    let broker_h = hosts_height(context, metrics) + shelf_h + line + lane_h + 2.0 * gap;
+    let broker_h = hosts_height(context, metrics)
+        + when(!are_shelves_last, shelf_h)
+        + line
+        + lane_h
+        + 2.0 * gap;
     let least = 2.0 * MARGIN
         + PRODUCER_H
         + routing_h
@@ -68,7 +76,8 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
         + consumer_h
         + WIRE_H
         + line
-        + row_h;
+        + row_h
+        + when(are_shelves_last, shelf_h);
     // Messages in transit and the table of delay levels get their room only if it is free.
     let wanted = when(scene.shows_transit, metrics.token.1 + 2.0 * gap - routing_h);
     let transit_h = wanted.min(metrics.height - least).max(0.0);
@@ -99,12 +108,8 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
         ruler::draw(picture, &scene.ruler, table);
         picture.anchor(Anchor::Entrance, title);
     }
-    let band = Rect { h: metrics.strip_height(), ..broker.take_top(shelf_h) };
-    for (index, rect) in cells(shelves.iter().map(|shelf| shelf.rank), band, gap) {
-        // The producers' wire, in the middle, must not point at a slave.
-        let is_alone = shelves.len() == 1 && !scene.slaves.is_empty();
-        let w = if is_alone { rect.w / 2.0 - gap } else { rect.w };
-        context.shelf(picture, shelves[index], Rect { w, ..rect });
+    if !are_shelves_last {
+        shelf_band(context, picture, &shelves, broker.take_top(shelf_h));
     }
     let note = broker.take_top(line);
     let locks = area.take_top(lock_h + extra);
@@ -129,6 +134,26 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
         for (index, rect) in indices.iter().zip(rects) {
             context.row(picture, *index, &scene.rows[*index], rect);
         }
+    }
+
+    let is_wanted = |shelf: &&Shelf| match shelf.kind {
+        ShelfKind::Delay(_) => cue.parts.delay_levels,
+        ShelfKind::Dead => cue.parts.dead_letters,
+        ShelfKind::Half | ShelfKind::Slave(_) => true,
+    };
+    if are_shelves_last && shelves.iter().any(is_wanted) {
+        let zone = area.take_top(shelf_h - gap);
+        picture.start_decoration();
+        picture.add(Shape::Panel("zone", metrics.px), zone);
+        shelf_band(context, picture, &shelves, zone.inner(gap, gap));
+    }
+}
+
+fn shelf_band(context: &Context<'_>, picture: &mut Picture, shelves: &[&Shelf], area: Rect) {
+    let metrics = picture.metrics;
+    let band = Rect { h: metrics.strip_height(), ..area };
+    for (index, rect) in cells(shelves.iter().map(|shelf| shelf.rank), band, metrics.gap()) {
+        context.shelf(picture, shelves[index], rect);
     }
 }
 

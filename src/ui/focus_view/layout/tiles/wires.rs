@@ -99,7 +99,11 @@ impl Wires<'_> {
     fn sends(&mut self) {
         let scene = self.context.scene;
         // On a phone, a lesson's delay levels lie between the producer and the queues.
-        let shelf = || self.picture.find(|a| matches!(a, Anchor::Shelf(_)));
+        let shelf = || {
+            self.picture
+                .find(|a| matches!(a, Anchor::Shelf(_)))
+                .filter(|_| scene.delaying_producer.is_some())
+        };
         let top = self.picture.at(&Anchor::Entrance).or_else(shelf);
         let top = top.filter(|_| self.is_vertical() && self.context.cue.live.is_none());
         let entry = |wires: &Self, lane: &Lane| {
@@ -156,7 +160,9 @@ impl Wires<'_> {
         for (class, from, to, end) in connections {
             self.curve(class, from, to, end);
         }
-        if self.is_vertical() && self.context.cue.live.is_some() {
+        if self.is_vertical()
+            && (self.context.cue.live.is_some() || scene.delaying_producer.is_none())
+        {
             return;
         }
         if !self.is_vertical() {
@@ -179,12 +185,13 @@ impl Wires<'_> {
     /// Connects the producers with the delay levels, and a level with the queue of its next message.
     fn delays(&mut self) {
         let scene = self.context.scene;
-        let mut sender = scene.delaying_producer.filter(|_| !self.is_vertical());
+        let mut has_wire = !self.is_vertical();
         for shelf in &scene.shelves {
             let Some(rect) = self.picture.at(&Anchor::Shelf(shelf.kind)) else { continue };
-            if let Some(producer) =
-                sender.take().and_then(|id| self.picture.at(&Anchor::Producer(id)))
-            {
+            // A wire to a later shelf would cross the first.
+            let sender = shelf.sender.filter(|_| has_wire);
+            has_wire = false;
+            if let Some(producer) = sender.and_then(|id| self.picture.at(&Anchor::Producer(id))) {
                 // In the playground, the middle of the producer's card belongs to one order.
                 let (x, middle) = self.exit(producer);
                 let beside_name = producer.y + self.picture.metrics.title();
@@ -242,12 +249,15 @@ impl Wires<'_> {
             }
         }
         let lock = self.picture.at(&Anchor::Lock(lane.queue));
-        let is_foreign = |end: &mut (Rect, Link, ClientId)| {
+        let is_foreign = |id: ClientId| {
             let mut consumers = self.context.scene.consumers.iter();
-            lock.is_some() && consumers.any(|c| c.id == Some(end.2) && Some(c.group) != lane.group)
+            consumers.any(|c| c.id == Some(id) && Some(c.group) != lane.group)
         };
-        let foreign: Vec<_> = ends.extract_if(.., is_foreign).collect();
-        let is_active = ends.iter().any(|end| end.1 == Link::Active && !self.is_cut(end.2, lane));
+        let foreign: Vec<_> =
+            ends.extract_if(.., |end| lock.is_some() && is_foreign(end.2)).collect();
+        let is_active = ends
+            .iter()
+            .any(|end| end.1 == Link::Active && !is_foreign(end.2) && !self.is_cut(end.2, lane));
         let link = if is_active {
             Link::Active
         } else if lane.is_stalled {

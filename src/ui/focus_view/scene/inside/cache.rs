@@ -29,7 +29,7 @@ pub(crate) struct Cache {
     /// The offset in memory, and its periodic commit. A gRPC consumer has neither.
     pub local_offset: Option<i64>,
     pub commit: Option<Timer>,
-    /// The label and the invisible time of the first message of a gRPC consumer.
+    /// The label and the invisible time of the followed or first message of a gRPC consumer.
     pub invisible: Option<(String, Timer)>,
 }
 
@@ -66,7 +66,13 @@ impl Cache {
         let had_queue =
             process.classic().is_none_or(|client| client.queues.contains_key(&lane.queue));
         if consumer.has_ended && (had_queue || consumer.holds(lane)) {
-            return Err(quiet(text.memory_lost()));
+            let client =
+                process.classic().filter(|client| consumer.has_crashed && !client.broadcasts());
+            let offset = client.and_then(|client| client.offsets.get(&lane.queue));
+            return Err(match offset {
+                Some(offset @ 0..) if source.cue.parts.offsets => quiet(text.offset_lost(*offset)),
+                _ => quiet(text.memory_lost()),
+            });
         }
 
         match process {
@@ -113,7 +119,8 @@ fn of_classic(source: &Source<'_>, client: &Client, lane: &Lane, is_cut: bool) -
     let is_orderly = client.listener == ListenerKind::Orderly;
 
     let mut calls: Vec<Call> = Vec::new();
-    for call in client.calls.iter().filter(|call| call.queue == queue && call.running) {
+    let running = client.calls.iter().filter(|call| call.queue == queue && call.running);
+    for call in running.clone() {
         calls.extend(call.batch.iter().map(|cached| (cached.msg, call.since_ms, call.until_ms)));
     }
 
@@ -139,6 +146,7 @@ fn of_classic(source: &Source<'_>, client: &Client, lane: &Lane, is_cut: bool) -
 
     let call_status = match task {
         _ if !client.is_running() => waiting(text.frozen()),
+        _ if calls.len() > 1 && running.count() == 1 => quiet(source.text().batch(calls.len())),
         _ if !calls.is_empty() => progress(source, &calls),
         _ if cache.is_none_or(|cache| cache.dropped) => quiet(text.idle()),
         Task::Suspended { until_ms } => source.countdown(Tone::Waiting, text.retry_in(), until_ms),
@@ -151,28 +159,6 @@ fn of_classic(source: &Source<'_>, client: &Client, lane: &Lane, is_cut: bool) -
         _ => quiet(text.idle()),
     };
 
-    let lease_ms = source.world.shared.model.client_lock_max_live_time_ms;
-    let has_expired =
-        |cache: &ProcessQueue| cache.locked && cache.is_lock_expired(source.now_ms, lease_ms);
-    let remark = match cache {
-        Some(cache) if cache.dropped && client.locks_queues() && !calls.is_empty() => {
-            waiting(text.handover_waits())
-        }
-        _ if cache.is_none_or(|cache| cache.dropped) => {
-            remark::correction(source, client.id, queue).unwrap_or_else(|| waiting(text.dropped()))
-        }
-        Some(cache) if client.locks_queues() && has_expired(cache) => waiting(text.lease_expired()),
-        Some(cache)
-            if client.locks_queues() && cache.locked && is_cut && source.cue.parts.locks =>
-        {
-            source.countdown(Tone::Waiting, text.own_lease(), cache.last_lock_ms + lease_ms)
-        }
-        _ if is_orderly => {
-            remark::latest(source, client.id, queue, ["SUCCESS", "SUSPEND_CURRENT_QUEUE_A_MOMENT"])
-        }
-        _ => remark::latest(source, client.id, queue, ["CONSUME_SUCCESS", "RECONSUME_LATER"]),
-    };
-
     // The task of a dropped queue keeps its last state, although its thread has left.
     let is_held = client.calls.iter().any(|call| call.queue == queue) || task == Task::SendingBack;
     Cache {
@@ -181,7 +167,7 @@ fn of_classic(source: &Source<'_>, client: &Client, lane: &Lane, is_cut: bool) -
         gate: if is_orderly { Gate::Lock { is_held } } else { Gate::NoLock },
         calls: call_tokens(source, client.id, &calls, client.is_running()),
         call_status,
-        remark,
+        remark: remark::of_classic(source, client, queue, is_cut),
         local_offset: client.offsets.get(&queue).copied().filter(|offset| *offset >= 0),
         commit: next_commit(source, client),
         invisible: None,
@@ -233,6 +219,7 @@ fn of_grpc(
 
     let mut received = Vec::new();
     let mut first_state = None;
+    let mut head = None;
     for lane in &client.lanes {
         let own =
             lane.messages.iter().enumerate().filter(|(_, delivery)| delivery.handle.queue == queue);
@@ -246,6 +233,7 @@ fn of_grpc(
                 _ => Face::Token(TokenState::Held),
             };
             received.push((delivery.handle.msg, face));
+            head.get_or_insert(lane.messages[0].handle.msg);
             if index == 0 {
                 first_state.get_or_insert(lane.state);
             }
@@ -268,6 +256,10 @@ fn of_grpc(
             Act::Dead => stage.giving_up(),
         }),
         _ if ids.is_empty() => quiet(text.idle()),
+        // One receive call can return messages of several queues.
+        None => {
+            head.map(|msg| waiting(text.waits_for(&source.name(msg).label))).unwrap_or_default()
+        }
         _ => Status::default(),
     };
 
@@ -305,8 +297,11 @@ fn invisible_time(
 ) -> Option<(String, Timer)> {
     let consumer =
         views.iter().flat_map(|view| &view.consumers).find(|consumer| consumer.id == id)?;
-    let held =
-        consumer.holds.iter().flat_map(|hold| &hold.messages).find(|held| held.queue == queue)?;
+    let mut own =
+        consumer.holds.iter().flat_map(|hold| &hold.messages).filter(|held| held.queue == queue);
+    let followed =
+        source.cue.followed().find_map(|msg| own.clone().find(|held| held.name.msg == msg));
+    let held = followed.or(own.next())?;
 
     let mut timer = source.timer(
         source.inside_text().invisible_for(),

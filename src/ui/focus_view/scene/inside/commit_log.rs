@@ -177,6 +177,14 @@ impl<'a> Reader<'a> {
         [(id, latest)].into_iter().chain(original).collect()
     }
 
+    /// Whether a record is a half message that a status check has appended again.
+    fn is_copy_for_check(&self, id: RecordId, record: &Record) -> bool {
+        record.topic == HALF_TOPIC
+            && self.newest().any(|(other, earlier)| {
+                other.0 < id.0 && (earlier.msg, earlier.topic) == (record.msg, HALF_TOPIC)
+            })
+    }
+
     fn path(&self) -> Vec<PathRecord> {
         let text = self.source.inside_text();
         let mut path = Vec::new();
@@ -184,8 +192,11 @@ impl<'a> Reader<'a> {
         for (id, record) in self.wanted.iter().rev() {
             let time = instant(record.store_ms);
             let queue = self.source.queue_names(self.queue_of(record)).swap_remove(0).text;
+            let is_checked = self.is_copy_for_check(*id, record);
             let legs = if record.topic == SCHEDULE_TOPIC || record.topic == WHEEL_TOPIC {
                 [text.stored_at(&time), text.indexed_with_due().to_owned()]
+            } else if is_checked {
+                [text.copied_for_check(&time), text.indexed_in(&queue)]
             } else if path.is_empty() {
                 [text.stored_at(&time), text.indexed_in(&queue)]
             } else {
@@ -194,6 +205,7 @@ impl<'a> Reader<'a> {
             let topic = if is_parked(record) { record.real.0 } else { record.topic };
             let origin = match self.source.world.shared.names.topics[topic.index()].usage {
                 _ if !path.is_empty()
+                    || is_checked
                     || self.master() != self.broker.id
                     || self.is_released(record) =>
                 {
@@ -246,6 +258,9 @@ impl<'a> Reader<'a> {
         let shared = &self.source.world.shared;
 
         match shared.names.topics[record.topic.index()].usage {
+            TopicUse::Transaction if !is_decision(record) && self.is_copy_for_check(id, record) => {
+                text.status_check().to_owned()
+            }
             TopicUse::Schedule => text.level(record.delay_level),
             TopicUse::Retry(_) | TopicUse::PopRetry(..) => text.retry(record.reconsume_times),
             _ if !self.is_released(record) => self.file(id).to_owned(),

@@ -59,6 +59,8 @@ pub(crate) struct Pool {
     pub class: &'static str,
     pub threads: u16,
     pub busy: u16,
+    /// The most listener calls that run together at any time of the run.
+    pub peak: usize,
     /// The number of tasks that wait for a thread.
     pub waiting: usize,
 }
@@ -105,7 +107,7 @@ impl ConsumerInside {
             hidden: total - lanes.len(),
             queues: lanes.into_iter().map(served).collect(),
             broadcasts: process.classic().is_some_and(Client::broadcasts),
-            pool: pool(process).filter(|_| !consumer.has_ended),
+            pool: pool(process, source.outline.peak_calls(id)).filter(|_| !consumer.has_ended),
         })
     }
 }
@@ -235,7 +237,7 @@ fn renewal(source: &Source<'_>, consumer: &Consumer, client: &Client, lane: &Lan
     status
 }
 
-fn pool(process: &Process) -> Option<Pool> {
+fn pool(process: &Process, peak: usize) -> Option<Pool> {
     match process {
         Process::Classic(client) => {
             let class = if client.listener == ListenerKind::Orderly {
@@ -247,6 +249,7 @@ fn pool(process: &Process) -> Option<Pool> {
                 class,
                 threads: client.threads,
                 busy: client.busy,
+                peak,
                 waiting: client.pool_waiting.len(),
             })
         }
@@ -262,6 +265,7 @@ fn pool(process: &Process) -> Option<Pool> {
                 class,
                 threads: client.threads,
                 busy: client.busy,
+                peak,
                 waiting: client.pool_waiting.len(),
             })
         }

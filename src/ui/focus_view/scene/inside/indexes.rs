@@ -196,21 +196,27 @@ impl Reader<'_> {
         let text = self.source.inside_text();
         let wanted =
             self.wanted.iter().filter(|(_, record)| record.topic == topic).map(|(id, _)| *id);
-        let position = |id: RecordId| pending.iter().position(|(own, _)| *own == id);
-        let left: Vec<RecordId> = wanted.clone().filter(|id| position(*id).is_none()).collect();
+        let due_ms =
+            |id: RecordId| pending.iter().find(|(own, _)| *own == id).map(|(_, due_ms)| *due_ms);
 
-        let points = wanted.map(|id| position(id).map_or(0, |index| left.len() + index));
-        let points: Vec<i64> = points.chain([left.len()]).map(|index| index as i64).collect();
-        Excerpt::around(0..(left.len() + pending.len()) as i64, &points, |at| {
-            let Some(index) = (at as usize).checked_sub(left.len()) else {
-                let tag =
-                    if topic == WHEEL_TOPIC { vec![text.released().into()] } else { Vec::new() };
-                return self.entry(left[at as usize], tag);
+        let mut ids: Vec<RecordId> = wanted.clone().filter(|id| due_ms(*id).is_none()).collect();
+        ids.extend(pending.iter().map(|(id, _)| *id));
+        if topic == HALF_TOPIC {
+            ids.sort_by_key(|id| id.0);
+        }
+
+        let first = pending.first().map(|(id, _)| *id);
+        let points = wanted.chain(first).filter_map(|id| ids.iter().position(|own| *own == id));
+        let points: Vec<i64> = points.map(|index| index as i64).collect();
+        Excerpt::around(0..ids.len() as i64, &points, |at| {
+            let id = ids[at as usize];
+            let tag = match due_ms(id) {
+                Some(Some(due_ms)) => self.due(due_ms),
+                Some(None) => vec![text.undecided().into()],
+                None if topic == WHEEL_TOPIC => vec![text.released().into()],
+                None => Vec::new(),
             };
-            match pending[index] {
-                (id, Some(due_ms)) => self.entry(id, self.due(due_ms)),
-                (id, None) => self.entry(id, vec![text.undecided().into()]),
-            }
+            self.entry(id, tag)
         })
     }
 
@@ -278,6 +284,7 @@ impl Reader<'_> {
             names: source.queue_names(queue),
             status: next
                 .map(|next| quiet(source.text().lag((max - next).max(0))))
+                .or_else(|| (min > 0).then(|| quiet(format!("{} {min}", text.minimum()))))
                 .unwrap_or_default(),
             wait: None,
             next,

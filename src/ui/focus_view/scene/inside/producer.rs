@@ -2,9 +2,9 @@
 
 use lockstep_sim::base::ids::{MessageQueue, MsgId, Party, ProducerId};
 use lockstep_sim::nodes::producer::{selected_index, Producer, PublishInfo};
-use lockstep_sim::protocol::command::{Selector, SendMode};
+use lockstep_sim::protocol::command::{Command, Selector, SendMode};
 use lockstep_sim::protocol::fact::{Fact, SendFailure};
-use lockstep_sim::protocol::pop::PopFact;
+use lockstep_sim::protocol::pop::{PopCommand, PopFact};
 use lockstep_view::stage::TokenState;
 
 use super::{quiet, waiting, Excerpt, Timer, AWAY};
@@ -54,7 +54,8 @@ pub(crate) struct Send {
     pub chip: Chip,
     /// The queue of its latest attempt, once that is selected.
     pub queue: Option<MessageQueue>,
-    pub key: String,
+    /// Its key, with its batch or its thread, longest form first.
+    pub details: Vec<Words>,
     /// The way from the key to the queue, longest form first.
     pub selection: Vec<Words>,
     pub status: Status,
@@ -67,6 +68,8 @@ struct Recorded {
     failure: Option<SendFailure>,
     /// Whether the list of queues is still the one that it used.
     has_same_route: bool,
+    /// The length of the list that it used, if a recent fact gives it.
+    queue_count: Option<usize>,
 }
 
 impl ProducerInside {
@@ -120,7 +123,7 @@ fn thread(source: &Source<'_>, producer: &Producer, index: usize) -> SendThread 
             None => source.token(unsent[at as usize - sent.len()], INITIALIZED),
         })
     });
-    let status = if !sent.is_empty() {
+    let status = if !sent.is_empty() && producer.mode == SendMode::Sync {
         waiting(text.awaiting())
     } else if unsent.is_empty()
         && producer.local_transaction(&source.world.shared, index as u8).is_none()
@@ -178,8 +181,14 @@ fn recorded(source: &Source<'_>, id: ProducerId) -> Vec<Recorded> {
 
     for record in source.recent() {
         let (producer, msg, attempt) = match record.fact {
-            Fact::RouteChanged { party, .. } => {
-                has_same_route &= party != Party::Producer(id);
+            Fact::RouteChanged { party, topic, queues } if party == Party::Producer(id) => {
+                has_same_route = false;
+                for later in sends
+                    .iter_mut()
+                    .filter(|send| source.world.shared.message(send.msg).topic == topic)
+                {
+                    later.queue_count.get_or_insert(queues.into());
+                }
                 continue;
             }
             Fact::SendStarted { producer, msg, queue, attempt } => {
@@ -201,7 +210,7 @@ fn recorded(source: &Source<'_>, id: ProducerId) -> Vec<Recorded> {
                 Fact::SendFailed { reason, .. } => Some(reason),
                 _ => None,
             };
-            sends.push(Recorded { msg, attempt, failure, has_same_route });
+            sends.push(Recorded { msg, attempt, failure, has_same_route, queue_count: None });
         }
     }
 
@@ -220,8 +229,15 @@ fn send(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Send {
     let msg = recorded.msg;
     let series = &shared.names.series[shared.message(msg).series.index()];
 
-    let mut steps =
-        if source.cue.parts.hash { arithmetic(source, producer, recorded) } else { Vec::new() };
+    let request = request(source, producer, msg);
+    let size = request.map_or(1, |(_, size)| size);
+
+    // The queue of a batch need not follow from the key of each of its messages.
+    let mut steps = if source.cue.parts.hash && size == 1 {
+        arithmetic(source, producer, recorded)
+    } else {
+        Vec::new()
+    };
     if let Some((queue, attempt)) = recorded.attempt {
         if attempt > 1 {
             steps.push(text.attempt(attempt));
@@ -233,7 +249,7 @@ fn send(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Send {
         if source.is_request_lost(msg) {
             (AWAY, Status::new(Tone::Alert, [source.diagram_text().request_lost()]))
         } else {
-            (AWAY, waiting(text.awaiting()))
+            (AWAY, waiting(text.unanswered()))
         }
     } else if let Some(failure) = recorded.failure {
         let word =
@@ -243,13 +259,42 @@ fn send(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Send {
         (AWAY, quiet(text.answered()))
     };
 
+    let mut details = Vec::from_iter(series.key.as_ref().map(|key| source.diagram_text().key(key)));
+    if size > 1 {
+        details.push(source.text().batch(size));
+    } else if producer.threads.len() > 1 {
+        details.extend(request.map(|(thread, _)| text.thread(usize::from(thread) + 1)));
+    }
+
     Send {
         chip: source.token(msg, face),
         queue: recorded.attempt.map(|(queue, _)| queue),
-        key: series.key.as_ref().map(|key| source.diagram_text().key(key)).unwrap_or_default(),
+        details: (0..details.len()).map(|first| details[first..].join(" · ").into()).collect(),
         selection: (0..steps.len()).map(|first| steps[first..].join(" → ").into()).collect(),
         status,
     }
+}
+
+/// Returns the thread that sent a message, and the number of messages in its request.
+fn request(source: &Source<'_>, producer: &Producer, msg: MsgId) -> Option<(u8, usize)> {
+    let shared = &source.world.shared;
+    let label = shared.label(msg);
+    let name = &shared.names.producers[producer.id.index()];
+    let past = source.session.journal().iter().filter(|(at_ms, _)| *at_ms <= source.now_ms);
+
+    for (_, command) in past.rev() {
+        let (sender, thread, messages, size) = match command {
+            Command::Send { producer, thread, messages, .. } => (producer, thread, messages, 1),
+            Command::Pop(PopCommand::SendTogether { producer, thread, messages, .. }) => {
+                (producer, thread, messages, messages.len())
+            }
+            _ => continue,
+        };
+        if sender == name && messages.iter().any(|one| one.label == label) {
+            return Some((*thread, size));
+        }
+    }
+    None
 }
 
 /// Returns the steps by which a selector turned the key of a message into a position in the list.
@@ -267,10 +312,10 @@ fn arithmetic(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> 
     let number = key.parse::<i64>().ok().filter(|_| producer.selector == Selector::Modulo);
     let mut steps = if number.is_some() { Vec::new() } else { vec![text.hash(series.hash)] };
 
-    let info = producer
-        .publish_info(message.topic)
-        .filter(|info| recorded.has_same_route && !info.queues.is_empty());
-    let Some(count) = info.map(|info| info.queues.len()) else { return steps };
+    let info = producer.publish_info(message.topic).filter(|_| recorded.has_same_route);
+    let Some(count @ 1..) = info.map(|info| info.queues.len()).or(recorded.queue_count) else {
+        return steps;
+    };
     let Some(index) = selected_index(producer.selector, series, count) else { return steps };
 
     steps.extend(match (producer.selector, number) {

@@ -1,12 +1,76 @@
-//! The latest event of a queue in a consumer, in one line.
+//! The wait or the latest event of a queue in a consumer, in one line.
 
 use lockstep_sim::base::ids::{ClientId, MessageQueue, MsgId};
-use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::base::listener::{ListenerKind, Outcome};
+use lockstep_sim::nodes::consumer::classic::{Client, Task};
 use lockstep_sim::protocol::fact::{Fact, FilterSide};
 use lockstep_sim::protocol::pop::{ActKind, GrpcKind, PopFact};
 
 use super::{quiet, waiting};
 use crate::ui::focus_view::scene::{Source, Status, Tone};
+
+/// Says what holds up a queue in a Remoting consumer, or else what happened to it last.
+pub(super) fn of_classic(
+    source: &Source<'_>,
+    client: &Client,
+    queue: MessageQueue,
+    is_cut: bool,
+) -> Status {
+    let text = source.inside_text();
+    if let Some(until_ms) = client.reset_until_ms(source.now_ms, queue) {
+        return source.countdown(Tone::Waiting, text.reset_applies_in(), until_ms);
+    }
+
+    let Some(cache) = client.process_queue(queue) else { return waiting(text.dropped()) };
+    if cache.dropped {
+        return correction(source, client.id, queue)
+            .unwrap_or_else(|| handover(source, client, queue));
+    }
+
+    if client.locks_queues() && cache.locked {
+        let lease_ms = source.world.shared.model.client_lock_max_live_time_ms;
+        let has_expired = cache.is_lock_expired(source.now_ms, lease_ms);
+        match cache.task {
+            Task::Relock { at_ms } if at_ms > source.now_ms && client.is_running() => {
+                let words = if has_expired { text.relock_in() } else { text.resumes_in() };
+                return source.countdown(Tone::Waiting, words, at_ms);
+            }
+            _ if has_expired => return waiting(text.lease_expired()),
+            _ if is_cut && source.cue.parts.locks => {
+                return source.countdown(
+                    Tone::Waiting,
+                    text.own_lease(),
+                    cache.last_lock_ms + lease_ms,
+                );
+            }
+            _ => {}
+        }
+    }
+
+    let results = if client.listener == ListenerKind::Orderly {
+        ["SUCCESS", "SUSPEND_CURRENT_QUEUE_A_MOMENT"]
+    } else {
+        ["CONSUME_SUCCESS", "RECONSUME_LATER"]
+    };
+    latest(source, client.id, queue, results)
+}
+
+/// Says why a consumer still has a queue that it has dropped.
+fn handover(source: &Source<'_>, client: &Client, queue: MessageQueue) -> Status {
+    let text = source.inside_text();
+    if !client.locks_queues() || client.handling(queue).next().is_none() {
+        return waiting(text.dropped());
+    }
+
+    let mut status = waiting(text.handover_waits());
+    if let Some(due_ms) =
+        client.round.due_ms.filter(|_| !client.round.running && client.is_running())
+    {
+        let mut timed = source.countdown(Tone::Waiting, text.handover_retry_in(), due_ms);
+        status.words.insert(0, timed.words.remove(0));
+    }
+    status
+}
 
 /// Says what happened last to a queue in a consumer: a result, an acknowledgement or a [`notice`].
 pub(super) fn latest(

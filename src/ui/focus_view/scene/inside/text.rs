@@ -317,7 +317,7 @@ impl InsideText {
     }
 
     pub(crate) fn sync_send(self) -> &'static str {
-        self.0.pick("waits for each response", "逐条等待响应")
+        self.0.pick("waits for each response", "每次请求都等待响应")
     }
 
     pub(crate) fn async_send(self) -> &'static str {
@@ -533,5 +533,55 @@ impl InsideText {
 
     pub(crate) fn older_file(self) -> &'static str {
         self.0.pick("older file", "较早的文件")
+    }
+
+    pub(crate) fn reset_applies_in(self) -> [&'static str; 2] {
+        self.0.pick(["Paused: the offset reset applies in ", ""], ["已暂停，", " 后应用位点重置"])
+    }
+
+    pub(crate) fn relock_in(self) -> [&'static str; 2] {
+        self.0
+            .pick(["Its own lease has expired; next try in ", ""], ["本地租约已过期，", " 后再试"])
+    }
+
+    pub(crate) fn resumes_in(self) -> [&'static str; 2] {
+        self.0.pick(["Has the lock again; resumes in ", ""], ["已重新加锁，", " 后继续"])
+    }
+
+    pub(crate) fn handover_retry_in(self) -> [&'static str; 2] {
+        self.0.pick(
+            ["The consume lock blocks the handover; rebalance in ", ""],
+            ["消费锁阻止了移交，", " 后再次重平衡"],
+        )
+    }
+
+    pub(crate) fn peak(self, count: usize) -> String {
+        self.0.pick(format!("Peak of this run: {count}"), format!("本次运行的峰值：{count}"))
+    }
+
+    pub(crate) fn offset_lost(self, offset: i64) -> String {
+        self.0.pick(
+            format!("Its cache and its local offset {offset} are lost"),
+            format!("缓存和本地位点 {offset} 都已丢失"),
+        )
+    }
+
+    pub(crate) fn waits_for(self, label: &str) -> String {
+        self.0.pick(format!("waits for {label}"), format!("等待 {label}"))
+    }
+
+    pub(crate) fn unanswered(self) -> &'static str {
+        self.0.pick("no response yet", "尚无响应")
+    }
+
+    pub(crate) fn copied_for_check(self, time: &str) -> String {
+        self.0.pick(
+            format!("Copied for the status check at {time}"),
+            format!("{time} 因事务回查而复制"),
+        )
+    }
+
+    pub(crate) fn status_check(self) -> &'static str {
+        self.0.pick("status check", "事务回查")
     }
 }

@@ -192,6 +192,7 @@ fn commit_wire(
     };
     if !context.cue.parts.offsets
         || inside.broadcasts
+        || row.lane.reset.is_some()
         || row.lane.committed.unwrap_or(0) == local as usize
     {
         return;
@@ -390,6 +391,8 @@ fn thread_pool(context: &Context<'_>, picture: &mut Picture, pool: &Pool, card: 
     );
     if pool.waiting > 0 {
         picture.label(lines, Style::Strong, Align::Start, &text.tasks_waiting(pool.waiting));
+    } else if pool.busy == 0 && pool.peak > 1 && context.cue.is_lesson {
+        picture.label(lines, Style::Strong, Align::Start, &text.peak(pool.peak));
     } else {
         picture.remark(lines, Align::Start, pool.class);
     }

@@ -133,11 +133,9 @@ fn in_columns(
     rest.take_right(CHANNEL);
     bottom = bottom.max(processed::place_below(context, picture, column));
 
-    if matches!(inside, Inside::Broker(_)) || is_producer && has_all {
-        let column = rest.take_right(CONSUMERS_EM * metrics.px);
-        let gap = rest.take_right(CHANNEL);
-        bottom = bottom.max(neighbours::consumers_beside(context, picture, column, gap));
-    }
+    let has_consumers = matches!(inside, Inside::Broker(_)) || is_producer && has_all;
+    let consumers = has_consumers
+        .then(|| (rest.take_right(CONSUMERS_EM * metrics.px), rest.take_right(CHANNEL)));
 
     if is_producer {
         let column = rest.take_right((BROKERS_EM * metrics.px).min(rest.w * BROKERS_FRACTION));
@@ -147,9 +145,14 @@ fn in_columns(
         picture.start_decoration();
         picture.anchor(Anchor::Transit, Rect { h: 2.0 * metrics.two_lines(), ..gap });
         wires::sends(context, picture, gap.centre().0);
-        return bottom;
+    } else {
+        bottom = bottom.max(open_node(context, picture, inside, rest));
     }
-    bottom.max(open_node(context, picture, inside, rest))
+
+    if let Some((column, gap)) = consumers {
+        bottom = bottom.max(neighbours::consumers_beside(context, picture, column, gap));
+    }
+    bottom
 }
 
 fn stacked(context: &Context<'_>, picture: &mut Picture, inside: &Inside) -> f64 {

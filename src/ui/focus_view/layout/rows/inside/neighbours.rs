@@ -3,7 +3,7 @@
 use lockstep_sim::base::ids::{BrokerId, ProducerId};
 
 use super::SECTION_GAP;
-use crate::ui::focus_view::layout::rows::shelf;
+use crate::ui::focus_view::layout::rows::{shelf, wires};
 use crate::ui::focus_view::layout::{wire, Align, Anchor, Area as _, Context, Picture, Style};
 use crate::ui::focus_view::scene::inside::Inside;
 use crate::ui::focus_view::scene::{Consumer, Link, Sign, Status, Task, Tone};
@@ -74,12 +74,18 @@ pub(super) fn producers_below(
 }
 
 /// Returns a consumer's most relevant task, and the one status that its card has room for.
-fn in_brief(consumer: &Consumer) -> (Option<&Task>, Status) {
+fn in_brief<'a>(context: &Context<'_>, consumer: &'a Consumer) -> (Option<&'a Task>, Status) {
     let task = consumer.tasks.iter().min_by_key(|task| (task.chip().is_none(), task.rank));
+    let calls = consumer.tasks.iter().filter(|task| task.link == Link::Active).count();
+
     let status = match task {
-        Some(task) if !task.is_routine() && consumer.status.tone != Tone::Alert => {
-            Status::new(Tone::Quiet, [&task.title])
+        _ if consumer.status.tone == Tone::Alert => consumer.status.clone(),
+        Some(task) if !task.is_routine() => {
+            let note = task.note.words.first().filter(|note| note.countdown.is_none());
+            let long = note.map(|note| context.stage.joined(&task.title, &note.text));
+            Status::new(Tone::Quiet, long.iter().chain([&task.title]))
         }
+        _ if calls > 1 => Status::new(Tone::Quiet, [context.inside_text().calls(calls)]),
         _ => consumer.status.clone(),
     };
     (task, status)
@@ -116,7 +122,7 @@ pub(super) fn consumers_beside(
         column.take_top(SECTION_GAP);
         context.consumer_panel(picture, consumer, card);
 
-        let (task, status) = in_brief(consumer);
+        let (task, status) = in_brief(context, consumer);
         let mut rest = card.inner(metrics.gap(), metrics.gap());
         picture.label(rest.take_top(metrics.line()), Style::Strong, Align::Middle, &consumer.name);
         picture.optional_text(
@@ -127,8 +133,29 @@ pub(super) fn consumers_beside(
         );
         sign(context, picture, consumer, task, rest);
 
-        if consumer.id.is_some() && !consumer.has_ended {
+        if consumer.id.is_none() || consumer.has_ended {
+            continue;
+        }
+        if matches!(context.scene.inside, Some(Inside::Broker(_)))
+            || !consumer.unreachable.is_empty()
+        {
             across(context, picture, gap, rest.middle(), &consumer.unreachable);
+            continue;
+        }
+
+        // Beside closed queues, a straight wire would point from whichever one is level with it.
+        picture.start_decoration();
+        for queue in task.iter().flat_map(|task| &task.sources) {
+            if let Some(row) = picture.at(&Anchor::Lane(*queue)) {
+                let turn = gap.x + metrics.gap();
+                wires::elbow(
+                    picture,
+                    Link::Idle,
+                    (gap.x, row.middle()),
+                    turn,
+                    (card.x, rest.middle()),
+                );
+            }
         }
     }
     column.y - SECTION_GAP
@@ -155,7 +182,7 @@ pub(super) fn consumers_below(
         for (consumer, card) in line.iter().zip(band.columns(per_line, SECTION_GAP)) {
             context.consumer_panel(picture, consumer, card);
 
-            let (task, status) = in_brief(consumer);
+            let (task, status) = in_brief(context, consumer);
             let mut rest = card.centred(card.w - metrics.gap(), 2.0 * metrics.line());
             sign(context, picture, consumer, task, rest.take_left(metrics.strip_width(1)));
             picture.label(
@@ -170,7 +197,7 @@ pub(super) fn consumers_below(
     area.y
 }
 
-/// Lists the proxies, and the messages that wait outside the queues. Returns the lower edge.
+/// Lists the proxies, the slaves and the messages that wait outside the queues. Returns the lower edge.
 pub(super) fn rest_of_brokers(context: &Context<'_>, picture: &mut Picture, mut area: Rect) -> f64 {
     let scene = context.scene;
     let metrics = picture.metrics;
@@ -183,7 +210,9 @@ pub(super) fn rest_of_brokers(context: &Context<'_>, picture: &mut Picture, mut 
     }
 
     let delayed = scene.shelves.iter().filter(|_| context.cue.parts.delay_levels);
-    for own in delayed.chain(&scene.dead_letters).filter(|own| own.strip.len > 0) {
+    for own in
+        delayed.chain(&scene.slaves).chain(&scene.dead_letters).filter(|own| own.strip.len > 0)
+    {
         shelf::draw(
             context,
             picture,

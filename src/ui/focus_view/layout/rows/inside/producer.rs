@@ -152,9 +152,26 @@ fn queue_list(
     let widths =
         list.queues.items.iter().map(|(_, (_, name))| metrics.measure(Style::Strong, name));
     let cell_w = widths.fold(0.0, f64::max) + metrics.px;
-    let cells = sequence::cells(metrics, &list.queues, area.take_top(metrics.two_lines()), cell_w);
+    let pitch = cell_w + metrics.gap();
+    let per_line = ((area.w + metrics.gap()) / pitch) as i64;
+    let count = list.queues.range.end;
+    let band = area.take_top(metrics.two_lines());
 
-    for (position, (queue, name), rect) in sequence::draw_counts(picture, &cells) {
+    // A list that fits two lines is drawn whole.
+    let mut cells = Vec::new();
+    if (per_line + 1..=2 * per_line).contains(&count) && list.queues.items.len() as i64 == count {
+        let second_line = area.take_top(band.h + metrics.gap()).h;
+        for (position, item) in &list.queues.items {
+            let x = band.x + (position % per_line) as f64 * pitch;
+            let y = band.y + (position / per_line) as f64 * second_line;
+            cells.push((*position, item, Rect { x, y, w: cell_w, ..band }));
+        }
+    } else {
+        cells =
+            sequence::draw_counts(picture, &sequence::cells(metrics, &list.queues, band, cell_w));
+    }
+
+    for (position, (queue, name), rect) in cells {
         let class = if selected == Some(*queue) { "card is-stalled" } else { "vacancy" };
         picture.add(Shape::Panel(class, metrics.gap()), rect);
 
@@ -181,6 +198,6 @@ fn send(context: &Context<'_>, picture: &mut Picture, send: &Send, row: Rect) {
 
     let mut first = lines.take_top(metrics.line());
     picture.status(first.take_right(STATUS_EM * metrics.px), Align::End, &send.status);
-    picture.label(first, Style::Note, Align::Start, &send.key);
+    picture.text(first, Style::Note, Align::Start, &send.details);
     picture.text(lines, Style::Strong, Align::Start, &send.selection);
 }

@@ -1,0 +1,58 @@
+//! The settings that distinguish a consumer from the others, for its card.
+
+use lockstep_sim::base::ids::ClientId;
+use lockstep_sim::nodes::consumer::classic::Client;
+use lockstep_sim::protocol::command::FromWhere;
+use lockstep_sim::protocol::property::Strategy;
+
+use super::inside::InsideText;
+use super::Source;
+
+/// Returns the most notable setting of a consumer, if it has one.
+pub(super) fn notable(source: &Source<'_>, id: ClientId) -> Option<String> {
+    if let Some(own) = source.world.shared.names.fixed_client_id(id) {
+        return Some(format!("ID {own}"));
+    }
+
+    let client = source.world.clients[id.index()].classic()?;
+    if source.world.mixed_strategies(client.group).is_some() {
+        let is_circle = source.world.shared.names.strategy(id) == Strategy::Circle;
+        return Some(if is_circle { "AVG_BY_CIRCLE" } else { "AVG" }.to_owned());
+    }
+    if let Some(filter) = client.subscriptions.iter().find(|own| !own.tags.is_empty()) {
+        let names = &source.world.shared.names.tags;
+        let tags: Vec<&str> = filter.tags.iter().map(|tag| &*names[usize::from(*tag)]).collect();
+        return Some(InsideText(source.locale).tag(&tags.join(" || ")));
+    }
+
+    if source.cue.parts.threads == Some(true) && source.cue.open.is_none() && client.busy > 1 {
+        return Some(InsideText(source.locale).busy(client.busy, client.threads));
+    }
+    if !source.cue.parts.offsets {
+        return None;
+    }
+    own_offset(source, client).or_else(|| start(source, client).map(str::to_owned))
+}
+
+/// Returns the offset of a broadcasting consumer with one queue.
+fn own_offset(source: &Source<'_>, client: &Client) -> Option<String> {
+    let offset = client.offsets.values().next().filter(|offset| **offset >= 0)?;
+    (client.broadcasts() && client.offsets.len() == 1)
+        .then(|| source.text().offset(&offset.to_string()))
+}
+
+/// Says where a consumer starts without an offset, if the consumer groups differ in that.
+fn start(source: &Source<'_>, client: &Client) -> Option<&'static str> {
+    let shared = &source.world.shared;
+    let own = shared.group(client.group).from_where;
+    if shared.names.groups.iter().all(|other| other.from_where == own) {
+        return None;
+    }
+
+    let text = source.diagram_text();
+    Some(match own {
+        FromWhere::First => text.starts_at_first(),
+        FromWhere::Last => text.starts_at_last(),
+        FromWhere::Timestamp(_) => text.starts_at_time(),
+    })
+}

@@ -1,0 +1,71 @@
+//! Causes that no token shows are written at the node that they concern.
+
+use super::super::layout::{Anchor, Picture, Shape, Viewport};
+use super::super::scene::ShelfKind;
+use super::{assert_texts, one_queue, texts, Player};
+use crate::i18n::Locale;
+use crate::state::lesson::stops::Stop;
+
+#[test]
+fn lesson_steps_name_the_cause_in_their_caption() {
+    let cases = [
+        ("01-2-life-of-a-message", 7, "% full"),
+        ("01-2-life-of-a-message", 7, "newest file"),
+        ("01-4-topic-types", 3, "≠"),
+        ("02-4-two-in-one-request", 1, "Batch of 2"),
+        ("03-6-batch-of-two", 2, "Batch of 2"),
+        ("03-7-two-tag-filters", 1, "tag a"),
+        ("04-3-cut-off-45-s", 5, "resumes in"),
+        ("04-4-two-readers", 1, "owned by c1"),
+        ("04-5-hand-over", 4, "Waits for q2"),
+        ("05-2-max-reconsume", 3, "A2 after attempt 4"),
+        ("06-5-slow-lane", 1, "waits for A"),
+        ("06-6-first-is-missing", 2, "invisible for"),
+        ("06-9-no-renewal-repaired", 1, "The proxy renewed A1"),
+        ("08-5-old-messages-leave", 4, "corrected offset 3 to 6"),
+        ("09-9-mixed-strategies", 2, "AVG_BY_CIRCLE"),
+        ("11-6-check-and-commit", 2, "status check"),
+    ];
+
+    let mut missing = Vec::new();
+    for (id, step, cause) in cases {
+        let texts = texts(&Player::lesson(id).step(step - 1));
+        if !texts.iter().any(|text| text.contains(cause)) {
+            missing.push((id, cause, texts));
+        }
+    }
+    assert!(missing.is_empty(), "{missing:?}");
+}
+
+#[test]
+fn a_dropped_request_differs_from_a_slow_one() {
+    for (fault, is_lost) in [("cut p1 from broker", true), ("latency from p1 2s", false)] {
+        let mut player = one_queue(&format!(
+            "at 1s {fault}\nat 2s p1 sends A1\nbeat 3s Sent.\nshow inside p1\n"
+        ));
+        let picture = player.step(0);
+        let token = picture.items.iter().find_map(|item| match &item.shape {
+            Shape::Sending(chip) => Some(chip),
+            _ => None,
+        });
+
+        assert_eq!(token.unwrap().is_alert, is_lost, "{fault}");
+        assert_texts(
+            &texts(&picture),
+            &[if is_lost { "request lost" } else { "no response yet" }],
+            &[],
+        );
+    }
+}
+
+#[test]
+fn a_phone_keeps_dead_letters_off_the_producers_wire() {
+    let mut player = Player::lesson("core-09-dead-letters");
+    let at_ms = player.scenario.program.beats[2].at_ms;
+    let (scene, cue) = player.scene((Stop::Step(2), at_ms), Locale::En);
+    let picture =
+        Picture::of(&scene, &cue, Viewport { size: (390.0, 600.0), is_slide: false }, Locale::En);
+
+    let queue = picture.at(&Anchor::Lane(scene.lanes[0].queue)).unwrap();
+    assert!(picture.at(&Anchor::Shelf(ShelfKind::Dead)).unwrap().y > queue.bottom());
+}
