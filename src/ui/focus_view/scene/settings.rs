@@ -10,11 +10,13 @@ use super::Source;
 
 /// Returns the most notable setting of a consumer, if it has one.
 pub(super) fn notable(source: &Source<'_>, id: ClientId) -> Option<String> {
+    let client = source.world.clients[id.index()].classic()?;
+    if let Some(offset) = own_offset(source, client).filter(|_| source.cue.parts.offsets) {
+        return Some(offset);
+    }
     if let Some(own) = source.world.shared.names.fixed_client_id(id) {
         return Some(format!("ID {own}"));
     }
-
-    let client = source.world.clients[id.index()].classic()?;
     if source.world.mixed_strategies(client.group).is_some() {
         let is_circle = source.world.shared.names.strategy(id) == Strategy::Circle;
         return Some(if is_circle { "AVG_BY_CIRCLE" } else { "AVG" }.to_owned());
@@ -28,10 +30,7 @@ pub(super) fn notable(source: &Source<'_>, id: ClientId) -> Option<String> {
     if source.cue.parts.threads == Some(true) && source.cue.open.is_none() && client.busy > 1 {
         return Some(InsideText(source.locale).busy(client.busy, client.threads));
     }
-    if !source.cue.parts.offsets {
-        return None;
-    }
-    own_offset(source, client).or_else(|| start(source, client).map(str::to_owned))
+    start(source, client).filter(|_| source.cue.parts.offsets).map(str::to_owned)
 }
 
 /// Returns the offset of a broadcasting consumer with one queue.

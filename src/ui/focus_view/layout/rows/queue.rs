@@ -116,6 +116,14 @@ fn labels(
     let status = if context.cue.is_lesson { &lane.status } else { &lane.lag };
     rest.take_left(metrics.pad());
 
+    if context.cue.is_lesson && !lane.is_used() && status.tone == Tone::Alert {
+        let name_w =
+            picture.text(Rect { w: widths.name, ..rest }, Style::Strong, Align::Start, &lane.names);
+        rest.take_left(name_w);
+        picture.status(rest.inner(metrics.pad(), 0.0), Align::End, status);
+        return Rect { w: 0.0, ..rest };
+    }
+
     let room = rest.w - metrics.strip_width(1);
     let needed = picture.least_width(status).ceil();
     let is_crowded =

@@ -68,8 +68,6 @@ struct Recorded {
     failure: Option<SendFailure>,
     /// Whether the list of queues is still the one that it used.
     has_same_route: bool,
-    /// The length of the list that it used, if a recent fact gives it.
-    queue_count: Option<usize>,
 }
 
 impl ProducerInside {
@@ -181,14 +179,8 @@ fn recorded(source: &Source<'_>, id: ProducerId) -> Vec<Recorded> {
 
     for record in source.recent() {
         let (producer, msg, attempt) = match record.fact {
-            Fact::RouteChanged { party, topic, queues } if party == Party::Producer(id) => {
-                has_same_route = false;
-                for later in sends
-                    .iter_mut()
-                    .filter(|send| source.world.shared.message(send.msg).topic == topic)
-                {
-                    later.queue_count.get_or_insert(queues.into());
-                }
+            Fact::RouteChanged { party, .. } => {
+                has_same_route &= party != Party::Producer(id);
                 continue;
             }
             Fact::SendStarted { producer, msg, queue, attempt } => {
@@ -210,7 +202,7 @@ fn recorded(source: &Source<'_>, id: ProducerId) -> Vec<Recorded> {
                 Fact::SendFailed { reason, .. } => Some(reason),
                 _ => None,
             };
-            sends.push(Recorded { msg, attempt, failure, has_same_route, queue_count: None });
+            sends.push(Recorded { msg, attempt, failure, has_same_route });
         }
     }
 
@@ -313,7 +305,7 @@ fn arithmetic(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> 
     let mut steps = if number.is_some() { Vec::new() } else { vec![text.hash(series.hash)] };
 
     let info = producer.publish_info(message.topic).filter(|_| recorded.has_same_route);
-    let Some(count @ 1..) = info.map(|info| info.queues.len()).or(recorded.queue_count) else {
+    let Some(count @ 1..) = info.map(|info| info.queues.len()) else {
         return steps;
     };
     let Some(index) = selected_index(producer.selector, series, count) else { return steps };

@@ -57,8 +57,13 @@ pub(super) fn producers_below(
     open: ProducerId,
 ) -> f64 {
     let metrics = picture.metrics;
-    if context.cue.live.is_some() {
+    if context.cue.live.is_some() || context.scene.producers.len() == 1 {
         return area.y;
+    }
+
+    // A callout below the open producer would otherwise seem to label the next one.
+    if context.cue.is_lesson {
+        area.take_top(metrics.two_lines());
     }
 
     for producer in context.scene.producers.iter().filter(|other| other.id != open) {
@@ -137,7 +142,7 @@ pub(super) fn consumers_beside(
             continue;
         }
         if matches!(context.scene.inside, Some(Inside::Broker(_)))
-            || !consumer.unreachable.is_empty()
+            || consumer.unreachable.len() >= context.scene.brokers.len()
         {
             across(context, picture, gap, rest.middle(), &consumer.unreachable);
             continue;
@@ -147,14 +152,13 @@ pub(super) fn consumers_beside(
         picture.start_decoration();
         for queue in task.iter().flat_map(|task| &task.sources) {
             if let Some(row) = picture.at(&Anchor::Lane(*queue)) {
+                let link = if consumer.unreachable.contains(&queue.broker) {
+                    Link::Stopped
+                } else {
+                    Link::Idle
+                };
                 let turn = gap.x + metrics.gap();
-                wires::elbow(
-                    picture,
-                    Link::Idle,
-                    (gap.x, row.middle()),
-                    turn,
-                    (card.x, rest.middle()),
-                );
+                wires::elbow(picture, link, (gap.x, row.middle()), turn, (card.x, rest.middle()));
             }
         }
     }
