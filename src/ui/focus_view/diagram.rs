@@ -4,39 +4,29 @@ use std::rc::Rc;
 
 use lockstep_sim::base::ids::Party;
 use lockstep_sim::world::subject::Subject;
-use lockstep_sim::world::World;
 use lockstep_view::actions::ActionTarget;
-use lockstep_view::itinerary::{Leg, Station};
-use lockstep_view::stage::NO_HUE;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::layout::{leg_path, Anchor, Detail, Picture, Viewport};
+use super::drawing::{picture, Drawing, Shapes};
+use super::layout::{Anchor, Detail, Picture};
 use super::live::{on_escape, ControlsProps};
 use super::overlay::{locate, Overlay};
-use super::scene::{named, Chip, Cue, Face, LiveCue, Outline, Scene, Source, Target};
+use super::scene::{inside, Cue, LiveCue, Outline, Target};
 use super::scrolling::{use_scroll_to, use_visible};
 use super::shapes;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::stage::StageText;
 use crate::state::focus_view::{use_focus_view, Opened, Request};
 use crate::state::frame::Frame;
-use crate::state::lesson::scenario::lang;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
-use crate::state::run::RunData;
 use crate::ui::actions;
 use crate::ui::focus;
 use crate::ui::lazy::{lazy, Part};
 use crate::ui::stage::layout::Rect;
 use crate::ui::stage::svg::num;
-use crate::ui::stage::{
-    select_by_arrow, skipping, travelling_state, use_size, use_travellers, Traveller,
-};
-use crate::ui::token::Look;
-
-/// The part of its delivery for which a message that has just been stored rests in its queue.
-const QUEUE_REST: f64 = 0.4;
+use crate::ui::stage::{select_by_arrow, skipping, use_size, use_travellers};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -106,21 +96,16 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
     let open = cue.open_node(run.shown_world());
     use_inner_legs(frame, open);
 
-    let lay_out = |world: &World, legs: &[Leg]| picture(frame, &run, (&outline, &cue), world, legs);
-    let (scene, shown) = lay_out(run.shown_world(), travel.map_or(&[], |travel| &travel.wave.legs));
-    let tokens = travel.map(|travel| {
-        let (_, before) = lay_out(&travel.before, &[]);
-        let (_, after) = lay_out(&travel.after, &[]);
-        let traveller = |leg: &Leg| traveller(frame, &travel.after, leg, &before, &after);
-        travel.wave.legs.iter().filter_map(traveller).collect()
-    });
-    let travellers = use_travellers(frame, tokens.unwrap_or_default());
+    let inputs = (frame.revision, Rc::clone(&cue), inside::is_installed(), run.is_fed());
+    let drawing = use_memo(inputs, |_| Drawing::of(frame, &run, &outline, &cue));
+    let Drawing { scene, picture: shown, .. } = &*drawing;
+    let travellers = use_travellers(frame, drawing.travellers.clone());
     let metrics = shown.metrics;
     let scale = f64::from(frame.size.0) / metrics.width;
 
     let (visible, onscroll) = use_visible(frame.size.1);
     let subject =
-        selection.and_then(|selection| locate(&shown, selection)).or_else(|| subject(&shown, &cue));
+        selection.and_then(|selection| locate(shown, selection)).or_else(|| subject(shown, &cue));
     let occasion = (
         cue_stop,
         selection,
@@ -188,10 +173,10 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
     let drawn = (visible.start - screen) / scale..(visible.end + screen) / scale;
     let collapse = (*expansions > 0).then(|| set_expansions(0));
     let overlay = Overlay {
-        scene: &scene,
+        scene,
         cue: &cue,
         is_heading: heading.is_some(),
-        picture: &shown,
+        picture: shown,
         scroller: &host,
         visible,
         scale,
@@ -222,7 +207,7 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
                 aria-label={StageText(frame.locale).arrows()} onkeydown={arrow} {onclick} {onscroll} oncontextmenu={menu}>
                 <div class="stage-canvas" style={format!("height:{}px", (metrics.height * scale) as u32)}>
                     <svg viewBox={view_box.clone()} role="img" aria-label={SceneText(frame.locale).picture()}>
-                        <g class="scene" style={font.clone()}>{ shapes::draw(&shown, selection, drawn).finish() }</g>
+                        <g class="scene" style={font.clone()}><Shapes drawing={Rc::clone(&drawing)} {selection} {drawn} /></g>
                     </svg>
                     // A separate element, so that moving tokens do not repaint the rest.
                     <svg class="is-moving" viewBox={view_box} aria-hidden="true">
@@ -303,69 +288,4 @@ fn is_at(frame: &Frame, stop: Stop) -> bool {
         }
         _ => !frame.playing,
     }
-}
-
-/// Lays out one state of the run, without the tokens that `legs` carry away.
-fn picture(
-    frame: &Frame,
-    run: &RunData,
-    (outline, cue): (&Outline, &Cue),
-    world: &World,
-    legs: &[Leg],
-) -> (Scene, Picture) {
-    let stage = &frame.stage;
-    let scene = Scene::of(&Source {
-        scenario: &frame.scenario,
-        session: &run.session,
-        world,
-        now_ms: run.trail().travel().map_or(frame.now_ms, |travel| travel.wave.at_ms),
-        history: &run.history,
-        processed: &run.processed,
-        outline,
-        cue,
-        group: stage.group.as_ref().map_or(0, |group| group.index),
-        topic: stage.lanes.first().map(|lane| lane.queue.topic),
-        legs,
-        locale: frame.locale,
-    });
-    let size = (f64::from(frame.size.0.max(1)), f64::from(frame.size.1.max(1)));
-    let picture =
-        Picture::of(&scene, cue, Viewport { size, is_slide: frame.presenting }, frame.locale);
-    (scene, picture)
-}
-
-fn traveller(
-    frame: &Frame,
-    world: &World,
-    leg: &Leg,
-    before: &Picture,
-    after: &Picture,
-) -> Option<Traveller> {
-    let path = leg_path(leg, &world.shared.label(leg.msg).series, before, after);
-    let mut name = named(world, leg.msg);
-    if let Station::LocalOffset { offset, .. } = leg.from {
-        name.label = offset.to_string().into();
-        name.hue = NO_HUE;
-    }
-    let event = frame.scenario.presentation().event(&name.label);
-    let event = event.map(|text| text.get(lang(frame.locale)).to_owned());
-    let face = Face::Token(lockstep_view::stage::TokenState::Ready);
-    let chip = Chip { name, face, event, is_alert: false, badge: None };
-    let (look, lettering) = shapes::appearance(&chip, before.metrics);
-    let look = Look { state: travelling_state(leg), ..look };
-    (!path.is_empty()).then_some(Traveller {
-        leg: *leg,
-        path,
-        look,
-        lettering: Some(lettering),
-        is_faded: false,
-        rest: if is_new_in_queue(world, leg) { QUEUE_REST } else { 0.0 },
-    })
-}
-
-/// Whether a leg delivers the newest message of a queue.
-fn is_new_in_queue(world: &World, leg: &Leg) -> bool {
-    let Station::Queue { queue, offset } = leg.from else { return false };
-    let (_, max) = world.brokers[queue.broker.index()].store.range(queue);
-    offset + 1 == max
 }

@@ -16,6 +16,7 @@ mod caption;
 mod details;
 #[cfg(target_arch = "wasm32")]
 mod diagram;
+mod drawing;
 #[cfg(target_arch = "wasm32")]
 mod exercise;
 #[cfg(target_arch = "wasm32")]

@@ -36,6 +36,7 @@ pub struct Props {
 }
 
 /// A token on its way.
+#[derive(Clone)]
 pub(crate) struct Traveller {
     pub leg: Leg,
     /// At least one point.

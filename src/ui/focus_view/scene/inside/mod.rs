@@ -57,6 +57,10 @@ pub(crate) fn install() {
     });
 }
 
+pub(crate) fn is_installed() -> bool {
+    PROJECT.with(|cell| cell.get().is_some())
+}
+
 impl Inside {
     /// Projects the node that the cue opens, if it exists at this instant.
     pub(super) fn of(source: &Source<'_>, views: &[StageView], scene: &Scene) -> Option<Self> {

@@ -1,0 +1,133 @@
+//! One frame of the diagram, laid out. It is kept while only the text around it changes.
+
+use std::ops::Range;
+use std::rc::Rc;
+
+use lockstep_sim::world::World;
+use lockstep_view::actions::ActionTarget;
+use lockstep_view::itinerary::{Leg, Station};
+use lockstep_view::stage::NO_HUE;
+use yew::prelude::*;
+
+use super::layout::{leg_path, Picture, Viewport};
+use super::scene::{named, Chip, Cue, Face, Outline, Scene, Source};
+use super::shapes;
+use crate::state::frame::Frame;
+use crate::state::lesson::scenario::lang;
+use crate::state::run::RunData;
+use crate::ui::stage::{travelling_state, Traveller};
+use crate::ui::token::Look;
+
+/// The part of its delivery for which a message that has just been stored rests in its queue.
+const QUEUE_REST: f64 = 0.4;
+
+pub(super) struct Drawing {
+    pub scene: Scene,
+    pub picture: Picture,
+    pub travellers: Vec<Traveller>,
+}
+
+impl Drawing {
+    pub(super) fn of(frame: &Frame, run: &RunData, outline: &Outline, cue: &Cue) -> Self {
+        let lay_out =
+            |world: &World, legs: &[Leg]| picture(frame, run, (outline, cue), world, legs);
+        let Some(travel) = run.trail().travel() else {
+            let (scene, picture) = lay_out(run.shown_world(), &[]);
+            return Self { scene, picture, travellers: Vec::new() };
+        };
+
+        let legs = &travel.wave.legs;
+        let (scene, picture) = lay_out(run.shown_world(), legs);
+        let (_, before) = lay_out(&travel.before, &[]);
+        let (_, after) = lay_out(&travel.after, &[]);
+
+        let traveller = |leg: &Leg| traveller(frame, &travel.after, leg, &before, &after);
+        Self { scene, picture, travellers: legs.iter().filter_map(traveller).collect() }
+    }
+}
+
+/// Comparing the contents would cost as much as rendering them.
+impl PartialEq for Drawing {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub drawing: Rc<Drawing>,
+    pub selection: Option<ActionTarget>,
+    /// The vertical range to draw.
+    pub drawn: Range<f64>,
+}
+
+/// Everything that is at rest.
+#[component]
+pub(super) fn Shapes(Props { drawing, selection, drawn }: &Props) -> Html {
+    shapes::draw(&drawing.picture, *selection, drawn.clone()).finish()
+}
+
+/// Lays out one state of the run, without the tokens that `legs` carry away.
+pub(super) fn picture(
+    frame: &Frame,
+    run: &RunData,
+    (outline, cue): (&Outline, &Cue),
+    world: &World,
+    legs: &[Leg],
+) -> (Scene, Picture) {
+    let stage = &frame.stage;
+    let scene = Scene::of(&Source {
+        scenario: &frame.scenario,
+        session: &run.session,
+        world,
+        now_ms: run.trail().travel().map_or(frame.now_ms, |travel| travel.wave.at_ms),
+        history: &run.history,
+        processed: &run.processed,
+        outline,
+        cue,
+        group: stage.group.as_ref().map_or(0, |group| group.index),
+        topic: stage.lanes.first().map(|lane| lane.queue.topic),
+        legs,
+        locale: frame.locale,
+    });
+    let size = (f64::from(frame.size.0.max(1)), f64::from(frame.size.1.max(1)));
+    let picture =
+        Picture::of(&scene, cue, Viewport { size, is_slide: frame.presenting }, frame.locale);
+    (scene, picture)
+}
+
+fn traveller(
+    frame: &Frame,
+    world: &World,
+    leg: &Leg,
+    before: &Picture,
+    after: &Picture,
+) -> Option<Traveller> {
+    let path = leg_path(leg, &world.shared.label(leg.msg).series, before, after);
+    let mut name = named(world, leg.msg);
+    if let Station::LocalOffset { offset, .. } = leg.from {
+        name.label = offset.to_string().into();
+        name.hue = NO_HUE;
+    }
+    let event = frame.scenario.presentation().event(&name.label);
+    let event = event.map(|text| text.get(lang(frame.locale)).to_owned());
+    let face = Face::Token(lockstep_view::stage::TokenState::Ready);
+    let chip = Chip { name, face, event, is_alert: false, badge: None };
+    let (look, lettering) = shapes::appearance(&chip, before.metrics);
+    let look = Look { state: travelling_state(leg), ..look };
+    (!path.is_empty()).then_some(Traveller {
+        leg: *leg,
+        path,
+        look,
+        lettering: Some(lettering),
+        is_faded: false,
+        rest: if is_new_in_queue(world, leg) { QUEUE_REST } else { 0.0 },
+    })
+}
+
+/// Whether a leg delivers the newest message of a queue.
+fn is_new_in_queue(world: &World, leg: &Leg) -> bool {
+    let Station::Queue { queue, offset } = leg.from else { return false };
+    let (_, max) = world.brokers[queue.broker.index()].store.range(queue);
+    offset + 1 == max
+}
