@@ -135,9 +135,15 @@ fn style_class(style: Style) -> &'static str {
     }
 }
 
+/// A span that never begins, which keeps the progress band of a merely held message empty.
+const NOT_STARTED: (i64, i64) = (i64::MAX / 2, i64::MAX);
+
 /// Returns the look and the texts of a token.
 pub(crate) fn appearance(chip: &Chip, metrics: Metrics) -> (Look, Lettering) {
     let state = match chip.face {
+        Face::Token(lockstep_view::stage::TokenState::Held) => {
+            TokenState::InFlight(Some(NOT_STARTED))
+        }
         Face::Token(state) => token_state(state),
         Face::Slot(state) => resting(state).unwrap_or(TokenState::Ready),
         Face::Failed => TokenState::Passed,

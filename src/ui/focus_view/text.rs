@@ -164,4 +164,12 @@ impl DiagramText {
     pub(crate) fn retry_limit(self, limit: u32) -> String {
         self.0.pick(format!("retry limit {limit}"), format!("重试上限 {limit}"))
     }
+
+    pub(crate) fn not_acknowledged(self) -> &'static str {
+        self.0.pick("no ack", "未确认")
+    }
+
+    pub(crate) fn no_retry_limit(self) -> &'static str {
+        self.0.pick("no retry limit", "无限重试")
+    }
 }

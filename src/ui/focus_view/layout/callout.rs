@@ -12,6 +12,8 @@ use crate::ui::stage::layout::Rect;
 
 /// Most steps by which a callout moves away from its subject.
 const MAX_STEPS: u32 = 30;
+/// Most steps by which it moves to stay off the cards of other clients.
+const NEAR_STEPS: u32 = 3;
 
 /// Outlines the first target that is in the picture, and points the callout at it.
 pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
@@ -73,12 +75,23 @@ fn point(
         let w = lines.iter().map(|line| width(line, px)).fold(0.0, f64::max) + metrics.px * 1.2;
         (w, lines.len() as f64 * line + metrics.px * 0.6)
     };
-    let mut attempts = (0..=MAX_STEPS).flat_map(|steps| forms(text).map(move |f| (steps, f)));
-    let pointing = attempts.find_map(|(steps, lines)| {
-        let (w, h) = size(&lines);
-        let place = room.place(w, h, POINTER + f64::from(steps) * STEP)?;
-        Some((place.rect, Some(place.pointer()), lines))
+    let point_within = |room: &Room, most_steps: u32| {
+        let mut attempts = (0..=most_steps).flat_map(|steps| forms(text).map(move |f| (steps, f)));
+        attempts.find_map(|(steps, lines)| {
+            let (w, h) = size(&lines);
+            let place = room.place(w, h, POINTER + f64::from(steps) * STEP)?;
+            Some((place.rect, Some(place.pointer()), lines))
+        })
+    };
+
+    // On the card of another client, it would seem to describe that one.
+    let cards = picture.anchors().filter(|(anchor, rect)| {
+        matches!(anchor, Anchor::Consumer(_) | Anchor::Producer(_)) && rect.overlap(&subject) == 0.0
     });
+    let taken = cards.map(|(_, rect)| *rect).chain(room.taken.iter().copied()).collect();
+    let beside_cards = Room { taken, ..room };
+    let pointing =
+        point_within(&beside_cards, NEAR_STEPS).or_else(|| point_within(&room, MAX_STEPS));
     let detached = || {
         let places = forms(with_name?).filter_map(|lines| {
             let (w, h) = size(&lines);

@@ -167,16 +167,16 @@ impl Builder<'_> {
                 let with_name =
                     with_name.into_iter().filter(|_| view.groups.len() > 1 && source.shows_all());
                 let mut words: Vec<String> = with_name.chain([kind]).collect();
-                let gives_up = source.cue.is_lesson && source.outline.has_dead_letters;
-                let limit = view.tray.limit.filter(|limit| gives_up && *limit <= MAX_SHOWN_LIMIT);
-                if let Some(limit) = limit {
-                    words.insert(
-                        0,
-                        stage.joined(&words[0], &source.diagram_text().retry_limit(limit)),
-                    );
-                }
-                if let Some(setting) = id.and_then(|id| settings::notable(source, id)) {
-                    words.splice(..0, [stage.joined(&words[0], &setting), setting]);
+                let setting = id.and_then(|id| settings::notable(source, id));
+                if let Some(setting) = setting.or_else(|| settings::retry_limit(source, view)) {
+                    // The group's name matters more than the setting, and the listener's kind less.
+                    let plain = words.len() - 1;
+                    let joined: Vec<String> = words[..plain.max(1)]
+                        .iter()
+                        .map(|own| stage.joined(own, &setting))
+                        .collect();
+                    words.insert(plain, setting);
+                    words.splice(..0, joined);
                 }
                 return Status::new(Tone::Quiet, words);
             }

@@ -3,6 +3,7 @@
 use lockstep_analysis::processed::{self, Entry, Mark};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MsgId};
+use lockstep_sim::protocol::fact::Fact;
 use lockstep_view::pool::pools;
 use lockstep_view::stage::{
     hue, LaneView, Named, SlotState, SlotView, StageView, StallCause, TokenLocation, TokenView,
@@ -274,10 +275,22 @@ fn chip(source: &Source<'_>, entry: &Entry) -> Chip {
         badge: match entry.mark {
             Mark::Repeated => Some(source.text().again()),
             Mark::Deduplicated => Some(source.text().ignored()),
+            _ if source.cue.is_lesson && is_discarded(source, entry) => {
+                Some(source.diagram_text().not_acknowledged())
+            }
             _ => None,
         },
         ..source.chip(&source.name(entry.msg), Face::Slot(state))
     }
+}
+
+/// Whether a consumer discarded the result of a call, because it had dropped the queue.
+fn is_discarded(source: &Source<'_>, entry: &Entry) -> bool {
+    let facts = source.session.facts();
+    let since = &facts[facts.partition_point(|record| record.at_ms < entry.at_ms)..];
+    since.iter().take_while(|record| record.at_ms == entry.at_ms).any(|record| {
+        matches!(record.fact, Fact::ResultDiscarded { client, msg, .. } if (Some(client), msg) == (entry.client, entry.msg))
+    })
 }
 
 /// At-least-once delivery allows duplicates, so only a lesson, which is about them, shows an alert.

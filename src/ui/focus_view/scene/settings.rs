@@ -4,6 +4,7 @@ use lockstep_sim::base::ids::ClientId;
 use lockstep_sim::nodes::consumer::classic::Client;
 use lockstep_sim::protocol::command::FromWhere;
 use lockstep_sim::protocol::property::Strategy;
+use lockstep_view::stage::StageView;
 
 use super::inside::InsideText;
 use super::Source;
@@ -31,6 +32,19 @@ pub(super) fn notable(source: &Source<'_>, id: ClientId) -> Option<String> {
         return Some(InsideText(source.locale).busy(client.busy, client.threads));
     }
     start(source, client).filter(|_| source.cue.parts.offsets).map(str::to_owned)
+}
+
+/// Returns the retry limit of a consumer group, in a lesson in which some group reaches its own.
+pub(super) fn retry_limit(source: &Source<'_>, view: &StageView) -> Option<String> {
+    if !source.cue.is_lesson || !source.outline.has_dead_letters {
+        return None;
+    }
+
+    let text = source.diagram_text();
+    Some(match view.tray.limit {
+        Some(limit) => text.retry_limit(limit),
+        None => text.no_retry_limit().to_owned(),
+    })
 }
 
 /// Returns the offset of a broadcasting consumer with one queue.

@@ -48,6 +48,12 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
         scene.shelves.iter().chain(&scene.slaves).chain(&scene.dead_letters).collect();
     // Above the queues, their messages would seem to come from the producer.
     let are_shelves_last = scene.delaying_producer.is_none();
+    let is_wanted = |shelf: &&Shelf| match shelf.kind {
+        ShelfKind::Delay(_) => cue.parts.delay_levels,
+        ShelfKind::Dead => cue.parts.dead_letters,
+        ShelfKind::Half | ShelfKind::Slave(_) => true,
+    };
+    let shows_shelves = shelves.iter().any(is_wanted);
     let routing_h = if scene.routes.is_empty() { WIRE_H } else { ROUTING_H };
     let shelf_h = when(!shelves.is_empty(), metrics.strip_height() + 3.0 * gap);
     let lane_h = metrics.title()
@@ -101,15 +107,16 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let mut broker = area.take_top(broker_h + ruler_h + extra / 2.0);
     let entrance = broker;
     broker = hosts(context, picture, broker).inner(gap, gap);
-    if ruler_h > 0.0 {
-        let mut table = broker.take_top(ruler_h);
+    let mut table = broker.take_top(ruler_h);
+    if ruler_h > 0.0 && cue.parts.delay_levels {
         let title = table.take_top(line).inner(gap, 0.0);
         picture.label(title, Style::Strong, Align::Start, context.stage.delay_levels());
         ruler::draw(picture, &scene.ruler, table);
         picture.anchor(Anchor::Entrance, title);
     }
-    if !are_shelves_last {
-        shelf_band(context, picture, &shelves, broker.take_top(shelf_h));
+    let band = broker.take_top(when(!are_shelves_last, shelf_h));
+    if !are_shelves_last && shows_shelves {
+        shelf_band(context, picture, &shelves, band);
     }
     let note = broker.take_top(line);
     let locks = area.take_top(lock_h + extra);
@@ -136,12 +143,7 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
         }
     }
 
-    let is_wanted = |shelf: &&Shelf| match shelf.kind {
-        ShelfKind::Delay(_) => cue.parts.delay_levels,
-        ShelfKind::Dead => cue.parts.dead_letters,
-        ShelfKind::Half | ShelfKind::Slave(_) => true,
-    };
-    if are_shelves_last && shelves.iter().any(is_wanted) {
+    if are_shelves_last && shows_shelves {
         let zone = area.take_top(shelf_h - gap);
         picture.start_decoration();
         picture.add(Shape::Panel("zone", metrics.px), zone);

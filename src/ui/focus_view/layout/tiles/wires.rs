@@ -175,7 +175,11 @@ impl Wires<'_> {
     fn write_rail(&mut self, lane: &Lane) {
         let newest = self.slot(lane, lane.strip.len.saturating_sub(1));
         if let Some(((x, y), slot)) = self.write_point(lane).zip(newest) {
-            let tip = (slot.centre().0, slot.y - 1.0);
+            // If the newest message is beyond the window, the rail ends at its edge.
+            let tail = Anchor::Slot(lane.queue, lane.strip.len.saturating_sub(1));
+            let is_drawn = self.picture.at(&tail).is_some();
+            let tip =
+                (if is_drawn { slot.centre().0 } else { slot.right() + HEAD / 2.0 }, slot.y - 1.0);
             let x = if lane.is_only_delayed { tip.0 } else { x };
             self.picture.path(write_class(lane), Path::at(x, y).h(tip.0).v(tip.1 - HEAD + 1.0));
             self.picture.arrow(Link::Idle, tip, true);
@@ -185,11 +189,13 @@ impl Wires<'_> {
     /// Connects the producers with the delay levels, and a level with the queue of its next message.
     fn delays(&mut self) {
         let scene = self.context.scene;
+        let are_all_empty = scene.shelves.iter().all(|shelf| shelf.strip.len == 0);
         let mut has_wire = !self.is_vertical();
         for shelf in &scene.shelves {
             let Some(rect) = self.picture.at(&Anchor::Shelf(shelf.kind)) else { continue };
             // A wire to a later shelf would cross the first.
-            let sender = shelf.sender.filter(|_| has_wire);
+            let sender =
+                shelf.sender.filter(|_| has_wire && (shelf.strip.len > 0 || are_all_empty));
             has_wire = false;
             if let Some(producer) = sender.and_then(|id| self.picture.at(&Anchor::Producer(id))) {
                 // In the playground, the middle of the producer's card belongs to one order.

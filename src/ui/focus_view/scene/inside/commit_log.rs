@@ -231,8 +231,14 @@ impl<'a> Reader<'a> {
         Excerpt::around(start..end, &points, |number| {
             let id = RecordId(number as u32);
             let record = store.record(id)?;
+
+            // A record that a consumer group has skipped is not deleted.
+            let mut chip = self.chip(id, record);
+            if chip.face == Face::Slot(SlotState::Passed) {
+                chip.face = Face::Slot(SlotState::Done);
+            }
             Some(LogRecord {
-                chip: self.chip(id, record),
+                chip,
                 position: record.position,
                 address: self.source.queue_names(self.queue_of(record)),
                 note: if id.0 < flushed {
