@@ -149,8 +149,10 @@ impl Root {
 
     fn origin(&self) -> Origin {
         let position = self.state.presenting.then(|| self.position());
+        let is_unchanged = self.play.written.is_none();
         Origin {
             version: self.version(),
+            lesson_id: if is_unchanged { self.play.scenario.id.to_string() } else { String::new() },
             answers: self.play.given.print(),
             stop: self.current_stop(),
             slide: position.as_ref().map(|position| position.slides[position.slide]),

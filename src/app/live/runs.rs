@@ -44,7 +44,11 @@ impl Root {
         let own = SavedRun::of_source(&last.run.text);
 
         // The lesson that the run continues has to be known before its edited version opens.
-        self.run("", &last.start.text, Some(Start::Instant(0)));
+        let (id, text) = match &last.origin {
+            Some(origin) => (&*origin.lesson_id, &origin.version.text),
+            None => ("", &last.start.text),
+        };
+        self.run(id, text, Some(Start::Instant(0)));
         self.reopen(&last.run);
         self.resume_saved(own.unwrap_or(last));
         self.watch();

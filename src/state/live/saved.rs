@@ -30,6 +30,8 @@ const RUN: Kind = Kind {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Origin {
     pub version: Version,
+    /// Empty unless `version` is an unchanged lesson. Another tab could not tell that from the text.
+    pub lesson_id: String,
     /// The learner's answers, as printed.
     pub answers: String,
     pub stop: Stop,
