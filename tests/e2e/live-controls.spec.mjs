@@ -119,3 +119,17 @@ test('the header fits windows of any width', async ({ page }) => {
     await expect.poll(() => header.evaluate((own) => own.scrollWidth), `${width} px`).toBeLessThanOrEqual(width);
   }
 });
+
+test('skipping a wait leaves no sentence about the time before it', async ({ page }) => {
+  await page.goto('./#what-if=consumer-crash');
+  const sentence = page.getByTestId('sentence');
+  await expect(sentence).toContainText(/A2.* must wait at least 5\d s/);
+
+  const afterSkip = await page.locator('.live-skip:not([hidden])').evaluate(async (skip) => {
+    skip.click();
+    await new Promise(requestAnimationFrame);
+    return document.querySelector('[data-testid=sentence]').textContent;
+  });
+  expect(afterSkip).not.toMatch(/at least \d\d s/);
+  await expect(sentence).toContainText('c2 took over the lock');
+});

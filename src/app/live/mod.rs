@@ -33,6 +33,8 @@ use crate::ui::focus_view::LivePage;
 /// for them for up to the longer time, unless fast playback would leave it far behind.
 const REPORT_MS: f64 = 200.0;
 const TRAVELLING_REPORT_MS: f64 = 700.0;
+/// A sentence stands in for the next one only within this much simulated time.
+const MAX_SENTENCE_AGE_MS: Ms = 2_500;
 /// "Skip the wait" stops this long before the change, so that the user sees it happen.
 const LEAD_IN_MS: Ms = 400;
 
@@ -53,6 +55,8 @@ pub(super) struct LiveState {
     /// The run's generation, the time and the language of the last complete report.
     reported: Option<(u32, Ms, Locale)>,
     reported_real_ms: f64,
+    /// The time that the shown sentence describes.
+    sentence_ms: Ms,
     /// The consumer group and the topic of the last report.
     reported_choice: (usize, Option<TopicId>),
     /// Controls that were used during a seek.
@@ -76,6 +80,7 @@ impl LiveState {
             notice: None,
             reported: None,
             reported_real_ms: 0.0,
+            sentence_ms: 0,
             reported_choice: (0, None),
             waiting: Vec::new(),
         }
@@ -232,6 +237,11 @@ impl Root {
         if let Some(live) = &mut self.live {
             live.shared.skipped.retain(|earlier| earlier.end <= skipped.start);
             live.shared.skipped.push(skipped);
+
+            // The sentence is about the wait, and no report replaces it during the seek.
+            let report = Rc::make_mut(&mut live.shared.report);
+            report.sentence = None;
+            report.note.clear();
         }
         self.watch();
     }
@@ -289,7 +299,9 @@ impl Root {
             live.reported_choice = (present.group.index(), present.topic);
             let last = &live.shared.report;
             let is_same_run = report.last_change == last.last_change;
-            if report.sentence.is_none() && is_same_run {
+            if report.sentence.is_some() {
+                live.sentence_ms = position.1;
+            } else if is_same_run && (position.1 - live.sentence_ms).abs() <= MAX_SENTENCE_AGE_MS {
                 // The last sentence stays for the few frames in which the replays catch up.
                 report.lead.clone_from(&last.lead);
                 report.sentence.clone_from(&last.sentence);
@@ -320,6 +332,7 @@ impl Root {
             || locale != self.settings.locale
             || live.reported_choice != (self.state.group, self.state.topic)
             || at_ms != self.play.now() && is_outdated
+            || (self.play.now() - at_ms).abs() > MAX_SENTENCE_AGE_MS
     }
 
     pub(super) fn live_page(&self, calm: &Rc<Frame>) -> Html {

@@ -11,7 +11,7 @@ use lockstep_analysis::processed::{Entry, Mark};
 use lockstep_scenario::SetupKey;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::nodes::proxy::validate::type_name;
-use lockstep_sim::protocol::fact::SendFailure;
+use lockstep_sim::protocol::fact::{Fact, SendFailure};
 
 use super::consequence::{Claim, Consequence};
 use super::controls::Change;
@@ -150,6 +150,27 @@ impl<'a> Writer<'a> {
         let next =
             groups.find_map(|group| outcomes::processed_without(self.run, skipped, group))?;
         Some(self.words.processed_without(&self.speaker.msg(next), &self.speaker.msg(skipped)))
+    }
+
+    /// Names a setting that decides how a problem continues.
+    fn setting_at_work(&self, claim: &Claim) -> Option<String> {
+        let shared = &self.run.world.shared;
+        match claim.consequence {
+            Consequence::Failing { blocked: Some(_), .. } => {
+                let limit = shared.group(claim.group?).effective_max_reconsume_times(&shared.model);
+                (limit == i32::MAX).then(|| self.words.no_retry_limit())
+            }
+            Consequence::SendFailed { msg, failure: SendFailure::BrokerUnknown, .. } => {
+                let route = shared.name_server.route(&shared.names, shared.message(msg).topic);
+                route.order.map(|_| self.words.route_is_pinned())
+            }
+            _ => None,
+        }
+    }
+
+    fn next_call(&self, claim: &Claim, at_ms: Ms) -> Option<String> {
+        let Consequence::Stalled { messages, .. } = &claim.consequence else { return None };
+        Some(self.words.next_call(&self.speaker.msg(messages[0]), &self.time_until(at_ms)))
     }
 
     fn join(&self, sentences: impl IntoIterator<Item = String>) -> String {
@@ -292,7 +313,7 @@ impl<'a> Writer<'a> {
             }
             Consequence::RouteUpdated { producer, queues } => (
                 "route-updated",
-                text.route_updated(self.name(speaker.producer(*producer)), *queues),
+                self.words.route_updated(self.name(speaker.producer(*producer)), *queues),
             ),
             Consequence::Assigned { client, queue } => {
                 ("assigned", text.assigned(&queue_name(*queue), self.client(*client)))
@@ -392,6 +413,10 @@ impl<'a> Writer<'a> {
                 let producer = self.name(self.speaker.producer(producer));
                 self.words.send_lost(labels, producer, &self.time_until(until_ms))
             }
+            Reason::Leaving { client, .. } if self.was_discarded(messages[0], client) => {
+                let result = self.words.was_discarded(&self.speaker.msg(messages[0]));
+                self.join([result, self.speaker.reason(Some(messages[0]), reason)])
+            }
             _ => {
                 let title = text.state(&self.speaker.reason_title(messages[0], reason));
                 // This passes too quickly for more to be read.
@@ -401,6 +426,12 @@ impl<'a> Writer<'a> {
                 self.join([title, self.speaker.reason(Some(messages[0]), reason)])
             }
         }
+    }
+
+    fn was_discarded(&self, msg: MsgId, id: ClientId) -> bool {
+        self.run.facts_of(msg).any(
+            |record| matches!(record.fact, Fact::ResultDiscarded { client, .. } if client == id),
+        )
     }
 
     fn messages(&self, messages: &[MsgId]) -> String {

@@ -338,7 +338,8 @@ impl Narrator {
         let details = [
             writer.cause(main, findings.issue.as_ref()),
             writer.gap(main),
-            findings.next_call_ms.map(|at_ms| writer.words.next_call(&writer.time_until(at_ms))),
+            writer.setting_at_work(main),
+            findings.next_call_ms.and_then(|at_ms| writer.next_call(main, at_ms)),
         ];
         report.sentence =
             Some(writer.join([outcome].into_iter().chain(details.into_iter().flatten())));

@@ -4,6 +4,7 @@ use lockstep_analysis::explain::{Doing, Reason};
 use lockstep_analysis::processed::Mark;
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::nodes::consumer::process::Process;
+use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::fact::{Fact, StoredKind};
 
 use super::Writer;
@@ -73,6 +74,12 @@ impl Writer<'_> {
             return Some(self.backlog().unwrap_or_else(|| self.words.no_harm_so_far()));
         }
 
+        if let Some(group) =
+            run.groups().find(|group| run.world.shared.names.group_broadcasts(*group))
+        {
+            return Some(self.words.broadcasts(self.name(self.speaker.group(group))));
+        }
+
         let is_done = |msg| run.groups().all(|group| run.state(msg, group) == Reason::Done);
         if counters.processed < 2
             || counters.waiting > 0
@@ -94,7 +101,11 @@ impl Writer<'_> {
             }
         }
 
-        let verdict = if run.groups().count() > 1 {
+        // A hung consumer may still hold messages that another has processed.
+        let has_hung = run.world.clients.iter().any(|one| one.status() == Status::Hanging);
+        let verdict = if has_hung {
+            self.words.no_harm_so_far()
+        } else if run.groups().count() > 1 {
             self.words.all_in_order_in_each_group()
         } else {
             self.words.all_in_order()

@@ -71,7 +71,11 @@ texts! {
     is_next(client: &str, labels: &str) = "{client} has {labels} next in line.", "{client} 接下来处理 {labels}。";
     send_lost(labels: &str, producer: &str, time: &str) = "The network dropped the send of {labels}. {producer} waits {time} more for a response.", "{labels} 的发送请求在网络中丢失，{producer} 还会等待响应 {time}。";
     discarded(client: &str, labels: &str) = "{client} is still processing {labels}, but has stopped consuming that queue, so it will not commit the result.", "{client} 仍在处理 {labels}，但已停止消费该队列，因此不会提交处理结果。";
-    next_call(time: &str) = "The next delivery is in {time}.", "下一次投递在 {time} 后。";
+    next_call(label: &str, time: &str) = "The next delivery of {label} is in {time}.", "{label} 的下一次投递在 {time} 后。";
+    was_discarded(label: &str) = "The result of {label} was discarded.", "{label} 的处理结果已被丢弃。";
+    no_retry_limit() = "The consumer group has no retry limit.", "该消费组没有重试上限。";
+    route_updated(producer: &str, count: u16) = "{producer} has updated its route, which lists {count} ‹queue|queues›.", "{producer} 已更新路由，其中有 {count} 个队列。";
+    route_is_pinned() = "orderTopicConf pins the list of queues, so no key moves to another broker.", "orderTopicConf 固定了队列列表，因此任何键都不会改投其他 Broker。";
 
     // Failed sends
     send_failed(label: &str, why: &str) = "The send of {label} failed: {why}.", "{label} 发送失败：{why}。";
@@ -95,6 +99,7 @@ texts! {
     no_harm_so_far() = "So far, the Processed rows show no disorder, loss or duplicate.", "到目前为止，处理结果中没有乱序、丢失或重复。";
     backlog(time: &str, stored: usize, processed: usize) = "The backlog grows: in the last {time}, {stored} messages arrived and the consumers finished {processed}.", "积压在增长：最近 {time} 内写入 {stored} 条，只处理完 {processed} 条。";
     hot_queue(count: usize, queue: &str, idle: &str) = "{count} messages wait their turn in {queue}. {idle} is idle but cannot help, because they are processed in order.", "{queue} 中有 {count} 条消息在排队。它们必须按顺序处理，{idle} 虽然空闲也帮不上忙。";
+    broadcasts(group: &str) = "{group} broadcasts: each consumer reads every queue with its own offsets and takes no broker lock.", "{group} 是广播消费：每个消费者都按自己的位点读取所有队列，不向 Broker 加锁。";
     all_in_order() = "Every message was processed once and in order.", "每条消息都按顺序处理了一次。";
     all_in_order_in_each_group() = "Each consumer group processed every message once and in order.", "每个消费组都按顺序把每条消息处理了一次。";
     latency(label: &str, time: &str) = "{label} finished {time} after its send.", "{label} 在发送 {time} 后才处理完成。";

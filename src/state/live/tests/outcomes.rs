@@ -218,12 +218,14 @@ fn the_wait_for_a_frozen_consumer_has_a_reason_and_an_end() {
     player.send("B");
     let sentence = player.says();
     assert!(sentence.starts_with("You froze c1. A1 is waiting. c1 is hung"), "{sentence}");
-    assert!(sentence.contains("The next delivery is in 2 m"), "{sentence}");
+    assert!(sentence.contains("The next delivery of A1 is in 2 m"), "{sentence}");
 
     player.wait(180_000);
     let note = player.report().note;
     assert!(
-        note.starts_with("Every message was processed once and in order. A1 finished 2 m"),
+        note.starts_with(
+            "So far, the Processed rows show no disorder, loss or duplicate. A1 finished 2 m"
+        ),
         "{note}"
     );
 }
@@ -241,7 +243,7 @@ fn the_ready_questions_end_with_their_answers() {
         ("one-queue", "You made A1 take 10 s. C1 finished"),
         ("broker-outage", "A broker leaving or joining moves"),
         ("fewer-queues", "You changed the topic to 1 queue. B3 was processed before B1"),
-        ("pinned-queues", "You crashed broker. The send of A2 failed"),
+        ("pinned-queues", "orderTopicConf pins the list of queues"),
         ("power-loss", "before the message was flushed"),
         ("consumer-joins", "Rebalances move queues before offsets are committed"),
         ("broker-restart", "A3 was processed without A2"),
@@ -252,7 +254,7 @@ fn the_ready_questions_end_with_their_answers() {
         ("idle-consumer", "c3 has no queue"),
         ("concurrent-listener", "A concurrent listener ignores order"),
         ("invisible-time", "The invisible time is too short"),
-        ("poison-message", "its retries block A2 and C1"),
+        ("poison-message", "block A2 and C1 in q0. The consumer group has no retry limit"),
         ("retries-run-out", "A3 was processed without A2"),
         ("fifo-retry", "You made A1 fail. B1 finished"),
         ("crash-before-commit", "before committing their offsets"),
