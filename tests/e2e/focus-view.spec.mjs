@@ -101,7 +101,7 @@ test('a selected message shows its state, its reason and its actions', async ({ 
   await openAt(page, POISON, 'b=6');
   await diagram(page).locator('.tok', { hasText: 'B2' }).click();
   const details = page.locator('.details');
-  await expect(details.locator('[aria-current]')).toHaveText('blocked');
+  await expect(details.locator('[aria-current] b')).toHaveText('blocked');
   await expect(details.getByTestId('why')).toContainText('A2');
   await page.keyboard.press('Escape');
   await expect(details).toHaveCount(0);

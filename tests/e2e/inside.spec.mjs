@@ -53,7 +53,7 @@ test('the keyboard opens and closes each node, and the run stays the same', { ta
 test('a consumer stays open through its crash and its restart', async ({ page }) => {
   await open(page, SHOP, 6_000, '&view=playground&inside=c1');
   await button(page, /^Crash c1/).click();
-  await expect(picture(page)).toContainText('Its cache ended with the process');
+  await expect(picture(page)).toContainText('Its cache and its local offset 1 are lost');
 
   await button(page, /^Restart c1/).click();
   await expect(picture(page)).toContainText('Thread pool');
@@ -136,7 +136,7 @@ for (const [screen, locale] of [['desktop', 'en-US'], ['slide', 'zh-CN'], ['phon
     test('no texts overlap inside a node', async ({ page }) => {
       for (const name of ['p1', 'broker', 'c1']) {
         await open(page, SHOP, 9_500, `&inside=${name}`);
-        if (screen === 'slide' && name === 'p1') await page.keyboard.press('p');
+        if (screen === 'slide') await page.keyboard.press('p');
         await expect(page.locator('.diagram')).toHaveAttribute('data-detail', 'inside');
         await expect.poll(() => page.evaluate(diagramFaults, { ...WINDOWS[screen], area: '.stage-canvas' })).toEqual([]);
       }

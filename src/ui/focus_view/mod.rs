@@ -16,6 +16,7 @@ mod caption;
 mod details;
 #[cfg(target_arch = "wasm32")]
 mod diagram;
+#[cfg(target_arch = "wasm32")]
 mod drawing;
 #[cfg(target_arch = "wasm32")]
 mod exercise;

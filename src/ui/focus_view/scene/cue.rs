@@ -260,6 +260,12 @@ impl Cue {
         });
         let parts = match stop {
             Stop::Exercise | Stop::Takeaway => of_exercise,
+            // The first step may hide shelves only because they are still empty.
+            Stop::Outcome => Parts {
+                delay_levels: usual.delay_levels || of_exercise.delay_levels,
+                dead_letters: usual.dead_letters || of_exercise.dead_letters,
+                ..usual
+            },
             _ => step.map_or(usual, of_step),
         };
         let reserved = beats.chain(asks).map(of_step).fold(parts.or(of_exercise), Parts::or);

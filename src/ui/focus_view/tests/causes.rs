@@ -15,7 +15,7 @@ fn lesson_steps_name_the_cause_in_their_caption() {
         ("02-4-two-in-one-request", 1, "Batch of 2"),
         ("03-6-batch-of-two", 2, "Batch of 2"),
         ("03-7-two-tag-filters", 1, "tag a"),
-        ("04-3-cut-off-45-s", 5, "resumes in"),
+        ("04-6-long-handler", 2, "blocks the handover; rebalance in"),
         ("04-4-two-readers", 1, "owned by c1"),
         ("04-5-hand-over", 4, "Waits for q2"),
         ("05-2-max-reconsume", 3, "A2 after attempt 4"),

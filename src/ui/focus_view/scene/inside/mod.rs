@@ -57,6 +57,7 @@ pub(crate) fn install() {
     });
 }
 
+#[cfg(target_arch = "wasm32")]
 pub(crate) fn is_installed() -> bool {
     PROJECT.with(|cell| cell.get().is_some())
 }
