@@ -5,9 +5,9 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::Party;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
-use web_sys::Element;
 use yew::prelude::*;
 
+use super::clicks::use_clicks;
 use super::drawing::{picture, Drawing, Shapes};
 use super::layout::{Anchor, Detail, Picture};
 use super::live::{on_escape, ControlsProps};
@@ -126,8 +126,7 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
                 on.emit(Msg::Select(None));
             }
         });
-    let onclick =
-        select.reform(|event: MouseEvent| actions::on_thing(&event.target_dyn_into::<Element>()?));
+    let onclick = use_clicks(select.clone());
     let close_host = selected_host.is_some().then(|| {
         on_escape(select.reform(|()| {
             focus::first_seen(&[".diagram-scroll"]);
@@ -204,7 +203,7 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
     html! {
         <div {class} data-detail={detail} onkeydown={close_host.or(close_node)}>
             <div key="drawing" class="diagram-scroll" ref={&host} tabindex="0" role="group"
-                aria-label={StageText(frame.locale).arrows()} onkeydown={arrow} {onclick} {onscroll} oncontextmenu={menu}>
+                aria-label={StageText(frame.locale).arrows()} onkeydown={arrow} onmousedown={&onclick} onmouseup={&onclick} onclick={&onclick} {onscroll} oncontextmenu={menu}>
                 <div class="stage-canvas" style={format!("height:{}px", (metrics.height * scale) as u32)}>
                     <svg viewBox={view_box.clone()} role="img" aria-label={SceneText(frame.locale).picture()}>
                         <g class="scene" style={font.clone()}><Shapes drawing={Rc::clone(&drawing)} {selection} {drawn} /></g>

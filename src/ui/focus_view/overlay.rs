@@ -159,7 +159,7 @@ impl Overlay<'_> {
         let entry = |node: &Node| {
             let id = node.id;
             let onclick = self.select.reform(move |_: MouseEvent| {
-                focus::when_drawn(".diagram .details button");
+                focus::when_drawn(".diagram .details header .icon-button");
                 Some(id)
             });
             html! { <li><button {onclick}>{ SceneText(text.0).about(&node.name, &node.status) }</button></li> }

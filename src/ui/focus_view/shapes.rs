@@ -17,17 +17,7 @@ use crate::ui::token::{shape_lettered, Hue, Lettering, Look, TokenState};
 /// Draws the items that reach into a range of heights. `selection` gets a ring.
 pub(crate) fn draw(picture: &Picture, selection: Option<ActionTarget>, range: Range<f64>) -> Draw {
     let mut all = Draw::new();
-    let mut tokens = Vec::new();
     for (index, item) in picture.items.iter().enumerate() {
-        // A token keeps its element while others come and go, or a click in progress would be lost.
-        let key = if let Shape::Token(chip) | Shape::Sending(chip) = &item.shape {
-            let msg = chip.name.msg;
-            tokens.push(msg);
-            format!("m{}.{}", msg.0, tokens.iter().filter(|other| **other == msg).count())
-        } else {
-            (index - tokens.len()).to_string()
-        };
-
         // Wires have no rectangle.
         let is_outside = item.rect.bottom() < range.start || item.rect.y > range.end;
         if is_outside && !matches!(item.shape, Shape::Path(..)) {
@@ -39,8 +29,8 @@ pub(crate) fn draw(picture: &Picture, selection: Option<ActionTarget>, range: Ra
         if let Shape::Host(host, _) = item.shape {
             let class = if selection == Some(host) { "is-chosen" } else { class };
             match host {
-                ActionTarget::Broker(id) => all.machine(key, class, ('b', id.index()), draw),
-                ActionTarget::Proxy(id) => all.machine(key, class, ('p', id.index()), draw),
+                ActionTarget::Broker(id) => all.machine(index, class, ('b', id.index()), draw),
+                ActionTarget::Proxy(id) => all.machine(index, class, ('p', id.index()), draw),
                 ActionTarget::Subject(_) => {}
             }
             continue;
@@ -57,7 +47,7 @@ pub(crate) fn draw(picture: &Picture, selection: Option<ActionTarget>, range: Ra
         {
             draw.rect("ring", "ring", item.rect.grown(3.0), picture.metrics.px);
         }
-        all.thing(key, classes(class, &[(item.is_dim, "is-dim")]), (0.0, 0.0), subject, draw);
+        all.thing(index, classes(class, &[(item.is_dim, "is-dim")]), (0.0, 0.0), subject, draw);
     }
     all
 }

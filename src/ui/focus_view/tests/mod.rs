@@ -2,8 +2,8 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
-#[cfg(not(target_arch = "wasm32"))]
 mod causes;
+#[cfg(not(target_arch = "wasm32"))]
 mod clearance;
 mod contrast;
 #[cfg(not(target_arch = "wasm32"))]
