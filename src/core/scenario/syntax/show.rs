@@ -96,7 +96,10 @@ fn item(
     accepted.extend(VIEWS.iter().map(StepView::word).filter(|_| focus.view.is_none()));
     accepted.extend(parts.iter().chain(parts.first().and(Some(&NO))));
     let end = (!seen.is_empty()).then_some(Expected::End);
-    let Spanned { value: mut word, span } = new_keyword(cursor, &accepted, end, seen)?;
+    // Neither a repeated word nor a second view is a misspelt part.
+    let mut known: Vec<&str> = VIEWS.iter().map(StepView::word).collect::<Vec<_>>();
+    known.extend(seen);
+    let Spanned { value: mut word, span } = new_keyword(cursor, &accepted, end, &known)?;
     let is_shown = word != NO;
     if !is_shown {
         word = new_keyword(cursor, &parts, None, seen)?.value;
@@ -115,16 +118,14 @@ fn item(
     Ok(word)
 }
 
-/// Reads one of the `accepted` words. A repeated word or a second view is not taken for a misspelling.
+/// Reads one of the `accepted` words. It suggests no correction for one of the `known` words.
 fn new_keyword(
     cursor: &mut Cursor<'_>,
     accepted: &[&'static str],
     end: Option<Expected>,
-    seen: &[&str],
+    known: &[&str],
 ) -> Result<Spanned<&'static str>, Box<Diagnostic>> {
-    let is_known = cursor.peek().is_some_and(|next| {
-        seen.contains(&next.raw) || VIEWS.iter().any(|view| view.word() == next.raw)
-    });
+    let is_known = cursor.peek().is_some_and(|next| known.contains(&next.raw));
 
     cursor.keyword(accepted, end).map_err(|mut problem| {
         problem.fix.take_if(|_| is_known);
