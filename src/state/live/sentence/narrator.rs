@@ -338,6 +338,7 @@ impl Narrator {
         let details = [
             writer.cause(main, findings.issue.as_ref()),
             writer.gap(main),
+            writer.stranded(main),
             writer.setting_at_work(main),
             findings.next_call_ms.and_then(|at_ms| writer.next_call(main, at_ms)),
         ];

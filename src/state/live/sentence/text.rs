@@ -72,7 +72,8 @@ texts! {
     send_lost(labels: &str, producer: &str, time: &str) = "The network dropped the send of {labels}. {producer} waits {time} more for a response.", "{labels} 的发送请求在网络中丢失，{producer} 还会等待响应 {time}。";
     discarded(client: &str, labels: &str) = "{client} is still processing {labels}, but has stopped consuming that queue, so it will not commit the result.", "{client} 仍在处理 {labels}，但已停止消费该队列，因此不会提交处理结果。";
     next_call(label: &str, time: &str) = "The next delivery of {label} is in {time}.", "{label} 的下一次投递在 {time} 后。";
-    was_discarded(label: &str) = "The result of {label} was discarded.", "{label} 的处理结果已被丢弃。";
+    was_discarded(label: &str) = "The call for {label} has ended, but its offset was not committed.", "{label} 的处理已结束，但位点没有提交。";
+    stranded(labels: &str) = "No consumer reads the queue of {labels} any more.", "{labels} 所在的队列已不再被任何消费者读取。";
     no_retry_limit() = "The consumer group has no retry limit.", "该消费组没有重试上限。";
     route_updated(producer: &str, count: u16) = "{producer} has updated its route, which lists {count} ‹queue|queues›.", "{producer} 已更新路由，其中有 {count} 个队列。";
     route_is_pinned() = "orderTopicConf pins the list of queues, so no key moves to another broker.", "orderTopicConf 固定了队列列表，因此任何键都不会改投其他 Broker。";
@@ -84,7 +85,7 @@ texts! {
     queue_gone() = "the broker has no such queue", "Broker 上没有这个队列";
     no_writable_queue() = "the route has no writable queue", "路由中没有可写的队列";
     delay_too_long() = "its delay exceeds the broker's limit", "延迟时间超过了 Broker 的上限";
-    broker_unknown() = "the broker of its queue is not in the route", "路由中没有其队列所在的 Broker";
+    broker_unknown() = "the route has no address for the master of its queue", "路由中没有其队列所在主节点的地址";
     no_broker_accepted() = "no broker accepted it", "没有 Broker 接收它";
     disk_full() = "the broker's disk is full", "Broker 的磁盘已满";
     group_with_delay() = "a 5.x message cannot have both a message group and a delay", "5.x 的消息不能同时带有消息组和延迟";

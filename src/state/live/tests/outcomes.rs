@@ -243,6 +243,7 @@ fn the_ready_questions_end_with_their_answers() {
         ("one-queue", "You made A1 take 10 s. C1 finished"),
         ("broker-outage", "A broker leaving or joining moves"),
         ("fewer-queues", "You changed the topic to 1 queue. B3 was processed before B1"),
+        ("fewer-queues", "No consumer reads the queue of"),
         ("pinned-queues", "orderTopicConf pins the list of queues"),
         ("power-loss", "before the message was flushed"),
         ("consumer-joins", "Rebalances move queues before offsets are committed"),
