@@ -38,6 +38,8 @@ test('the keyboard opens and closes each node, and the run stays the same', { ta
 
   for (const [node, part] of [[/^Producer p1/, 'List of queues'], [/^broker/, 'Commit log'], [/^Consumer c1/, 'Thread pool']]) {
     await page.locator('.node-list').getByRole('button', { name: node }).press('Enter');
+    await expect(page.locator('.details').getByRole('button', { name: 'Close' })).toBeFocused();
+    await page.keyboard.press('Shift+Tab');
     await expect(button(page, 'Look inside')).toBeFocused();
     await page.keyboard.press('Enter');
     await expect(picture(page)).toContainText(part);
