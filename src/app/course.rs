@@ -126,6 +126,8 @@ impl Root {
         let counts = self.play.run > 1
             && !self.course.is_open
             && !self.state.presenting
+            // A link opens the playground before the chunk creates its state.
+            && !self.play.is_live()
             && self.live.is_none();
         let Some(place) = LessonPosition::of_scenario(&self.play.scenario).filter(|_| counts)
         else {
