@@ -63,7 +63,7 @@ const TASKS = {
     await user.press('Crash c1');
     await user.press('One queue more');
     await user.press('Skip the wait');
-    await says(page, 'chooses from 3 queues');
+    await says(page, 'which lists 3 queues');
     await user.send('A2');
     await says(page, 'A2 was processed before A1');
     await expect(page.getByTestId('out-of-order')).toHaveText('1');
