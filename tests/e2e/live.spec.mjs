@@ -16,6 +16,17 @@ const token = (page, label) => page.locator('.diagram .stage-canvas .tok', { has
 /** Waits for a sentence. The page adds a message's event, such as "paid", to its label. */
 const says = (page, text) => expect(sentence(page)).toContainText(new RegExp(text.replace(/\b[A-F]\d\b/g, '$&( [a-z]+)?')));
 
+/** Clicks the place of a token. During playback its element may become another shape, which a locator would follow. */
+async function clickToken(page, label) {
+  const place = await page.waitForFunction((text) => {
+    const found = [...document.querySelectorAll('.diagram .stage-canvas .tok')].find((one) => one.textContent.includes(text));
+    found?.scrollIntoView({ block: 'nearest' });
+    return found?.getBoundingClientRect().toJSON();
+  }, label);
+  const { x, y, width, height } = await place.jsonValue();
+  await page.mouse.click(x + width / 2, y + height / 2);
+}
+
 /** Each task counts its actions through `user`, and ends at the sentence that names its outcome. */
 const TASKS = {
   async 'a lock takeover'(page, user) {
@@ -90,7 +101,7 @@ for (const [device, viewport] of Object.entries({ desktop: { width: 1440, height
         const press = counted((name) => button(page, name).click());
         const select = counted(async (label) => {
           await arrived(page);
-          await token(page, label).click();
+          await clickToken(page, label);
         });
         const user = {
           press,
