@@ -12,7 +12,6 @@ test.beforeEach(({ page }) => fixFrameTime(page, 40));
 const MAX_ACTIONS = 6;
 const sentence = (page) => page.getByTestId('sentence');
 const button = (page, name) => page.getByRole('button', { name, exact: typeof name === 'string' });
-const token = (page, label) => page.locator('.diagram .stage-canvas .tok', { hasText: label }).first();
 /** Waits for a sentence. The page adds a message's event, such as "paid", to its label. */
 const says = (page, text) => expect(sentence(page)).toContainText(new RegExp(text.replace(/\b[A-F]\d\b/g, '$&( [a-z]+)?')));
 
