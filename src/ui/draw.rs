@@ -295,6 +295,20 @@ impl Draw {
         self.0.push(tag("g", key.into(), &["class", "transform", "data-of"], values, inner.0));
     }
 
+    /// Adds a group that selects `subject`, and is highlighted together with `related`.
+    pub(crate) fn item(
+        &mut self,
+        key: usize,
+        class: Class,
+        subject: Option<Subject>,
+        related: Option<Subject>,
+        inner: Draw,
+    ) {
+        let id = |subject: Option<Subject>| subject.map(|subject| subject_id(subject).into());
+        let values = vec![Some(class).filter(|class| !class.is_empty()), id(subject), id(related)];
+        self.0.push(tag("g", key.into(), &["class", "data-subject", "data-of"], values, inner.0));
+    }
+
     /// Adds a group that represents a subject at a specific event.
     pub fn moment(
         &mut self,

@@ -18,7 +18,9 @@ use crate::state::msg::Msg;
 use crate::ui::actions::{ActionsDialog, LastActionNote};
 use crate::ui::comparison::{CompareMenu, ComparisonView};
 use crate::ui::course::Challenges;
-use crate::ui::focus_view::{install_rows, Controls, ControlsProps, Exercise, Overlay, Takeaway};
+use crate::ui::focus_view::{
+    install_rows, marks, Controls, ControlsProps, Exercise, Overlay, Picture, Takeaway,
+};
 use crate::ui::keys::Legend;
 use crate::ui::picker::Picker;
 use crate::ui::presenter::{PresenterStage, SlidePicker};
@@ -30,6 +32,8 @@ pub(crate) enum Part<'a> {
     Dialogs,
     LastAction,
     Overlay(Overlay<'a>),
+    /// The workbench's marks on a diagram.
+    Marks(&'a Picture),
     /// The controls, at their places in a diagram.
     Controls(ControlsProps),
     /// The diagram in list form.
@@ -100,6 +104,7 @@ fn render(part: Part<'_>, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
         </>},
         Part::LastAction => html! { <LastActionNote {frame} on_second={on.clone()} {on} /> },
         Part::Overlay(overlay) => overlay.view(&frame, &on),
+        Part::Marks(picture) => marks(&frame, picture),
         Part::Controls(props) => html! { <Controls ..props /> },
         Part::DiagramList => html! { <AccessibleList {frame} {on} /> },
         Part::Challenges => html! { <Challenges locale={frame.locale} /> },

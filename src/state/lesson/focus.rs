@@ -30,13 +30,6 @@ pub(crate) fn subjects(focus: &Focus, world: &World) -> impl Iterator<Item = Sub
         .flatten()
 }
 
-/// Whether a declaration names an entity or a view, and not only parts of the diagram.
-#[cfg(target_arch = "wasm32")]
-pub(crate) fn has_subject(focus: &Focus) -> bool {
-    let has_name = [&focus.group, &focus.topic, &focus.consumer].iter().any(|name| name.is_some());
-    has_name || focus.queue.is_some() || focus.message.is_some() || focus.view.is_some()
-}
-
 /// Returns the declared topic.
 pub(crate) fn topic(focus: &Focus, world: &World) -> Option<TopicId> {
     world.shared.names.topic(&focus.topic.as_ref()?.value)

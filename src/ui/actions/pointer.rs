@@ -92,6 +92,6 @@ pub fn by_key(target: Option<&Element>, frame: &Rc<Frame>) -> Option<ActionMenu>
 fn drawn(subject: Subject, side: Option<Side>) -> Option<Element> {
     let run = side.map(|side| format!(".pair-run[data-run=\"{}\"] ", side.index() + 1));
     let subject = subject_id(subject);
-    let selector = format!("{}.stage-svg [data-subject=\"{subject}\"]", run.unwrap_or_default());
+    let selector = format!("{}.scene [data-subject=\"{subject}\"]", run.unwrap_or_default());
     web_sys::window()?.document()?.query_selector(&selector).ok()?
 }

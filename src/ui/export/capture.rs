@@ -33,7 +33,7 @@ const FONT: [(&str, &str); 4] = [
 const LENGTHS: [&str; 3] = ["font-size", "stroke-width", "stroke-dasharray"];
 
 /// Controls that mean nothing in a picture.
-const CONTROLS: &str = ".cl-place:not(.commit-log), .group-new, select";
+const CONTROLS: &str = ".inside-open, select";
 
 /// Converter of the stages of one document.
 pub struct Capture {
@@ -107,7 +107,9 @@ impl Capture {
 
     /// Adds a stage's overview, drawing and legend, including what is scrolled out of view.
     pub fn stage(&mut self, stage: &Element, sheet: &mut Sheet) {
-        for part in [".overview", ".stage-canvas", ".legend"].iter().filter_map(|s| part(stage, s))
+        for part in [".overview", ".lag-map", ".stage-canvas", ".legend"]
+            .iter()
+            .filter_map(|s| part(stage, s))
         {
             let (rect, width) = (client_rect(&part), f64::from(part.offset_width()));
             (self.origin, self.bottom) = ((rect.left, rect.top), 0.0);
@@ -155,7 +157,9 @@ impl Capture {
         let rect = self.local(client_rect(element));
         let mut viewport = position(rect).to_vec();
         if element.tag_name() == "svg" {
-            viewport.extend(element.get_attribute("viewBox").map(|value| ("viewBox", value)));
+            for name in ["viewBox", "preserveAspectRatio"] {
+                viewport.extend(element.get_attribute(name).map(|value| (name, value)));
+            }
             viewport.push(("overflow", "visible".to_owned()));
             out.element("svg", &viewport, |out| {
                 for child in children(element).filter_map(|node| node.dyn_into::<Element>().ok()) {

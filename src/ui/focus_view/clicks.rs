@@ -1,10 +1,13 @@
-//! Clicks on a picture that may be redrawn while the mouse button is down.
+//! Selection with the mouse and the arrow keys.
 
 use lockstep_view::actions::ActionTarget;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
 use crate::ui::actions::on_thing;
+use crate::ui::stage::keyboard::{moved, Arrow};
 
 #[derive(Default)]
 enum Press {
@@ -44,4 +47,17 @@ pub(super) fn use_clicks(select: Callback<Option<ActionTarget>>) -> Callback<Mou
         };
         press.replace(next);
     })
+}
+
+/// Moves the selection if the event is an arrow key without a modifier.
+pub(super) fn select_by_arrow(event: &KeyboardEvent, frame: &Frame, on: &Callback<Msg>) {
+    let is_plain = !(event.alt_key() || event.ctrl_key() || event.meta_key() || event.shift_key());
+    let turns_slide = frame.presenting && matches!(&*event.key(), "ArrowLeft" | "ArrowRight");
+    if let Some(arrow) = Arrow::of_key(&event.key()).filter(|_| is_plain && !turns_slide) {
+        // Keep the global arrow-key shortcuts from stepping through the run.
+        event.prevent_default();
+        if let Some(subject) = moved(&frame.stage, frame.selection, arrow) {
+            on.emit(Msg::Select(Some(subject)));
+        }
+    }
 }

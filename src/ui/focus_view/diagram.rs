@@ -1,32 +1,33 @@
-//! The [`Diagram`] component of the focus view.
+//! The [`Diagram`] component, which every screen uses.
 
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::Party;
+use lockstep_sim::base::ids::{MessageQueue, Party};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
-use super::clicks::use_clicks;
+use super::clicks::{select_by_arrow, use_clicks};
 use super::drawing::{picture, Drawing, Shapes};
 use super::layout::{Anchor, Detail, Picture};
 use super::live::{on_escape, ControlsProps};
 use super::overlay::{locate, Overlay};
 use super::scene::{inside, Cue, LiveCue, Outline, Target};
-use super::scrolling::{use_scroll_to, use_visible};
+use super::scrolling::{use_scroll_to, use_size, use_visible};
 use super::shapes;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::stage::StageText;
 use crate::state::focus_view::{use_focus_view, Opened, Request};
 use crate::state::frame::Frame;
 use crate::state::lesson::stops::Stop;
-use crate::state::msg::Msg;
+use crate::state::msg::{Msg, Tab};
+use crate::state::teaching::context::{use_teaching, Dialog};
 use crate::ui::actions;
 use crate::ui::focus;
 use crate::ui::lazy::{lazy, Part};
 use crate::ui::stage::layout::Rect;
 use crate::ui::stage::svg::num;
-use crate::ui::stage::{select_by_arrow, skipping, use_size, use_travellers};
+use crate::ui::stage::{skipping, use_travellers};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -40,12 +41,25 @@ pub(crate) struct Props {
     pub heading: Option<Stop>,
     #[prop_or_default]
     pub live: Option<LiveCue>,
+    #[prop_or_default]
+    pub workbench: Option<Workbench>,
     pub on: Callback<Msg>,
+}
+
+/// The inputs of a diagram in the workbench, whose panel describes the selection.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Workbench {
+    /// The queue to keep in view.
+    pub queue: Option<MessageQueue>,
+    pub onscroll: Callback<Event>,
+    /// Content that scrolls below the picture.
+    pub footer: Option<Html>,
 }
 
 /// The diagram, with its text alternative and the details of the selection.
 #[component]
-pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) -> Html {
+pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }: &Props) -> Html {
+    let has_panel = workbench.is_some();
     let host = use_node_ref();
     use_size(&host, on);
     let run = frame.core.read();
@@ -78,7 +92,7 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
     let selected = frame.selection.and_then(|subject| Target::Entity(subject).message());
     let key = (frame.generation, cue_stop, is_settled, topic, frame.locale, live.clone());
     let view = use_focus_view();
-    let cue = use_memo((key, selected, *expansions, view.opened.clone()), |_| {
+    let cue = use_memo((key, selected, *expansions, view.opened.clone(), frame.asked), |_| {
         let mut cue = match live {
             Some(live) => Cue::live(&outline, live).with_lesson_parts(&frame.scenario, &outline),
             None => {
@@ -89,6 +103,10 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
             Opened::ByStep => {}
             Opened::Closed => cue.open = None,
             Opened::Node(name) => cue.look_inside(Rc::clone(name)),
+        }
+        // A node that the step opens looks as it does in the lesson.
+        if has_panel && (cue.open.is_none() || view.opened != Opened::ByStep) {
+            cue.show_details(&outline, frame.asked.is_some());
         }
         Cue { selected, expansions: *expansions, ..cue }
     });
@@ -103,13 +121,18 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
     let metrics = shown.metrics;
     let scale = f64::from(frame.size.0) / metrics.width;
 
-    let (visible, onscroll) = use_visible(frame.size.1);
-    let subject =
-        selection.and_then(|selection| locate(shown, selection)).or_else(|| subject(shown, &cue));
+    let notify = workbench.as_ref().map(|workbench| workbench.onscroll.clone());
+    let (visible, onscroll) = use_visible(frame.size.1, notify);
+    let queue = workbench.as_ref().and_then(|workbench| workbench.queue);
+    let subject = selection
+        .and_then(|selection| locate(shown, selection))
+        .or_else(|| subject(shown, &cue, queue));
     let occasion = (
         cue_stop,
         selection,
         open,
+        queue,
+        scene.group,
         frame.size,
         metrics.detail,
         live.as_ref().map(|live| live.kind),
@@ -117,10 +140,13 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
     use_scroll_to(&host, occasion, subject.map(|rect| rect.y * scale..rect.bottom() * scale));
 
     let select =
-        use_callback((on.clone(), selected_host.setter()), |target, (on, selected_host)| {
+        use_callback((on.clone(), selected_host.setter()), move |target, (on, selected_host)| {
             if let Some(ActionTarget::Subject(subject)) = target {
                 selected_host.set(None);
                 on.emit(Msg::Select(Some(subject)));
+                if has_panel {
+                    on.emit(Msg::OpenTab(Tab::Why));
+                }
             } else {
                 selected_host.set(target);
                 on.emit(Msg::Select(None));
@@ -140,12 +166,16 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
             Request::LookInside(None)
         }))
     });
-    let arrow = use_callback((on.clone(), frame.clone()), |event: KeyboardEvent, (on, frame)| {
-        // Without a selection, left and right move through the lesson.
-        if frame.selection.is_some() || matches!(&*event.key(), "ArrowUp" | "ArrowDown") {
-            select_by_arrow(&event, frame, on);
-        }
-    });
+    let arrow =
+        use_callback((on.clone(), frame.clone()), move |event: KeyboardEvent, (on, frame)| {
+            // Without a selection, left and right move through the lesson.
+            if has_panel
+                || frame.selection.is_some()
+                || matches!(&*event.key(), "ArrowUp" | "ArrowDown")
+            {
+                select_by_arrow(&event, frame, on);
+            }
+        });
     let menu = use_callback(on.clone(), |event: MouseEvent, on| actions::asked(&event, on));
     actions::use_long_press(&host, &menu);
 
@@ -167,14 +197,16 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
     };
     let has_controls = !controls.slots.is_empty();
 
-    // One more screen on each side is drawn, so that scrolling shows no gap.
-    let screen = f64::from(frame.size.1);
+    // One more screen on each side is drawn, so that scrolling shows no gap. An export copies what is drawn.
+    let is_exporting = use_teaching().dialog == Some(Dialog::Export);
+    let screen = if is_exporting { f64::INFINITY } else { f64::from(frame.size.1) };
     let drawn = (visible.start - screen) / scale..(visible.end + screen) / scale;
     let collapse = (*expansions > 0).then(|| set_expansions(0));
     let overlay = Overlay {
         scene,
         cue: &cue,
         is_heading: heading.is_some(),
+        has_panel,
         picture: shown,
         scroller: &host,
         visible,
@@ -193,7 +225,7 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
     let (width, height) = (num(metrics.width), num(metrics.height));
     // Until a seek has indexed its facts, a processed message looks like a skipped one.
     let class = classes!(
-        "stage",
+        (!has_panel).then_some("stage"),
         "diagram",
         travel.is_some().then_some("is-travelling"),
         (!run.is_fed()).then_some("is-incomplete")
@@ -210,10 +242,12 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) ->
                     </svg>
                     // A separate element, so that moving tokens do not repaint the rest.
                     <svg class="is-moving" viewBox={view_box} aria-hidden="true">
+                        <g class="marks">if has_panel { { lazy(Part::Marks(shown), frame, on) } }</g>
                         <g class="scene" style={font}>{ travellers }</g>
                     </svg>
                     if has_controls { { lazy(Part::Controls(controls), calm, on) } }
                 </div>
+                <div>{ workbench.as_ref().and_then(|workbench| workbench.footer.clone()) }</div>
             </div>
             <div key="skipping" class="stage-viewport-end">{ skipping(frame) }</div>
             <div key="overlay">{ lazy(Part::Overlay(overlay), calm, on) }</div>
@@ -252,11 +286,14 @@ pub(crate) fn still(frame: &Frame, stop: Stop) -> Html {
 }
 
 /// Returns the place of what the caption or the playground's sentence is about. Without either,
-/// it is the first fault.
-fn subject(picture: &Picture, cue: &Cue) -> Option<Rect> {
+/// it is `queue`, or else the first fault.
+fn subject(picture: &Picture, cue: &Cue, queue: Option<MessageQueue>) -> Option<Rect> {
     let Some(live) = &cue.live else {
         if !cue.is_lesson {
-            return picture.all_at(&Anchor::Fault).next();
+            let shelved = cue.messages().next().and_then(|msg| picture.at(&Anchor::Shelved(msg)));
+            return shelved
+                .or_else(|| picture.at(&Anchor::Lane(queue?)))
+                .or_else(|| picture.all_at(&Anchor::Fault).next());
         }
         return if cue.is_settled {
             cue.targets.iter().find_map(|target| picture.locate(*target))

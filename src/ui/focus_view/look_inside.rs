@@ -14,16 +14,20 @@ use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
 
 #[derive(PartialEq, Properties)]
-pub(super) struct OpenProps {
+pub(crate) struct OpenProps {
     pub target: ActionTarget,
     pub locale: Locale,
+    /// Replaces "Look inside".
+    #[prop_or_default]
+    pub label: Option<&'static str>,
     /// Closes the card that has the button.
+    #[prop_or_default]
     pub close: Callback<()>,
 }
 
 /// The button that opens a producer, a broker or a consumer. Other targets have none.
 #[component]
-pub(super) fn OpenButton(OpenProps { target, locale, close }: &OpenProps) -> Html {
+pub(crate) fn OpenButton(OpenProps { target, locale, label, close }: &OpenProps) -> Html {
     let view = use_focus_view();
     let node = match *target {
         ActionTarget::Subject(Subject::Producer(id)) => Party::Producer(id),
@@ -39,7 +43,8 @@ pub(super) fn OpenButton(OpenProps { target, locale, close }: &OpenProps) -> Htm
         focus::when_drawn(".inside-close");
         Request::LookInside(Some(node))
     });
-    html! { <button class="button inside-open" {onclick}>{ icon(Icon::Search) }{ InsideText(*locale).look_inside() }</button> }
+    let label = label.unwrap_or(InsideText(*locale).look_inside());
+    html! { <button class="button inside-open" title={label} {onclick}>{ icon(Icon::Search) }<span>{ label }</span></button> }
 }
 
 #[derive(PartialEq, Properties)]

@@ -31,6 +31,8 @@ mod live;
 #[cfg(target_arch = "wasm32")]
 mod look_inside;
 #[cfg(target_arch = "wasm32")]
+mod marks;
+#[cfg(target_arch = "wasm32")]
 mod navigation;
 #[cfg(target_arch = "wasm32")]
 mod overlay;
@@ -49,7 +51,8 @@ mod takeaway;
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) use {
-    diagram::still, diagram::Diagram, exercise::Exercise, header::ScreenButton,
-    layout::install_rows, live::Controls, live::ControlsProps, live::LivePage, overlay::Overlay,
-    page::FocusPage, scene::Outline, takeaway::Takeaway,
+    diagram::still, diagram::Diagram, diagram::Workbench, exercise::Exercise, header::ScreenButton,
+    layout::install_rows, layout::Picture, live::Controls, live::ControlsProps, live::LivePage,
+    look_inside::OpenButton, marks::marks, overlay::Overlay, page::FocusPage, takeaway::Takeaway,
+    text::DiagramText,
 };

@@ -17,6 +17,7 @@ use super::scene::{Cue, Node, Scene, Target};
 use super::scrolling;
 use super::text::DiagramText;
 use crate::i18n::focus_view::SceneText;
+use crate::i18n::processed::ProcessedText;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::focus;
@@ -28,6 +29,8 @@ pub(crate) struct Overlay<'a> {
     pub cue: &'a Cue,
     /// Whether playback is on its way to the cue's stop.
     pub is_heading: bool,
+    /// Whether a panel describes the selection. Only a broker or a proxy then has a card.
+    pub has_panel: bool,
     pub picture: &'a Picture,
     /// The element that scrolls, and its visible part in CSS px.
     pub scroller: &'a NodeRef,
@@ -60,6 +63,7 @@ impl Overlay<'_> {
             <div>{ self.open_node(frame) }</div>
             <div>{ self.with_lifecycle(frame, self.card(frame, &nodes, on), on) }</div>
             { self.node_list(&nodes, text) }
+            { self.processed_list(ProcessedText(frame.locale)) }
         </>}
     }
 
@@ -146,7 +150,8 @@ impl Overlay<'_> {
 
         let frame = frame.clone();
         if let ActionTarget::Subject(subject) = selection {
-            return Some(html! { <Details {frame} {subject} {beside} on={on.clone()} /> });
+            return (!self.has_panel)
+                .then(|| html! { <Details {frame} {subject} {beside} on={on.clone()} /> });
         }
 
         let node = nodes.iter().find(|node| node.id == selection)?.clone();
@@ -154,12 +159,28 @@ impl Overlay<'_> {
         Some(html! { <HostDetails {frame} {node} {beside} {close} on={on.clone()} /> })
     }
 
+    /// Renders the text alternative of the Processed column.
+    fn processed_list(&self, text: ProcessedText) -> Html {
+        let rows = self.picture.anchors().filter_map(|(anchor, _)| match anchor {
+            Anchor::Row(index) => self.scene.rows.get(*index),
+            _ => None,
+        });
+        html! {
+            <ul class="visually-hidden processed-list" aria-label={text.title_hint()}>
+                { for rows.map(|row| html! { <li>{ row.in_words(text) }</li> }) }
+            </ul>
+        }
+    }
+
     /// Renders a button for each node. The list is visible only while it has the focus.
     fn node_list(&self, nodes: &[Node], text: DiagramText) -> Html {
         let entry = |node: &Node| {
             let id = node.id;
+            let has_card = !self.has_panel || !matches!(id, ActionTarget::Subject(_));
             let onclick = self.select.reform(move |_: MouseEvent| {
-                focus::when_drawn(".diagram .details header .icon-button");
+                if has_card {
+                    focus::when_drawn(".diagram .details header .icon-button");
+                }
                 Some(id)
             });
             html! { <li><button {onclick}>{ SceneText(text.0).about(&node.name, &node.status) }</button></li> }

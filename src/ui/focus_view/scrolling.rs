@@ -1,20 +1,30 @@
-//! The scroll position of a diagram that is taller than its area. Positions are in CSS px.
+//! The size of the diagram's area, and its scroll position. Positions are in CSS px.
 
 use std::ops::Range;
 
-use web_sys::Element;
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
+
+use crate::state::msg::Msg;
 
 /// The diagram renders again whenever it has scrolled by this much.
 pub(super) const STEP: i32 = 16;
 
 /// Returns the visible part of the drawing, and the handler of its scroll events.
 #[hook]
-pub(super) fn use_visible(height: u32) -> (Range<f64>, Callback<Event>) {
+pub(super) fn use_visible(
+    height: u32,
+    notify: Option<Callback<Event>>,
+) -> (Range<f64>, Callback<Event>) {
     let top = use_state_eq(|| 0);
-    let onscroll = use_callback(top.setter(), |event: Event, top| {
+    let onscroll = use_callback((top.setter(), notify), |event: Event, (top, notify)| {
         let element: Element = event.target_unchecked_into();
         top.set(element.scroll_top() / STEP * STEP);
+        if let Some(notify) = notify {
+            notify.emit(event);
+        }
     });
 
     let top = f64::from(*top);
@@ -42,4 +52,33 @@ pub(super) fn centre(host: &NodeRef, y: f64) {
     if let Some(element) = host.cast::<Element>() {
         element.set_scroll_top(y as i32 - element.client_height() / 2);
     }
+}
+
+/// Reports the drawing area's size to the app, initially and on every resize.
+#[hook]
+pub(super) fn use_size(host: &NodeRef, on: &Callback<Msg>) {
+    let on = on.clone();
+    use_effect_with(host.clone(), move |host| {
+        let element = host.cast::<Element>();
+        let report = move |element: &Element| {
+            let (width, height) = (element.client_width(), element.client_height());
+            on.emit(Msg::Resized(width.max(0) as u32, height.max(0) as u32));
+        };
+        let watched = element.clone();
+        let changed = Closure::<dyn FnMut()>::new(move || {
+            if let Some(element) = &watched {
+                report(element);
+            }
+        });
+        let observer = ResizeObserver::new(changed.as_ref().unchecked_ref()).ok();
+        if let (Some(observer), Some(element)) = (&observer, &element) {
+            observer.observe(element);
+        }
+        move || {
+            if let Some(observer) = observer {
+                observer.disconnect();
+            }
+            drop(changed);
+        }
+    });
 }

@@ -38,16 +38,23 @@ pub(crate) fn draw(picture: &Picture, selection: Option<ActionTarget>, range: Ra
 
         let is_selectable = matches!(
             item.shape,
-            Shape::Panel(..) | Shape::Token(_) | Shape::Sending(_) | Shape::Ring(_)
+            Shape::Panel(..)
+                | Shape::Token(_)
+                | Shape::Sending(_)
+                | Shape::Ring(_)
+                | Shape::Letter(..)
         );
         let subject = item.subject.filter(|_| is_selectable);
-        if subject.is_some()
-            && subject.map(ActionTarget::Subject) == selection
+        let is_selected = subject.is_some() && subject.map(ActionTarget::Subject) == selection;
+        if is_selected
             && !matches!(item.shape, Shape::Panel(class, _) if ["vacancy", "deleted", "pole", "repeat"].contains(&class) || class.starts_with("marker"))
         {
             draw.rect("ring", "ring", item.rect.grown(3.0), picture.metrics.px);
         }
-        all.thing(index, classes(class, &[(item.is_dim, "is-dim")]), (0.0, 0.0), subject, draw);
+
+        let class = classes(class, &[(item.is_dim, "is-dim"), (is_selected, "is-selected")]);
+        let related = if is_selectable { item.related } else { item.subject };
+        all.item(index, class, subject, related, draw);
     }
     all
 }

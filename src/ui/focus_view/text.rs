@@ -172,4 +172,16 @@ impl DiagramText {
     pub(crate) fn no_retry_limit(self) -> &'static str {
         self.0.pick("no retry limit", "无限重试")
     }
+
+    pub(crate) fn recent_lag(self) -> &'static str {
+        self.0.pick("Lag in the last minute", "最近一分钟的堆积")
+    }
+
+    pub(crate) fn next_send(self, label: &str) -> String {
+        self.0.pick(format!("next: {label}"), format!("下一条：{label}"))
+    }
+
+    pub(crate) fn rejected(self, count: u32) -> String {
+        self.0.pick(format!("{count} rejected"), format!("已拒绝 {count}"))
+    }
 }

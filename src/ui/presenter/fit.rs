@@ -35,7 +35,7 @@ pub fn use_fit(frame: &Rc<Frame>) {
             *zoom = (100.0 * f64::from(size.0) / needed).floor().clamp(MIN_ZOOM, 100.0);
         }
         if *zoom == before {
-            let hosts: Vec<_> = elements(&document, "#stage .stage-scroll").collect();
+            let hosts: Vec<_> = elements(&document, "#stage .diagram-scroll").collect();
             // The drawing is laid out for the size in the frame, which may not be current yet.
             let is_current = hosts.first().is_some_and(|host| {
                 (host.client_width() as u32, host.client_height() as u32) == frame.size

@@ -10,7 +10,6 @@ use lockstep_view::stage::{
 };
 use yew::prelude::*;
 
-use super::delay_shelf::fold_note;
 use super::svg::{subject_id, subject_of};
 use crate::i18n::compare::CompareText;
 use crate::i18n::stage::StageText;
@@ -204,6 +203,23 @@ fn folded(topic: &FoldedView, text: StageText, on: &Callback<Msg>) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| on.emit(Msg::ChooseTopic(id)));
     let words = format!("{}: {}", topic.name, fold_note(topic, text));
     html! { <li key={&*topic.name}><button {onclick}>{ words }</button></li> }
+}
+
+fn fold_note(topic: &FoldedView, text: StageText) -> String {
+    let kind = super::type_name(topic.kind);
+    let queues = text.queues(topic.queues);
+    let number = |count: u32| crate::i18n::number(i64::from(count));
+    let state = match (topic.stored, topic.waiting) {
+        (0, _) if topic.scheduled + topic.halves > 0 => None,
+        (0, _) => Some(text.empty_topic().to_owned()),
+        (_, Some(waiting)) => Some(text.waiting(&number(waiting))),
+        (stored, None) => Some(text.stored(&number(stored))),
+    };
+    // Scheduled and half messages belong to the topic but are not in its queues yet.
+    let scheduled = (topic.scheduled > 0).then(|| text.on_time(&number(topic.scheduled)));
+    let halves = (topic.halves > 0).then(|| text.half(topic.halves));
+    let parts = [Some(kind.to_owned()), Some(queues), state, scheduled, halves];
+    parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }
 
 /// Renders another consumer group and its members.

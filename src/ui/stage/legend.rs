@@ -10,6 +10,7 @@ use yew::prelude::*;
 use crate::i18n::stage::StageText;
 use crate::state::frame::Frame;
 use crate::state::run::RunHandle;
+use crate::ui::focus_view::DiagramText;
 use crate::ui::token::{size, Hue, Look, Token, TokenState};
 
 /// Properties of [`Legend`].
@@ -23,8 +24,6 @@ pub struct Props {
     pub shown: States,
     /// Whether to include skipped records.
     pub passed: bool,
-    /// Whether to include rejected sends.
-    pub refused: bool,
     /// Marker letter and name of each other consumer group whose offset is marked on a lane.
     pub others: Vec<(char, Rc<str>)>,
 }
@@ -45,7 +44,6 @@ impl Props {
             run: (frame.core.clone(), frame.generation, frame.until_ms),
             shown: States::of_stage(view),
             passed: slots.any(|slot| slot.state == SlotState::Passed),
-            refused: view.proxies.iter().any(|proxy| proxy.refused > 0),
             others: others.map(|group| (group.mark, group.name.clone())).collect(),
         }
     }
@@ -57,7 +55,7 @@ const MAX_GROUPS: usize = 4;
 /// The legend below the stage's drawing.
 #[component]
 pub fn Legend(props: &Props) -> Html {
-    let Props { text, run, shown, passed, refused, others } = props;
+    let Props { text, run, shown, passed, others } = props;
     let of_run =
         use_memo(run.clone(), |(run, _, until_ms)| States::of_run(&run.read().session, *until_ms));
     let states = of_run.with(*shown);
@@ -80,32 +78,22 @@ pub fn Legend(props: &Props) -> Html {
     html! {
         <ul class="legend" key="legend" aria-label={text.legend()}>
             { for items.into_iter().filter(|(_, _, of)| states.contains(*of)).map(|(state, name, _)| sign(state, name)) }
-            // Line break between the states and the markers.
-            <li key="marks" class="legend-break" aria-hidden="true"></li>
-            <li key="read">
-                <svg width="11" height="18" viewBox="0 0 11 18" aria-hidden="true">
-                    <path class="offset-line" d="M5.5 0v10" /><path class="offset-mark" d="M5.5 9l4.5 8h-9z" />
-                </svg>
-                { text.next_to_read() }
-            </li>
-            { for others.iter().take(MAX_GROUPS).map(|(mark, name)| html! {
-                <li key={format!("other-{mark}")}>
-                    <svg width="11" height="18" viewBox="0 0 11 18" aria-hidden="true"><path class="offset-other" d="M5.5 8l4 7h-8z" /></svg>
-                    { text.other_reads(*mark, name) }
-                </li>
-            }) }
-            <li key="write">
-                <svg width="10" height="18" viewBox="0 0 10 18" aria-hidden="true"><path class="rail-arrow" d="M1 6h8l-4 6z" /></svg>
-                { text.next_to_write() }
-            </li>
-            // These entries are transient, so they share the markers' line instead of adding one.
             { passed.then(|| sign(TokenState::Passed, text.left_behind())) }
-            { refused.then(|| html! {
-                <li key="refused">
-                    <svg width="10" height="18" viewBox="0 0 10 18" aria-hidden="true"><path class="refused-mark" d="M1 5l8 8M9 5l-8 8" /></svg>
-                    { text.send_refused() }
-                </li>
+            { marker("marker", "M4 0h3v18h-3z", text.next_to_read().to_owned()) }
+            { marker("marker", "M4.5 0h2v13l4 5h-10l4 -5z", DiagramText(text.0).committed_offset().to_owned()) }
+            { marker("marker is-max", "M4 0h3v18h-3z", text.next_to_write().to_owned()) }
+            { for others.iter().take(MAX_GROUPS).map(|(mark, name)| {
+                marker("marker is-other", "M5.5 12l4 -6h-8z", text.other_reads(*mark, name))
             }) }
         </ul>
+    }
+}
+
+fn marker(class: &'static str, d: &'static str, name: String) -> Html {
+    html! {
+        <li key={name.clone()}>
+            <svg width="11" height="18" viewBox="0 0 11 18" aria-hidden="true"><path {class} {d} /></svg>
+            { name }
+        </li>
     }
 }

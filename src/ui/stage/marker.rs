@@ -9,12 +9,11 @@ use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::icon::{icon, Icon};
 
-/// Renders the marker; it is empty when there is nothing to say.
+/// Renders the button, unless idle time is being skipped.
 pub fn marker(frame: &Frame, on: &Callback<Msg>) -> Html {
     let text = TransportText(frame.locale);
-    let content = if let Some(skipping) = skipping(frame) {
-        skipping
-    } else if frame.has_step_view() && !frame.panel_open && frame.has_drawer() {
+    let is_hidden = frame.has_step_view() && !frame.panel_open && frame.has_drawer();
+    let content = if is_hidden && skipping(frame).is_none() {
         let onclick = on.reform(|_: MouseEvent| Msg::SetPanel(true));
         html! { <button class="stage-marker" {onclick}>{ text.show_evidence() }</button> }
     } else {

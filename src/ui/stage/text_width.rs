@@ -28,11 +28,6 @@ pub fn cut(name: &str, room: f64, letter_w: f64) -> String {
     cut + "…"
 }
 
-/// Returns the first alternative that fits `room`.
-pub fn fitting<'a>(ways: &[&'a str], room: f64) -> Option<&'a str> {
-    ways.iter().copied().find(|words| width(words) <= room)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

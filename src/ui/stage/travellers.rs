@@ -2,38 +2,22 @@
 //!
 //! Yew creates them when a wave starts. Their positions are written in each animation frame.
 
-use std::rc::Rc;
-
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::itinerary::{Leg, Station};
-use lockstep_view::stage::hue;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::lane::ring;
-use super::layout::{Layout, TOKEN_W};
-use super::leg_path::leg_path;
+use super::layout::Rect;
 use super::route::{along, Point};
-use super::slide::Written;
 use super::svg::{subject_id, translate};
-use super::with_routes;
 use crate::platform::media::prefers_reduced_motion;
 use crate::platform::paint::use_painter;
 use crate::state::frame::Frame;
-use crate::state::run::RunData;
 use crate::ui::draw::Draw;
-use crate::ui::token::{shape_lettered, Hue, Lettering, Look, TokenState};
+use crate::ui::token::{radius, shape_lettered, Lettering, Look, TokenState};
 
-/// Properties of [`Travellers`].
-#[derive(Clone, PartialEq, Properties)]
-pub struct Props {
-    /// The frame on the stage.
-    pub frame: Rc<Frame>,
-    /// Its layout.
-    pub layout: Rc<Layout>,
-    /// The point at which the commit log appends, if it is open.
-    pub commit_log: Option<Point>,
-}
+/// Space between a token and the ring that replaces its motion.
+const RING_GAP: f64 = 4.0;
 
 /// A token on its way.
 #[derive(Clone)]
@@ -47,26 +31,6 @@ pub(crate) struct Traveller {
     pub is_faded: bool,
     /// The part of the wave for which it stays at its start.
     pub rest: f64,
-}
-
-/// The tokens that are between two stations of the workbench's stage.
-#[component]
-pub fn Travellers(Props { frame, layout, commit_log }: &Props) -> Html {
-    let run = frame.core.read();
-    let shown = frame.stage.group.as_ref().map(|group| group.index);
-    let traveller = |(leg, path): (Leg, Vec<Point>)| {
-        let is_faded = leg.group.is_some_and(|group| Some(group.index()) != shown);
-        Traveller {
-            leg,
-            path,
-            look: look(&run, &leg, layout),
-            lettering: None,
-            is_faded,
-            rest: 0.0,
-        }
-    };
-    let travellers = paths(&run, frame, layout, *commit_log).into_iter().map(traveller).collect();
-    use_travellers(frame, travellers)
 }
 
 /// Renders tokens and moves them along their paths as the trail advances.
@@ -85,7 +49,8 @@ pub(crate) fn use_travellers(frame: &Frame, travellers: Vec<Traveller>) -> Html 
             let corner = (-look.size.0 / 2.0, -look.size.1 / 2.0);
             let mut draw = Draw::new();
             if is_reduced {
-                ring(&mut draw, corner, look.size, 4.0);
+                let rect = Rect { x: corner.0, y: corner.1, w: look.size.0, h: look.size.1 };
+                draw.rect("ring", "ring", rect.grown(RING_GAP), radius(rect.h) + RING_GAP);
             }
             shape_lettered(&mut draw, &look, corner, lettering.as_ref());
             let class = classes!("traveller", is_faded.then_some("is-other-group"));
@@ -117,7 +82,7 @@ pub(crate) fn use_travellers(frame: &Frame, travellers: Vec<Traveller>) -> Html 
                         ease((progress - rest).max(0.0) / (1.0 - rest))
                     };
                     if let Some(element) = node.cast::<Element>() {
-                        written.renew(&element, Some(along(path, share).0));
+                        written.update(&element, along(path, share).0);
                     }
                 }
                 false
@@ -126,28 +91,6 @@ pub(crate) fn use_travellers(frame: &Frame, travellers: Vec<Traveller>) -> Html 
         move || drop(painting)
     });
     html! { <g class="travellers">{ for tokens }</g> }
-}
-
-/// Returns the legs in progress whose stations are both drawn, each with its path.
-fn paths(
-    run: &RunData,
-    frame: &Frame,
-    layout: &Layout,
-    log: Option<Point>,
-) -> Vec<(Leg, Vec<Point>)> {
-    let (Some(travel), Some((before, after))) = (run.trail().travel(), run.wave_views()) else {
-        return Vec::new();
-    };
-    let after_layout =
-        Layout::zoomed(after, f64::from(frame.size.0), f64::from(frame.size.1), layout.zoom);
-    let after_layout = super::pool::with_room(after_layout, frame);
-    with_routes(before, layout, |before| {
-        with_routes(after, &after_layout, |after| {
-            let paths =
-                travel.wave.legs.iter().map(|leg| (*leg, leg_path(leg, before, after, log)));
-            paths.filter(|(_, path)| !path.is_empty()).collect()
-        })
-    })
 }
 
 /// A token keeps the look of the state that it leaves, unless it carries a result.
@@ -161,18 +104,26 @@ pub(crate) fn travelling_state(leg: &Leg) -> TokenState {
     }
 }
 
-fn look(run: &RunData, leg: &Leg, layout: &Layout) -> Look {
-    let shared = &run.session.world().shared;
-    Look {
-        label: shared.label(leg.msg).to_string().into(),
-        hue: Hue(hue(&shared.names, shared.message(leg.msg).series)),
-        state: travelling_state(leg),
-        size: (TOKEN_W, layout.style.token_h),
-        again: false,
-    }
-}
-
 /// Starts and ends slowly, so that the eye sees both stations.
 fn ease(t: f64) -> f64 {
     t * t * (3.0 - 2.0 * t)
+}
+
+/// The last written position of an element, in hundredths of a pixel.
+#[derive(Clone, Copy, PartialEq)]
+struct Written(i64, i64);
+
+impl Written {
+    fn at((x, y): Point) -> Self {
+        Self((x * 100.0).round() as i64, (y * 100.0).round() as i64)
+    }
+
+    /// Moves the element, unless it is already there.
+    fn update(&mut self, element: &Element, to: Point) {
+        if *self != Self::at(to) {
+            *self = Self::at(to);
+            // Fails only for an invalid attribute name.
+            let _ = element.set_attribute("transform", &translate(to.0, to.1));
+        }
+    }
 }

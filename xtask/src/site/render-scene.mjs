@@ -62,4 +62,4 @@ for (const element of layers.flatMap((layer) => [...layer.querySelectorAll('*')]
 }
 const viewBox = layers[0].getAttribute('viewBox');
 const shapes = layers.map((layer) => layer.innerHTML.replaceAll('<g></g>', '')).join('');
-parentPort?.postMessage({ heading: heading.innerHTML, diagram: `<svg class="stage-svg" viewBox="${viewBox}">${shapes}</svg>` });
+parentPort?.postMessage({ heading: heading.innerHTML, diagram: `<svg viewBox="${viewBox}">${shapes}</svg>` });

@@ -41,6 +41,7 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
             shape: Shape::Panel("outline", radius + away),
             rect: subject.grown(away),
             subject: None,
+            related: None,
             is_dim: false,
         };
         let panel = picture.items.iter().position(|item| item.rect == subject).unwrap_or(0);

@@ -36,6 +36,8 @@ pub(crate) enum Slot {
         name: String,
         is_up: bool,
     },
+    /// The button that opens a broker in the workbench.
+    CommitLog(ActionTarget),
     Topics(Vec<Tab>),
     Groups(Vec<Tab>),
     /// The transparent button on a count of hidden items.

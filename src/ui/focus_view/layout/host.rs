@@ -10,6 +10,9 @@ use crate::ui::stage::layout::Rect;
 pub(super) const BUTTON_EM: f64 = 6.3;
 /// A narrower line leaves the button to the host's card.
 const LINE_WITH_BUTTON_EM: f64 = 16.0;
+/// Width of the button that opens the commit log. In a narrow line it is only an icon.
+const LOG_BUTTON_EM: f64 = 8.4;
+const LINE_WITH_LOG_LABEL_EM: f64 = 26.0;
 
 impl Context<'_> {
     fn has_host_buttons(&self, metrics: Metrics) -> bool {
@@ -59,6 +62,15 @@ impl Context<'_> {
             let cell = line.take_right(BUTTON_EM * metrics.px);
             let slot = Slot::Host { id: host.id, name: host.name.clone(), is_up: host.is_up };
             picture.anchor(Anchor::Control(slot), cell.centred(cell.w, metrics.control()));
+        }
+
+        let is_closed_broker =
+            matches!(host.id, ActionTarget::Broker(_)) && self.scene.inside.is_none();
+        if self.cue.is_detailed && is_closed_broker {
+            let side = metrics.least_target().min(rect.h);
+            let has_label = rect.w >= LINE_WITH_LOG_LABEL_EM * metrics.px;
+            let cell = line.take_right(if has_label { LOG_BUTTON_EM * metrics.px } else { side });
+            picture.anchor(Anchor::Control(Slot::CommitLog(host.id)), cell.centred(cell.w, side));
         }
 
         line = line.inner(metrics.gap(), 0.0);

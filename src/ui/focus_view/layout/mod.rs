@@ -63,6 +63,7 @@ thread_local! {
 /// Makes rows and the insides of nodes available. In the page, only the chunk may call this.
 pub(crate) fn install_rows() {
     super::scene::inside::install();
+    super::scene::details::install();
     ROWS.with(|cell| {
         // Otherwise the optimizer sees the cell's only value and calls it directly.
         cell.get_or_init(|| std::hint::black_box(rows::place));
@@ -87,6 +88,7 @@ impl Picture {
             Metrics::new(viewport.size, viewport.is_slide, is_short, &scene.events),
             scene.group,
         );
+        picture.pinned = cue.selected.filter(|_| cue.is_detailed);
 
         let needs_rows =
             scene.inside.is_some() || cue.expansions > 0 || !tiles::fits(&context, picture.metrics);
@@ -96,7 +98,9 @@ impl Picture {
         }
 
         transit::draw(&context, &mut picture);
-        callout::draw(&context, &mut picture);
+        if !cue.is_detailed {
+            callout::draw(&context, &mut picture);
+        }
         picture
     }
 }

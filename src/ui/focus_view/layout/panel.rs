@@ -26,7 +26,8 @@ impl Context<'_> {
         rank: u32,
     ) {
         // Items that follow from a target rank just behind it.
-        picture.is_dim = self.cue.is_settled && !self.cue.targets.is_empty() && rank >= TROUBLED;
+        let has_subject = self.cue.is_settled && !self.cue.targets.is_empty();
+        picture.is_dim = has_subject && !self.cue.is_detailed && rank >= TROUBLED;
         picture.subject = subject;
         picture.add(Shape::Panel(class, (picture.metrics.px * 0.8).min(rect.h / 3.0)), rect);
     }

@@ -27,6 +27,8 @@ pub(crate) struct Picture {
     pub(super) inner_path: Option<InnerPath>,
     /// The consumer group whose rows are preferred as targets.
     group: Option<GroupId>,
+    /// The message that every window includes, if its sequence has it.
+    pub(super) pinned: Option<MsgId>,
     /// The entity and emphasis of the items that are added next.
     pub(super) subject: Option<Subject>,
     pub(super) is_dim: bool,
@@ -38,6 +40,8 @@ pub(crate) struct Item {
     pub rect: Rect,
     /// The entity that a click on it selects.
     pub subject: Option<Subject>,
+    /// The node that holds a token, or the queue of a consumer's task.
+    pub related: Option<Subject>,
     pub is_dim: bool,
 }
 
@@ -192,13 +196,27 @@ impl Picture {
             channels: Vec::new(),
             inner_path: None,
             group,
+            pinned: None,
             subject: None,
             is_dim: false,
         }
     }
 
     pub(super) fn add(&mut self, shape: Shape, rect: Rect) {
-        self.items.push(Item { shape, rect, subject: self.subject, is_dim: self.is_dim });
+        self.items.push(Item {
+            shape,
+            rect,
+            subject: self.subject,
+            related: None,
+            is_dim: self.is_dim,
+        });
+    }
+
+    /// Sets [`Item::related`] of the last item.
+    pub(super) fn relate(&mut self, related: Option<Subject>) {
+        if let Some(item) = self.items.last_mut() {
+            item.related = related;
+        }
     }
 
     /// Makes the items that are added next belong to no entity.
@@ -300,6 +318,16 @@ impl Picture {
         self.text(line, status.tone.into(), align, &status.words)
     }
 
+    /// Adds one line for each status that fits an area.
+    pub(super) fn lines(&mut self, mut area: Rect, all: &[Status]) {
+        let line_h = self.metrics.line();
+        for status in all {
+            if area.h + 0.5 >= line_h && self.least_width(status) <= area.w {
+                self.status(area.take_top(line_h), Align::Start, status);
+            }
+        }
+    }
+
     /// Returns the width of a status in its shortest form.
     pub(super) fn least_width(&self, status: &Status) -> f64 {
         let px = Style::from(status.tone).measuring_px(self.metrics.px);
@@ -371,7 +399,9 @@ impl Picture {
             Target::Entity(Subject::Level(level)) => {
                 self.at(&Anchor::Shelf(ShelfKind::Delay(level)))
             }
-            Target::Entity(Subject::MessageGroup(_)) => None,
+            Target::Entity(group @ Subject::MessageGroup(_)) => {
+                self.items.iter().find(|item| item.subject == Some(group)).map(|item| item.rect)
+            }
         }
     }
 }

@@ -38,7 +38,11 @@ pub(crate) fn window<'a>(
     let latest = (strip.first + strip.chips.len()).saturating_sub(count);
     let shown_deleted = if strip.first <= strip.deleted { count / 2 } else { 0 };
     let earliest = strip.first.saturating_sub(shown_deleted);
-    let first = strip.anchor.saturating_sub(context).max(earliest).min(latest);
+    let mut first = strip.anchor.saturating_sub(context).max(earliest).min(latest);
+    if let Some(pinned) = picture.pinned.and_then(|msg| strip.position(msg)) {
+        first = first.max((pinned + 1).saturating_sub(count)).min(pinned);
+    }
+
     let is_short = strip.final_len < per_line && !metrics.is_vertical;
     let used = metrics.strip_width(count.min(per_line));
     let starts_left =
@@ -97,5 +101,6 @@ pub(crate) fn token(picture: &mut Picture, cue: &Cue, chip: &Chip, rect: Rect) {
         picture.is_dim = is_dim;
     }
     picture.add(Shape::Token(chip.clone()), rect);
+    picture.relate(around.0);
     (picture.subject, picture.is_dim) = around;
 }

@@ -6,12 +6,15 @@ use lockstep_scenario::{SetupItem, SetupKey};
 use lockstep_sim::base::ids::ClientId;
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_view::actions::ActionTarget;
+use lockstep_view::compare::Side;
 use yew::prelude::*;
 
 use super::super::layout::{Metrics, Slot};
+use super::super::look_inside::OpenButton;
 use super::super::tabs::tabs;
 use super::super::text::DiagramText;
 use super::sending::{order_button, Sending};
+use crate::i18n::commit_log::CommitLogText;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::live::LiveText;
 use crate::i18n::setup::SetupText;
@@ -113,6 +116,14 @@ fn control(props: &Props, live: &Live, slot: &Slot, index: usize) -> (String, Ht
         Slot::Host { id, name, is_up } => {
             let control = if *is_up { Control::StopHost(*id) } else { Control::StartHost(*id) };
             (format!("host {name}"), power_button(frame, live, name, control))
+        }
+        Slot::CommitLog(target) => {
+            // Nodes are opened by their ids in the first run.
+            let button = (frame.side != Some(Side::Second)).then(|| {
+                let label = CommitLogText(frame.locale).title();
+                html! { <OpenButton target={*target} locale={frame.locale} {label} /> }
+            });
+            (format!("log {index}"), button.unwrap_or_default())
         }
         Slot::Crash(id) => consumer_button(frame, live, *id, Control::Crash(*id)),
         Slot::Restart(id) => consumer_button(frame, live, *id, Control::Restart(*id)),

@@ -224,6 +224,7 @@ fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
         reset,
         pull: pull.map(|offset| offset as usize),
         has_offset: group.is_none_or(|group| has_offset(source, group, lane)),
+        other_offsets: lane.others.clone(),
         is_stalled,
         is_removed: !lane.retry && !lane.readable && !lane.writable,
         is_held_back: matches!(lane.lock, LockView::Block { .. }) && source.blocks_queue(),
@@ -256,9 +257,13 @@ fn lag(
         return Status::new(Tone::Alert, [stage.reset(&offset.to_string())]);
     }
 
-    // Broadcasting consumers keep their offsets themselves.
+    // Broadcasting consumers keep their offsets themselves. The workbench agrees with its timeline.
     let broadcasts = source.world.shared.names.group_broadcasts(group);
-    let offset = if broadcasts { lane.next } else { committed.unwrap_or(lane.min) };
+    let offset = if broadcasts || source.cue.is_detailed {
+        lane.next
+    } else {
+        committed.unwrap_or(lane.min)
+    };
     let lag = source.text().lag((lane.max - offset).max(0));
     let tone = if lane.stands.is_some() { Tone::Waiting } else { Tone::Quiet };
     match stage.limits(lane) {

@@ -123,6 +123,7 @@ impl Builder<'_> {
             group: self.group,
             name: source.display_name(name),
             status: self.status(id, status),
+            details: Vec::new(),
             has_ended,
             has_crashed,
             has_no_queue,
@@ -484,8 +485,11 @@ impl Builder<'_> {
         let task = |work: &lockstep_view::pool::Task| {
             let (from_ms, until_ms) = (work.from_ms, work.until_ms);
             let (state, note) = match work.stopped_ms {
-                Some(_) => {
-                    (TokenState::Held, Status::new(Tone::Alert, [source.stage_text().stopped()]))
+                Some(stopped_ms) => {
+                    let text = source.stage_text();
+                    let percent = 100 * (stopped_ms - from_ms) / (until_ms - from_ms).max(1);
+                    let words = [text.stopped_at(percent as u32), text.stopped().to_owned()];
+                    (TokenState::Held, Status::new(Tone::Alert, words))
                 }
                 None => (
                     TokenState::InFlight { from_ms, until_ms, again: false },

@@ -137,6 +137,10 @@ pub(crate) struct Cue {
     pub reserved: Parts,
     /// Whether steps describe the run. The diagram then draws only the parts that they need.
     pub is_lesson: bool,
+    /// Whether every node has the workbench's details, and none is emphasized.
+    pub is_detailed: bool,
+    /// Whether a question is open, whose answer a detail could reveal.
+    pub is_asking: bool,
     /// How often the user has opened a count of hidden items.
     pub expansions: usize,
     pub selected: Option<MsgId>,
@@ -336,6 +340,29 @@ impl Cue {
             tags: true,
             ..self.parts
         };
+    }
+
+    /// Asks for the whole system with all details, as the workbench does.
+    pub(crate) fn show_details(&mut self, outline: &Outline, is_asking: bool) {
+        self.is_lesson = false;
+        self.is_detailed = true;
+        self.is_asking = is_asking;
+        self.parts = Parts {
+            keys: true,
+            hash: true,
+            locks: true,
+            offsets: true,
+            delay_levels: true,
+            dead_letters: outline.has_dead_letters || outline.has_failures,
+            repeats: false,
+            ..self.parts
+        };
+        self.reserved = self.parts;
+    }
+
+    /// Whether rows have the route of each message group, and not only the path of one send.
+    pub(crate) fn has_routes(&self) -> bool {
+        self.is_lesson || self.is_detailed
     }
 
     /// Returns the open node, if it exists in a state of the run.

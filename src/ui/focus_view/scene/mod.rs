@@ -1,11 +1,11 @@
 //! Projection of a state of the run onto the [`Scene`] of the focus view.
 //!
-//! It builds on the workbench's stage projection, once for each topic and consumer group, so that
-//! both screens show the same states.
+//! It builds on the stage projection, once for each topic and consumer group.
 
 mod broker;
 mod consumers;
 mod cue;
+pub(super) mod details;
 mod extent;
 mod gaps;
 mod hosts;
@@ -145,6 +145,7 @@ impl Scene {
             consumers,
         };
         rows::mark_unfinished(source, &groups, &mut scene.rows);
+        details::add(source, &views, &mut scene);
         scene.inside = inside::Inside::of(source, &views, &scene);
         scene
     }

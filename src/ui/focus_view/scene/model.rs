@@ -1,7 +1,7 @@
 //! The content of the diagram, in words and states and without positions.
 
 use lockstep_sim::base::ids::{
-    BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId, TopicId,
+    BrokerId, ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, ProducerId, TopicId,
 };
 use lockstep_view::stage::{Named, SlotState, TokenState};
 
@@ -160,6 +160,8 @@ pub(crate) struct Producer {
     pub id: ProducerId,
     pub name: String,
     pub status: Status,
+    /// Further lines, most important first.
+    pub details: Vec<Status>,
     /// All its messages, if they are few.
     pub lines: Vec<SendLine>,
     /// The masters from which an outage or a partition separates it.
@@ -190,6 +192,7 @@ pub(crate) enum SendState {
 /// The way of one message group from its producers to its queue.
 #[derive(Clone, Debug)]
 pub(crate) struct Route {
+    pub message_group: Option<MessageGroupId>,
     pub series: String,
     pub hue: u8,
     pub key: String,
@@ -256,6 +259,8 @@ pub(crate) struct Lane {
     pub reset: Option<usize>,
     /// The offset of the next pull, if the step is about it and it differs from `next`.
     pub pull: Option<usize>,
+    /// The letters and consumer offsets of the other consumer groups.
+    pub other_offsets: Vec<(char, i64)>,
     /// Whether the consumer group has an offset. Otherwise, `next` is the minimum offset.
     pub has_offset: bool,
     pub is_stalled: bool,
@@ -293,6 +298,8 @@ pub(crate) struct Consumer {
     pub group: GroupId,
     pub name: String,
     pub status: Status,
+    /// Further lines, most important first.
+    pub details: Vec<Status>,
     pub has_ended: bool,
     pub has_crashed: bool,
     /// Whether it is running, but no queue is assigned to it.
@@ -384,6 +391,14 @@ impl Consumer {
 }
 
 impl Task {
+    /// Returns its queue, if it has exactly one.
+    pub(crate) fn queue(&self) -> Option<MessageQueue> {
+        match self.sources[..] {
+            [only] => Some(only),
+            _ => None,
+        }
+    }
+
     pub(crate) fn is_routine(&self) -> bool {
         self.title == self.routine_title
     }

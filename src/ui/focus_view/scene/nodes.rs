@@ -2,9 +2,11 @@
 
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
+use lockstep_view::stage::SlotState;
 
-use super::{Scene, ShelfKind, Status};
+use super::{Chip, Face, Row, Scene, ShelfKind, Status};
 use crate::i18n::focus_view::SceneText;
+use crate::i18n::processed::ProcessedText;
 
 /// A producer, proxy, broker or consumer.
 #[derive(Clone, Debug, PartialEq)]
@@ -18,29 +20,76 @@ impl Scene {
     /// Returns the nodes in the order in which a message passes them.
     pub(crate) fn nodes(&self, text: SceneText) -> Vec<Node> {
         let mut nodes = Vec::new();
-        let mut add = |id, name: String, status: &Status| {
-            let status = status.words.first().map(|words| words.text.clone()).unwrap_or_default();
+        let mut add = |id, name: String, status: &Status, details: &[Status]| {
+            let longest =
+                [status].into_iter().chain(details).filter_map(|status| status.words.first());
+            let status = longest.map(|words| &*words.text).collect::<Vec<_>>().join(" · ");
             nodes.push(Node { id, name, status });
         };
 
         for producer in &self.producers {
             let id = ActionTarget::Subject(Subject::Producer(producer.id));
-            add(id, format!("{} {}", text.producer(), producer.name), &producer.status);
+            add(
+                id,
+                format!("{} {}", text.producer(), producer.name),
+                &producer.status,
+                &producer.details,
+            );
         }
         for host in self.proxies.iter().chain(&self.brokers) {
-            add(host.id, host.name.clone(), &host.status);
+            add(host.id, host.name.clone(), &host.status, &[]);
         }
         for slave in &self.slaves {
             if let ShelfKind::Slave(id) = slave.kind {
-                add(ActionTarget::Broker(id), slave.titles[0].clone(), &slave.status);
+                add(ActionTarget::Broker(id), slave.titles[0].clone(), &slave.status, &[]);
             }
         }
         for consumer in &self.consumers {
             if let Some(id) = consumer.id {
                 let id = ActionTarget::Subject(Subject::Client(id));
-                add(id, format!("{} {}", text.consumer(), consumer.name), &consumer.status);
+                add(
+                    id,
+                    format!("{} {}", text.consumer(), consumer.name),
+                    &consumer.status,
+                    &consumer.details,
+                );
             }
         }
         nodes
     }
+}
+
+impl Row {
+    /// Returns its messages in the order of their completion, and its verdict.
+    pub(crate) fn in_words(&self, text: ProcessedText) -> String {
+        let earlier = (self.strip.first > 0).then(|| text.earlier(self.strip.first));
+        let chips = self.strip.chips.iter().map(|chip| chip_in_words(chip, text));
+        let mut entries: Vec<String> = earlier.into_iter().chain(chips).collect();
+        if self.strip.first + self.strip.chips.len() < self.strip.len {
+            entries.push("…".to_owned());
+        }
+        if entries.is_empty() {
+            entries.push(text.nothing().to_owned());
+        }
+
+        let mut parts = vec![entries.join(text.0.pick(", ", "、"))];
+        parts.extend(self.status.words.first().map(|words| words.text.clone()));
+
+        let name = if self.title.is_empty() { &self.series } else { &self.title };
+        text.row(name, &parts.join(text.0.pick("; ", "；")))
+    }
+}
+
+fn chip_in_words(chip: &Chip, text: ProcessedText) -> String {
+    let name = match &chip.event {
+        Some(event) => format!("{} {event}", chip.name.label),
+        None => chip.name.label.to_string(),
+    };
+    let remark = match (chip.badge, chip.face) {
+        (Some(badge), _) => badge,
+        (None, Face::Slot(SlotState::Dead)) => text.dead_lettered(),
+        _ if chip.is_gap() => text.missing(),
+        _ => return name,
+    };
+    text.entry(&name, remark)
 }

@@ -64,6 +64,7 @@ fn producer(source: &Source<'_>, view: &ProducerView) -> Producer {
         status: partition.unwrap_or_else(|| status(source, view, &own, &threads, failed)),
         unreachable: hosts::unreachable(source.world, party),
         lines,
+        details: Vec::new(),
         rank: named.unwrap_or(if failed > 0 { TROUBLED } else { IN_USE }),
     }
 }
@@ -188,6 +189,7 @@ fn route(source: &Source<'_>, view: &StageView, index: usize, port: &PortView) -
         _ => None,
     };
     Route {
+        message_group: port.group,
         series: port.letter.to_string(),
         hue: port.hue,
         key: port.key.to_string(),

@@ -1,8 +1,6 @@
 //! Stage layout in CSS pixels, computed from the stage size and the number of elements, so that a
 //! view can be drawn at any width.
 
-#[cfg(target_arch = "wasm32")]
-mod inset;
 mod lower;
 mod phone;
 mod plan;
@@ -217,17 +215,8 @@ impl Layout {
         Self::zoomed(view, width, height, zoom(view.lanes.len(), width, height - names_h))
     }
 
-    /// Like [`Self::new`], but a single queue is enlarged no more than two would be, which leaves
-    /// room for the delay levels and the commit log.
-    #[cfg(target_arch = "wasm32")]
-    pub(crate) fn with_room_below(view: &StageView, width: f64, height: f64) -> Self {
-        let names_h = Self::broker_names_h(view.brokers.len());
-        let lanes = if view.lanes.len() == 1 { 2 } else { view.lanes.len() };
-        Self::zoomed(view, width, height, zoom(lanes, width, height - names_h))
-    }
-
     /// Lays out a view with a given zoom factor.
-    pub(crate) fn zoomed(view: &StageView, width: f64, height: f64, zoom: f64) -> Self {
+    fn zoomed(view: &StageView, width: f64, height: f64, zoom: f64) -> Self {
         let names_h = Self::broker_names_h(view.brokers.len());
         let (width, height) = ((width / zoom).floor(), (height / zoom).floor());
         let density = density(view.lanes.len(), width, height - names_h);

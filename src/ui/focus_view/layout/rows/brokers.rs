@@ -206,7 +206,8 @@ fn shelves<'a>(context: &Context<'a>) -> Vec<Line<'a>> {
 }
 
 fn legend_height(context: &Context<'_>, metrics: Metrics) -> f64 {
-    if context.cue.is_lesson || metrics.is_vertical {
+    // The workbench has a legend of its own.
+    if context.cue.is_lesson || context.cue.is_detailed || metrics.is_vertical {
         0.0
     } else {
         metrics.title()
@@ -227,8 +228,11 @@ fn footer(context: &Context<'_>, picture: &mut Picture, area: &mut Rect) {
 
     let ruler_h = ruler::height(metrics, &scene.ruler, area.w);
     let has_delays = context.cue.parts.delay_levels && scene.delaying_producer.is_some();
-    if context.cue.is_lesson && has_delays && ruler_h <= area.h {
+    if has_delays && (context.cue.is_detailed || context.cue.is_lesson && ruler_h <= area.h) {
         ruler::draw(picture, &scene.ruler, area.take_top(ruler_h));
+        if context.cue.is_detailed {
+            area.take_top(SECTION_GAP);
+        }
     }
 }
 

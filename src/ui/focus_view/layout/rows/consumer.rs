@@ -13,6 +13,7 @@ use crate::ui::stage::layout::Rect;
 
 /// The part of a card that its name and status take.
 const NAME_FRACTION: f64 = 0.44;
+const DETAILS_FRACTION: f64 = 0.48;
 /// A narrower card has no text beside its tokens.
 const WITH_TEXT_EM: f64 = 17.0;
 /// Space between a card and its lines.
@@ -53,7 +54,7 @@ pub(super) fn draw(context: &Context<'_>, picture: &mut Picture, card: &Card<'_>
     let tasks = side.take_left(if card.lines.is_empty() && !(is_crossed && has_text) {
         0.0
     } else if has_text {
-        side.w * (1.0 - NAME_FRACTION)
+        side.w * (1.0 - if context.cue.is_detailed { DETAILS_FRACTION } else { NAME_FRACTION })
     } else {
         metrics.token.0 + 2.0 * metrics.gap() + LINE_INSET
     });
@@ -104,6 +105,7 @@ fn draw_line(
     let metrics = picture.metrics;
     let rank = task.map_or(TROUBLED, |task| task.rank);
     context.panel(picture, "card", rect, Some(Subject::Client(id)), rank);
+    picture.relate(line.queue.or(task.and_then(Task::queue)).map(Subject::Queue));
 
     rect.take_left(metrics.gap());
     let (w, h) = metrics.token;
@@ -227,9 +229,13 @@ fn notes(
         }
     }
 
+    let fits = |status: &Status| {
+        status.words.iter().any(|words| metrics.measure(status.tone.into(), &words.text) <= room)
+    };
+    notes.extend(consumer.details.iter().filter(|detail| fits(detail)).cloned());
+
     let has_switch = context.cue.live.as_ref().is_some_and(|live| live.has_listener);
-    let fits = status.words.iter().any(|words| metrics.measure(Style::Note, &words.text) <= room);
-    if is_usual && fits && !has_switch {
+    if is_usual && fits(status) && !has_switch {
         notes.push(status.clone());
     }
     notes

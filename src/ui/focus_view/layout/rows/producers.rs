@@ -27,9 +27,10 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture, mut column: Re
     let pitch = ((column.h - fixed) / buttons.max(1) as f64)
         .clamp(MIN_BUTTON_EM * metrics.px, MAX_BUTTON_EM * metrics.px);
 
+    let details_h = context.producer_details_height(metrics, column.w);
     for producer in all {
         let orders = orders_of(context, producer);
-        let mut card = column.take_top(header_h + orders.len() as f64 * pitch);
+        let mut card = column.take_top(header_h + details_h + orders.len() as f64 * pitch);
         column.take_top(SECTION_GAP);
         context.producer_panel(picture, producer, card);
 
@@ -38,6 +39,7 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture, mut column: Re
         let style = if is_short { Style::Title } else { Style::Strong };
         picture.label(header.take_top(metrics.title()), style, Align::Start, &producer.name);
         picture.status(header, Align::Start, &producer.status);
+        picture.lines(Rect { y: header.bottom(), h: details_h, ..header }, &producer.details);
 
         for series in orders {
             let mut button = card.take_top(pitch).inner(metrics.gap(), 0.0);
@@ -128,10 +130,36 @@ pub(super) fn place_routes(context: &Context<'_>, picture: &mut Picture, mut col
         }
         if routes.len() > shown {
             let count = Shape::Letter(format!("+{}", routes.len() - shown), NO_HUE);
+            picture.start_decoration();
             picture.add(
                 count,
                 band.take_left(side + metrics.gap()).centred(side + metrics.gap(), side),
             );
         }
     }
+}
+
+/// Lists the routes below the rest of a phone's diagram, and returns their lower edge.
+pub(super) fn list_routes(context: &Context<'_>, picture: &mut Picture, mut area: Rect) -> f64 {
+    let metrics = picture.metrics;
+    area.take_top(SECTION_GAP);
+    picture.start_decoration();
+    picture.label(
+        area.take_top(metrics.title()),
+        Style::Title,
+        Align::Start,
+        context.stage.routing(),
+    );
+
+    for routes in context.scene.routes.chunks(PER_LINE) {
+        area.take_top(metrics.gap());
+        let cells = area.take_top(metrics.two_lines()).columns(PER_LINE, metrics.gap());
+        for (route, cell) in routes.iter().zip(cells) {
+            context.route(picture, route, cell);
+        }
+    }
+
+    // No token travels through the list.
+    picture.forget(|anchor| matches!(anchor, Anchor::Route(..)));
+    area.y
 }

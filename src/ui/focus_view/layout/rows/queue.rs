@@ -2,6 +2,7 @@
 
 use lockstep_sim::world::subject::Subject;
 
+use crate::ui::focus_view::layout::offsets::label_offsets;
 use crate::ui::focus_view::layout::{
     strip, Align, Anchor, Area as _, Context, Detail, Metrics, Picture, Style,
 };
@@ -94,8 +95,15 @@ pub(super) fn draw(
         let most = if metrics.detail == Detail::Strips { MAX_STRIP_TOKENS } else { usize::MAX };
         band.w = band.w.min(metrics.strip_width(most));
 
+        let has_offsets =
+            context.cue.is_detailed && band.h >= metrics.token.1 + metrics.line() + metrics.gap();
+        let line = band.take_bottom(if has_offsets { metrics.line() } else { 0.0 });
+
         let cells = strip::window(picture, &lane.strip, band, strip::ONE_LINE);
         context.stored_messages(picture, lane, &cells);
+        if has_offsets {
+            label_offsets(picture, lane, &cells, line);
+        }
     }
 
     if let Some(lock) = lane.lock.as_ref().filter(|_| widths.lock > 0.0) {

@@ -21,15 +21,21 @@ const SLIDE_TEXT_PX: f64 = 18.0;
 /// The least width at which Processed is a column. In a narrower diagram it is below the rest.
 const FOUR_COLUMNS_EM: f64 = 60.0;
 const FOUR_COLUMNS_WITH_CONTROLS_EM: f64 = 70.0;
+const FOUR_COLUMNS_WITH_DETAILS_EM: f64 = 92.0;
+/// The least width at which the workbench has room for the details of producers, and for keys.
+const WIDE_EM: f64 = 68.0;
 
 const PRODUCERS: Share = Share { fraction: 0.08, least_em: 6.0, most_em: 8.5 };
-const PRODUCERS_WITH_BUTTONS: Share = Share { fraction: 0.115, least_em: 9.8, most_em: 11.5 };
+const WIDE_PRODUCERS: Share = Share { fraction: 0.115, least_em: 9.8, most_em: 11.5 };
 const CONSUMERS: Share = Share { fraction: 0.25, least_em: 15.0, most_em: 25.0 };
+const WIDE_CONSUMERS: Share = Share { least_em: 20.5, ..CONSUMERS };
 const PHONE_CONSUMERS: Share = Share { fraction: 0.29, least_em: 7.5, most_em: 14.0 };
 const PROCESSED: Share = Share { fraction: 0.225, least_em: 12.0, most_em: 23.0 };
 const SLIDE_PROCESSED: Share = Share { fraction: 0.19, least_em: 13.4, most_em: 15.0 };
 /// Width of a route that shows its key and hash.
 pub(super) const KEY_EM: f64 = 10.2;
+/// With more queues, the rows of the workbench are too low for keys.
+const MAX_KEYED_QUEUES: usize = 6;
 /// Most letters of message groups beside a queue.
 pub(super) const MAX_LETTERS: usize = 2;
 
@@ -111,11 +117,21 @@ impl Columns {
             };
         }
 
-        let producers_share = if is_live { PRODUCERS_WITH_BUTTONS } else { PRODUCERS };
+        let producers_share = if is_live || context.cue.is_detailed && is_wide(metrics) {
+            WIDE_PRODUCERS
+        } else {
+            PRODUCERS
+        };
         let producers = rest.take_left(producers_share.of(metrics));
         let routing = rest.take_left(metrics.token.0 + routes_width(context, metrics));
 
-        let least_em = if is_live { FOUR_COLUMNS_WITH_CONTROLS_EM } else { FOUR_COLUMNS_EM };
+        let least_em = if is_live {
+            FOUR_COLUMNS_WITH_CONTROLS_EM
+        } else if context.cue.is_detailed {
+            FOUR_COLUMNS_WITH_DETAILS_EM
+        } else {
+            FOUR_COLUMNS_EM
+        };
         let mut processed = None;
         if metrics.width >= least_em * metrics.px {
             let share = if metrics.px >= SLIDE_TEXT_PX { SLIDE_PROCESSED } else { PROCESSED };
@@ -123,17 +139,27 @@ impl Columns {
             rest.take_right(CHANNEL);
         }
 
-        let consumers = rest.take_right(CONSUMERS.of(metrics));
+        let has_details = context.cue.is_detailed && is_wide(metrics);
+        let consumers =
+            rest.take_right(if has_details { WIDE_CONSUMERS } else { CONSUMERS }.of(metrics));
         rest.take_right(CHANNEL);
         Self { whole, producers, routing, brokers: rest, consumers, processed }
     }
 }
 
-/// Returns the width of the routes that a lesson shows beside its queues.
+fn is_wide(metrics: Metrics) -> bool {
+    metrics.width >= WIDE_EM * metrics.px
+}
+
+/// Returns the width of the routes beside the queues.
 fn routes_width(context: &Context<'_>, metrics: Metrics) -> f64 {
-    if !context.cue.is_lesson || context.scene.routes.is_empty() || metrics.px < TEXT_PX {
+    let cue = context.cue;
+    if !cue.has_routes() || context.scene.routes.is_empty() || cue.is_lesson && metrics.px < TEXT_PX
+    {
         0.0
-    } else if context.cue.reserved.keys {
+    } else if cue.reserved.keys
+        && (cue.is_lesson || is_wide(metrics) && context.scene.final_lanes <= MAX_KEYED_QUEUES)
+    {
         KEY_EM * metrics.px
     } else {
         MAX_LETTERS as f64 * (metrics.title() + metrics.gap())

@@ -10,6 +10,8 @@ use crate::ui::focus_view::layout::{
 use crate::ui::focus_view::scene::{Consumer, Task, Tone};
 use crate::ui::stage::layout::Rect;
 
+const DETAIL_LINES: f64 = 2.0;
+
 impl Metrics {
     pub(crate) fn task_height(&self) -> f64 {
         self.token.1.max(2.0 * self.line()) + self.gap() + 1.0
@@ -41,6 +43,10 @@ impl Context<'_> {
         let mut title = rest
             .take_top(self.consumer_title_height(metrics) + metrics.gap())
             .inner(metrics.gap(), 0.0);
+        if self.cue.is_detailed {
+            picture.lines(title.take_bottom(DETAIL_LINES * metrics.line()), &consumer.details);
+        }
+
         // The playground has a switch for the listener type.
         let has_switch = self.cue.live.as_ref().is_some_and(|live| live.has_listener);
         let is_usual = has_switch && consumer.status.tone == Tone::Quiet;
@@ -72,6 +78,7 @@ impl Context<'_> {
         match self.cue.live {
             Some(_) if metrics.is_vertical => metrics.control(),
             Some(_) => metrics.control() + metrics.gap(),
+            None if self.cue.is_detailed => metrics.title() + DETAIL_LINES * metrics.line(),
             None => metrics.title(),
         }
     }
@@ -100,6 +107,7 @@ impl Context<'_> {
     ) {
         let metrics = picture.metrics;
         self.panel(picture, "card", rect, Some(Subject::Client(id)), task.rank);
+        picture.relate(task.queue().map(Subject::Queue));
         picture.anchor(Anchor::Task(id, index), rect);
         let (w, h) = metrics.token;
         let mut rest = rect.inner(metrics.gap(), 0.0);

@@ -159,6 +159,8 @@ fn widths(context: &Context<'_>, metrics: Metrics) -> Widths {
             10.5
         } else if is_tight {
             4.8
+        } else if context.cue.is_detailed {
+            super::producer::DETAILS_EM
         } else {
             5.6
         };
@@ -300,7 +302,10 @@ fn producers(context: &Context<'_>, picture: &mut Picture, mut column: Rect) {
     let items: Vec<_> = all.iter().map(|producer| (producer.rank, least + metrics.gap())).collect();
     let shown = choose(&items, column.h + metrics.gap(), metrics.line());
     summary(picture, &mut column, all.len() - shown.len(), |n| context.text.more_producers(n));
-    let most = if column.w > metrics.px * 8.0 {
+    let details_h = context.producer_details_height(metrics, column.w);
+    let most = if details_h > 0.0 {
+        least + details_h
+    } else if column.w > metrics.px * 8.0 {
         column.h
     } else {
         least + metrics.px * 2.0 + 2.0 * metrics.gap()

@@ -32,7 +32,7 @@ pub(super) fn fits(context: &Context<'_>, metrics: Metrics) -> bool {
     }
 
     if metrics.is_vertical {
-        vertical::fits(context)
+        !context.cue.is_detailed && vertical::fits(context)
     } else {
         horizontal::fits(context, metrics)
     }

@@ -4,12 +4,24 @@ use lockstep_sim::world::subject::Subject;
 
 use crate::i18n::live::LiveText;
 use crate::ui::focus_view::layout::{
-    width, Align, Anchor, Area as _, Context, Glyph, Picture, Shape, Slot, Style,
+    width, Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Slot, Style,
 };
 use crate::ui::focus_view::scene::{Producer, SendLine, SendState, Tone};
 use crate::ui::stage::layout::Rect;
 
+/// The lines of a producer's details, and the width that they need.
+const DETAIL_LINES: f64 = 3.0;
+pub(super) const DETAILS_EM: f64 = 9.5;
+
 impl Context<'_> {
+    pub(crate) fn producer_details_height(&self, metrics: Metrics, card_w: f64) -> f64 {
+        if self.cue.is_detailed && card_w >= DETAILS_EM * metrics.px {
+            DETAIL_LINES * metrics.line()
+        } else {
+            0.0
+        }
+    }
+
     pub(crate) fn producer(&self, picture: &mut Picture, producer: &Producer, rect: Rect) {
         let metrics = picture.metrics;
         self.producer_panel(picture, producer, rect);
@@ -18,6 +30,12 @@ impl Context<'_> {
         if inner.h + 0.5 < metrics.title() + metrics.line() {
             return Self::title(picture, inner, &title, &producer.status);
         }
+        if self.producer_details_height(metrics, rect.w) > 0.0 {
+            picture.label(inner.take_top(metrics.title()), Style::Strong, Align::Start, &title);
+            picture.status(inner.take_top(metrics.line()), Align::Start, &producer.status);
+            return picture.lines(inner, &producer.details);
+        }
+
         let list_h = producer.lines.len() as f64 * metrics.title();
         let has_list =
             list_h > 0.0 && inner.h >= list_h + 3.0 * metrics.title() && inner.w > metrics.px * 8.0;

@@ -3,6 +3,7 @@
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::stage::{SlotState, TokenState};
 
+use crate::ui::focus_view::layout::offsets::label_offsets;
 use crate::ui::focus_view::layout::strip::Cell;
 use crate::ui::focus_view::layout::{
     strip, width, Align, Anchor, Area as _, Context, Metrics, Picture, Style,
@@ -22,7 +23,9 @@ impl Metrics {
 impl Context<'_> {
     pub(crate) fn lane(&self, picture: &mut Picture, lane: &Lane, rect: Rect) {
         let metrics = picture.metrics;
-        self.panel(picture, "card", rect, Some(Subject::Queue(lane.queue)), lane.rank);
+        let class =
+            if self.cue.is_detailed && lane.is_stalled { "card is-stalled" } else { "card" };
+        self.panel(picture, class, rect, Some(Subject::Queue(lane.queue)), lane.rank);
         picture.anchor(Anchor::Lane(lane.queue), rect);
         let is_slim = lane.strip.final_len == 0;
         let has_line = !is_slim && rect.h + 0.5 >= metrics.lane_height(lane) + metrics.line();
@@ -39,6 +42,10 @@ impl Context<'_> {
         let below = rest.take_bottom(if has_line { metrics.line() } else { 0.0 });
         let cells = strip::window(picture, &lane.strip, rest, strip::ONE_LINE);
         self.stored_messages(picture, lane, &cells);
+        if self.cue.is_detailed && has_line {
+            return label_offsets(picture, lane, &cells, below);
+        }
+
         for Cell { position, rect, chip } in &cells {
             let line =
                 Rect { x: rect.x, w: rect.w, ..below }.inner(-metrics.gap() / 2.0 + 1.0, 0.0);

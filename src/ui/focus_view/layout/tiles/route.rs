@@ -1,5 +1,7 @@
 //! The route of a message group.
 
+use lockstep_sim::world::subject::Subject;
+
 use crate::ui::focus_view::layout::{
     Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style,
 };
@@ -17,7 +19,10 @@ impl Context<'_> {
     /// Draws a message group's letter, with its key and arithmetic if the rectangle is wide.
     pub(crate) fn route(&self, picture: &mut Picture, route: &Route, mut rect: Rect) {
         let metrics = picture.metrics;
-        (picture.subject, picture.is_dim) = (None, false);
+        picture.start_decoration();
+        if self.cue.is_detailed {
+            picture.subject = route.message_group.map(Subject::MessageGroup);
+        }
         picture.anchor(Anchor::Route(route.series.clone(), route.queue), rect);
         if rect.w <= rect.h * 2.0 {
             return picture.add(Shape::Letter(route.series.clone(), route.hue), rect);
