@@ -211,7 +211,13 @@ fn label(draw: &mut Draw, look: &Look, whole: &Rect) {
 fn large_texts(draw: &mut Draw, look: &Look, whole: &Rect, lettering: &Lettering) {
     let (x, small_px) = (whole.x + whole.w / 2.0, lettering.small_px);
     if matches!(look.state, TokenState::Retry(_) | TokenState::Blocked) {
-        draw.rect("plate", "token-plate", whole.grown(-whole.h * 0.09), radius(whole.h) / 2.0);
+        let mut plate = whole.grown(-whole.h * 0.09);
+        if lettering.event.is_none() {
+            // One line of text leaves more of the pattern visible.
+            plate.h = plate.h.min(lettering.px * 1.2);
+            plate.y = whole.middle() - plate.h / 2.0;
+        }
+        draw.rect("plate", "token-plate", plate, radius(whole.h) / 2.0);
     }
     let rise = lettering.event.as_ref().map_or(0.0, |_| small_px * 0.58);
     draw.label(
