@@ -17,6 +17,7 @@ use super::scrolling::{use_scroll_to, use_size, use_visible};
 use super::shapes;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::stage::StageText;
+use crate::platform::paint::use_painter;
 use crate::state::focus_view::{use_focus_view, Opened, Request};
 use crate::state::frame::Frame;
 use crate::state::lesson::stops::Stop;
@@ -90,26 +91,35 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
     });
 
     let selected = frame.selection.and_then(|subject| Target::Entity(subject).message());
+    let selected_route = match frame.selection {
+        Some(Subject::MessageGroup(id)) => Some(id),
+        _ => None,
+    };
     let key = (frame.generation, cue_stop, is_settled, topic, frame.locale, live.clone());
     let view = use_focus_view();
-    let cue = use_memo((key, selected, *expansions, view.opened.clone(), frame.asked), |_| {
-        let mut cue = match live {
-            Some(live) => Cue::live(&outline, live).with_lesson_parts(&frame.scenario, &outline),
-            None => {
-                Cue::new(&frame.scenario, &outline, (cue_stop, is_settled), topic, frame.locale)
+    let cue = use_memo(
+        (key, selected, selected_route, *expansions, view.opened.clone(), frame.asked),
+        |_| {
+            let mut cue = match live {
+                Some(live) => {
+                    Cue::live(&outline, live).with_lesson_parts(&frame.scenario, &outline)
+                }
+                None => {
+                    Cue::new(&frame.scenario, &outline, (cue_stop, is_settled), topic, frame.locale)
+                }
+            };
+            match &view.opened {
+                Opened::ByStep => {}
+                Opened::Closed => cue.open = None,
+                Opened::Node(name) => cue.look_inside(Rc::clone(name)),
             }
-        };
-        match &view.opened {
-            Opened::ByStep => {}
-            Opened::Closed => cue.open = None,
-            Opened::Node(name) => cue.look_inside(Rc::clone(name)),
-        }
-        // A node that the step opens looks as it does in the lesson.
-        if has_panel && (cue.open.is_none() || view.opened != Opened::ByStep) {
-            cue.show_details(&outline, frame.asked.is_some());
-        }
-        Cue { selected, expansions: *expansions, ..cue }
-    });
+            // A node that the step opens looks as it does in the lesson.
+            if has_panel && (cue.open.is_none() || view.opened != Opened::ByStep) {
+                cue.show_details(&outline, frame.asked.is_some());
+            }
+            Cue { selected, selected_route, keeps_scale: has_panel, expansions: *expansions, ..cue }
+        },
+    );
 
     let open = cue.open_node(run.shown_world());
     use_inner_legs(frame, open);
@@ -201,6 +211,8 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
     let is_exporting = use_teaching().dialog == Some(Dialog::Export);
     let screen = if is_exporting { f64::INFINITY } else { f64::from(frame.size.1) };
     let drawn = (visible.start - screen) / scale..(visible.end + screen) / scale;
+    use_repaint((drawn.clone(), *expansions));
+
     let collapse = (*expansions > 0).then(|| set_expansions(0));
     let overlay = Overlay {
         scene,
@@ -254,6 +266,19 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
             <div key="list">{ lazy(Part::DiagramList, calm, on) }</div>
         </div>
     }
+}
+
+/// Paints the countdowns and rings that appear without a new frame, whenever `key` changes.
+#[hook]
+fn use_repaint<K>(key: K)
+where
+    K: PartialEq + 'static,
+{
+    let painter = use_painter();
+    use_effect_with(key, move |_| {
+        painter.renew();
+        painter.wake();
+    });
 }
 
 /// Lets the pulls and commits of an open consumer travel, for as long as the diagram is shown.

@@ -184,4 +184,8 @@ impl DiagramText {
     pub(crate) fn rejected(self, count: u32) -> String {
         self.0.pick(format!("{count} rejected"), format!("已拒绝 {count}"))
     }
+
+    pub(crate) fn invisible(self) -> &'static str {
+        self.0.pick("Invisible", "不可见")
+    }
 }

@@ -50,8 +50,9 @@ pub fn Stage(Props { frame, calm, on }: &Props) -> Html {
 
     let is_phone = f64::from(frame.size.0) < PHONE_WIDTH;
     let legend = html! { <Legend ..legend::Props::of(frame) /> };
+    let queue = use_relevant_queue(frame);
     let workbench = Workbench {
-        queue: use_relevant_queue(frame),
+        queue,
         onscroll: use_callback((), |event: Event, ()| scroll_both(&event)),
         footer: is_phone.then(|| legend.clone()),
     };
@@ -83,7 +84,7 @@ pub fn Stage(Props { frame, calm, on }: &Props) -> Html {
         <div {class}>
             { overview.unwrap_or_else(|| html! { <div key="no-overview" hidden=true /> }) }
             <div key="body" class="stage-body" {onpointerover} {onpointerleave} {ondblclick} {onkeydown}>
-                <LagMap frame={calm.clone()} on={on.clone()} />
+                <LagMap frame={calm.clone()} {queue} on={on.clone()} />
                 <Diagram frame={frame.clone()} calm={calm.clone()} {stop} {workbench} on={on.clone()} />
             </div>
             { marker(frame, on) }

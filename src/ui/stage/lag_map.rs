@@ -6,6 +6,8 @@ use lockstep_sim::base::ids::{MessageQueue, Ms};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::history::STEPS;
 use lockstep_view::stage::{LaneView, STRIP_MS};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::component::subject_at;
@@ -18,7 +20,7 @@ use crate::state::msg::{Msg, Tab};
 use crate::ui::actions;
 use crate::ui::draw::Draw;
 use crate::ui::focus_view::DiagramText;
-use crate::ui::playground::Props;
+use crate::ui::focused_queue::bring;
 
 /// The CSS class of each of [`STEPS`], followed by that of a stall.
 const SHADES: [&str; 7] =
@@ -30,9 +32,22 @@ const VIEW_BOX: &str = "0 0 60 4";
 const HEIGHT: f64 = 4.0;
 const STALL_HEIGHT: f64 = 1.0;
 
-/// It is hidden while the diagram has room for all queues.
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub frame: Rc<Frame>,
+    /// The queue to keep in view.
+    pub queue: Option<MessageQueue>,
+    pub on: Callback<Msg>,
+}
+
+/// It is hidden unless there are many queues.
 #[component]
-pub(super) fn LagMap(Props { frame, on }: &Props) -> Html {
+pub(super) fn LagMap(Props { frame, queue, on }: &Props) -> Html {
+    let host = use_node_ref();
+    use_effect_with((host.clone(), *queue), |(host, queue)| {
+        scroll_to(host, *queue);
+    });
+
     let onclick = use_callback(on.clone(), |event: MouseEvent, on| {
         if let Some(subject) = subject_at(&event) {
             on.emit(Msg::Select(Some(subject)));
@@ -67,11 +82,22 @@ pub(super) fn LagMap(Props { frame, on }: &Props) -> Html {
     });
 
     html! {
-        <div class="lag-map" role="img" aria-label={title} tabindex="0" {onclick} {oncontextmenu}>
+        <div class="lag-map" ref={host} role="img" aria-label={title} tabindex="0" {onclick} {oncontextmenu}>
             <p><b>{ title }</b>{ for scale }<span>{ text.joined(&text.messages(&number(stored)), &figures) }</span></p>
             { for sections }
         </div>
     }
+}
+
+fn scroll_to(host: &NodeRef, queue: Option<MessageQueue>) -> Option<()> {
+    let host = host.cast::<Element>()?;
+    let selector = format!("[data-subject=\"{}\"]", subject_id(Subject::Queue(queue?)));
+    let cell: HtmlElement = host.query_selector(&selector).ok()??.dyn_into().ok()?;
+
+    let top = f64::from(cell.offset_top());
+    let height = f64::from(cell.offset_height());
+    bring(&host, (top, top + height), height);
+    Some(())
 }
 
 /// A period of one shade, in whole seconds from the left edge.

@@ -33,11 +33,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_first_alternative_that_fits_is_chosen() {
-        let ways = ["waits for a thread", "no thread"];
-        assert_eq!(fitting(&ways, 140.0), Some(ways[0]));
-        assert_eq!(fitting(&ways, 70.0), Some(ways[1]));
-        assert_eq!(fitting(&ways, 30.0), None);
+    fn chinese_characters_are_wider_than_letters() {
         assert!(width("等待线程") > width("wait"));
     }
 

@@ -8,6 +8,7 @@ use crate::ui::stage::layout::Rect;
 const REFERENCE: (f64, f64) = (1_440.0, 648.0);
 /// The smallest area that the horizontal layout fits. A smaller one is drawn scaled down.
 const SMALLEST: (f64, f64) = (560.0, 200.0);
+const MIN_VERTICAL_HEIGHT: f64 = 300.0;
 
 /// The level of detail of a diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,7 +35,12 @@ pub(crate) struct Metrics {
 
 /// Whether the flow runs from top to bottom in an area of this size.
 pub(crate) fn is_vertical(size: (f64, f64)) -> bool {
-    size.0 < SMALLEST.0 && size.1 >= 300.0
+    size.0 < SMALLEST.0 && size.1 >= MIN_VERTICAL_HEIGHT
+}
+
+/// Extends an area downwards until it needs no scaling.
+pub(super) fn unscaled((w, h): (f64, f64)) -> (f64, f64) {
+    (w, h.max(if w < SMALLEST.0 { MIN_VERTICAL_HEIGHT } else { SMALLEST.1 }))
 }
 
 impl Metrics {

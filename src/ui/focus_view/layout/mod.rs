@@ -84,10 +84,9 @@ impl Picture {
             no_status: Status::default(),
         };
         let is_short = is_simple && scene.lanes.iter().all(|lane| lane.strip.final_len <= 3);
-        let mut picture = Self::new(
-            Metrics::new(viewport.size, viewport.is_slide, is_short, &scene.events),
-            scene.group,
-        );
+        let size = if cue.keeps_scale { metrics::unscaled(viewport.size) } else { viewport.size };
+        let mut picture =
+            Self::new(Metrics::new(size, viewport.is_slide, is_short, &scene.events), scene.group);
         picture.pinned = cue.selected.filter(|_| cue.is_detailed);
 
         let needs_rows =

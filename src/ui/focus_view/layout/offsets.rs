@@ -8,7 +8,7 @@ use crate::ui::stage::svg::Path;
 
 const BAR_WIDTH: f64 = 3.0;
 /// The length by which a marker reaches beyond the tokens.
-const OVERHANG: f64 = 4.0;
+pub(super) const OVERHANG: f64 = 4.0;
 
 impl Context<'_> {
     /// Draws the offsets that a lesson is about, or else the committed offset.
@@ -21,7 +21,6 @@ impl Context<'_> {
         let has_status = self.cue.is_lesson || metrics.detail == Detail::Tiles;
         let mut markers = vec![(lane.reset, "marker is-alert")];
         if self.cue.is_detailed {
-            other_offsets(picture, lane, cells);
             markers.push((lane.has_offset.then_some(lane.next), "marker"));
             markers.push((Some(lane.strip.len), "marker is-max"));
         } else if self.cue.parts.offsets && has_status {
@@ -41,6 +40,9 @@ impl Context<'_> {
         if let Some(bar) = bar(metrics, cells, lane.committed).filter(|_| has_committed) {
             committed(picture, bar);
             picture.anchor(Anchor::Committed(lane.queue), bar);
+        }
+        if self.cue.is_detailed {
+            other_offsets(picture, lane, cells);
         }
     }
 

@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use lockstep_scenario::{parse_label, Focus, Lang, Part, Subject as Declared, Text};
-use lockstep_sim::base::ids::{BrokerId, MessageQueue, MsgId, Party, ProducerId, TopicId};
+use lockstep_sim::base::ids::{
+    BrokerId, MessageGroupId, MessageQueue, MsgId, Party, ProducerId, TopicId,
+};
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 
@@ -139,11 +141,14 @@ pub(crate) struct Cue {
     pub is_lesson: bool,
     /// Whether every node has the workbench's details, and none is emphasized.
     pub is_detailed: bool,
+    /// Whether a low area scrolls. Otherwise the picture is scaled down.
+    pub keeps_scale: bool,
     /// Whether a question is open, whose answer a detail could reveal.
     pub is_asking: bool,
     /// How often the user has opened a count of hidden items.
     pub expansions: usize,
     pub selected: Option<MsgId>,
+    pub selected_route: Option<MessageGroupId>,
     /// The name of the node whose inside is drawn.
     pub open: Option<Rc<str>>,
     /// `None` outside the playground.

@@ -5,10 +5,10 @@ use std::cell::OnceCell;
 use lockstep_sim::protocol::command::SendMode;
 use lockstep_view::stage::{
     ConsumerKind, ConsumerState, ConsumerView, HoldState, ProducerView, ProxyView, StageView,
-    TrayView,
+    TokenState, TrayView,
 };
 
-use super::{Host, Scene, Shelf, Source, Status, Tone};
+use super::{Face, Host, Link, Route, Scene, SendPath, Shelf, Source, Status, Task, Tone};
 use crate::i18n::number;
 
 type Add = fn(&Source<'_>, &StageView, &mut Scene);
@@ -44,7 +44,17 @@ fn add_all(source: &Source<'_>, view: &StageView, scene: &mut Scene) {
         if let Some(own) = own.filter(|own| own.state != ConsumerState::Gone) {
             consumer.details = of_consumer(source, own);
         }
+        if consumer.tasks.iter().any(|task| task.link == Link::Refused) {
+            consumer.details.insert(0, note(source.text().lock_refused()));
+        }
+        for task in
+            consumer.tasks.iter_mut().filter(|task| task.is_routine() && is_redelivery(task))
+        {
+            task.title = source.text().again().to_owned();
+        }
     }
+
+    describe_routes(source, scene);
 
     for proxy in &mut scene.proxies {
         if let Some(own) = view.proxies.iter().find(|own| *own.name == proxy.name) {
@@ -55,6 +65,33 @@ fn add_all(source: &Source<'_>, view: &StageView, scene: &mut Scene) {
     if let Some(shelf) = &mut scene.dead_letters {
         describe_dead_letters(source, &view.tray, shelf);
     }
+}
+
+/// Names the routes without a key, and shows the selected one as the path of a send.
+fn describe_routes(source: &Source<'_>, scene: &mut Scene) {
+    for route in &mut scene.routes {
+        if route.key.is_empty() {
+            route.key = source.stage_text().no_group().to_owned();
+        }
+    }
+
+    let is_selected = |route: &&Route| {
+        route.message_group.is_some() && route.message_group == source.cue.selected_route
+    };
+    let Some(route) = scene.routes.iter().find(is_selected) else { return };
+    let (Some(&producer), Some(queue)) = (route.producers.first(), route.queue) else { return };
+
+    let steps = scene.steps(route);
+    let form =
+        |first: usize| source.text().about(&route.series, &steps[first..].join(" → ")).into();
+    scene.send_path =
+        Some(SendPath { producer, queue, words: (0..steps.len()).map(form).collect() });
+}
+
+fn is_redelivery(task: &Task) -> bool {
+    task.chip().is_some_and(|chip| {
+        matches!(chip.face, Face::Token(TokenState::InFlight { again: true, .. }))
+    })
 }
 
 fn note(text: impl Into<String>) -> Status {
@@ -155,7 +192,7 @@ fn describe_dead_letters(source: &Source<'_>, tray: &TrayView, shelf: &mut Shelf
 
     let remark = match (&tray.elsewhere[..], tray.limit) {
         ([(group, count), others @ ..], _) => text.tray_elsewhere(group, *count, others.len()),
-        ([], Some(limit)) => text.tray_limit(limit),
+        ([], Some(limit)) => source.diagram_text().retry_limit(limit),
         ([], None) => source.diagram_text().no_retry_limit().to_owned(),
     };
     shelf.status = Status::new(Tone::Quiet, [text.joined(source.text().empty(), &remark), remark]);

@@ -192,6 +192,7 @@ pub(crate) enum SendState {
 /// The way of one message group from its producers to its queue.
 #[derive(Clone, Debug)]
 pub(crate) struct Route {
+    /// Set if the route can be selected.
     pub message_group: Option<MessageGroupId>,
     pub series: String,
     pub hue: u8,

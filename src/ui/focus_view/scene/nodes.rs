@@ -4,11 +4,11 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::stage::SlotState;
 
-use super::{Chip, Face, Row, Scene, ShelfKind, Status};
+use super::{Chip, Face, Route, Row, Scene, ShelfKind, Status, Tone};
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::processed::ProcessedText;
 
-/// A producer, proxy, broker or consumer.
+/// A producer, route, proxy, broker or consumer.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Node {
     pub id: ActionTarget,
@@ -17,6 +17,15 @@ pub(crate) struct Node {
 }
 
 impl Scene {
+    /// Returns the key, the arithmetic and the queue of a route.
+    pub(super) fn steps(&self, route: &Route) -> Vec<String> {
+        let lane = self.lanes.iter().find(|lane| Some(lane.queue) == route.queue);
+        let mut steps = vec![route.key.clone()];
+        steps.extend(route.arithmetic.clone());
+        steps.extend(lane.map(|lane| lane.title.clone()));
+        steps
+    }
+
     /// Returns the nodes in the order in which a message passes them.
     pub(crate) fn nodes(&self, text: SceneText) -> Vec<Node> {
         let mut nodes = Vec::new();
@@ -35,6 +44,17 @@ impl Scene {
                 &producer.status,
                 &producer.details,
             );
+        }
+        for route in &self.routes {
+            if let Some(id) = route.message_group {
+                let path = Status::new(Tone::Quiet, [self.steps(route).join(" → ")]);
+                add(
+                    ActionTarget::Subject(Subject::MessageGroup(id)),
+                    route.series.clone(),
+                    &path,
+                    &[],
+                );
+            }
         }
         for host in self.proxies.iter().chain(&self.brokers) {
             add(host.id, host.name.clone(), &host.status, &[]);
@@ -89,6 +109,7 @@ fn chip_in_words(chip: &Chip, text: ProcessedText) -> String {
         (Some(badge), _) => badge,
         (None, Face::Slot(SlotState::Dead)) => text.dead_lettered(),
         _ if chip.is_gap() => text.missing(),
+        _ if chip.is_alert => &SceneText(text.0).out_of_order().to_lowercase(),
         _ => return name,
     };
     text.entry(&name, remark)

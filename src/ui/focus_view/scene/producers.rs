@@ -189,7 +189,7 @@ fn route(source: &Source<'_>, view: &StageView, index: usize, port: &PortView) -
         _ => None,
     };
     Route {
-        message_group: port.group,
+        message_group: port.group.filter(|_| source.cue.is_detailed),
         series: port.letter.to_string(),
         hue: port.hue,
         key: port.key.to_string(),

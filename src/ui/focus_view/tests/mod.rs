@@ -18,6 +18,7 @@ mod states;
 mod subjects;
 #[cfg(not(target_arch = "wasm32"))]
 mod systems;
+mod workbench;
 
 use lockstep_analysis::processed::Processed;
 use lockstep_sim::base::ids::{ProducerId, TopicId};
@@ -49,6 +50,14 @@ const PLAYGROUND_VIEWPORTS: [Viewport; 4] = [
     Viewport { size: (1_366.0, 479.0), is_slide: false },
     Viewport { size: (1_280.0, 513.0), is_slide: true },
     Viewport { size: (390.0, 515.0), is_slide: false },
+];
+
+/// The workbench's diagram areas in windows of 1440x900 and 1366x650, in a comparison and on a phone.
+const WORKBENCH_VIEWPORTS: [Viewport; 4] = [
+    Viewport { size: (1_064.0, 518.0), is_slide: false },
+    Viewport { size: (990.0, 292.0), is_slide: false },
+    Viewport { size: (720.0, 260.0), is_slide: false },
+    Viewport { size: (390.0, 500.0), is_slide: false },
 ];
 
 /// A lesson that is moved from stop to stop.

@@ -1,4 +1,4 @@
-//! The focus view and the workbench agree on the state of every message.
+//! The diagram and the projection that the workbench's panels read agree on the state of every message.
 
 use lockstep_view::history::History;
 use lockstep_view::stage::{project, Options, SlotState, TokenState};
@@ -53,6 +53,9 @@ fn both_screens_give_each_message_the_same_state_at_every_step() {
                 };
                 if (own.stands.is_some() || !own.up) != lane.is_stalled {
                     found.push(format!("{place}: the workbench's stall is {:?}", own.stands));
+                }
+                if own.next as usize != lane.next {
+                    found.push(format!("{place}: the workbench's offset is {}", own.next));
                 }
                 for slot in &own.slots {
                     let index = (slot.offset as usize).checked_sub(lane.strip.first);

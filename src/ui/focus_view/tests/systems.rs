@@ -12,7 +12,7 @@ use super::clearance::crossed_texts;
 use super::generated::{system, END_MS};
 use super::geometry::faults;
 use super::live::covering_controls;
-use super::{Player, PLAYGROUND_VIEWPORTS};
+use super::{Player, PLAYGROUND_VIEWPORTS, WORKBENCH_VIEWPORTS};
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::stage::StageText;
 use crate::i18n::Locale;
@@ -23,6 +23,15 @@ const SYSTEMS: u64 = 300;
 
 #[test]
 fn every_generated_system_has_a_truthful_diagram() {
+    check_systems(false);
+}
+
+#[test]
+fn every_generated_system_has_a_truthful_diagram_in_the_workbench() {
+    check_systems(true);
+}
+
+fn check_systems(is_workbench: bool) {
     let mut found = Vec::new();
     let mut details = Vec::new();
 
@@ -30,17 +39,21 @@ fn every_generated_system_has_a_truthful_diagram() {
         let mut rng = Rng::with_seed(seed);
         let mut player = Player::new(&system(&mut rng));
         let locale = Locale::ALL[rng.usize(..2)];
-        let cue = if seed % 3 == 0 {
+        let mut cue = if is_workbench || seed % 3 == 0 {
             player.scene((Stop::Outcome, 0), locale).1
         } else {
             player.open_playground()
         };
+        if is_workbench {
+            cue.show_details(&player.outline, false);
+        }
 
         let groups = &player.outline.world.shared.names.groups;
         let index = if rng.bool() { 0 } else { rng.usize(..groups.len()) };
         let topic = groups[index].subscriptions[0].topic;
         let size = (rng.u32(390..1_440).into(), rng.u32(479..693).into());
-        let mut viewports = PLAYGROUND_VIEWPORTS.to_vec();
+        let mut viewports =
+            if is_workbench { WORKBENCH_VIEWPORTS } else { PLAYGROUND_VIEWPORTS }.to_vec();
         viewports.push(Viewport { size, is_slide: false });
 
         let mut first_details = vec![None; viewports.len()];
@@ -68,7 +81,7 @@ fn every_generated_system_has_a_truthful_diagram() {
                     "the level of detail stays",
                 );
                 check.hosts();
-                check.queues(topic);
+                check.queues(topic, is_workbench.then_some(&scene));
                 check.consumers();
                 check.counts(&scene);
 
@@ -79,8 +92,11 @@ fn every_generated_system_has_a_truthful_diagram() {
     }
 
     assert!(found.is_empty(), "{} faults:\n{}", found.len(), found.join("\n"));
+
+    // Tiles fit only two of the areas of the workbench.
+    let least = if is_workbench { 30 } else { 100 };
     for detail in [Detail::Tiles, Detail::Rows, Detail::Strips] {
-        assert!(details.iter().filter(|other| **other == detail).count() > 100, "{detail:?}");
+        assert!(details.iter().filter(|other| **other == detail).count() > least, "{detail:?}");
     }
 }
 
@@ -152,7 +168,8 @@ impl Check<'_> {
         }
     }
 
-    fn queues(&mut self, topic: TopicId) {
+    /// The workbench counts the lag from the consumer offset, which `screens` compares with its panels.
+    fn queues(&mut self, topic: TopicId, workbench: Option<&Scene>) {
         let world = self.world;
         for queue in world.shared.names.read_queues(topic) {
             let row = self.drawn(&Anchor::Lane(queue));
@@ -164,7 +181,10 @@ impl Check<'_> {
             }
 
             let (min, max) = world.brokers[queue.broker.index()].store.range(queue);
-            let lag = SceneText(self.locale).lag(max - committed.unwrap_or(min));
+            let lane =
+                workbench.and_then(|scene| scene.lanes.iter().find(|lane| lane.queue == queue));
+            let offset = lane.map_or(committed.unwrap_or(min), |lane| lane.next as i64);
+            let lag = SceneText(self.locale).lag(max - offset);
             self.that(self.has_text(row, |text| text == lag), &format!("q{} has {lag}", queue.id));
 
             if let Some(lock) = serving.locks.get(self.group, queue) {

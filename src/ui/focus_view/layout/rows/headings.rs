@@ -104,8 +104,13 @@ fn column_headings(context: &Context<'_>, picture: &mut Picture, columns: &Colum
     if let Some(lock) = scene.lanes.iter().find_map(|lane| lane.lock.as_ref()) {
         let title =
             if lock.is_order_block { context.text.invisible_time() } else { context.stage.lock() };
+        let mut titles = vec![title.into()];
+        if lock.is_order_block {
+            titles.push(context.diagram.invisible().into());
+        }
+
         let cell = queues.take_right(lock_width(context, picture.metrics, queues.w));
-        picture.optional_text(cell, Style::Title, Align::Start, &[title.into()]);
+        picture.optional_text(cell, Style::Title, Align::Start, &titles);
     }
 
     if context.cue.live.is_some() {

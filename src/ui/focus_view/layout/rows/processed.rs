@@ -11,6 +11,7 @@ use crate::ui::stage::layout::Rect;
 
 /// Width of the title and the verdict where they are beside the tokens.
 const TEXT_EM: f64 = 7.6;
+const MAX_TEXT_EM: f64 = 16.0;
 /// The texts move above the tokens if fewer than this would fit beside them.
 const MIN_TOKENS: usize = 3;
 /// Least width of a card below the rest of the diagram.
@@ -153,8 +154,11 @@ fn card(
         let unused =
             band.w - metrics.strip_width(context.scene.longest_row.max(row.strip.final_len));
         let wanted = (TEXT_EM * metrics.px - metrics.pad()).max(verdict_w);
-        let cell =
-            band.take_left(wanted.max(unused).min(band.w - metrics.strip_width(MIN_TOKENS - 1)));
+        let cell = band.take_left(
+            wanted
+                .max(unused.min(MAX_TEXT_EM * metrics.px))
+                .min(band.w - metrics.strip_width(MIN_TOKENS - 1)),
+        );
         let mut lines = cell.centred(cell.w, 2.0 * metrics.line());
         picture.text(lines.take_top(metrics.line()), Style::Strong, Align::Start, &titles);
         verdict(picture, lines, &row.status, false);

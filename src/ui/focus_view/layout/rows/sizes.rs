@@ -21,7 +21,9 @@ const SLIDE_TEXT_PX: f64 = 18.0;
 /// The least width at which Processed is a column. In a narrower diagram it is below the rest.
 const FOUR_COLUMNS_EM: f64 = 60.0;
 const FOUR_COLUMNS_WITH_CONTROLS_EM: f64 = 70.0;
-const FOUR_COLUMNS_WITH_DETAILS_EM: f64 = 92.0;
+const FOUR_COLUMNS_WITH_DETAILS_EM: f64 = 104.0;
+/// The same in a diagram that is too low for the usual text size, and has no keys.
+const FOUR_LOW_COLUMNS_EM: f64 = 78.0;
 /// The least width at which the workbench has room for the details of producers, and for keys.
 const WIDE_EM: f64 = 68.0;
 
@@ -127,6 +129,8 @@ impl Columns {
 
         let least_em = if is_live {
             FOUR_COLUMNS_WITH_CONTROLS_EM
+        } else if context.cue.is_detailed && metrics.px < TEXT_PX {
+            FOUR_LOW_COLUMNS_EM
         } else if context.cue.is_detailed {
             FOUR_COLUMNS_WITH_DETAILS_EM
         } else {
@@ -154,12 +158,13 @@ fn is_wide(metrics: Metrics) -> bool {
 /// Returns the width of the routes beside the queues.
 fn routes_width(context: &Context<'_>, metrics: Metrics) -> f64 {
     let cue = context.cue;
+    let queues = context.scene.extent.used_queues + context.scene.extent.empty_queues;
+    let has_room_for_keys = is_wide(metrics) && metrics.px >= TEXT_PX && queues <= MAX_KEYED_QUEUES;
+
     if !cue.has_routes() || context.scene.routes.is_empty() || cue.is_lesson && metrics.px < TEXT_PX
     {
         0.0
-    } else if cue.reserved.keys
-        && (cue.is_lesson || is_wide(metrics) && context.scene.final_lanes <= MAX_KEYED_QUEUES)
-    {
+    } else if cue.reserved.keys && (cue.is_lesson || has_room_for_keys) {
         KEY_EM * metrics.px
     } else {
         MAX_LETTERS as f64 * (metrics.title() + metrics.gap())

@@ -22,6 +22,8 @@ const ROW_TOKENS: usize = 5;
 const MAX_UNUSED: usize = 2;
 /// The least width in which four columns have room for their controls.
 const MIN_PLAYGROUND_WIDTH: f64 = 720.0;
+/// A narrower diagram has smaller margins and columns.
+const ROOMY_WIDTH: f64 = 960.0;
 
 struct Columns {
     producers: Rect,
@@ -35,7 +37,7 @@ struct Columns {
 
 /// Returns the band of the headings, and the area of the columns below it.
 fn bands(context: &Context<'_>, metrics: Metrics) -> (Rect, Rect) {
-    let margin = if metrics.width >= 960.0 { metrics.px * 1.25 } else { 6.0 };
+    let margin = if metrics.width >= ROOMY_WIDTH { metrics.px * 1.25 } else { 6.0 };
     let whole = Rect { x: 0.0, y: 0.0, w: metrics.width, h: metrics.height };
     let mut area = whole.inner(margin, (metrics.height - 440.0).clamp(30.0, 200.0) / 10.0);
     let has_notes = context.is_simple && metrics.height >= 560.0;
@@ -142,7 +144,7 @@ fn live_widths(metrics: Metrics) -> Widths {
     Widths {
         producers: px * 11.0,
         routing: px * 3.8,
-        lock: px * if metrics.width < 960.0 { 4.2 } else { 6.0 },
+        lock: px * if metrics.width < ROOMY_WIDTH { 4.2 } else { 6.0 },
         consumers: (metrics.task_width() + 2.0 * metrics.gap()).max(px * 14.5),
         gap: px * 1.3,
     }
@@ -150,7 +152,7 @@ fn live_widths(metrics: Metrics) -> Widths {
 
 fn widths(context: &Context<'_>, metrics: Metrics) -> Widths {
     let (scene, reserved, px) = (context.scene, context.cue.reserved, metrics.px);
-    let is_tight = metrics.width < 960.0;
+    let is_tight = metrics.width < ROOMY_WIDTH;
     let gap = px * if metrics.width >= 1_400.0 { 2.4 } else { 1.3 };
     let has_list =
         !is_tight && scene.routes.is_empty() && scene.producers.iter().any(|p| !p.lines.is_empty());
@@ -220,6 +222,9 @@ fn draw_headings(context: &Context<'_>, picture: &mut Picture, columns: &Columns
         (context.scene, context.text, context.stage, picture.metrics);
     let lock = scene.lanes.iter().find_map(|lane| lane.lock.as_ref());
     let (lock_heading, overhang) = match lock {
+        Some(lock) if lock.is_order_block && metrics.width < ROOMY_WIDTH => {
+            (context.diagram.invisible(), metrics.px * 1.25)
+        }
         Some(lock) if lock.is_order_block => (text.invisible_time(), metrics.px * 1.25),
         Some(_) => (stage.lock(), 0.0),
         None => ("", 0.0),

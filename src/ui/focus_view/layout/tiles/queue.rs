@@ -9,7 +9,6 @@ use crate::ui::focus_view::layout::{
     strip, width, Align, Anchor, Area as _, Context, Metrics, Picture, Style,
 };
 use crate::ui::focus_view::scene::{Chip, Face, Lane, Lock, Status};
-use crate::ui::focus_view::text::DiagramText;
 use crate::ui::stage::layout::Rect;
 
 impl Metrics {
@@ -75,13 +74,15 @@ impl Context<'_> {
     fn lane_status(&self, lane: &Lane) -> Status {
         let consumers = &self.scene.consumers;
         let mut status = lane.status.clone();
-        if lane.is_used() || consumers.len() < 2 {
+        if lane.is_used() || consumers.len() < 2 && !self.cue.is_detailed {
             return status;
         }
 
-        let holder = consumers.iter().find(|consumer| consumer.holds(lane) && !consumer.has_ended);
+        let holder = consumers
+            .iter()
+            .find(|consumer| consumer.holds(lane) && (!consumer.has_ended || self.cue.is_detailed));
         if let (Some(holder), Some(state)) = (holder, lane.status.words.first()) {
-            let owner = DiagramText(self.text.0).owned_by(&holder.name);
+            let owner = self.diagram.owned_by(&holder.name);
             status.words.insert(0, self.stage.joined(&state.text, &owner).into());
         }
         status

@@ -20,9 +20,7 @@ impl Context<'_> {
     pub(crate) fn route(&self, picture: &mut Picture, route: &Route, mut rect: Rect) {
         let metrics = picture.metrics;
         picture.start_decoration();
-        if self.cue.is_detailed {
-            picture.subject = route.message_group.map(Subject::MessageGroup);
-        }
+        picture.subject = route.message_group.map(Subject::MessageGroup);
         picture.anchor(Anchor::Route(route.series.clone(), route.queue), rect);
         if rect.w <= rect.h * 2.0 {
             return picture.add(Shape::Letter(route.series.clone(), route.hue), rect);
