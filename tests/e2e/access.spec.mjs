@@ -52,7 +52,9 @@ for (const [size, viewport] of sample(Object.entries(SIZES), ([size]) => size ==
             const style = getComputedStyle(element);
             const shown = rect.width > 1 && rect.height > 1 && style.visibility === 'visible';
             if (!walker.currentNode.data.trim() || !shown || element.closest('noscript, option')) continue;
-            if (parseFloat(style.fontSize) < 11) small.push(`${element.className}: ${walker.currentNode.data}`);
+            // The diagram may be scaled down.
+            const scale = element.closest('.scene')?.getScreenCTM().a ?? 1;
+            if (parseFloat(style.fontSize) * scale < 11) small.push(`${element.className}: ${walker.currentNode.data}`);
           }
           for (const button of document.querySelectorAll('button, select, input, a')) {
             const rect = button.getBoundingClientRect();

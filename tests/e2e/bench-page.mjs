@@ -29,7 +29,7 @@ run until ${until}`;
 
 /** The tokens that people see on the stage. */
 const visible = () => {
-  const stage = document.querySelector('.stage-scroll, .diagram-scroll').getBoundingClientRect();
+  const stage = document.querySelector('.diagram-scroll').getBoundingClientRect();
   const sees = ({ left, right, top, bottom }) =>
     right > Math.max(left, stage.left) && left < stage.right && bottom > Math.max(top, stage.top) && top < stage.bottom;
   return [...document.querySelectorAll('svg .token')].filter((token) => sees(token.getBoundingClientRect())).length;

@@ -1,5 +1,6 @@
 // Commands that people give while the clock stands between two events: they are carried out at the
 // instant of the clock, and not at that of the event before it.
+import { token } from './diagram.mjs';
 import { expect, state, test, until } from './page.mjs';
 
 const POISON = '05-1-poison-message';
@@ -10,7 +11,7 @@ const BETWEEN = 6_000;
 async function tried(page) {
   await page.goto(`./#s=${POISON}&t=${BETWEEN}`);
   await until(page, (now) => now.scenario === POISON && now.time === BETWEEN && !now.playing);
-  await page.locator('.stage-svg [data-subject^="m"]').filter({ hasText: /^B2$/ }).first().click();
+  await token(page, 'B2').click();
   await page.getByTestId('try').click();
   return page.getByTestId('moves');
 }
@@ -50,7 +51,7 @@ test('a branch between two events begins at the instant of the clock', async ({ 
 test('an offer quotes the lines as they stand in the text', async ({ page }) => {
   await page.goto('./#s=03-7-two-tag-filters&t=20000');
   await until(page, (now) => now.scenario === '03-7-two-tag-filters' && now.time === 20_000 && !now.playing);
-  await page.locator('.stage-svg [data-subject^="m"]').filter({ hasText: /^A1/ }).first().click();
+  await token(page, 'A1').click();
   await page.getByTestId('try').click();
   const instead = page.getByTestId('moves');
   await expect(instead).toContainText('instead of');

@@ -1,4 +1,5 @@
 // Input and storage that differ between browsers, reproduced in Chromium.
+import { CONSUMER } from './diagram.mjs';
 import { expect, frames, openLesson, state, test } from './page.mjs';
 
 const POISON = '05-1-poison-message';
@@ -18,7 +19,7 @@ test.describe('a long press without a contextmenu event, as on iOS', () => {
     await page.clock.pauseAt(Date.now() + 600_000);
   });
 
-  for (const [place, selector, title] of [['diagram', '.card-frame', /c1/], ['timeline', '.tl-tracks [data-msg]', /[A-D]\d/]]) {
+  for (const [place, selector, title] of [['diagram', CONSUMER, /c1/], ['timeline', '.tl-tracks [data-msg]', /[A-D]\d/]]) {
     test(`opens the menu in the ${place}`, async ({ page }) => {
       const target = page.locator(selector).first();
       await target.dispatchEvent('pointerdown', touch);
@@ -29,7 +30,7 @@ test.describe('a long press without a contextmenu event, as on iOS', () => {
   }
 
   test('is not a tap, a scroll, a pinch or a mouse button held down', async ({ page }) => {
-    const target = page.locator('.card-frame').first();
+    const target = page.locator(CONSUMER).first();
     const gestures = [
       [['pointerdown', {}], ['pointerup', {}]],
       [['pointerdown', {}], ['pointermove', { clientY: 330 }]],

@@ -2,6 +2,8 @@
 // console, so they do not use the fixture of page.mjs.
 import { brotliCompressSync } from 'node:zlib';
 
+import { WORKBENCH } from './diagram.mjs';
+
 import { expect, test } from '@playwright/test';
 
 /** The most that a first visit may download before a message moves, in KiB with Brotli. */
@@ -98,7 +100,7 @@ test('keys for a dialog that has not arrived are no shortcuts, and Escape cancel
 const LINKS = [
   ['a comparison', `./#s=${LESSON}&t=3000&c=${LESSON}-repaired`, '.shell.is-pair'],
   ['a track', './#track=20-minutes', 'dialog[open]'],
-  ['an embedded workbench', `./?embed&view=workbench#s=${LESSON}&t=3000`, '.stage-scroll'],
+  ['an embedded workbench', `./?embed&view=workbench#s=${LESSON}&t=3000`, WORKBENCH],
 ];
 
 for (const [name, address, result] of LINKS) {

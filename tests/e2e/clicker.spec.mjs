@@ -82,7 +82,7 @@ test("the notes window has the lesson's own notes, the next slide, a timer and w
 test('the arrow keys move by slide in the workbench, also with a selection, and from the notes window', { tag: '@slow' }, async ({ page }) => {
   await openLesson(page, '05-1-poison-message', 4_200);
   await page.keyboard.press('p');
-  await page.locator('.stage-svg .token').first().click();
+  await page.locator('.diagram .scene .token').first().click();
   await page.keyboard.press('ArrowRight');
   await atSlide(page, 'step-4');
   const notes = await openNotes(page);

@@ -1,5 +1,6 @@
 // Two runs side by side on one clock: opened, moved, understood and shared, by mouse and keyboard.
 import AxeBuilder from '@axe-core/playwright';
+import { marksOn, QUEUE, scene, token, tokens } from './diagram.mjs';
 import { expect, frames, openText, state, test, until } from './page.mjs';
 import { displayVariants } from './sampling.mjs';
 
@@ -15,7 +16,7 @@ async function beside(page, hash, ms) {
 
 const run = (page, number) => page.locator('.pair-run').nth(number - 1);
 const row = (page, message) => page.locator('.pair-table tr').filter({ has: page.locator('th', { hasText: new RegExp(`^${message}$`) }) });
-const slot = (page, number, message) => run(page, number).locator('.stage-svg [data-subject^="m"]').filter({ hasText: new RegExp(`^${message}$`) }).first();
+const slot = (page, number, message) => token(run(page, number), message, 'q');
 
 test('broken and repaired are opened from the lesson, and the first divergence is named', { tag: '@journey' }, async ({ page }) => {
   await page.goto(`./#s=${PAYS}&t=2000`);
@@ -96,12 +97,13 @@ test('both runs play on one clock, and no question stops them', { tag: '@slow' }
   await until(page, (now) => !now.playing);
   const now = await state(page);
   for (const number of [1, 2]) {
-    await expect(run(page, number).locator('.stage-svg').first()).toBeVisible();
+    await expect(scene(run(page, number))).toBeVisible();
   }
   // B2 went past in the second run alone, and is marked there and in the first one.
   expect(now.time).toBeGreaterThan(5_400);
-  await expect(run(page, 1).locator('.tok.is-different').filter({ hasText: /^B2$/ })).toHaveCount(1);
-  await expect(run(page, 2).locator('.tok').filter({ hasText: /^B2$/ })).toHaveCount(0);
+  await expect(await marksOn(run(page, 1), 'B2', 'is-different')).toHaveCount(1);
+  await expect(slot(page, 2, 'B2').locator('.token')).toHaveClass(/is-acknowledged/);
+  await expect(tokens(run(page, 2), 'B2', 'c')).toHaveCount(0);
 });
 
 test('a click in either run selects there, and its counterpart in the other', { tag: '@slow' }, async ({ page }) => {
@@ -110,7 +112,7 @@ test('a click in either run selects there, and its counterpart in the other', { 
   const panel = page.locator('.panel');
   await expect(panel.locator('h2')).toContainText('A3');
   for (const number of [1, 2]) {
-    await expect(run(page, number).locator('.tok.is-selected').filter({ hasText: /^A3$/ })).toHaveCount(1);
+    await expect(slot(page, number, 'A3')).toHaveClass(/is-selected/);
   }
   await slot(page, 1, 'B2').click();
   await expect(panel.getByTestId('why')).toContainText('earlier message, A2, failed');
@@ -173,7 +175,7 @@ test('a text that was changed is compared with the one before', async ({ page })
 test('a change that was tried is looked at as a whole run', { tag: '@slow' }, async ({ page }) => {
   await page.goto(`./#s=${POISON}&t=9900`);
   await until(page, (now) => now.scenario === POISON && now.time === 9_900);
-  await page.locator('.stage-svg [data-subject^="m"]').filter({ hasText: /^B2$/ }).first().click();
+  await token(page, 'B2').click();
   await page.getByTestId('try').click();
   await page.getByTestId('moves').getByRole('button', { name: 'Compare both runs' }).first().click();
   await expect(page.locator('.pair-run')).toHaveCount(2);
@@ -311,7 +313,7 @@ for (const { size, viewport, colorScheme, locale } of displayVariants({ wide: { 
 test('a telephone on its side shows the stage, and what is told below it', async ({ page }) => {
   await page.setViewportSize({ width: 844, height: 390 });
   await beside(page, `s=${PAYS}&t=4500&c=${PAYS}-repaired`, 4_500);
-  const { height } = await run(page, 1).locator('.stage-scroll').boundingBox();
+  const { height } = await run(page, 1).locator('.diagram-scroll').boundingBox();
   expect(height).toBeGreaterThan(110);
   await expect(slot(page, 1, 'B1')).toBeInViewport();
   await page.getByTestId('to-divergence').click();
@@ -331,28 +333,29 @@ run until 12s
 `;
   await beside(page, `x=${encodeURIComponent(text)}&t=5000&c=concurrent`, 5_000);
   for (const number of [1, 2]) {
-    const marked = run(page, number).locator('.strip.is-different');
+    const marked = run(page, number).locator('.marks .is-different[data-of^="q"]');
     await expect(marked).toHaveCount(1);
-    await expect(marked).toBeInViewport();
+    const queue = await marked.getAttribute('data-of');
+    await expect(run(page, number).locator('.lag-cell.is-different')).toHaveAttribute('data-subject', queue);
+    await expect(run(page, number).locator(`${QUEUE}[data-subject="${queue}"]`)).toBeInViewport();
   }
 });
 
 test('two stages that do not fit are scrolled together', { tag: '@slow' }, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await page.goto('./#s=09-3-four-to-eight&t=20000&c=09-3-four-to-eight-repaired');
+  await beside(page, 's=09-3-four-to-eight&t=20000&c=09-3-four-to-eight-repaired', 20_000);
   await expect(page.locator('.pair-run')).toHaveCount(2);
-  await until(page, (now) => now.time === 20_000);
-  const tops = () => page.locator('.stage-scroll').evaluateAll((hosts) => hosts.map((host) => host.scrollTop));
+  const tops = () => page.locator('.diagram-scroll').evaluateAll((hosts) => hosts.map((host) => host.scrollTop));
   await expect.poll(async () => new Set(await tops()).size).toBe(1);
   for (const [run, top] of [[0, 0], [1, 60], [0, 25]]) {
-    await page.locator('.stage-scroll').nth(run).evaluate((host, to) => { host.scrollTop = to; }, top);
+    await page.locator('.diagram-scroll').nth(run).evaluate((host, to) => { host.scrollTop = to; }, top);
     await expect.poll(tops).toEqual([top, top]);
   }
   // The repaired run has four queues before its change: where it ends, the other one goes on.
   await page.goto('./#s=09-3-four-to-eight&t=6500&c=09-3-four-to-eight-repaired');
   await until(page, (now) => now.time === 6_500);
-  await expect(page.locator('.pair-run[data-run="2"] .lane')).toHaveCount(4);
-  await page.locator('.stage-scroll').first().evaluate((host) => { host.scrollTop = 120; });
+  await expect(run(page, 2).locator(QUEUE)).toHaveCount(4);
+  await page.locator('.diagram-scroll').first().evaluate((host) => { host.scrollTop = 120; });
   await expect.poll(async () => (await tops())[1]).toBeGreaterThan(0);
   expect((await tops())[0]).toBe(120);
 });
@@ -360,7 +363,7 @@ test('two stages that do not fit are scrolled together', { tag: '@slow' }, async
 test('a change that was tried is named without the marks of its code', { tag: '@slow' }, async ({ page }) => {
   await page.goto(`./#s=${POISON}&t=9900`);
   await until(page, (now) => now.scenario === POISON && now.time === 9_900);
-  await page.locator('.stage-svg [data-subject^="m"]').filter({ hasText: /^B2$/ }).first().click();
+  await token(page, 'B2').click();
   await page.getByTestId('try').click();
   const changes = page.getByTestId('moves').locator('.move-change');
   await expect(changes.first()).toBeVisible();

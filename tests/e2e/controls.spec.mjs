@@ -1,5 +1,6 @@
 // Every control, by mouse and by keyboard, each with what it does. The last test looks for controls
 // that stand in neither of the lists.
+import { AT_EDGE, groupTabs, QUEUE, scene, token } from './diagram.mjs';
 import { expect, state, test, until } from './page.mjs';
 import { sample } from './sampling.mjs';
 
@@ -242,13 +243,13 @@ for (const [hand, { press, choose }] of sample(Object.entries(HANDS), ([hand]) =
     test('the stage: a queue and a message are selected, and what would move it is tried', async ({ page }) => {
       await open(page, 'Why');
       if (hand === 'mouse') {
-        await page.locator('.lane .lane-name').nth(1).click();
+        await page.locator(QUEUE).nth(1).click(AT_EDGE);
       } else {
-        await page.locator('.stage-scroll').focus();
+        await page.locator('.diagram-scroll').focus();
         await page.keyboard.press('ArrowDown');
         await page.keyboard.press('ArrowDown');
       }
-      await expect(page.locator('.lane.is-selected')).toHaveCount(1);
+      await expect(page.locator(`${QUEUE}.is-selected`)).toHaveCount(1);
       const why = page.locator('.panel-body');
       await expect(why).toContainText('q1 is waiting');
       const link = why.locator('.tick-link').first();
@@ -264,28 +265,27 @@ for (const [hand, { press, choose }] of sample(Object.entries(HANDS), ([hand]) =
   });
 }
 
-test('the group whose states the queues show is chosen from its list, by its key, and by its heading', async ({ page }) => {
+test('the group whose states the queues show is chosen by its tab and by its key', async ({ page }) => {
   await page.goto('./#s=10-3-sessions&t=3500');
   await until(page, (now) => now.time === 3_500 && Boolean(now.hash));
-  const select = page.locator('.stage-region select');
-  const chosen = () => select.evaluate((list) => list.selectedIndex);
-  await select.selectOption({ index: 1 });
-  await expect.poll(chosen).toBe(1);
-  await select.focus();
-  // The arrows are the list's own, and move nothing on the stage.
-  await page.keyboard.press('ArrowUp');
-  await expect.poll(chosen).toBe(0);
-  await expect(page.locator('.lane.is-selected')).toHaveCount(0);
-  await select.blur();
+  const tabs = groupTabs(page).getByRole('button');
+  await tabs.nth(1).click();
+  await expect(tabs.nth(1)).toHaveAttribute('aria-pressed', 'true');
+  await tabs.first().press('Enter');
+  await expect(tabs.first()).toHaveAttribute('aria-pressed', 'true');
+  // Choosing a group selects nothing in the diagram.
+  await expect(page.locator(QUEUE).first()).toBeVisible();
+  await expect(scene(page).locator('.is-selected')).toHaveCount(0);
+  await tabs.first().blur();
   await page.keyboard.press('g');
-  await expect.poll(chosen).toBe(1);
+  await expect(tabs.nth(1)).toHaveAttribute('aria-pressed', 'true');
 });
 
 // Below: every control that the page has in its main states, by what finds it. One that is new has
 // to be driven above, or in the spec that is named, before it can be added.
 const DRIVEN = [
   '.skip-link', '.scenario-button', '.chip', '.compare-button', '.share-button', '.locale-button', '.header-actions .icon-button',
-  '.stage-scroll', '.twin button', '.stage-region select', '.narration button', '.transport button', '.transport select',
+  '.diagram-scroll', '.twin button', '.diagram-tabs button', '.narration button', '.transport button', '.transport select',
   '.tl-zoom button', '.tl-name', '.tl-tracks', '.tl-mark-now', '.tl-beat', '.tl-bookmark', '.tl-rows-select select', '.splitter',
   '[role=tab]', '.beat > button', '.option', '.question .tick-link', '.question-foot button', '.hint-button', '[data-testid=change-text]',
   '.twist-answer summary',
@@ -295,7 +295,9 @@ const DRIVEN = [
   '[data-opens]', '[data-testid=compare]', '.lesson-ways button', '.tick-link', '[data-testid=try]', '[data-testid=to-question]', '[data-testid=why] button',
   '.toggle', '.log-list', '.log-line button', 'input[type=search]',
   // commit-log.spec and lifecycle.spec.
-  '.cl-toggle', '.life-state',
+  '.inside-open', '.life-state',
+  // whole-system.spec: the list of nodes, and the buttons that scroll.
+  '.node-list button', '.diagram-edge button',
   // glossary.spec: terms.
   '.term', '.term-card .link', '.terms summary', '.terms .link',
   // panels.spec: views and their tables.
@@ -320,7 +322,7 @@ test('there is no control that no test drives', async ({ page }) => {
     expect(await strangers(), name).toEqual([]);
   }
   await open(page, 'Why');
-  await page.locator('.tok', { hasText: 'B2' }).first().click();
+  await token(page, 'B2').click();
   expect(await strangers(), 'a message').toEqual([]);
   await open(page, 'Inspect');
   expect(await strangers(), 'its inspection').toEqual([]);

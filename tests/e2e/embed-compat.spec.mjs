@@ -1,6 +1,7 @@
 // Iframes and <lockstep-player> elements written for the released versions show the same run.
 import { baseURL } from './browser.mjs';
 import { recorded } from './compat/recordings.mjs';
+import { WORKBENCH } from './diagram.mjs';
 import { playTwoSeconds } from './embed-clock.mjs';
 import { expect, test } from './page.mjs';
 import { serve } from './serve.mjs';
@@ -8,7 +9,7 @@ import { serve } from './serve.mjs';
 test.use({ viewport: { width: 1200, height: 600 }, welcomed: false, pacing: null });
 
 /** A part that only this view's diagram has. */
-const DIAGRAMS = { focus: '.scene', workbench: '.lane-frame' };
+const DIAGRAMS = { focus: '.stage.diagram .scene', workbench: `${WORKBENCH} .scene` };
 
 /** Opens a page on another origin that contains `html`, and passes its frame to `check`. */
 async function inHost(page, html, check) {

@@ -1,5 +1,6 @@
 // Eleven tasks of a backend engineer, each from a first visit and with visible controls only.
 import { readFileSync } from 'node:fs';
+import { token } from './diagram.mjs';
 import { expect, state, test, until } from './page.mjs';
 
 /** An action is one click or one field. */
@@ -68,7 +69,7 @@ task('2: a poison message becomes a dead letter after three retries', async (pag
   await user.set('Processing time', '1m');
   await user.apply();
   await expect(queues(page, /A3/)).toHaveCount(1);
-  await user.press(page.locator('.stage').getByText('A2', { exact: true }).first());
+  await user.press(token(page, 'A2'));
   await user.press(button(page, 'Make processing of A2 fail from now on'));
   await user.results();
   await expect(figure(page, 'Dead letters')).toHaveText('1');

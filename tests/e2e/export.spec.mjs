@@ -1,4 +1,5 @@
 // The diagram as a standalone SVG or PNG file.
+import { scene } from './diagram.mjs';
 import { expect, openLesson, openText, test, until } from './page.mjs';
 import { download, MARKUP, openDialog, OWN_LESSON } from './teaching.mjs';
 
@@ -22,7 +23,8 @@ async function exported(page) {
 
 test('the SVG has every label of the diagram and needs no other file, and the PNG shows it', { tag: '@journey' }, async ({ page }) => {
   await openLesson(page, '05-1-poison-message', 11_200);
-  const labels = await page.locator('.stage-svg text').allTextContents();
+  const labels = await scene(page).locator('text').allTextContents();
+  expect(labels).toEqual(expect.arrayContaining(['p1', 'q1', 'A2', 'c1']));
   const svg = await exported(page);
   expect(svg.name).toBe('poison-message-11200ms.svg');
   expect(svg.texts).toEqual(expect.arrayContaining([...labels, 'Poison message · 00:11.200']));
@@ -49,6 +51,19 @@ test('the commit log and both runs of a comparison are exported', { tag: '@slow'
   await page.goto('./#s=05-1-poison-message&t=5800&c=blocking-message-group');
   await expect(page.locator('.pair-run')).toHaveCount(2);
   expect((await exported(page)).texts).toEqual(expect.arrayContaining(await page.locator('.pair-head h2').allTextContents()));
+});
+
+test('an export of 64 queues has the rows that are scrolled far out of view', async ({ page }) => {
+  await openText(page, 'topic orders FIFO 64 queues\ngroup billing reads orders orderly\nconsumer c1 in billing', 2_000);
+  await expect(scene(page).getByText('q0', { exact: true })).toBeVisible();
+  await expect(scene(page).getByText('q63', { exact: true })).toHaveCount(0);
+  const canvas = await page.locator('.stage-canvas').boundingBox();
+
+  const svg = await exported(page);
+  const queues = Array.from({ length: 64 }, (_, id) => `q${id}`);
+  expect(svg.texts).toEqual(expect.arrayContaining(queues));
+  expect(svg.texts.filter((text) => /^59\ss/.test(text)), 'the lease of each lock').toHaveLength(64);
+  expect(svg.size[1]).toBeGreaterThanOrEqual(canvas.height);
 });
 
 test('markup in a title or step stays text', async ({ page }) => {

@@ -1,6 +1,7 @@
 // What people do to the run by hand: menus on things, the form for a message, faults, and the way back. By
 // mouse and by keyboard, in both languages, on a wide screen and on a phone.
 import AxeBuilder from '@axe-core/playwright';
+import { AT_EDGE, CONSUMER, LOCK, PRODUCER, TOKEN, token } from './diagram.mjs';
 import { expect, openText, state, test, until } from './page.mjs';
 import { displayVariants } from './sampling.mjs';
 
@@ -29,14 +30,14 @@ async function text(page) {
 
 /** Right click on a thing that the stage draws. */
 const menuOf = async (page, selector) => {
-  await page.locator(selector).first().click({ button: 'right', force: true });
+  await page.locator(selector).first().click({ ...AT_EDGE, button: 'right', force: true });
   await expect(dialog(page)).toBeVisible();
 };
 
 test('a right click on a consumer kills it; the text has it, and it is taken back', { tag: '@journey' }, async ({ page }) => {
   await poison(page);
   const before = await state(page);
-  await menuOf(page, '.stage-svg .consumer[data-subject], .stage-svg [data-subject^="c"]');
+  await menuOf(page, CONSUMER);
   await expect(dialog(page)).toHaveAccessibleName('Actions for c1');
   // What makes no sense now is not there.
   await expect(item(page, 'Restart c1')).toHaveCount(0);
@@ -156,7 +157,7 @@ test('a delay can be given where the topic lets messages wait, and nowhere else'
 
 test('the menu key opens the menu of the selected thing, arrows walk in it, Escape gives the focus back', { tag: '@slow' }, async ({ page }) => {
   await poison(page);
-  await page.locator('.stage-scroll').focus();
+  await page.locator('.diagram-scroll').focus();
   await page.keyboard.press('ArrowDown');
   for (const key of ['Shift+F10', 'ContextMenu']) {
     await page.keyboard.press(key);
@@ -171,7 +172,7 @@ test('the menu key opens the menu of the selected thing, arrows walk in it, Esca
     await expect(items.first()).toBeFocused();
     await page.keyboard.press('Escape');
     await expect(dialog(page)).toBeHidden();
-    await expect(page.locator('.stage-scroll')).toBeFocused();
+    await expect(page.locator('.diagram-scroll')).toBeFocused();
   }
   expect((await state(page)).time).toBe(6_050);
 });
@@ -190,11 +191,11 @@ test('the list of the stage has the same menus', { tag: '@slow' }, async ({ page
 test('tokens, producers, locks and the broker have menus of their own', { tag: '@slow' }, async ({ page }) => {
   await poison(page);
   for (const [selector, name] of [
-    ['.stage-svg [data-subject^="m"]', /Actions for [A-D]\d/],
-    ['.stage-svg [data-subject^="p"]', 'Actions for p1'],
-    ['.stage-svg [data-subject^="k"] .lock', /Actions for q\d/],
-    ['.stage-svg [data-machine="b0"]', 'Actions for broker'],
-    ['.stage-svg [data-subject^="g"]', /Actions for [A-D]/],
+    [TOKEN, /Actions for [A-D]\d/],
+    [PRODUCER, 'Actions for p1'],
+    [LOCK, /Actions for q\d/],
+    ['.diagram .scene [data-machine="b0"]', 'Actions for broker'],
+    ['.diagram .scene [data-subject^="g"]', /Actions for [A-D]/],
   ]) {
     await menuOf(page, selector);
     await expect(dialog(page)).toHaveAccessibleName(name);
@@ -202,7 +203,7 @@ test('tokens, producers, locks and the broker have menus of their own', { tag: '
     await page.mouse.click(2, 2);
     await expect(dialog(page)).toBeHidden();
   }
-  await menuOf(page, '.stage-svg [data-machine="b0"]');
+  await menuOf(page, '.diagram .scene [data-machine="b0"]');
   await item(page, 'Kill broker (kill -9)').click();
   await expect(done(page)).toContainText('broker crashes.');
 });
@@ -216,7 +217,7 @@ test('calls and names on the timeline have the menus of their things, and a doub
   await expect(dialog(page)).toHaveAccessibleName(/Actions for [A-D]\d/);
   await page.keyboard.press('Escape');
   // Asking has selected it, and moved the clock by nothing.
-  await expect(page.locator(`.stage-svg [data-subject="m${msg}"].is-selected`).first()).toBeVisible();
+  await expect(page.locator(`.diagram .scene [data-subject="m${msg}"].is-selected`).first()).toBeVisible();
   expect((await state(page)).time).toBe(6_050);
   await page.locator('.tl-name').nth(1).click({ button: 'right' });
   await expect(dialog(page)).toHaveAccessibleName('Actions for q1');
@@ -251,7 +252,7 @@ test('of two runs each has its own menus, and the text of each has what was done
   const second = page.locator('.pair-run[data-run="2"]');
   await expect(second).toBeVisible();
   await until(page, (now) => now.time === 6_050 && Boolean(now.hash));
-  await second.locator('.stage-svg [data-subject^="m"]').first().click({ button: 'right', force: true });
+  await second.locator(TOKEN).first().click({ button: 'right', force: true });
   await expect(dialog(page)).toHaveAccessibleName(/Actions for [A-D]\d/);
   await page.keyboard.press('Escape');
   // A key asks about the run that the panel tells of.
@@ -267,13 +268,13 @@ test('of two runs each has its own menus, and the text of each has what was done
 test('brokers and proxies that the stage draws have menus', { tag: '@slow' }, async ({ page }) => {
   await page.goto('./#s=06-2-invisible-time&t=8000');
   await until(page, (now) => now.time === 8_000 && !now.playing && Boolean(now.hash));
-  await menuOf(page, '.stage-svg [data-machine="p0"] .proxy-frame');
+  await menuOf(page, '.diagram .scene [data-machine="p0"]');
   await expect(dialog(page)).toHaveAccessibleName('Actions for proxy');
   await item(page, 'Shut down proxy gracefully').click();
   expect(await text(page)).toContain('at 8s proxy stops\n');
   await page.goto('./#s=09-7-half-the-cluster&t=12000');
   await until(page, (now) => now.time === 12_000 && !now.playing && Boolean(now.hash));
-  await menuOf(page, '.broker-name[data-machine="b1"]');
+  await menuOf(page, '.diagram .scene [data-machine="b1"]');
   await expect(dialog(page)).toHaveAccessibleName('Actions for a');
 });
 
@@ -323,7 +324,7 @@ test('buttons of the transport: send, fault; keys: legend, branch, zoom; none of
   await page.keyboard.press('l');
   await expect(page.locator('.legend')).toBeVisible();
 
-  await page.locator('.stage-svg [data-subject^="m"]').filter({ hasText: /^B2$/ }).first().click();
+  await token(page, 'B2').click();
   const span = page.locator('.tl-zoom > span');
   const whole = await span.textContent();
   await page.keyboard.press('z');
@@ -342,14 +343,14 @@ test('a double click shows the time of a thing', async ({ page }) => {
   await poison(page);
   const span = page.locator('.tl-zoom > span');
   const whole = await span.textContent();
-  await page.locator('.stage-svg [data-subject^="m"]').filter({ hasText: /^B2$/ }).first().dblclick();
+  await token(page, 'B2').dblclick();
   await expect(span).not.toHaveText(whole);
 });
 
 test('a link has what was done by hand', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await poison(page);
-  await menuOf(page, '.stage-svg [data-subject^="c"]');
+  await menuOf(page, CONSUMER);
   await item(page, 'Kill c1 (kill -9)').click();
   await page.locator('.share-button').click();
   const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -379,14 +380,14 @@ for (const { size, viewport, colorScheme, locale } of displayVariants({ wide: { 
         await page.locator('.act-button').click();
         await check('both');
       } else {
-        await menuOf(page, '.stage-svg [data-subject^="c"]');
+        await menuOf(page, CONSUMER);
         await check('menu');
       }
       await page.keyboard.press('s');
       await check('form');
       await page.keyboard.press('f');
       await check('faults');
-      await menuOf(page, '.stage-svg [data-subject^="m"]');
+      await menuOf(page, TOKEN);
       await dialog(page).getByRole('menuitem').nth(2).click();
       await expect(done(page)).not.toBeEmpty();
       const { violations } = await new AxeBuilder({ page }).include('.done-region').analyze();

@@ -1,5 +1,6 @@
 // Every message is drawn at every station of its path, in order. The test looks only at where tokens
 // are on the screen in each animation frame, not at what the page says about them.
+import { CONSUMER, PRODUCER, QUEUE, textsOf, token } from './diagram.mjs';
 import { fixFrameTime } from './frame-clock.mjs';
 import { arrived, expect, state, test, until } from './page.mjs';
 import { half, sampleLessons } from './sampling.mjs';
@@ -12,9 +13,9 @@ test.beforeEach(({ page }) => fixFrameTime(page, 40));
 
 const SENT = ['producer', 'routing'];
 const DELIVERED = ['queue', 'consumer'];
-/** The acknowledgement travels back to the queue. */
-const CONSUMED = [...SENT, ...DELIVERED, 'queue'];
-const DELAYED = [...SENT, 'delay', ...DELIVERED, 'queue'];
+/** An acknowledged message travels on to Processed. */
+const CONSUMED = [...SENT, ...DELIVERED, 'processed'];
+const DELAYED = [...SENT, 'delay', ...DELIVERED, 'processed'];
 const all = (labels, stations) => Object.fromEntries(labels.split(' ').map((label) => [label, stations]));
 
 /** The stations of each message, and the time at which the last of them has been reached. */
@@ -26,22 +27,35 @@ const LESSONS = {
   '07-3-what-level-3-means': [13_000, { A1: CONSUMED, ...all('A2 A4 A5', DELAYED), A3: DELAYED.slice(0, -1), A6: [...SENT, 'delay'] }],
 };
 
-/** Records in `window.visits` the regions of the stage in which each message's tokens are drawn. */
-function watchTokens() {
-  const REGIONS = {
-    dead: '.tray',
-    consumer: '.stage-canvas [data-subject^="c"]',
-    queue: '.stage-canvas .lane, .stage-canvas .folded',
-    delay: '.stage-canvas [data-subject^="l"]',
-    producer: '.stage-canvas [data-subject^="p"]',
-  };
+/** Closes every node that a step opens, because an open node hides the other stations. */
+function keepNodesClosed() {
+  const close = () => document.querySelector('.inside-close')?.click();
+  new MutationObserver(close).observe(document, { subtree: true, childList: true });
+}
+
+test.beforeEach(({ page }) => page.addInitScript(keepNodesClosed));
+
+const REGIONS = { consumer: CONSUMER, queue: QUEUE, delay: '.scene [data-subject^="l"]', producer: PRODUCER };
+
+/**
+ * Records in `window.visits` the regions of the diagram that each message travels through. Tokens at
+ * rest do not count, because a message has them in several regions at once.
+ */
+function watchTokens(selectors) {
   const boxes = (selector) => [...document.querySelectorAll(selector)].map((element) => element.getBoundingClientRect());
+  // The dead letters and the rows of Processed have no subject. A card's title follows it.
+  const otherRegions = () =>
+    [...document.querySelectorAll('.scene > g:not([data-subject]):has(> .card)')].map((card) => {
+      const name = card.nextElementSibling.textContent.startsWith('Dead letters') ? 'dead' : 'processed';
+      return [name, [card.getBoundingClientRect()]];
+    });
+
   const visits = (window.visits = {});
   const sample = () => {
-    const tokens = [...document.querySelectorAll('.stage-canvas .traveller, .stage-canvas .tok')];
-    const regions = Object.entries(REGIONS).map(([name, selector]) => [name, boxes(selector)]);
-    const right = Math.max(...boxes(REGIONS.producer).map((box) => box.right));
-    const lanes = boxes(REGIONS.queue);
+    const tokens = [...document.querySelectorAll('.stage-canvas .traveller')];
+    const regions = [...Object.entries(selectors).map(([name, selector]) => [name, boxes(selector)]), ...otherRegions()];
+    const right = Math.max(...boxes(selectors.producer).map((box) => box.right));
+    const lanes = boxes(selectors.queue);
     for (const token of tokens) {
       const box = token.querySelector('text').getBoundingClientRect();
       const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
@@ -87,7 +101,7 @@ async function expectJourneys(page, id, control) {
   // The first events of a run are at time 0, which a link to that time has already passed.
   await page.getByRole('button', { name: 'Go to the start' }).click();
   await page.getByLabel('Stop at').selectOption({ label: control === 'Play' ? 'next lesson step' : 'end of run' });
-  await page.evaluate(watchTokens);
+  await page.evaluate(watchTokens, REGIONS);
   for (let now = await state(page); now.time < endMs; now = await state(page)) {
     await CONTROLS[control](page);
     // The hash is empty while a step is still being computed.
@@ -114,22 +128,23 @@ for (const [position, control] of Object.keys(CONTROLS).entries()) {
 test('the stage shows a state only when its token has arrived', async ({ page }) => {
   await page.goto('./#s=01-1-orders-on-four-queues&b=1');
   await until(page, (now) => now.time === 1000 && Boolean(now.hash));
-  await page.evaluate(() => {
+  await page.evaluate((queue) => {
     window.early = [];
     window.frames_seen = 0;
     const sample = () => {
       const token = document.querySelector('.traveller')?.getBoundingClientRect();
-      const lane = document.querySelector('.stage-canvas .lane');
-      const consumer = document.querySelector('.stage-canvas [data-subject^="c"]');
+      const lane = document.querySelector(queue);
+      const isStored = document.querySelector('.stage-canvas').textContent.includes('lag 1');
       if (token) window.frames_seen += 1;
-      if (token && token.right < lane.getBoundingClientRect().left && lane.textContent.includes('lag 1')) window.early.push('stored');
-      if (token && document.querySelector('.is-timed').textContent.includes('running')) window.early.push(`handled by ${consumer.dataset.subject}`);
+      if (token && token.right < lane.getBoundingClientRect().left && isStored) window.early.push('stored');
+      if (token && document.querySelector('.scene [data-of^="c"] .is-in-flight')) window.early.push('handled');
       requestAnimationFrame(sample);
     };
     sample();
-  });
+  }, QUEUE);
   await CONTROLS.Next(page);
-  await expect(page.locator('.is-timed').first()).toContainText('running');
+  await expect(token(page, 'A1', 'c').locator('.is-in-flight')).toBeVisible();
+  await expect(textsOf(page, 'q').filter({ hasText: 'lag 1' })).toHaveCount(1);
   expect(await page.evaluate(() => window.frames_seen)).toBeGreaterThan(20);
   expect(await page.evaluate(() => window.early)).toEqual([]);
 });
@@ -158,7 +173,7 @@ test.describe('with reduced motion', () => {
   test('a token is highlighted at the same stations in turn and never between them', async ({ page }) => {
     await page.goto('./#s=01-1-orders-on-four-queues&b=1');
     await until(page, (now) => now.time === 1000 && Boolean(now.hash));
-    await page.evaluate(watchTokens);
+    await page.evaluate(watchTokens, REGIONS);
     await page.evaluate(() => {
       window.positions = new Set();
       const sample = () => {
@@ -169,7 +184,7 @@ test.describe('with reduced motion', () => {
       sample();
     });
     await CONTROLS.Next(page);
-    await expect(page.locator('.is-timed').first()).toContainText('running');
+    await expect(token(page, 'A1', 'c').locator('.is-in-flight')).toBeVisible();
     expect(await page.evaluate(() => window.visits.A1)).toEqual([...SENT, ...DELIVERED]);
     expect(await page.evaluate(() => window.positions.size)).toBe(4);
   });

@@ -1,5 +1,6 @@
 // Lessons, as people go through them: beats, questions, goals with their hints, progress.
 import { readFileSync } from 'node:fs';
+import { AT_EDGE, QUEUE, token, topicTabs } from './diagram.mjs';
 import { expect, frames, open, runUntil, state, test, until } from './page.mjs';
 import { lessonIds, sampleLessons } from './sampling.mjs';
 
@@ -72,18 +73,15 @@ test('a lesson is gone through: question, beats, prediction, hints, repaired ver
   await expect(page.locator('.hints li')).toHaveCount(0);
 });
 
-/** The token or slot of a message on the stage. */
-const thing = (page, name) => page.locator('.stage-region svg [data-subject]').filter({ hasText: new RegExp(`^${name}$`) }).first();
-
 test('a question for a thing on the stage is answered by a click on it', async ({ page }) => {
   await page.goto('./#s=01-3-offsets-and-lag&t=12000');
   await until(page, (now) => now.scenario === '01-3-offsets-and-lag' && now.time === 12_000);
   await expect(page.locator('.question [role=status]')).toContainText('click it in the diagram');
   // Another kind of thing is only selected.
-  await page.locator('.stage-region svg .lane[data-subject]').first().click({ position: { x: 12, y: 12 } });
+  await page.locator(QUEUE).first().click(AT_EDGE);
   await page.getByRole('tab', { name: 'Lesson' }).click();
   await expect(page.locator('.option[aria-pressed=true]')).toHaveCount(0);
-  await thing(page, 'A6').click();
+  await token(page, 'A6').click();
   await expect(page.getByTestId('explained')).toBeInViewport();
   await expect(page.locator('.option[aria-pressed=true]')).toContainText('A6');
 });
@@ -93,7 +91,7 @@ test('a click is no answer to a question that asks for anything else', async ({ 
   await until(page, (now) => now.scenario === '05-1-poison-message' && now.time === 5_000);
   // One of its answers is `nothing at all`, so nobody is asked to point at a message.
   await expect(page.locator('.question [role=status]')).toHaveText('');
-  await thing(page, 'B2').click();
+  await token(page, 'B2').click();
   await expect(page.getByTestId('why')).toContainText('A2');
   await page.getByRole('tab', { name: 'Lesson' }).click();
   await expect(page.locator('.option[aria-pressed=true]')).toHaveCount(0);
@@ -248,7 +246,7 @@ for (const tab of ['Why', 'Inspect', 'Log']) {
   test(`${tab} shows nothing of what is selected before it is there, and shows it again behind that`, { tag: '@slow' }, async ({ page }) => {
     await page.goto('./#s=05-1-poison-message&t=6000');
     await until(page, (now) => now.scenario === '05-1-poison-message' && now.time === 6_000 && !now.playing);
-    await thing(page, 'B2').click();
+    await token(page, 'B2').click();
     await page.getByRole('tab', { name: tab }).click();
     // In a list of tabs Home means the first tab.
     await page.evaluate(() => document.activeElement.blur());
@@ -265,7 +263,7 @@ for (const tab of ['Why', 'Inspect', 'Log']) {
 test('Inspect counts the lag from the offset that the broker knows', async ({ page }) => {
   await page.goto('./#s=01-3-offsets-and-lag&t=4600');
   await until(page, (now) => now.scenario === '01-3-offsets-and-lag' && now.time === 4_600);
-  await page.locator('.stage-region svg .lane[data-subject]').first().click({ position: { x: 12, y: 12 } });
+  await page.locator(QUEUE).first().click(AT_EDGE);
   await page.getByRole('tab', { name: 'Inspect' }).click();
   const value = (name) => page.locator('.panel-body dt, .panel-body th').filter({ hasText: new RegExp(`^${name}$`) }).locator('xpath=following-sibling::*[1]');
   const shown = {};
@@ -321,7 +319,7 @@ test('the focus stays where something can be done with it', { tag: '@slow' }, as
   await until(page, (now) => now.playing && now.time < 5_000);
   await page.goto('./#s=05-1-poison-message&t=6000');
   await until(page, (now) => now.time === 6_000 && !now.playing);
-  await thing(page, 'B2').click();
+  await token(page, 'B2').click();
   await page.getByTestId('try').press('Enter');
   await expect(page.getByTestId('moves')).toBeVisible();
   expect(await focused(page)).toMatch(/^SECTION Ways to unblock/);
@@ -482,21 +480,20 @@ test('what a lesson answers is told in short behind its last beat, not before it
 test('a message says in Inspect how far it is with each consumer group', async ({ page }) => {
   await page.goto('./#s=01-2-life-of-a-message&t=9000');
   await until(page, (now) => now.time === 9_000 && Boolean(now.hash));
-  await thing(page, 'A2').click();
+  await token(page, 'A2').click();
   await page.keyboard.press('3');
   await expect(page.locator('.panel-body')).toContainText('billingA2 is in the dead-letter queue');
   await expect(page.locator('.panel-body')).toContainText('auditA2 is acknowledged');
 });
 
-test('a folded topic shows its queues when it is chosen, by the pointer and in the list', async ({ page }) => {
+test('another topic shows its queues when it is chosen, by the pointer and in the list', async ({ page }) => {
   await page.goto('./#s=01-4-topic-types&t=9000');
   await until(page, (now) => now.time === 9_000 && Boolean(now.hash));
-  const notice = page.locator('.stage-region svg .folded').filter({ hasText: 'notices' });
+  const notice = topicTabs(page).getByRole('button', { name: 'notices' });
   await notice.click();
-  await expect(notice).toHaveCount(0);
-  await expect(thing(page, 'P2')).toBeVisible();
+  await expect(notice).toHaveAttribute('aria-pressed', 'true');
+  await expect(token(page, 'P2', 'q')).toBeVisible();
   await page.locator('.twin').getByRole('button', { name: /^orders: FIFO/ }).press('Enter');
-  // Where there is room, its offset stands below it.
-  await expect(page.locator('.stage-region svg [data-subject]').filter({ hasText: /^A10?$/ })).toBeVisible();
-  await expect(notice).toHaveCount(1);
+  await expect(token(page, 'A1', 'q')).toBeVisible();
+  await expect(notice).toHaveAttribute('aria-pressed', 'false');
 });

@@ -1,4 +1,5 @@
 // Links, the good ones and those that a chat program has cut off.
+import { AT_EDGE, CONSUMER } from './diagram.mjs';
 import { expect, open, state, test, until } from './page.mjs';
 
 const TEXT = 'title Mine\ntopic t FIFO 1 queue\ngroup g reads t orderly\nproducer p\nconsumer c in g\nat 1s p sends A1\n';
@@ -217,7 +218,7 @@ test('a link of two runs has what was done by hand in each of them', { tag: '@sl
   await page.goto('./#s=05-1-poison-message&t=6050&c=concurrent');
   const second = page.locator('.pair-run[data-run="2"]');
   await expect(second).toBeVisible();
-  await second.locator('.stage-svg [data-subject^="c"]').first().click({ button: 'right', force: true });
+  await second.locator(CONSUMER).first().click({ ...AT_EDGE, button: 'right', force: true });
   await page.getByRole('menuitem', { name: 'Kill c1 (kill -9)', exact: true }).click();
   await expect(page.getByTestId('done')).toContainText('c1 crashes');
   await page.getByRole('button', { name: 'Share', exact: true }).click();

@@ -15,8 +15,7 @@ function watchFrames() {
       caption: text('.caption-heading, .narration-text'),
       clock: text('.clock'),
       isMoving: document.querySelector('.traveller') !== null,
-      // The workbench removes a terminated consumer, and the focus view crosses it out.
-      isAlive: document.querySelector('.stage-canvas [data-subject="c0"]') !== null && !text('.stage-canvas').includes('killed'),
+      isAlive: !text('.stage-canvas').includes('killed'),
     });
   };
   const channel = new MessageChannel();

@@ -1,6 +1,7 @@
 // Charts, order strips and the routing microscope: each by mouse and by keyboard, in both themes,
 // both languages, wide and narrow.
 import AxeBuilder from '@axe-core/playwright';
+import { token } from './diagram.mjs';
 import { expect, open, openLesson, state, test, until } from './page.mjs';
 import { displayVariants } from './sampling.mjs';
 
@@ -267,7 +268,7 @@ test('the diagram stays in place when a click on a message leaves the Scenario t
   await openLesson(page, '05-1-poison-message', 8_000);
   await page.getByRole('tab', { name: 'Scenario' }).click();
   await expect(page.locator('html')).toHaveAttribute('data-panel', 'scenario');
-  await page.locator('.stage-svg [data-subject^="m"]').filter({ hasText: 'A3' }).first().click();
+  await token(page, 'A3').click();
   await expect(page.getByTestId('why')).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('data-panel', 'scenario');
   await page.getByRole('tab', { name: 'Log' }).click();

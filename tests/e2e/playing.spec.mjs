@@ -1,3 +1,4 @@
+import { QUEUE } from './diagram.mjs';
 import { expect, open, openText, pause, runUntil, state, stopAfter, test, until } from './page.mjs';
 
 test('a linked lesson plays without a click', async ({ page }) => {
@@ -126,9 +127,9 @@ test('a record that the window of its lane comes to is not sent once more', asyn
   await page.setViewportSize({ width: 1440, height: 900 });
   await openText(page, BUSY.replace(/at 3s .*\n/, ''), 6_000);
   await page.getByTestId('play').click();
-  const seen = await page.evaluate(async () => {
-    const edge = document.querySelector('.lane-frame').getBoundingClientRect().left;
-    const tokens = () => [...document.querySelectorAll('.tok')];
+  const seen = await page.evaluate(async (queue) => {
+    const edge = document.querySelector(queue).getBoundingClientRect().left;
+    const tokens = () => [...document.querySelectorAll('.tok[data-of]')];
     const [all, outside] = [new Set(tokens().map((token) => token.dataset.subject)), new Set()];
     for (const enough = all.size + 24; all.size < enough; ) {
       await new Promise(requestAnimationFrame);
@@ -138,7 +139,7 @@ test('a record that the window of its lane comes to is not sent once more', asyn
       }
     }
     return [...outside];
-  });
+  }, QUEUE);
   expect(seen).toEqual([]);
 });
 
@@ -201,7 +202,7 @@ test('a ring is written when it is a pixel shorter, a figure into its own text, 
         const count = { leases: 0, figures: 0, replaced: 0, hidden: 0, idle: 0 };
         const watcher = new MutationObserver((records) => {
           for (const { type, attributeName, oldValue, target, removedNodes } of records) {
-            if (attributeName === 'stroke-dasharray' && target.matches('.gate-ring')) count.leases += 1;
+            if (attributeName === 'stroke-dasharray' && target.matches('[data-subject^="k"] > .dial-left')) count.leases += 1;
             if (type === 'characterData' && target.parentNode?.matches('[data-timed]')) count.figures += 1;
             if (type === 'childList' && target.matches('[data-timed]') && removedNodes.length > 0) count.replaced += 1;
             if (attributeName === 'hidden') {
@@ -217,7 +218,7 @@ test('a ring is written when it is a pixel shorter, a figure into its own text, 
           if (count.leases === 0 || count.figures === 0) return;
           clearInterval(timer);
           watcher.disconnect();
-          resolve({ ...count, lasted: performance.now() - began, rings: document.querySelectorAll('.gate-ring').length });
+          resolve({ ...count, lasted: performance.now() - began, rings: document.querySelectorAll('[data-subject^="k"] > .dial-left').length });
         }, 3_000);
       }),
   );
@@ -267,7 +268,7 @@ test('the first frame of the page has the stage, and the next one everything els
     window.__first = null;
     const look = () => {
       const has = (selector) => document.querySelector(selector) !== null;
-      if (has('.stage-svg')) window.__first ??= { timeline: has('.tl-body'), panel: has('.panel-region > *') };
+      if (has('.diagram .scene')) window.__first ??= { timeline: has('.tl-body'), panel: has('.panel-region > *') };
       else requestAnimationFrame(look);
     };
     requestAnimationFrame(look);

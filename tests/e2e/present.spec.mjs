@@ -1,8 +1,8 @@
 // The view for a room: only the stage, what is told, and the playback, larger; by one key, never remembered.
+import { PRODUCER, textsOf } from './diagram.mjs';
 import { expect, openLesson, test, until } from './page.mjs';
 import { sample } from './sampling.mjs';
 
-const stage = (page) => page.locator('.stage-svg').first();
 const shell = (page) => page.locator('.shell.is-presenting');
 
 /** How high a text is drawn, in the window's own pixels. */
@@ -12,7 +12,7 @@ for (const [width, height_] of sample([[1280, 720], [1440, 900], [1920, 1080]], 
   test(`P shows it to a room and Esc leaves, at ${width} x ${height_}`, async ({ page }) => {
     await page.setViewportSize({ width, height: height_ });
     await openLesson(page, '05-1-poison-message', 4_900);
-    const name = stage(page).locator('.lane text').filter({ hasText: /^q0$/ }).first();
+    const name = textsOf(page, 'q').filter({ hasText: /^q0$/ }).first();
     const before = await height(name);
     await page.keyboard.press('p');
     await expect(shell(page)).toHaveCount(1);
@@ -127,7 +127,7 @@ test('a room sees the producers beside a question, and has the whole stage back 
   await openLesson(page, '05-1-poison-message', 4_900);
   for (const key of ['p', ']']) await page.keyboard.press(key);
   await page.locator('.option').first().click();
-  await expect(page.locator('.producer-frame')).toHaveCount(2);
+  await expect(page.locator(PRODUCER)).toHaveCount(2);
   await page.locator('.question-foot button').click();
   await expect(page.locator('.panel')).toBeHidden();
   await expect(page.locator('#stage')).toBeFocused();

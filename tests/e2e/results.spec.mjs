@@ -1,5 +1,6 @@
 // The Results view, its report, Apply fix and the summary of a comparison.
 import AxeBuilder from '@axe-core/playwright';
+import { chosenGroup } from './diagram.mjs';
 import { expect, openLesson, openText, state, test, until } from './page.mjs';
 import { displayVariants } from './sampling.mjs';
 import { download, MARKUP } from './teaching.mjs';
@@ -105,7 +106,7 @@ test('each consumer group has its own figures, and one with a problem is shown f
   await expect(figure(page, 'Processed').first()).toHaveText('3');
   // The diagram starts with search, but the example is in audit.
   await page.getByRole('button', { name: 'Show this moment' }).click();
-  await expect(page.locator('.stage select option:checked')).toContainText('audit');
+  await expect(chosenGroup(page)).toContainText('audit');
 });
 
 test('Setup opens beside the results, which follow its changes', async ({ page }) => {
@@ -180,7 +181,7 @@ test('a chosen comparison opens at its divergence, and a linked one at the time 
 test('a comparison opens on the consumer group in which the runs diverge', async ({ page }) => {
   await openText(page, TWO_GROUPS.replace('search reads orders orderly', 'search reads orders concurrent'), 0);
   await compareWith(page, 'concurrent');
-  await expect(page.locator('.stage select option:checked')).toHaveText([/audit/, /audit/]);
+  await expect(chosenGroup(page)).toHaveText([/audit/, /audit/]);
 });
 
 test('the sides of a comparison of releases are named by release, also after a reload', async ({ page }) => {

@@ -1,5 +1,6 @@
 // Links and browser storage of the released versions open the same screen, panel and selection.
 import { expectRun, recorded, restoreTab } from './compat/recordings.mjs';
+import { chosenGroup, WORKBENCH } from './diagram.mjs';
 import { expect, openLesson, test } from './page.mjs';
 
 test.use({ viewport: { width: 1440, height: 900 }, chosenScreen: null });
@@ -30,7 +31,7 @@ test('links open the same run, screen, tab, selection and consumer group', async
       await expectScreen(page, screen);
       if (tab) await expect(page.locator(PANELS[tab] ?? `.panel[data-tab=${tab}]`)).toBeVisible();
       if (selected) await expect(page.locator('#panel-body h2').first()).toContainText(selected);
-      if (group) await expect(page.locator('.group-select option:checked')).toHaveText(group);
+      if (group) await expect(chosenGroup(page)).toHaveText(group);
     });
   }
 });
@@ -44,7 +45,7 @@ test('the screens of the tab, of lessons and of slides are restored', async ({ p
   await expectScreen(page, 'workbench');
   await page.keyboard.press('p');
   await expect(page.locator('#app > [data-slide]')).toBeVisible();
-  await expect(page.locator('.lane-frame').first()).toBeVisible();
+  await expect(page.locator(WORKBENCH)).toBeVisible();
 });
 
 test('a tab that followed the course opens lessons in the focus view, although the workbench was chosen', async ({ page }) => {

@@ -1,12 +1,13 @@
 // What a lesson keeps: the instant, the answers, the hints, the open tab and what was selected are there
 // after a reload and by the browser's way back; a lesson that is begun again has none of them.
+import { token } from './diagram.mjs';
 import { expect, openLesson, state, test, until } from './page.mjs';
 
 const options = (page) => page.locator('.option');
 const chosen = (page) => page.locator('.option[aria-pressed=true]');
 
 /** Selects a message on the stage. */
-const select = (page, name) => page.locator('.stage-region svg [data-subject]').filter({ hasText: new RegExp(`^${name}$`) }).first().click();
+const select = (page, name) => token(page, name).click();
 
 /** Waits until the page has written the position to the address; a link may have had it already. */
 const told = async (page, ms) => {

@@ -1,3 +1,4 @@
+import { LOCK, marksOn, QUEUE, token, tokens } from './diagram.mjs';
 import { expect, open, openText, runUntil, state, test, until } from './page.mjs';
 
 test('a run stops at the first broken guarantee, and the timeline marks it', async ({ page }) => {
@@ -26,7 +27,7 @@ test('what would move a message is tried in a branch, told with what comes other
   await page.goto('./#s=05-1-poison-message&t=5000');
   await until(page, (now) => now.time === 5000 && Boolean(now.hash));
   await page.getByRole('tab', { name: 'Why' }).click();
-  await page.locator('.tok', { hasText: 'B2' }).first().click();
+  await token(page, 'B2').click();
   await expect(page.getByTestId('why')).toContainText('A2');
   const before = await state(page);
   await page.getByTestId('try').click();
@@ -70,6 +71,13 @@ test('the chips tell what is kept, broken and not promised; the list behind them
   await expect(page.getByTestId('broken')).toContainText('Processing of A1 started before A0 was fully processed.');
 });
 
+/** Expects a ring around every token of a message. */
+async function expectHighlighted(scope, label) {
+  const rings = await marksOn(scope, label, 'is-hovered');
+  await expect(rings.first().locator('.ring')).not.toHaveCSS('stroke', 'none');
+  await expect(rings).toHaveCount(await tokens(scope, label).count());
+}
+
 test('a violation is told as two chains of steps, each of which leads to its instant and lights up', async ({ page }) => {
   await behind(page);
   await page.locator('.verdict-chips > .broken').click();
@@ -81,7 +89,7 @@ test('a violation is told as two chains of steps, each of which leads to its ins
   await expect(page.getByTestId('problem')).toContainText('concurrent listener');
   const stored = story.locator('.step', { hasText: 'A1 was stored in q1' });
   await stored.hover();
-  await expect(page.locator('.tok.is-hovered', { hasText: 'A1' })).toHaveCount(1);
+  await expectHighlighted(page, 'A1');
   await stored.getByRole('button').click();
   await until(page, (now) => now.time === 1_006);
   // The story stays while people walk along its steps, and so does what would have kept the order.
@@ -91,7 +99,7 @@ test('a violation is told as two chains of steps, each of which leads to its ins
   await story.locator('.effect button').click();
   await until(page, (now) => now.time === STARTED);
   // Whoever selects something asks about that.
-  await page.locator('.tok', { hasText: 'A0' }).first().click();
+  await token(page, 'A0').click();
   await expect(story).toHaveCount(0);
 });
 
@@ -113,7 +121,7 @@ test('chips, list and steps work by keyboard', async ({ page }) => {
   await story.locator('.step', { hasText: 'A0 was stored in q1' }).getByRole('button').focus();
   await page.keyboard.press('Enter');
   await until(page, (now) => now.time === 1_002);
-  await expect(page.locator('.tok.is-hovered', { hasText: 'A0' })).toHaveCount(1);
+  await expectHighlighted(page, 'A0');
   await page.keyboard.press('Escape');
   await expect(story).toHaveCount(0);
 });
@@ -138,18 +146,18 @@ test('a cause lights up all that it is about: lane, thread, consumer, lock, leve
   await page.goto('./#s=05-1-poison-message&t=5000');
   await until(page, (now) => now.time === 5000 && Boolean(now.hash));
   await page.getByRole('tab', { name: 'Why' }).click();
-  await page.locator('.tok', { hasText: 'B2' }).first().click();
+  await token(page, 'B2').click();
   const style = (selector, name) =>
     page.locator(selector).first().evaluate((node, property) => getComputedStyle(node)[property], name);
   const parts = [
-    ['.lane[data-subject="q4.0.0"] > .lane-frame', 'strokeWidth', '2.5px'],
-    ['.row[data-of="q4.0.0"] > .row-frame', 'strokeWidth', '2px'],
-    ['.card[data-subject="c0"] .card-frame', 'strokeWidth', '2.5px'],
+    ['.scene [data-subject="q4.0.0"] > .card', 'strokeWidth', '2.5px'],
+    ['.scene [data-of="q4.0.0"] > .card', 'strokeWidth', '2px'],
+    ['.scene [data-subject="c0"] > .zone', 'strokeWidth', '2.5px'],
     ['.tl-row[data-subject="q4.0.0"] .tl-band', 'outlineStyle', 'solid'],
     ['.tl-name[data-subject="q4.0.0"] b', 'textDecorationLine', 'underline'],
   ];
   // The queue that is suspended.
-  const queue = await page.locator('.lane.is-blocked').first().getAttribute('data-subject');
+  const queue = await page.locator(`${QUEUE}:has(> .is-stalled)`).first().getAttribute('data-subject');
   const own = parts.map(([selector, ...rest]) => [selector.replaceAll('q4.0.0', queue), ...rest]);
   for (const [selector, name, lit] of own) expect(await style(selector, name), selector).not.toBe(lit);
   const cause = page.locator('.lately li', { hasText: 'is suspended until' });
@@ -165,8 +173,8 @@ test('a cause lights up all that it is about: lane, thread, consumer, lock, leve
 test('a lock that is clicked is explained, not its queue', async ({ page }) => {
   await page.goto('./#s=04-1-kill-minus-nine&t=30000');
   await until(page, (now) => now.time === 30_000 && Boolean(now.hash));
-  const gate = page.locator('.gate[data-subject^="k"]').first();
-  await gate.locator('.gate-ring').click({ force: true });
+  const gate = page.locator(LOCK).first();
+  await gate.click();
   await expect(page.locator('#tab-why')).toHaveAttribute('aria-selected', 'true');
   await expect(page.locator('.subject h2')).toContainText('Lock on');
   await expect(page.getByTestId('why')).toContainText('holds the lock');
@@ -185,8 +193,8 @@ test('a violation of the second run has its story, with the same means', async (
   // Its steps light up the second run alone, and lead to its own instants.
   const stored = story.locator('.step', { hasText: 'A1 was stored in q1' });
   await stored.hover();
-  await expect(second.locator('.tok.is-hovered', { hasText: 'A1' })).toHaveCount(1);
-  await expect(page.locator('.pair-run[data-run="1"] .tok.is-hovered')).toHaveCount(0);
+  await expectHighlighted(second, 'A1');
+  await expect(page.locator('.pair-run[data-run="1"] .marks .is-hovered')).toHaveCount(0);
   await stored.getByRole('button').click();
   await until(page, (now) => now.time === 1_006);
   await expect(story).toContainText('Processing of A1 started before A0 was fully processed.');

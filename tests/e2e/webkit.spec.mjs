@@ -7,6 +7,7 @@ import { expect, test as base } from '@playwright/test';
 import { By, Key, until } from 'selenium-webdriver';
 
 import { baseURL } from './browser.mjs';
+import { QUEUE } from './diagram.mjs';
 import { download, openDialog } from './teaching.mjs';
 import { setViewport, withWebKit } from './webkit.mjs';
 
@@ -118,21 +119,25 @@ test.describe('the zoomed workbench in WebKit', () => {
   });
 
   test('the menu key opens the menu at the selected item, as in Chromium', { tag: '@slow' }, async ({ webkit, page: chromium }) => {
-    // A stage with two queues has a zoom of its own inside that of the body.
+    // A large diagram has a scale of its own inside the zoom of the body.
     const link = `#x=${encodeURIComponent('topic t FIFO 2 queues\ngroup g reads t orderly\nconsumer c in g')}&t=1000&view=workbench`;
-    // A narrower panel gives the drawing room to zoom beside the Processed column.
+    // A narrower panel gives the drawing room to scale up.
     const narrowPanel = () => document.documentElement.style.setProperty('--panel-chosen', '250px');
+    const scale = () => {
+      const svg = document.querySelector('.stage-canvas > svg');
+      return svg.parentElement.clientWidth / svg.viewBox.baseVal.width;
+    };
     await webkit.executeScript(narrowPanel);
     await webkit.executeScript((hash) => (location.hash = hash), link);
-    await expect.poll(() => webkit.executeScript(() => Number(document.querySelector('.stage-canvas')?.style.zoom))).toBeGreaterThan(1);
+    await expect.poll(() => webkit.executeScript(scale)).toBeGreaterThan(1);
     await chromium.setViewportSize({ width: 1920, height: 1080 });
     await chromium.goto(`./${link}`);
     await expect(chromium.locator('body')).toHaveAttribute('data-hash', /./);
     await chromium.evaluate(narrowPanel);
-    await expect.poll(() => chromium.locator('.stage-canvas').evaluate((canvas) => Number(canvas.style.zoom))).toBeGreaterThan(1);
-    const lane = await chromium.locator('.stage-svg .lane').first().boundingBox();
-    await (await find(webkit, '.stage-scroll')).sendKeys(Key.ARROW_DOWN);
-    await find(webkit, '.stage-svg .lane.is-selected');
+    await expect.poll(() => chromium.evaluate(scale)).toBeGreaterThan(1);
+    const lane = await chromium.locator(QUEUE).first().boundingBox();
+    await (await find(webkit, '.diagram-scroll')).sendKeys(Key.ARROW_DOWN);
+    await find(webkit, `${QUEUE}.is-selected`);
     await webkit.actions().keyDown(Key.SHIFT).sendKeys(Key.F10).keyUp(Key.SHIFT).perform();
     expect(await box(webkit, '[data-testid="hands"]')).toMatchObject({ left: about(lane.x + 8), top: about(lane.y + lane.height) });
   });
