@@ -355,9 +355,16 @@ test('two stages that do not fit are scrolled together', { tag: '@slow' }, async
   await page.goto('./#s=09-3-four-to-eight&t=6500&c=09-3-four-to-eight-repaired');
   await until(page, (now) => now.time === 6_500);
   await expect(run(page, 2).locator(QUEUE)).toHaveCount(4);
-  await page.locator('.diagram-scroll').first().evaluate((host) => { host.scrollTop = 120; });
+  await expect(page.getByTestId('to-divergence')).toBeVisible();
+  const end = await page.locator('.diagram-scroll').first().evaluate((host) => {
+    host.scrollTop = host.scrollHeight;
+    return host.scrollTop;
+  });
   await expect.poll(async () => (await tops())[1]).toBeGreaterThan(0);
-  expect((await tops())[0]).toBe(120);
+  await frames(page, 2);
+  const [longer, shorter] = await tops();
+  expect(longer).toBe(end);
+  expect(shorter).toBeLessThan(end);
 });
 
 test('a change that was tried is named without the marks of its code', { tag: '@slow' }, async ({ page }) => {

@@ -37,3 +37,10 @@ export async function marksOn(scope, label, kind) {
 export const topicTabs = (scope) => scope.locator('.diagram-tabs[aria-label="Topics"]');
 export const groupTabs = (scope) => scope.locator('.diagram-tabs[aria-label="Consumer groups"]');
 export const chosenGroup = (scope) => groupTabs(scope).getByRole('button', { pressed: true });
+
+/** A scenario whose diagram is several screens high. Its locks are granted at 1 s. */
+export const MANY_QUEUES = `topic orders FIFO 64 queues
+group billing reads orders orderly
+producer p1 selects by hash
+consumer c1 in billing
+at 1s p1 sends 60 messages over 30 groups, 400 a second`;

@@ -1,5 +1,5 @@
 // The diagram as a standalone SVG or PNG file.
-import { scene } from './diagram.mjs';
+import { MANY_QUEUES, scene } from './diagram.mjs';
 import { expect, openLesson, openText, test, until } from './page.mjs';
 import { download, MARKUP, openDialog, OWN_LESSON } from './teaching.mjs';
 
@@ -54,14 +54,16 @@ test('the commit log and both runs of a comparison are exported', { tag: '@slow'
 });
 
 test('an export of 64 queues has the rows that are scrolled far out of view', async ({ page }) => {
-  await openText(page, 'topic orders FIFO 64 queues\ngroup billing reads orders orderly\nconsumer c1 in billing', 2_000);
+  await page.setViewportSize({ width: 1800, height: 720 });
+  await openText(page, MANY_QUEUES, 2_000);
   await expect(scene(page).getByText('q0', { exact: true })).toBeVisible();
   await expect(scene(page).getByText('q63', { exact: true })).toHaveCount(0);
   const canvas = await page.locator('.stage-canvas').boundingBox();
 
   const svg = await exported(page);
   const queues = Array.from({ length: 64 }, (_, id) => `q${id}`);
-  expect(svg.texts).toEqual(expect.arrayContaining(queues));
+  // Each queue is named in the lag map and in its row.
+  expect(svg.texts.filter((text) => queues.includes(text))).toEqual([...queues, ...queues]);
   expect(svg.texts.filter((text) => /^59\ss/.test(text)), 'the lease of each lock').toHaveLength(64);
   expect(svg.size[1]).toBeGreaterThanOrEqual(canvas.height);
 });

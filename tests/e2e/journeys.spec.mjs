@@ -16,6 +16,8 @@ const DELIVERED = ['queue', 'consumer'];
 /** An acknowledged message travels on to Processed. */
 const CONSUMED = [...SENT, ...DELIVERED, 'processed'];
 const DELAYED = [...SENT, 'delay', ...DELIVERED, 'processed'];
+/** A message for a topic that is not shown travels to the topic's tab. */
+const TO_OTHER_TOPIC = [...SENT, 'tab'];
 const all = (labels, stations) => Object.fromEntries(labels.split(' ').map((label) => [label, stations]));
 
 /** The stations of each message, and the time at which the last of them has been reached. */
@@ -23,7 +25,7 @@ const LESSONS = {
   '01-1-orders-on-four-queues': [5600, all('A1 B1 C1 D1 A2 B2 C2 D2 A3 B3 C3 D3', CONSUMED)],
   '05-2-max-reconsume': [6000, { ...all('A1 A3 A4 X1 X2 X3 X4', CONSUMED), A2: [...SENT, ...DELIVERED, ...DELIVERED, ...DELIVERED, ...DELIVERED, 'dead'] }],
   '06-1-receive-handle-answer': [24_000, { ...all('A1 A2 A3 A4 A5', CONSUMED), A6: [...SENT, ...DELIVERED] }],
-  '07-1-unpaid-order-30m': [1_860_100, { ...all('A1 A2 B1', CONSUMED), ...all('T1 T2', [...SENT, 'delay', ...DELIVERED]) }],
+  '07-1-unpaid-order-30m': [1_860_100, { ...all('A1 B1', TO_OTHER_TOPIC), A2: CONSUMED, ...all('T1 T2', [...SENT, 'delay', ...DELIVERED]) }],
   '07-3-what-level-3-means': [13_000, { A1: CONSUMED, ...all('A2 A4 A5', DELAYED), A3: DELAYED.slice(0, -1), A6: [...SENT, 'delay'] }],
 };
 
@@ -35,7 +37,13 @@ function keepNodesClosed() {
 
 test.beforeEach(({ page }) => page.addInitScript(keepNodesClosed));
 
-const REGIONS = { consumer: CONSUMER, queue: QUEUE, delay: '.scene [data-subject^="l"]', producer: PRODUCER };
+const REGIONS = {
+  consumer: CONSUMER,
+  queue: QUEUE,
+  delay: '.scene [data-subject^="l"]',
+  producer: PRODUCER,
+  tab: '.diagram-tabs[aria-label="Topics"]',
+};
 
 /**
  * Records in `window.visits` the regions of the diagram that each message travels through. Tokens at
@@ -94,9 +102,8 @@ function slowDown() {
   performance.now = () => now() + (skipped += 6);
 }
 
-async function expectJourneys(page, id, control) {
+async function expectJourneys(page, id, control, [endMs, expected] = LESSONS[id]) {
   test.setTimeout(240_000);
-  const [endMs, expected] = LESSONS[id];
   await openAtStart(page, id);
   // The first events of a run are at time 0, which a link to that time has already passed.
   await page.getByRole('button', { name: 'Go to the start' }).click();
@@ -124,6 +131,21 @@ for (const [position, control] of Object.keys(CONTROLS).entries()) {
     await expectJourneys(page, '07-1-unpaid-order-30m', control);
   });
 }
+
+/** Returns to a topic whenever a step chooses another one. */
+function keepTopic(name) {
+  const choose = () => {
+    const others = [...document.querySelectorAll('.diagram-tabs [aria-pressed="false"]')];
+    others.find((tab) => tab.textContent === name)?.click();
+    requestAnimationFrame(choose);
+  };
+  choose();
+}
+
+test('the messages of another topic pass all their stations when its tab is chosen', { tag: '@slow' }, async ({ page }) => {
+  await page.addInitScript(keepTopic, 'orders');
+  await expectJourneys(page, '07-1-unpaid-order-30m', 'Play', [300_000, all('A1 B1', CONSUMED)]);
+});
 
 test('the stage shows a state only when its token has arrived', async ({ page }) => {
   await page.goto('./#s=01-1-orders-on-four-queues&b=1');

@@ -218,7 +218,9 @@ test('a link of two runs has what was done by hand in each of them', { tag: '@sl
   await page.goto('./#s=05-1-poison-message&t=6050&c=concurrent');
   const second = page.locator('.pair-run[data-run="2"]');
   await expect(second).toBeVisible();
-  await second.locator(CONSUMER).first().click({ ...AT_EDGE, button: 'right', force: true });
+  // The summary takes its height from the diagrams when it appears.
+  await expect(page.getByTestId('to-divergence')).toBeVisible();
+  await second.locator(CONSUMER).first().click({ ...AT_EDGE, button: 'right' });
   await page.getByRole('menuitem', { name: 'Kill c1 (kill -9)', exact: true }).click();
   await expect(page.getByTestId('done')).toContainText('c1 crashes');
   await page.getByRole('button', { name: 'Share', exact: true }).click();

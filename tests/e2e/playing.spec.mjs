@@ -1,4 +1,4 @@
-import { QUEUE } from './diagram.mjs';
+import { MANY_QUEUES, QUEUE, textsOf } from './diagram.mjs';
 import { expect, open, openText, pause, runUntil, state, stopAfter, test, until } from './page.mjs';
 
 test('a linked lesson plays without a click', async ({ page }) => {
@@ -229,6 +229,14 @@ test('a ring is written when it is a pixel shorter, a figure into its own text, 
   expect(seen.figures).toBeGreaterThan(0);
   expect(seen.replaced).toBe(0);
   expect(seen.idle).toBe(0);
+});
+
+test('a row that is scrolled into view during a pause shows its countdown', async ({ page }) => {
+  await page.setViewportSize({ width: 1800, height: 720 });
+  await openText(page, MANY_QUEUES, 2_000);
+  await expect(textsOf(page, 'k4.0.0')).toContainText(['59 s']);
+  await page.locator('.diagram-scroll').evaluate((scroller) => scroller.scrollTo(0, scroller.scrollHeight));
+  await expect(textsOf(page, 'k4.0.63')).toContainText(['59 s']);
 });
 
 test('a step brings its picture first, and what is read of it in the frame after that', async ({ page }) => {

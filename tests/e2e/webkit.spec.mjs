@@ -119,22 +119,13 @@ test.describe('the zoomed workbench in WebKit', () => {
   });
 
   test('the menu key opens the menu at the selected item, as in Chromium', { tag: '@slow' }, async ({ webkit, page: chromium }) => {
-    // A large diagram has a scale of its own inside the zoom of the body.
     const link = `#x=${encodeURIComponent('topic t FIFO 2 queues\ngroup g reads t orderly\nconsumer c in g')}&t=1000&view=workbench`;
-    // A narrower panel gives the drawing room to scale up.
-    const narrowPanel = () => document.documentElement.style.setProperty('--panel-chosen', '250px');
-    const scale = () => {
-      const svg = document.querySelector('.stage-canvas > svg');
-      return svg.parentElement.clientWidth / svg.viewBox.baseVal.width;
-    };
-    await webkit.executeScript(narrowPanel);
     await webkit.executeScript((hash) => (location.hash = hash), link);
-    await expect.poll(() => webkit.executeScript(scale)).toBeGreaterThan(1);
+    await expect.poll(() => webkit.findElements(By.css(QUEUE))).toHaveLength(2);
     await chromium.setViewportSize({ width: 1920, height: 1080 });
     await chromium.goto(`./${link}`);
     await expect(chromium.locator('body')).toHaveAttribute('data-hash', /./);
-    await chromium.evaluate(narrowPanel);
-    await expect.poll(() => chromium.evaluate(scale)).toBeGreaterThan(1);
+    await expect.poll(() => chromium.evaluate(() => document.body.currentCSSZoom)).toBeGreaterThan(1);
     const lane = await chromium.locator(QUEUE).first().boundingBox();
     await (await find(webkit, '.diagram-scroll')).sendKeys(Key.ARROW_DOWN);
     await find(webkit, `${QUEUE}.is-selected`);
