@@ -1,8 +1,9 @@
 // The diagram of systems that are too large for tiles.
 import AxeBuilder from '@axe-core/playwright';
 
-import { settled } from './focus-view.mjs';
-import { expect, test, until } from './page.mjs';
+import { QUEUE, WORKBENCH, scene, token } from './diagram.mjs';
+import { openAt, settled } from './focus-view.mjs';
+import { expect, openLesson, openText, state, test, until } from './page.mjs';
 import { WINDOWS, diagramFaults } from './sizes.mjs';
 
 test.use({ pacing: null, chosenScreen: null, viewport: WINDOWS.desktop.viewport });
@@ -76,7 +77,8 @@ test('tabs choose the consumer group and the topic that the controls act on', as
 
 test('the keyboard opens the card of every node', async ({ page }) => {
   await open(page, CLUSTER);
-  const nodes = page.getByRole('list', { name: 'Nodes of the diagram' }).getByRole('button');
+  // The entries with an arrow are routes.
+  const nodes = page.getByRole('list', { name: 'Nodes of the diagram' }).getByRole('button').filter({ hasNotText: '→' });
   const names = ['p1', 'p2', 'proxy', 'broker', 'broker-b', 's1', 'c1', 'c2', 'c3'];
   await expect(nodes).toContainText(names);
 
@@ -136,4 +138,72 @@ test('a click selects its message although the diagram changes while the button 
   await expect(button(page, 'Restart c3')).toBeVisible();
   await page.mouse.up();
   await expect(page.locator('.details h2')).toContainText('B1');
+});
+
+/** Returns the queues, the messages with their states, and the selection that the diagram draws. */
+async function contents(page) {
+  const subjects = (items) => items.evaluateAll((all) => [...new Set(all.map((item) => item.dataset.subject))].sort());
+  const messages = await scene(page).locator('.tok').evaluateAll((all) => all.map((item) => {
+    const label = item.querySelector('.token-label').textContent;
+    return `${label} in ${item.dataset.of ?? 'no node'}: ${item.querySelector('.token').classList}`;
+  }));
+
+  return {
+    queues: await subjects(page.locator(QUEUE)),
+    messages: messages.sort(),
+    selection: await subjects(scene(page).locator('.is-selected')),
+    openNode: await scene(page).getByText(/^Inside /).allTextContents(),
+  };
+}
+
+// Every message of these fits the narrower diagram of the workbench.
+const SMALL_SHOP = shop(4).replace('A1..A4 B1..B4 C1..C4 D1 E1 F1', 'A1..A3 B1 C1');
+const ORIGINS = [
+  { name: 'a lesson', start: (page) => openAt(page, 'core-01-why-order-matters', 'b=4'), openNode: [] },
+  { name: 'a lesson with an open node', start: (page) => openLesson(page, '07-3-what-level-3-means', 3_100), openNode: ['Inside broker'] },
+  { name: 'the playground', start: (page) => open(page, SMALL_SHOP), openNode: [] },
+];
+
+for (const { name, start, openNode } of ORIGINS) {
+  test(`opening the workbench from ${name} keeps the picture, the instant and the selection`, async ({ page }) => {
+    await start(page);
+    await expect(scene(page).getByText(/^Inside /)).toHaveText(openNode);
+    await expect(page.locator(WORKBENCH)).toHaveCount(0);
+    await token(page, 'A2').click();
+    await expect(token(page, 'A2')).toContainClass('is-selected');
+
+    const instant = await state(page);
+    const before = await contents(page);
+    expect(before.queues.length).toBeGreaterThan(0);
+    expect(before.messages.length).toBeGreaterThan(2);
+
+    await button(page, 'Open workbench').click();
+    await expect(page.locator(WORKBENCH)).toBeVisible();
+    await expect.poll(() => contents(page)).toEqual(before);
+    expect(await state(page)).toEqual(instant);
+    await page.getByRole('tab', { name: 'Why' }).click();
+    await expect(page.locator('.why h2')).toContainText('A2');
+  });
+}
+
+test('a link that is shared from the workbench opens the node there, also after a reload', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await openText(page, SMALL_SHOP, NOW_MS);
+  await page.locator(`${WORKBENCH} .node-list`).getByRole('button', { name: /^Consumer c1/ }).press('Enter');
+  await button(page, 'Look inside').click();
+  await expect(page.locator(WORKBENCH)).toContainText('Inside c1');
+  const { time, hash } = await state(page);
+
+  const copied = () => page.evaluate(() => navigator.clipboard.readText());
+  await button(page, 'Share').click();
+  await expect.poll(copied).toContain('&inside=c1');
+
+  const link = await copied();
+  await page.goto('about:blank');
+  await page.goto(link);
+  await expect(page.locator(WORKBENCH)).toContainText('Inside c1');
+
+  await page.reload();
+  await expect(page.locator(WORKBENCH)).toContainText('Inside c1');
+  await expect.poll(() => state(page)).toMatchObject({ time, hash });
 });
