@@ -17,7 +17,7 @@ function measure(selectors) {
   const labels = dialog ? dialog.querySelectorAll('h2, h3') : document.querySelectorAll('.stage-canvas .token-label');
   return {
     regions: selectors.map((selector) => ({ selector, ...box(document.querySelector(selector)) })),
-    labels: [...labels].filter((label) => isInside(box(label), box(dialog ?? label.closest('.stage-scroll')))).map((label) => ({ text: label.textContent, ...box(label) })),
+    labels: [...labels].filter((label) => isInside(box(label), box(dialog ?? label.closest('.diagram-scroll')))).map((label) => ({ text: label.textContent, ...box(label) })),
     overflow: document.documentElement.scrollWidth - innerWidth,
     language: document.documentElement.lang,
     fonts: [...document.fonts].filter((font) => font.status === 'loaded').map((font) => font.family.replaceAll('"', '')),

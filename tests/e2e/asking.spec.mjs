@@ -1,5 +1,6 @@
 // Open questions: every way through a lesson stops at them, nothing on the page answers them before
 // people do, and they are answered by the keys that stand in their discs.
+import { QUEUE, chosenGroup, scene, textsOf, token, topicTabs } from './diagram.mjs';
 import { expect, openLesson, openText, test, until } from './page.mjs';
 import { sample } from './sampling.mjs';
 
@@ -62,14 +63,18 @@ for (const [width, height] of sample([[1440, 900], [1000, 800], [700, 800], [390
   test(`nothing tells what comes next while a question is open, at ${width} x ${height}`, { tag: '@slow' }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openLesson(page, '05-1-poison-message', 4_900);
-    const shown = page.locator('.stage-svg, .tl-timers, .tl-marks');
-    const told = async () => (await shown.allTextContents()).join(' ');
+    // The step before the question explains the retry inside c1.
+    await page.locator('.inside-close').click();
+    await expect(page.locator('.inside-close')).toHaveCount(0);
+    const shown = page.locator('.stage-canvas, .tl-timers, .tl-marks');
+    // The dead letters state the group's setting, which is no forecast.
+    const told = async () => (await shown.allTextContents()).join(' ').replace('no retry limit', '');
     expect(await told()).toContain('resumes');
     expect(await told()).not.toContain('retry');
     await openLesson(page, '05-1-poison-message', 5_000);
     await expect.poll(told).not.toContain('retry');
     // That something comes, and when, is on the stage all the same.
-    await expect(page.locator('.stage-svg.is-timed, .stage-svg').filter({ hasText: /in 0\.\d s/ }).first()).toBeAttached();
+    await expect(textsOf(page, 'c0')).toContainText([/0\.\d\ss/]);
     if (width >= 600) {
       const beats = page.locator('.tl-beat:not(.is-seen)');
       for (const name of ['aria-label', 'title']) {
@@ -85,13 +90,13 @@ for (const [width, height] of sample([[1440, 900], [1000, 800], [700, 800], [390
   });
 }
 
-test('the delay shelf keeps the name of what is due next while a question is open', async ({ page }) => {
+test('a delay level counts down without naming what is due next while a question is open', async ({ page }) => {
   await openLesson(page, '07-1-unpaid-order-30m', 1_789_000);
-  const due = page.locator('.stage-svg text').filter({ hasText: 'due in' });
-  await expect(due).toContainText('T1');
+  await expect(textsOf(page, 'l16')).toHaveText([/^Level 16/, /^14\ss/]);
+  const [head, second] = await Promise.all(['T1', 'T2'].map((label) => token(page, label, 'l16').boundingBox()));
+  expect(head.x).toBeLessThan(second.x);
   await openLesson(page, '07-1-unpaid-order-30m', 1_790_000);
-  await expect(due).not.toContainText('T1');
-  await expect(due).toContainText(/next due in \d/);
+  await expect(textsOf(page, 'l16')).toHaveText([/^Level 16[^T]*$/, /^13\ss( left)?$/]);
 });
 
 /** What stands in the discs, and the answers beside them. */
@@ -260,42 +265,40 @@ test('Change the text opens the editor in the text, at the line that the last hi
   await expect.poll(() => page.locator('.editor-scroll').evaluate((sheet) => sheet.scrollTop)).toBeGreaterThan(0);
 });
 
-/** The consumer group whose states the lanes show. */
-const group = (page) => page.locator('.group-choice .select-text');
-
 test('the stage shows the consumer group that the lesson is about', async ({ page }) => {
   await openLesson(page, '05-2-max-reconsume', 3_000);
-  await expect(group(page)).toContainText('billing');
+  await expect(chosenGroup(page)).toContainText('billing');
   await page.keyboard.press(']');
   await until(page, (now) => now.time === 5_500);
-  await expect(group(page)).toContainText('shipping');
+  await expect(chosenGroup(page)).toContainText('shipping');
   // What people choose stays until the next beat.
   await page.keyboard.press('g');
-  await expect(group(page)).toContainText('billing');
+  await expect(chosenGroup(page)).toContainText('billing');
   await page.keyboard.press('m');
-  await expect(group(page)).toContainText('billing');
+  await expect(chosenGroup(page)).toContainText('billing');
   await page.keyboard.press(']');
   await until(page, (now) => now.time === 6_000);
-  await expect(group(page)).toContainText('shipping');
+  await expect(chosenGroup(page)).toContainText('shipping');
 });
 
 test('the tray of dead letters says when another group has some', async ({ page }) => {
   await openLesson(page, '05-2-max-reconsume', 10_000);
-  await expect(group(page)).toContainText('shipping');
+  await expect(chosenGroup(page)).toContainText('shipping');
   await page.keyboard.press('g');
-  await expect(page.locator('.stage-svg').first()).toContainText('shipping has 1');
+  await expect(scene(page)).toContainText('shipping has 1');
 });
 
-test('a telephone shows other topics, delay levels and dead letters below the lanes', async ({ page }) => {
+test('a telephone shows other topics, delay levels and dead letters', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openLesson(page, '03-4-four-combinations', 3_050);
-  await expect(page.locator('.folded')).toContainText('loose');
+  await page.locator('.inside-close').click();
+  await expect(topicTabs(page)).toContainText('loose');
   await expect(page.locator('.twin')).toContainText('loose');
   await openLesson(page, '07-1-unpaid-order-30m', 10_000);
   await expect(page.locator('.level.is-used')).toHaveCount(1);
   await expect(page.locator('.twin')).toContainText('Delay levels');
   await openLesson(page, '05-2-max-reconsume', 10_000);
-  await expect(page.locator('.tray-frame')).toHaveCount(1);
+  await expect(scene(page).getByText(/^Dead letters/)).toHaveCount(1);
   await expect(page.locator('.twin')).toContainText('Dead letters: 1');
 });
 
@@ -304,32 +307,31 @@ test('where the lanes do not fit, the stage and the timeline show the queue that
   await page.goto('./#s=09-3-four-to-eight&b=4');
   await until(page, (now) => now.scenario === '09-3-four-to-eight' && !now.playing && now.time > 0);
   const row = page.locator('.tl-name').filter({ hasText: /^q6/ });
-  await expect(page.locator('.lane').filter({ hasText: /^q6/ }).first()).toBeInViewport();
+  await expect(page.locator(`${QUEUE}[data-subject="q4.0.6"]`)).toBeInViewport();
   await expect(row).toBeInViewport({ ratio: 1 });
 });
 
-/** Neighbours of a line of texts that run into each other. */
-const touching = (page, selector) =>
-  page.locator(selector).evaluateAll((all) => {
+/** Expects the delays of all 18 levels, none of which runs into its neighbour. */
+async function expectLevelsApart(stage) {
+  const delays = scene(stage).getByText(/^\d+[smh]$/);
+  await expect(delays).toHaveCount(18);
+  const touching = await delays.evaluateAll((all) => {
     const rects = all.map((each) => [each.textContent, each.getBoundingClientRect()]);
     return rects.slice(1).flatMap(([text, rect], i) => (rect.left < rects[i][1].right && rect.top === rects[i][1].top ? [`${rects[i][0]} ${text}`] : []));
   });
+  expect(touching).toEqual([]);
+}
 
 for (const [width, height] of sample([[1440, 900], [1200, 900], [390, 844]], ([width]) => width !== 1440)) {
   test(`delay levels do not run into each other, at ${width} x ${height}`, { tag: '@slow' }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openLesson(page, '07-1-unpaid-order-30m', 70_000);
-    await expect(page.locator('.level-text').first()).toBeAttached();
-    expect(await touching(page, '.level-text')).toEqual([]);
+    await expectLevelsApart(page);
     if (width < 600) return;
     await page.keyboard.press('c');
-    await page.locator('.compare-dialog .menu-item').first().click();
+    await page.locator('.compare-dialog .menu-item', { hasNotText: /previous/i }).first().click();
     await expect(page.locator('.shell.is-pair')).toHaveCount(1);
-    for (const stage of await page.locator('.stage').all()) {
-      const inside = stage.locator('.level-text');
-      const rects = await inside.evaluateAll((all) => all.map((each) => each.getBoundingClientRect()).map(({ left, right }) => [left, right]));
-      for (let i = 1; i < rects.length; i += 1) expect(rects[i][0]).toBeGreaterThanOrEqual(rects[i - 1][1]);
-    }
+    for (const side of [0, 1]) await expectLevelsApart(page.locator('.stage').nth(side));
   });
 }
 

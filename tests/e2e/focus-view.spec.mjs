@@ -33,9 +33,10 @@ test('the workbench opens at the same instant, and the choice is remembered', as
 test("the workbench has a lesson's names and parts, and the course page returns to the focus view", async ({ page }) => {
   await openAt(page, 'core-01-why-order-matters', 'b=4');
   await page.getByRole('button', { name: 'Open workbench' }).click();
-  const stage = page.locator('.stage-canvas');
+  const stage = page.locator('.stage-body .stage-canvas');
   await expect(stage).toContainText('Shop');
-  await expect(stage).not.toContainText(/Delay levels|Dead letters|mod 1/);
+  await expect(stage).not.toContainText(/Level \d|Dead letters|% 1/);
+  await expect(stage.locator('.level')).toHaveCount(0);
   await page.goto('./#course');
   await page.getByRole('link', { name: /One queue or many/ }).click();
   await expect(caption(page)).toContainText('Why not always use one?');

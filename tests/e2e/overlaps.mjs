@@ -7,72 +7,72 @@ export const overlaps = (page) =>
     const found = new Set();
     const rect = (element) => element.getBoundingClientRect();
     const shown = (element) => element.getClientRects().length > 0;
-    const called = (element) => `${element.getAttribute('class')} "${element.textContent}"`;
+    const called = (element) => `"${element.textContent}"`;
     const name = (element) => element.getAttribute('class');
     /** What of a text's line is written on: letters do not fill its height. */
     const ink = (text) => {
       const { left, right, top, bottom, height } = rect(text);
-      const empty = getComputedStyle(text).writingMode.startsWith('vertical') ? 0 : Math.min(3, height * 0.18);
+      const empty = height * 0.18;
       return { left, right, top: top + empty, bottom: bottom - empty };
     };
     const across = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left);
     const down = (a, b) => Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
     const meet = (a, b, room) => across(a, b) > room && down(a, b) > room;
+    const contains = (outer, inner) => across(outer, inner) >= inner.width - 1 && down(outer, inner) >= inner.height - 1;
+    const isPaintedAfter = (a, b) => Boolean(b.compareDocumentPosition(a) & Node.DOCUMENT_POSITION_FOLLOWING);
 
-    for (const canvas of document.querySelectorAll('.stage-canvas')) {
-      const all = (selector) => [...canvas.querySelectorAll(selector)].filter(shown);
+    const canvases = document.querySelectorAll('.stage-canvas');
+    if (canvases.length === 0) found.add('there is no diagram');
+
+    for (const canvas of canvases) {
+      const all = (selector) => [...canvas.querySelectorAll(selector)].filter(shown).map((element) => [element, rect(element)]);
       const whole = rect(canvas);
-      const texts = all('.stage-svg text')
-        .filter((text) => text.textContent.trim() && !text.matches('.token-label, .badge-text'))
-        .map((text) => [text, ink(text)]);
+      const texts = all('.scene text:not(.token text, .letter-text, .small-token + text)')
+        .filter(([text]) => text.textContent.trim())
+        .map(([text]) => [text, ink(text)]);
+      const frames = all('.scene :is(.zone, .card, .level)');
+      if (texts.length === 0 || frames.length === 0) found.add('the diagram is empty');
+
       texts.forEach(([text, box], i) => {
         for (const [other, its] of texts.slice(i + 1)) if (meet(box, its, 1)) found.add(`${called(text)} on ${called(other)}`);
         if (box.right > whole.right + 0.5 || box.left < whole.left - 0.5) found.add(`${called(text)} beyond the stage`);
       });
-      // The message that a queue waits for stands in the gate's ring.
-      const marks = all('.token-body, .badge-pill, .gate-track, .gate-free, .offset-mark, .rail-arrow, .exit, .refused-mark, .ring-track, .fold-mark, .bars');
-      for (const mark of marks) {
-        const its = rect(mark);
-        for (const [text, box] of texts) if (!text.matches('.gate-label') && meet(box, its, 1.5)) found.add(`${called(text)} on a ${name(mark)}`);
+      for (const [mark, its] of all('.token-body, .badge-pill, .letter, .dial, .marker, .arrow, .sliver, .glyph, .inside-open, .diagram-tabs')) {
+        for (const [text, box] of texts) if (meet(box, its, 1.5)) found.add(`${called(text)} on a ${name(mark)}`);
       }
-      const frames = all('.producer-frame, .card-frame, .row-frame, .tray-frame, .lane-frame, .box-frame');
-      for (const frame of frames) {
-        const its = rect(frame);
-        for (const [text, box] of texts) {
-          const [x, y] = [(box.left + box.right) / 2, (box.top + box.bottom) / 2];
-          const within = frame.parentNode.contains(text) && x > its.left && x < its.right && y > its.top && y < its.bottom;
+
+      // A callout has a background of its own, above frames and wires.
+      const plain = texts.filter(([text]) => !text.matches('.is-callout'));
+      for (const [frame, its] of frames) {
+        for (const [text, box] of plain) {
+          const y = (box.top + box.bottom) / 2;
+          const within = across(box, its) > 1 && y > its.top && y < its.bottom;
           if (within && (box.right > its.right - 1 || box.left < its.left + 1)) found.add(`${called(text)} beyond its ${name(frame)}`);
         }
       }
-      const apart = all('.producer-frame, .tray-frame, .card-frame, .lane-frame').map((frame) => [frame, rect(frame)]);
-      apart.forEach(([frame, box], i) => {
-        for (const [other, its] of apart.slice(i + 1)) {
-          // A consumer that has one of another's queues as well has a card within that one's.
-          const cards = frame.matches('.card-frame') && other.matches('.card-frame');
-          if (meet(box, its, 1) && !(cards && down(box, its) >= its.height)) found.add(`a ${name(frame)} on a ${name(other)}`);
+      // Frames nest only in a zone or an open node, and the outer one is painted first.
+      frames.forEach(([frame, box], i) => {
+        for (const [other, its] of frames.slice(i + 1)) {
+          const mayNest = frame.matches('.zone') || canvas.closest('[data-detail=inside]');
+          if (meet(box, its, 1) && !(mayNest && contains(box, its))) found.add(`a ${name(other)} on a ${name(frame)}`);
         }
       });
-      // But no card covers what another one has in hand.
-      for (const row of all('.card .row-frame')) {
-        for (const card of all('.card-frame')) {
-          const later = row.compareDocumentPosition(card) & Node.DOCUMENT_POSITION_FOLLOWING;
-          if (later && meet(rect(row), rect(card), 1.5)) found.add(`a card on a row of ${name(row.parentNode)}`);
-        }
-      }
-      // Words that a wire may have to pass have a ground of their own; the bar of the proxies lies over wires.
-      const passed = texts.filter(([text]) => !text.matches('.on-wires, .proxy-name'));
-      for (const path of all('.wire path, .put-back')) {
+
+      for (const [path] of all('.scene .wire')) {
         const matrix = path.getScreenCTM();
-        for (let at = 0; at <= path.getTotalLength(); at += 4) {
+        const covers = [...frames, ...all('.scene .number')].filter(([frame]) => isPaintedAfter(frame, path));
+        const length = path.getTotalLength();
+        for (let at = 0; at <= length; at += 4) {
           const { x, y } = path.getPointAtLength(at).matrixTransform(matrix);
-          for (const [text, box] of passed) {
-            if (x > box.left + 1.5 && x < box.right - 1.5 && y > box.top + 1.5 && y < box.bottom - 1.5) found.add(`a wire through ${called(text)}`);
-          }
+          const isHit = ([, box]) => x > box.left + 1.5 && x < box.right - 1.5 && y > box.top + 1.5 && y < box.bottom - 1.5;
+          if (covers.some(isHit)) continue;
+          for (const [text] of plain.filter(isHit)) found.add(`a wire through ${called(text)}`);
         }
       }
-      const rings = all('.is-broken > .ring').map((ring) => rect(ring));
-      rings.forEach((ring, i) => {
-        for (const other of rings.slice(i + 1)) if (meet(ring, other, 0)) found.add('a red ring on another');
+
+      const rings = all('.marks .is-broken > .ring');
+      rings.forEach(([, ring], i) => {
+        for (const [, other] of rings.slice(i + 1)) if (meet(ring, other, 0)) found.add('a red ring on another');
       });
     }
     return [...found];

@@ -45,7 +45,7 @@ for (const [position, locale] of ['en-US', 'zh-CN'].entries()) {
               await page.setViewportSize({ width, height });
               await frames(page);
               await expect.poll(() => overlaps(page), `${id}, beat ${beat}, ${width} wide`).toEqual([]);
-              const stage = await page.locator('.stage-scroll').evaluate((scroll) => scroll.clientHeight);
+              const stage = await page.locator('.diagram-scroll').evaluate((scroll) => scroll.clientHeight);
               // Where the panel is closed, a question that waits brings a button of its own.
               if (width !== 1024) (heights[width] ??= new Set()).add(stage);
             }

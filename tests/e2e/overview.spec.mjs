@@ -1,4 +1,5 @@
 // The overview of topics and consumer groups, thread pools, the legend, and small screens.
+import { PRODUCER, scene, textsOf } from './diagram.mjs';
 import { overlaps } from './overlaps.mjs';
 import { expect, openLesson, openText, test } from './page.mjs';
 import { sample } from './sampling.mjs';
@@ -18,7 +19,7 @@ for (const [width, height] of sample([[1440, 900], [1280, 720], [390, 844]], ([w
     await expect(cards.nth(1).locator('.overview-token.is-violated')).toHaveText('A1');
     await cards.nth(3).click();
     await expect(cards.nth(3)).toHaveAttribute('aria-pressed', 'true');
-    await expect(page.locator('.group-choice [role=status]')).toHaveText('status for free');
+    await expect(page.locator('.stage > [role=status]')).toHaveText('status for free');
   });
 }
 
@@ -30,10 +31,11 @@ test('global and partitioned order are compared side by side', async ({ page }) 
 
 test('acknowledged work runs in the thread pool until the consumer crashes', async ({ page }) => {
   await openLesson(page, '03-5-answers-early', 3_150);
-  await expect(page.locator('.pool-task.is-running .token-label')).toHaveText(['A1', 'A2']);
+  await expect(scene(page).locator('.tok[data-of=c0] .is-in-flight')).toHaveText(['A1', 'A2']);
+  await expect(textsOf(page, 'c0')).toContainText(['Thread pool', 's left', 'Thread pool', 's left']);
   expect(await overlaps(page)).toEqual([]);
   await openLesson(page, '03-5-answers-early', 5_000);
-  await expect(page.locator('.pool-task .row-word')).toHaveText(['aborted at 33%', 'aborted at 30%']);
+  await expect(textsOf(page, 'c0').filter({ hasText: 'aborted' })).toHaveText(['aborted at 33%', 'aborted at 30%']);
 });
 
 test('the legend lists the states of the whole run and no others', async ({ page }) => {
@@ -55,24 +57,33 @@ test('the header counts lost messages even if their retention was not guaranteed
 test('small screens show producers, routing, the refused consumer and the lease', async ({ page }) => {
   await page.setViewportSize({ width: 768, height: 1024 });
   await openLesson(page, '05-1-poison-message', 4_800);
-  await expect(page.locator('.producer')).toHaveText([/^p1/, /^p2/]);
-  await expect(page.locator('.producer').last()).toBeInViewport();
-  await expect(page.locator('.port').filter({ hasText: 'mod 4' })).toHaveCount(4);
+  await page.locator('.inside-close').click();
+  await expect(textsOf(page, 'p').filter({ hasText: /^p\d/ })).toHaveText(['p1', 'p2']);
+  await expect(page.locator(PRODUCER).last()).toBeInViewport();
+  await expect(page.locator('.node-list li').filter({ hasText: 'hash % 4' })).toHaveCount(4);
   await page.setViewportSize({ width: 390, height: 844 });
   await openLesson(page, '04-1-kill-minus-nine', 61_000);
-  await expect(page.locator('.phone-note')).toHaveText('c2 denied · lease 20 s');
+  await expect(textsOf(page, 'k4.0.1')).toContainText(['c1', '20 s']);
+  await expect(textsOf(page, 'c1')).toContainText(['c2', 'refused']);
 });
 
 test('the name of a terminated lock owner does not cover a lease on compact lanes', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
-  await openText(page, `topic orders FIFO 8 queues
+  const source = `topic orders FIFO 8 queues
 group billing reads orders orderly
 consumer c1 in billing
 consumer c2 in billing
 consumer c3 in billing
 at 25s c2 crashes
 run until 40s
-`, 26_000);
-  await expect(page.locator('.gate .gone').first()).toHaveText('c2');
+`;
+  await openText(page, source, 26_000);
+  await expect(textsOf(page, 'c1')).toContainText(['c2', 'killed']);
+  await expect(scene(page).locator('[data-of$="4.0.3"]')).toContainText(['c2']);
+  expect(await overlaps(page)).toEqual([]);
+
+  // Only queues that are used have a lease beside them.
+  await openText(page, `${source}producer p1 selects by hash\nat 3s p1 sends A1 B1 C1 D1 E1 F1 G1 H1\n`, 27_000);
+  await expect(textsOf(page, 'k4.0.3')).toHaveText(['c2', /^\d+\ss/]);
   expect(await overlaps(page)).toEqual([]);
 });

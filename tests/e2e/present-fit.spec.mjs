@@ -16,7 +16,8 @@ async function problems() {
     if (!isWhole(title) || title.scrollWidth > title.clientWidth) found.push('title');
     if (!isWhole(document.querySelector('.verdict-chips > .chip'), box('.verdict-chips'))) found.push('verdict');
     if (!isWhole(document.querySelector('.narration'), box('#stage'))) found.push('caption');
-    for (const area of document.querySelectorAll('.stage-scroll, .overview')) {
+    if (!document.querySelector('.diagram-scroll')) found.push('no diagram');
+    for (const area of document.querySelectorAll('.diagram-scroll, .overview')) {
       if (area.scrollHeight > area.clientHeight + 1 || area.scrollWidth > area.clientWidth + 1) found.push(area.className);
     }
     if (/question|answer|goals/.test(document.querySelector('.shell').dataset.slide)) {

@@ -1,6 +1,8 @@
-// The Processed column of the workbench: its content, its two forms, and its place on the stage.
+// The Processed column of the workbench: its content and its place on the stage.
 import AxeBuilder from '@axe-core/playwright';
 
+import { scene } from './diagram.mjs';
+import { overlaps } from './overlaps.mjs';
 import { expect, frames, openText, test, until } from './page.mjs';
 import { sample } from './sampling.mjs';
 
@@ -22,24 +24,29 @@ event A3: shipped
 zh 已发货
 `;
 
-const shown = (page) => page.locator('.processed:visible');
-const rows = (page) => shown(page).getByRole('img');
+const rows = (page) => page.locator('.processed-list').getByRole('listitem');
+/** No node holds a processed message. */
+const chips = (page) => scene(page).locator('.tok:not([data-of])');
+const early = (page) => scene(page).locator('g:has(> .outline.is-alert) + .tok:not([data-of])');
 
-for (const [form, width, height] of sample([['is-band', 1280, 720], ['is-band', 1440, 900], ['is-column', 1920, 1080]], ([, width]) => width !== 1440)) {
+const fromLeft = (tokens) =>
+  tokens.evaluateAll((all) => all.sort((a, b) => a.getBoundingClientRect().x - b.getBoundingClientRect().x).map((token) => token.textContent));
+
+for (const [width, height] of sample([[1280, 720], [1440, 900], [1920, 1080]], ([width]) => width !== 1440)) {
   test(`at ${width} px it lists the events in order of completion, as of the time shown`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openText(page, ORDER, 6_000);
-    await expect(shown(page)).toContainClass(form);
-    await expect(shown(page).locator('.processed-chip')).toHaveText(['A1 created', 'A3 shipped', 'A2 paid']);
-    await expect(shown(page).locator('.is-early')).toHaveText('A3 shipped');
-    await expect(shown(page).locator('.processed-status')).toHaveText('shipped before paid');
-    await expect(rows(page)).toHaveAccessibleName('Order <1002>: A1 created, A3 shipped (finished before A2), A2 paid; shipped before paid');
-    await expect(rows(page)).toBeInViewport({ ratio: 1 });
+    await expect.poll(() => fromLeft(chips(page))).toEqual(['A1created', 'A3shipped', 'A2paid']);
+    await expect(early(page)).toHaveText('A3shipped');
+    await expect(scene(page).getByText('shipped before paid')).toBeInViewport({ ratio: 1 });
+    await expect(rows(page)).toHaveText('Order <1002>: A1 created, A3 shipped (out of order), A2 paid; shipped before paid');
+    for (const chip of await chips(page).all()) await expect(chip).toBeInViewport({ ratio: 1 });
     expect((await new AxeBuilder({ page }).include('.stage-body').analyze()).violations).toEqual([]);
 
     await page.keyboard.press('Home');
-    await expect(shown(page)).toContainText('nothing yet');
     await expect(rows(page)).toHaveCount(0);
+    await expect(scene(page).getByText('Processed', { exact: true })).toBeVisible();
+    await expect(chips(page)).toHaveCount(0);
   });
 }
 
@@ -48,15 +55,16 @@ test.describe('in Chinese', () => {
 
   test('it uses the translated names and events', async ({ page }) => {
     await openText(page, ORDER, 4_000);
-    await expect(rows(page)).toHaveAccessibleName('订单 1002：A1 已创建、A3 已发货（先于 A2 处理完成）；已发货 先于 已支付；待处理 1 条');
+    await expect(rows(page)).toHaveText('订单 1002：A1 已创建、A3 已发货（乱序）；已发货 先于 已支付；待处理 1 条');
   });
 });
 
 test('another run replaces the rows', async ({ page }) => {
   await openText(page, ORDER, 6_000);
-  await expect(shown(page).locator('.is-early')).toHaveCount(1);
+  await expect(early(page)).toHaveCount(1);
   await openText(page, ORDER.replace('concurrent', 'orderly'), 7_000);
-  await expect(rows(page)).toHaveAccessibleName('Order <1002>: A1 created, A2 paid, A3 shipped');
+  await expect(rows(page)).toHaveText('Order <1002>: A1 created, A2 paid, A3 shipped; 3 in order');
+  await expect(early(page)).toHaveCount(0);
 });
 
 test('of many message groups, the one with a finding is shown and the rest are counted', async ({ page }) => {
@@ -64,23 +72,16 @@ test('of many message groups, the one with a finding is shown and the rest are c
   const source = `topic t FIFO 4 queues\ngroup g reads t orderly, max-reconsume-times 0\nproducer p1\nconsumer c1 in g\nat 1s Z1 fails always\nat 3s p1 sends ${labels}\n`;
   await page.setViewportSize({ width: 1920, height: 1080 });
   await openText(page, source, 9_000);
-  await expect(rows(page).last()).toHaveAccessibleName('Z: Z1 (dead-lettered); 1 dead letter');
-  await expect(shown(page).locator('.processed-note')).toHaveText(`+${26 - (await rows(page).count())} more`);
+  await expect(rows(page).last()).toHaveText('Z: Z1 (dead-lettered); 1 dead letter');
+  await expect(scene(page).getByText(/more message groups$/)).toHaveText(`${26 - (await rows(page).count())} more message groups`);
 });
 
-/** Describes what the rows cover, and what is cut off in them. */
-const faults = (page) =>
-  shown(page).evaluate((section) => {
-    const box = (element) => element.getBoundingClientRect();
-    const meet = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
-    const own = [...section.querySelectorAll('.processed-title, .processed-name, .processed-chip, .processed-status, .processed-note')];
-    const others = [...document.querySelectorAll('.stage-svg :is(text, rect), .cl-toggle, .cl-note, .cl-record, .cl-queue')];
-    const limit = box(section.closest('.stage-canvas, .stage-body'));
-    return own.flatMap((element) => [
-      ...others.filter((other) => meet(box(element), box(other))).map((other) => `${element.textContent} on ${other.getAttribute('class')}`),
-      ...(box(element).right > box(section).right + 1 || box(element).bottom > limit.bottom + 1 ? [`${element.textContent} is outside`] : []),
-      ...(element.matches('.processed-status') && element.scrollWidth > element.clientWidth + 1 ? [`${element.textContent} is cut`] : []),
-    ]);
+/** Lists the texts that reach below the picture, and the statuses that are shortened. */
+const cut = (page) =>
+  scene(page).locator('g:not([data-of], [data-subject], .token) > text').evaluateAll((texts) => {
+    const isBelow = (text) => text.getBoundingClientRect().bottom > text.ownerSVGElement.getBoundingClientRect().bottom + 1;
+    const isStatus = (text) => text.parentNode.previousElementSibling?.querySelector('.glyph');
+    return texts.filter((text) => isBelow(text) || isStatus(text) && text.textContent.endsWith('…')).map((text) => text.textContent);
   });
 
 for (const lesson of ['03-1-demo-concurrent', '03-9-broadcasting', '05-1-poison-message', '06-2-invisible-time', '07-1-unpaid-order-30m']) {
@@ -91,13 +92,10 @@ for (const lesson of ['03-1-demo-concurrent', '03-9-broadcasting', '05-1-poison-
       await page.setViewportSize({ width, height });
       await frames(page, 4);
       await expect(rows(page).first()).toBeAttached();
-      // The open commit log, or four queues, leave no free line in a low stage.
-      const isFull = lesson.startsWith('03-1') || lesson.startsWith('05-1') || (await page.locator('.commit-log').count());
-      if (height === 720 && isFull) continue;
-      await expect(shown(page), `${width} px`).not.toContainClass('is-unseen');
-      await expect.poll(() => faults(page), `${width} px`).toEqual([]);
-      if (width > 1440) continue;
-      const [drawing, stage] = await Promise.all(['.stage-scroll', '.stage'].map((part) => page.locator(part).boundingBox()));
+      await expect(scene(page).getByText(/^Processed/).first(), `${width} px`).toBeVisible();
+      await expect.poll(() => overlaps(page), `${width} px`).toEqual([]);
+      expect(await cut(page), `${width} px`).toEqual([]);
+      const [drawing, stage] = await Promise.all(['.diagram-scroll', '.stage'].map((part) => page.locator(part).boundingBox()));
       expect(drawing.width).toBe(stage.width);
     }
   });

@@ -1,5 +1,6 @@
 // Slaves in the focus view, the workbench and Setup.
 import { readFileSync } from 'node:fs';
+import { scene } from './diagram.mjs';
 import { openAt } from './focus-view.mjs';
 import { expect, openText, state, test, until } from './page.mjs';
 
@@ -22,7 +23,11 @@ test.describe('in the focus view', () => {
 
 test('the workbench names a slave, and Setup lets it act as master', async ({ page }) => {
   await openText(page, scenario, 45_000);
-  await expect(page.locator('.broker-name').first()).toContainText('slave of broker · serves pulls');
+  await expect(scene(page).locator('text')).toContainText([/^broker$/, 'Slave s1', 'serves pulls']);
+  // A slave is drawn directly below its master.
+  const master = await scene(page).locator('[data-machine=b0] > .zone').boundingBox();
+  const slave = await scene(page).getByText('Slave s1').boundingBox();
+  expect(Math.abs(slave.y - master.y - master.height)).toBeLessThan(slave.height);
   await page.locator('.header').getByRole('button', { name: 'Setup', exact: true }).click();
   const setup = page.getByTestId('setup');
   await setup.getByRole('group', { name: 'Broker and run settings' }).getByText('More', { exact: true }).click();

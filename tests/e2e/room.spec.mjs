@@ -1,5 +1,6 @@
 // Everything has its room, at every width: what does not fit is left out whole, never cut, and
 // nothing lies on anything else.
+import { overlaps } from './overlaps.mjs';
 import { expect, openLesson, test, until } from './page.mjs';
 import { sample } from './sampling.mjs';
 
@@ -108,24 +109,6 @@ test('marks are not cut by the ends of their line, and names of owners not cover
   }
 });
 
-/** Pairs of texts of a region that lie on each other, and texts that a wire runs through. */
-const overlaps = (page, region) =>
-  page.evaluate((region) => {
-    const texts = [...document.querySelectorAll(`${region} text:not(.token-label)`)]
-      .filter((text) => text.textContent.trim() && text.getClientRects().length > 0)
-      .map((text) => [text.textContent, text.getBoundingClientRect()]);
-    const meet = (a, b, room) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > room && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 5;
-    const found = [];
-    texts.forEach(([text, box], i) => {
-      for (const [other, its] of texts.slice(i + 1)) if (meet(box, its, 1)) found.push(`${text} | ${other}`);
-    });
-    for (const bar of document.querySelectorAll(`${region} .proxy-frame`)) {
-      const its = bar.getBoundingClientRect();
-      for (const [text, box] of texts) if (meet(box, its, 0) && !['proxy'].some((word) => text.startsWith(word))) found.push(`${text} | bar`);
-    }
-    return found;
-  }, region);
-
 for (const [width, height] of sample([[1440, 900], [1024, 768], [844, 600]], ([width]) => width === 844)) {
   test(`no two texts of the stage lie on each other, at ${width} x ${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
@@ -139,7 +122,7 @@ for (const [width, height] of sample([[1440, 900], [1024, 768], [844, 600]], ([w
       ['09-7-half-the-cluster', 12_000],
     ]) {
       await openLesson(page, lesson, ms);
-      expect(await overlaps(page, '.stage-region'), lesson).toEqual([]);
+      expect(await overlaps(page), lesson).toEqual([]);
     }
   });
 }

@@ -1,58 +1,30 @@
 // The second consumption stack on the stage: gRPC consumers, order blocks, invisible times, resets,
 // minimum offsets, several consumer groups and brokers.
 import AxeBuilder from '@axe-core/playwright';
+import { AT_EDGE, CONSUMER, LOCK, QUEUE, chosenGroup, groupTabs, scene, textsOf, token } from './diagram.mjs';
+import { overlaps } from './overlaps.mjs';
 import { expect, openText as openAt, state, test, until } from './page.mjs';
 import { sample } from './sampling.mjs';
 import { BROKERS, ORDERED, SIMPLE } from './second-stack.mjs';
 
-/** Texts of the stage that lie over each other, and texts and frames that leave their place. */
-const collisions = (page) =>
-  page.evaluate(() => {
-    const box = (element) => element.getBoundingClientRect();
-    const texts = [...document.querySelectorAll('.stage-svg text')]
-      .filter((text) => (!text.closest('.tok') || text.matches('.badge-text')) && text.textContent.trim())
-      .map((text) => ({ text: text.textContent, of: text.parentElement, box: box(text) }));
-    const found = [];
-    for (const [i, a] of texts.entries()) {
-      for (const b of texts.slice(i + 1)) {
-        const x = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
-        const y = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top);
-        // Boxes are as high as their line; letters fill less than that.
-        if (x > 1 && y > 5) found.push(`${a.text} | ${b.text}`);
-      }
-    }
-    const frames = [...document.querySelectorAll('.stage-svg .row-frame, .stage-svg .card-frame')];
-    for (const frame of frames) {
-      const outer = box(frame);
-      for (const text of frame.parentElement.querySelectorAll(':scope > text')) {
-        const inner = box(text);
-        const above = inner.bottom <= outer.top + 3;
-        if (!above && (inner.left < outer.left || inner.right > outer.right + 0.5)) found.push(`leaves its frame: ${text.textContent}`);
-      }
-    }
-    return found;
-  });
+const Q0 = 'q4.0.0';
+const Q0_BLOCK = 'k4.0.0';
+const [C1, C2] = ['c0', 'c1'];
 
-const stage = (page) => page.locator('.stage-canvas');
-const card = (page, name) => page.locator('.stage-svg .card', { has: page.locator(`.card-name:has-text("${name}")`) });
-
-test('a push consumer shows its attempt, its back-off and the invisible time, and the queue its block', async ({ page }) => {
+test('a push consumer shows its failures and its back-off, and the queue its block and the invisible time', async ({ page }) => {
   await openAt(page, ORDERED, 8_000);
-  const holder = page.locator('.stage-svg .is-grpc', { hasText: 'retry in' });
-  await expect(holder).toHaveCount(1);
-  await expect(holder).toContainText('attempt 2');
-  await expect(holder).toContainText(/invisible \d+\.\d s/);
-  await expect(holder.locator('.bar-left')).toHaveAttribute('stroke-dasharray', /^[89]\d\.\d 200$/);
-  await expect(page.locator('.stage-svg .is-grpc')).toHaveCount(2);
-  await expect(stage(page)).toContainText('long polling');
+  await expect(textsOf(page, 'c').filter({ hasText: 'retry in' })).toHaveCount(1);
+  await expect(textsOf(page, C2)).toContainText(['c2', 'retry in 1.6 s']);
+  await expect(token(page, 'A2', C2).locator('.is-retry .badge-text')).toHaveText('×1');
+  await expect(page.locator(`${CONSUMER} > .zone`)).toHaveCount(2);
+  await expect(textsOf(page, C1)).toContainText(['long polling', 'PushConsumer']);
   // The block stands in place of the lock: the message that is waited for, and for how long at most.
-  const gate = page.locator('.gate').first();
-  await expect(gate.locator('.gate-label')).toHaveText('A2');
-  await expect(gate.locator('.lease')).toHaveText(/^\d+\.\d s$/);
-  await expect(page.locator('.stage-svg .lock')).toHaveCount(0);
-  await expect(page.locator('.lane').first()).toHaveClass(/is-blocked/);
-  await expect(page.locator('.proxy-name').last()).toContainText('proxy');
-  await expect(page.locator('.tok.is-broken')).toHaveCount(0);
+  await expect(textsOf(page, Q0_BLOCK)).toHaveText([/^A2\b/, /^56\ss/]);
+  await expect(page.locator(LOCK).first().locator('.dial-left')).toHaveAttribute('stroke-dasharray', /^[89]\d\.\d 200$/);
+  await expect(scene(page).getByText(/^(Lock|Invisible( time)?)$/)).toHaveText([/^Invisible/]);
+  await expect(page.locator(`${QUEUE} > .card`).first()).toContainClass('is-stalled');
+  await expect(scene(page).getByText('proxy', { exact: true })).toBeVisible();
+  await expect(page.locator('.marks:not(:has(.is-broken))')).toHaveCount(1);
 });
 
 test('a message with a consumer, and one that is held back, say why they wait', async ({ page }) => {
@@ -66,43 +38,52 @@ test('a message with a consumer, and one that is held back, say why they wait', 
 
 test('the other group is there, its offset is a mark, and a choice colours the lanes by it', async ({ page }) => {
   await openAt(page, ORDERED, 5_600);
-  await expect(page.locator('.other-group')).toContainText('audit');
-  await expect(page.locator('.lane').first()).toContainText('a');
-  await expect(page.locator('.reset-line')).toHaveCount(0);
-  const choice = page.getByRole('combobox', { name: /Select the consumer group/ });
-  await choice.selectOption({ label: 'audit' });
-  await expect(page.locator('.other-group')).toContainText('billing');
-  await expect(page.locator('.stage-svg .lock').first()).toBeVisible();
+  const otherGroup = groupTabs(page).getByRole('button', { pressed: false });
+  const reset = scene(page).locator('.marker.is-alert');
+  await expect(otherGroup).toHaveText('audit');
+  await expect(scene(page).locator(`[data-of="${Q0}"] > .marker.is-other`)).toHaveCount(1);
+  await expect(textsOf(page, Q0)).toContainText([/^a$/]);
+  await expect(reset).toHaveCount(0);
+  await otherGroup.click();
+  await expect(otherGroup).toHaveText('billing');
+  await expect(scene(page).getByText('Lock', { exact: true })).toBeVisible();
+  await expect(page.locator(LOCK).first()).toBeVisible();
   // Its reset waits for the next pull of the queue.
-  await expect(page.locator('.reset-line')).toHaveCount(1);
-  await expect(page.locator('.gate .reset')).toHaveText('reset to 2');
+  await expect(reset).toHaveCount(1);
+  await expect(textsOf(page, Q0)).toContainText(['reset to 2']);
   await page.locator('.timeline-region').click({ position: { x: 4, y: 4 } });
   await page.keyboard.press('g');
-  await expect(choice.locator('option:checked')).toHaveText('billing');
-  await page.locator('.other-group > .heading').click();
-  await expect(choice.locator('option:checked')).toHaveText('audit');
+  await expect(chosenGroup(page)).toHaveText('billing');
+  await otherGroup.click();
+  await expect(chosenGroup(page)).toHaveText('audit');
 });
 
 test('a SimpleConsumer holds what it has not acknowledged; what a crashed one had is invisible in its slot', async ({ page }) => {
   await openAt(page, SIMPLE, 8_000);
-  await expect(card(page, 'c1')).toContainText('4 unacked');
-  await expect(card(page, 'c1').locator('.bar-left')).toHaveCount(2);
-  await expect(card(page, 'c2')).toHaveCount(0);
+  await expect(textsOf(page, C1)).toContainText(['c1', '4 unacked', 'Batch of 4', 'expires in 14 s']);
+  await expect(textsOf(page, C2)).toHaveText(['c2', 'killed']);
+  await expect(scene(page).locator('.tok[data-of^=c]')).toHaveAttribute('data-of', C1);
   const hidden = page.locator('.tok .is-invisible');
   expect(await hidden.count()).toBeGreaterThanOrEqual(4);
-  await expect(page.locator('.gate-label')).toHaveText(['A2', 'D1', 'C1']);
+  await expect(textsOf(page, 'k').filter({ hasText: /^[A-D]\d/ })).toHaveText([/^A2\b/, 'D1', 'C1']);
   // Later the handles are worth nothing any more: A2 is received again, as attempt 2.
   await openAt(page, SIMPLE, 25_000);
-  await expect(card(page, 'c1')).toContainText('attempt 2');
+  await expect(textsOf(page, C1)).toContainText(['Attempt 2']);
 });
 
 test('brokers stand apart, deleted records leave a gap, a half message is aside', async ({ page }) => {
   await openAt(page, BROKERS, 70_000);
-  await expect(page.locator('.broker-name')).toHaveText(['broker', 'b2down']);
-  expect(await page.locator('.lane .deleted').count()).toBeGreaterThan(1);
-  expect(await page.locator('.lane .minimum').count()).toBeGreaterThan(0);
-  await expect(stage(page)).toContainText('Half messages');
-  expect(await collisions(page)).toEqual([]);
+  await expect(scene(page).locator('[data-machine^=b] > .zone')).toHaveClass(['zone is-down', 'zone']);
+  await expect(scene(page).getByText(/^(broker|b2|down)$/)).toHaveText(['b2', 'down', 'broker']);
+  expect(await scene(page).locator('.deleted').count()).toBeGreaterThan(1);
+  // The gap ends at the minimum offset.
+  const gap = await scene(page).locator('[data-subject="q4.0.1"] > .deleted').boundingBox();
+  const oldest = await token(page, 'C3', 'q').boundingBox();
+  expect(gap.x + gap.width).toBeLessThanOrEqual(oldest.x);
+  await expect(token(page, 'C2', 'q')).toHaveCount(0);
+  await expect(scene(page)).toContainText('Half messages');
+  await expect(token(page, 'E1')).not.toHaveAttribute('data-of');
+  expect(await overlaps(page)).toEqual([]);
 });
 
 test('the list behind the stage says the same', async ({ page }) => {
@@ -115,7 +96,7 @@ test('the list behind the stage says the same', async ({ page }) => {
 
 test('Inspect shows the broker\'s record, the receipt handle and the receives, and marks what a step changed', async ({ page }) => {
   await openAt(page, ORDERED, 5_600);
-  await page.locator('.lane').first().locator('.lane-name').click();
+  await page.locator(QUEUE).first().click(AT_EDGE);
   await page.getByRole('tab', { name: 'Inspect' }).click();
   const fields = page.locator('.fields').first();
   for (const name of ['popTime', 'invisibleTime', 'offsetList', 'attemptId', 'commitOffsetBit', 'lockFreeTimestamp']) {
@@ -128,7 +109,7 @@ test('Inspect shows the broker\'s record, the receipt handle and the receives, a
     await until(page, (now) => now.event === before.event + 1);
   }
   expect(await fields.locator('.is-changed').count()).toBeGreaterThan(0);
-  await page.locator('.is-grpc .card-name').first().click();
+  await page.locator(CONSUMER).first().click(AT_EDGE);
   await page.getByRole('tab', { name: 'Inspect' }).click();
   await expect(page.locator('.fields').first()).toContainText('PUSH_CONSUMER');
 });
@@ -144,7 +125,7 @@ for (const [locale, sizes] of [
       test('no text lies over another or leaves its frame', async ({ page }) => {
         for (const [name, text, ms] of [['ordered', ORDERED, 3_500], ['ordered', ORDERED, 8_000], ['simple', SIMPLE, 3_500], ['simple', SIMPLE, 8_000]]) {
           await openAt(page, text, ms);
-          await expect.poll(() => collisions(page), { message: `${name} at ${ms}` }).toEqual([]);
+          await expect.poll(() => overlaps(page), { message: `${name} at ${ms}` }).toEqual([]);
         }
       });
     });

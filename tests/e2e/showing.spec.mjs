@@ -1,5 +1,6 @@
 // What a lesson speaks of can be seen: causes on the timeline, cuts and local locks, sends side by side,
 // offsets behind what was deleted; and can be looked up in the log and in Inspect.
+import { QUEUE, chosenGroup, groupTabs, scene, textsOf } from './diagram.mjs';
 import { overlaps } from './overlaps.mjs';
 import { expect, openLesson, openText, test, until } from './page.mjs';
 
@@ -24,14 +25,20 @@ test('a blocked span says its cause, and a fault has its word beside the beat of
 });
 
 test('a consumer that is cut off shows how long it trusts its lock, unless that is being asked', async ({ page }) => {
-  const note = page.locator('.card[data-subject=c0] .card-note');
-  await openLesson(page, '04-3-cut-off-45-s', 41_000);
-  await expect(note).toHaveText('partitioned');
-  await openLesson(page, '04-3-cut-off-45-s', 46_000);
-  await expect(note).toHaveText(/^local lock 5\.0\ss$/);
-  await expect(page.locator('.cut-mark')).toHaveCount(1);
-  await openLesson(page, '04-3-cut-off-45-s', 60_000);
-  await expect(note).toHaveText('local lock expired');
+  const notes = textsOf(page, 'c0');
+  const openClosed = async (ms) => {
+    await openLesson(page, '04-3-cut-off-45-s', ms);
+    await page.locator('.inside-close').click();
+    await expect(page.locator('.diagram')).not.toHaveAttribute('data-detail', 'inside');
+  };
+  await openClosed(41_000);
+  await expect(notes).toContainText(['partitioned']);
+  await expect(scene(page)).not.toContainText('local lock');
+  await openClosed(46_000);
+  await expect(notes).toContainText([/^local lock 5(\.0)?\ss$/]);
+  await expect(scene(page).locator('.wire.is-cut')).toHaveCount(1);
+  await openClosed(60_000);
+  await expect(notes).toContainText(['local lock expired']);
 });
 
 test('the list behind the stage is given to readers without having the focus', async ({ page }) => {
@@ -52,36 +59,50 @@ test('order strips do not call an order kept that was overtaken, or of which the
 
 test('sends that are under way at once can all be read', async ({ page }) => {
   await openLesson(page, '02-2-sends-in-flight', 3_019);
-  const sends = await boxes(page.locator('.tok .is-initialised'));
-  expect(sends).toHaveLength(3);
-  sends.slice(1).forEach((send, before) => expect(send.top).toBeGreaterThan(sends[before].bottom));
+  const expectApart = async () => {
+    const tokens = scene(page).locator('.tok .is-initialised');
+    await expect(tokens).toHaveText(['A1', 'A2', 'A3']);
+    const sends = await boxes(tokens);
+    const meet = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    expect(sends.filter((send) => sends.some((other) => other !== send && meet(send, other)))).toEqual([]);
+  };
+  await expect(page.locator('.inside-close')).toBeVisible();
+  await expectApart();
+  await page.locator('.inside-close').click();
+  await expect(page.locator('.inside-close')).toHaveCount(0);
+  await expectApart();
 });
 
-test('no pill stands for as many records as it takes the room of; behind a pill the write rail goes on', async ({ page }) => {
-  await openLesson(page, '04-1-kill-minus-nine', 30_000);
-  await expect(page.locator('.pill-count')).toHaveCount(0);
+test('a queue marks the records that do not fit, and its lag counts them', async ({ page }) => {
+  const hidden = scene(page).locator('[data-of="q4.0.1"] > .sliver');
+  await openLesson(page, '04-1-kill-minus-nine', 5_000);
+  await expect(scene(page).locator('.tok[data-of="q4.0.1"]')).toHaveCount(2);
+  await expect(hidden).toHaveCount(0);
   await openLesson(page, '04-1-kill-minus-nine', 40_000);
-  await expect(page.locator('.pill-count')).toHaveCount(1);
-  await expect(page.locator('.lane .rail-arrow')).toHaveCount(4);
+  await expect(hidden).toHaveCount(2);
+  await expect(textsOf(page, 'q4.0.1')).toContainText(['lag 16']);
 });
 
-test('a consumer offset far behind the minimum is marked at its own number', async ({ page }) => {
+test('a consumer offset far behind the minimum is given by its own number', async ({ page }) => {
   await openBeat(page, '08-5-old-messages-leave', 3);
-  await expect(page.locator('.deleted + .offset')).toHaveText(['3', '…']);
+  await page.locator('.inside-close').click();
+  await expect(textsOf(page, 'q')).toContainText([/offset 3 · lag 6/, 'deleted', /^6$/]);
+  // No marker suggests that it is at one of the records that remain.
+  await expect(scene(page).locator('.marker')).toHaveClass(['marker is-max']);
 });
 
 test('an order that another consumer group broke rings nothing', async ({ page }) => {
   await openBeat(page, '05-4-three-ways-out', 4);
-  const group = page.locator('.group-select select');
-  await group.selectOption({ label: 'accept' });
+  await groupTabs(page).getByRole('button', { name: 'accept' }).click();
+  await expect(chosenGroup(page)).toContainText('accept');
   await expect(page.locator('.tok').first()).toBeVisible();
-  await expect(page.locator('.tok.is-broken')).toHaveCount(0);
+  await expect(page.locator('.marks:not(:has(.is-broken))')).toHaveCount(1);
 });
 
 test('among many message groups the one with a name keeps its colour', async ({ page }) => {
   await openLesson(page, '09-1-hot-group', 9_000);
   await expect(page.locator('.tok .token', { hasText: 'big' }).first()).toHaveClass(/g0/);
-  await expect(page.locator('.lane .token', { hasNotText: 'big' }).first()).toHaveClass(/gn/);
+  await expect(page.locator('.tok[data-of^=q] .token', { hasNotText: 'big' }).first()).toHaveClass(/gn/);
 });
 
 test('the log is narrowed to a message group by its name or its key', async ({ page }) => {
@@ -114,22 +135,22 @@ at 1s p1 sends 3000 messages over 500 groups, 2000 a second
 run until 20s`;
 
 for (const width of [360, 900, 1440]) {
-  test(`at ${width} px 64 queues are strips with their numbers in line, and one opens within its column`, { tag: '@slow' }, async ({ page }) => {
+  test(`at ${width} px 64 queues have heat maps with their numbers in line, and a click shows the queue`, { tag: '@slow' }, async ({ page }) => {
     await page.setViewportSize({ width, height: 900 });
     await openText(page, MANY, 6_000);
-    await page.locator('.strip-ground').nth(2).click();
-    await expect(page.locator('.lane')).toHaveCount(1);
-    expect(await overlaps(page)).toEqual([]);
-    const strips = await boxes(page.locator('.strip > .strip-ground'));
-    expect(strips).toHaveLength(64);
-    const numbers = await page.locator('.strip-figures').evaluateAll((blocks) =>
-      blocks.flatMap((block) => {
-        const range = new Range();
-        range.selectNodeContents(block);
-        return [...range.getClientRects()].map((line) => line.toJSON());
-      }));
+    const cells = page.locator('.lag-cell');
+    await expect(cells).toHaveText(Array.from({ length: 64 }, (_, queue) => new RegExp(`^q${queue}\\d+ / \\d+$`)));
+    for (const queue of [2, 50]) {
+      await cells.nth(queue).click();
+      await expect(page.locator(`${QUEUE}.is-selected`)).toHaveAttribute('data-subject', `q4.0.${queue}`);
+      await expect(page.locator(`${QUEUE}.is-selected`)).toBeInViewport();
+      expect(await overlaps(page)).toEqual([]);
+    }
+    const maps = await boxes(cells.locator('.heat-map'));
+    const numbers = await boxes(cells.locator('.heat-map + span'));
+    expect(maps).toHaveLength(64);
     const middle = (box) => box.top + box.height / 2;
-    const beside = (strip) => (line) => Math.abs(middle(line) - middle(strip)) < 2 && Math.abs(line.left - strip.right - 50) < 50;
-    expect(strips.filter((strip) => !numbers.some(beside(strip)))).toEqual([]);
+    const beside = (map, line) => map.width > 0 && Math.abs(middle(line) - middle(map)) < 2 && line.left >= map.right;
+    expect(maps.filter((map, queue) => !beside(map, numbers[queue]))).toEqual([]);
   });
 }

@@ -1,5 +1,6 @@
 // A lesson step opens the view that its `show` line declares.
 import { readFileSync } from 'node:fs';
+import { topicTabs } from './diagram.mjs';
 import { expect, openLesson, openText, test, until } from './page.mjs';
 
 test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
@@ -17,7 +18,7 @@ async function next(page, time) {
 }
 
 test('a step opens its view without resizing the stage, and the next one closes it', async ({ page }) => {
-  const size = () => page.locator('.stage-scroll').evaluate((stage) => [stage.clientWidth, stage.clientHeight]);
+  const size = () => page.locator('.diagram-scroll').evaluate((stage) => [stage.clientWidth, stage.clientHeight]);
   await openStep(page, '03-1-demo-concurrent', 3);
   await expectTab(page, 'order');
   const before = await size();
@@ -61,7 +62,7 @@ test('without a declaration, the topic that the caption names is scrolled into v
   const lesson = readFileSync(new URL('../../www/lessons/01-4-topic-types.scn', import.meta.url), 'utf8');
   await openText(page, lesson.replace(/^(show .*|callout .*\nzh .*)\n/gm, ''), 7_000);
   await page.getByRole('tab', { name: 'Lesson' }).click();
-  await expect(page.locator('.folded', { hasText: 'everything' })).toBeInViewport();
+  await expect(topicTabs(page).getByRole('button', { name: 'everything' })).toBeInViewport();
 });
 
 test('a tablet opens the drawer for the view and closes it again', async ({ page }) => {

@@ -1,6 +1,7 @@
 // One vocabulary for the state of a message: legend, lanes, Inspect and Why say the same; what a group's
 // marks mean is told; a telephone shows all of it.
 import { readFileSync } from 'node:fs';
+import { chosenGroup, groupTabs, scene, textsOf, token, topicTabs } from './diagram.mjs';
 import { expect, openLesson, openText, test, until } from './page.mjs';
 
 /** Topics of every type, and a sender of every kind. */
@@ -16,30 +17,31 @@ test('what is on its way is initialized, and a dead letter is one in its slot', 
   await expect(page.locator('.tok .token.is-ready')).toHaveCount(0);
   await expect(legend(page)).toContainText('initialized');
   await openLesson(page, LIFE, 10_500);
-  await expect(page.locator('.lane .slot .token.is-dead')).toHaveText('A2');
-  await page.locator('.lane .slot').filter({ hasText: 'A2' }).click();
+  await expect(page.locator('.tok[data-of^=q] .token.is-dead')).toHaveText('A2');
+  await token(page, 'A2', 'q').click();
   await expect(page.locator('.subject h2')).toHaveText('A2 is in the dead-letter queue');
   await expect(page.locator('.subject .token.is-dead')).toHaveCount(1);
-  await page.locator('.lane .slot').filter({ hasText: 'A1' }).click();
+  await token(page, 'A1', 'q').click();
   await expect(page.locator('.subject h2')).toHaveText('A1 is acknowledged');
 });
 
 test('the legend tells the slot of a message in hand, and whose the marks of other groups are', async ({ page }) => {
+  // Low rows have the mark without its letter.
+  await page.setViewportSize({ width: 1440, height: 1100 });
   await openLesson(page, LIFE, 4_200);
   await expect(page.locator('.legend .token.is-away')).toHaveCount(1);
   await expect(legend(page)).toContainText('position');
-  await page.getByLabel('Select the consumer group').selectOption('billing');
+  await groupTabs(page).getByRole('button', { name: 'billing' }).click();
   await expect(legend(page)).toContainText('a: consumer offset of audit');
-  await expect(page.locator('.lane').first().locator('text', { hasText: /^a$/ })).toHaveCount(1);
+  await expect(textsOf(page, 'q4.0.0').filter({ hasText: /^a$/ })).toHaveCount(1);
 });
 
-test('another consumer group is announced over the queues', async ({ page }) => {
+test('another consumer group is named in the diagram and announced', async ({ page }) => {
   await openLesson(page, LIFE, 3_600);
-  const told = () => page.locator('.stage-svg').first().textContent();
-  await expect.poll(told).toContain('status for billing');
+  await expect(chosenGroup(page)).toHaveText('billing');
   await page.keyboard.press('g');
-  await expect.poll(told).toContain('status for audit');
-  await expect(page.locator('.group-choice [role=status]')).toHaveText('status for audit');
+  await expect(chosenGroup(page)).toHaveText('audit');
+  await expect(page.locator('.stage > [role=status]')).toHaveText('status for audit');
 });
 
 test('a term lights up on the stage what it is the name of, by mouse and by keyboard', async ({ page }) => {
@@ -55,19 +57,19 @@ test('a term lights up on the stage what it is the name of, by mouse and by keyb
   await expect.poll(() => term(page)).toBe('');
 });
 
-test('a refused send is counted at its producer, and a line that passes the proxy by does not run through it', async ({ page }) => {
-  await page.setViewportSize({ width: 1440, height: 900 });
+test('a refused send is named at its producer, and a producer that bypasses the proxy says so', async ({ page }) => {
   await openText(page, FIVE_TOPICS, 11_000);
-  const producers = page.locator('.producer');
-  await expect(producers.filter({ hasText: 'pick' })).toContainText('2 failed');
-  await expect(producers.filter({ hasText: 'old' })).not.toContainText('failed');
-  // P goes by pick through the proxy, by old past it, by sdk in turn.
-  await expect(page.locator('.port').filter({ hasText: 'no group' })).toHaveCount(3);
-  await expect(page.locator('.proxy-gap')).toHaveCount(1);
-  await expect(page.locator('.legend')).toContainText('send rejected');
-  await page.setViewportSize({ width: 390, height: 844 });
-  await expect(page.locator('.is-phone .producer').filter({ hasText: 'pick' })).toContainText('2 failed');
-  await expect(page.locator('.port').filter({ hasText: 'no group' })).toHaveCount(3);
+  for (const [width, height] of [[1440, 900], [390, 844]]) {
+    await page.setViewportSize({ width, height });
+    await expect(page.locator('.stage.is-phone')).toHaveCount(width < 600 ? 1 : 0);
+    await expect(textsOf(page, 'p1')).toContainText(['pick', 'P1 A3 failed']);
+    await expect(textsOf(page, 'p3')).toContainText(['old', 'direct']);
+    await expect(textsOf(page, 'p3').filter({ hasText: 'failed' })).toHaveCount(0);
+    await expect(textsOf(page, 'p').filter({ hasText: 'direct' })).toHaveCount(1);
+    await expect(scene(page)).toContainText('3 rejected');
+    // The messages of P have no message group.
+    await expect(page.locator('.node-list li')).toContainText([/^P: no group.*q2/, /^P: no group.*round robin/]);
+  }
 });
 
 test('a right answer is explained as a wrong one is', async ({ page }) => {
@@ -103,7 +105,7 @@ test('a message is sent to a message group of any name, and its queue is told be
   await expect(page.getByTestId('goes-to')).toHaveText('q3');
   await page.getByTestId('send-now').click();
   await page.getByTestId('play').click();
-  await expect(page.locator('.lane').last()).toContainText('lag');
+  await expect(textsOf(page, 'q4.0.3')).toContainText(['lag']);
   await expect(page.locator('.goal')).toHaveClass(/is-reached/);
 });
 
@@ -123,11 +125,11 @@ test.describe('on a telephone', () => {
 
   test('lanes have offsets and marks, routing and legend stand below them, and nothing told is cut', async ({ page }) => {
     await openLesson(page, '05-1-poison-message', 4_900);
-    const q0 = page.locator('.lane').first();
-    await expect(q0.locator('.offset')).toHaveText(['0', '1']);
-    await expect(q0.locator('.offset-mark')).toHaveCount(1);
-    await expect(page.locator('.port')).toHaveCount(4);
-    await expect(page.locator('.port').first()).toContainText('mod 4');
+    await page.locator('.inside-close').click();
+    await expect(textsOf(page, 'q4.0.0').filter({ hasText: /^\d+$/ })).toHaveText(['0']);
+    await expect(scene(page).locator('[data-subject="q4.0.0"] > .marker')).toHaveClass(['marker is-max', 'marker']);
+    await expect(scene(page).locator('[data-subject^=g] > .letter')).toHaveCount(4);
+    await expect(textsOf(page, 'g').filter({ hasText: 'hash % 4' })).toHaveCount(4);
     await legend(page).scrollIntoViewIfNeeded();
     await expect(legend(page)).toContainText('acknowledged');
     for (const [id, beat] of [[LIFE, 7], ['01-4-topic-types', 2], ['01-5-who-checks', 5]]) {
@@ -143,8 +145,8 @@ test.describe('on a telephone', () => {
     await until(page, (now) => now.scenario === '01-4-topic-types' && !now.playing);
     await page.getByRole('tab', { name: 'Lesson' }).click();
     // The step declares the topic and A3, which is stored in its q3.
-    await expect(page.locator('.folded', { hasText: 'orders' })).toBeAttached();
-    await expect(page.locator('.lane').filter({ hasText: /^q3/ }).first()).toBeInViewport();
+    await expect(topicTabs(page).getByRole('button', { name: 'orders', pressed: false })).toBeAttached();
+    await expect(token(page, 'A3', 'q6.0.3')).toBeInViewport();
   });
 
   test('the sheet covers neither the caption nor the way on, and shows the beat', async ({ page }) => {
