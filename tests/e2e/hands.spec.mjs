@@ -1,7 +1,7 @@
 // What people do to the run by hand: menus on things, the form for a message, faults, and the way back. By
 // mouse and by keyboard, in both languages, on a wide screen and on a phone.
 import AxeBuilder from '@axe-core/playwright';
-import { AT_EDGE, CONSUMER, LOCK, PRODUCER, TOKEN, token } from './diagram.mjs';
+import { AT_EDGE, LOCK, PRODUCER, TOKEN, token } from './diagram.mjs';
 import { expect, openText, state, test, until } from './page.mjs';
 import { displayVariants } from './sampling.mjs';
 
@@ -28,6 +28,8 @@ async function text(page) {
   return page.getByTestId('editor').inputValue();
 }
 
+const CONSUMER_NAME = '.scene [data-of="c0"] > text';
+
 /** Right click on a thing that the stage draws. */
 const menuOf = async (page, selector) => {
   await page.locator(selector).first().click({ ...AT_EDGE, button: 'right', force: true });
@@ -37,7 +39,7 @@ const menuOf = async (page, selector) => {
 test('a right click on a consumer kills it; the text has it, and it is taken back', { tag: '@journey' }, async ({ page }) => {
   await poison(page);
   const before = await state(page);
-  await menuOf(page, CONSUMER);
+  await menuOf(page, CONSUMER_NAME);
   await expect(dialog(page)).toHaveAccessibleName('Actions for c1');
   // What makes no sense now is not there.
   await expect(item(page, 'Restart c1')).toHaveCount(0);
@@ -252,6 +254,7 @@ test('of two runs each has its own menus, and the text of each has what was done
   const second = page.locator('.pair-run[data-run="2"]');
   await expect(second).toBeVisible();
   await until(page, (now) => now.time === 6_050 && Boolean(now.hash));
+  await expect(page.getByTestId('to-divergence')).toBeVisible();
   await second.locator(TOKEN).first().click({ button: 'right', force: true });
   await expect(dialog(page)).toHaveAccessibleName(/Actions for [A-D]\d/);
   await page.keyboard.press('Escape');
@@ -350,7 +353,7 @@ test('a double click shows the time of a thing', async ({ page }) => {
 test('a link has what was done by hand', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await poison(page);
-  await menuOf(page, CONSUMER);
+  await menuOf(page, CONSUMER_NAME);
   await item(page, 'Kill c1 (kill -9)').click();
   await page.locator('.share-button').click();
   const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -380,7 +383,7 @@ for (const { size, viewport, colorScheme, locale } of displayVariants({ wide: { 
         await page.locator('.act-button').click();
         await check('both');
       } else {
-        await menuOf(page, CONSUMER);
+        await menuOf(page, CONSUMER_NAME);
         await check('menu');
       }
       await page.keyboard.press('s');

@@ -1,5 +1,5 @@
 // Links, the good ones and those that a chat program has cut off.
-import { AT_EDGE, CONSUMER } from './diagram.mjs';
+import { textsOf } from './diagram.mjs';
 import { expect, open, state, test, until } from './page.mjs';
 
 const TEXT = 'title Mine\ntopic t FIFO 1 queue\ngroup g reads t orderly\nproducer p\nconsumer c in g\nat 1s p sends A1\n';
@@ -220,7 +220,7 @@ test('a link of two runs has what was done by hand in each of them', { tag: '@sl
   await expect(second).toBeVisible();
   // The summary takes its height from the diagrams when it appears.
   await expect(page.getByTestId('to-divergence')).toBeVisible();
-  await second.locator(CONSUMER).first().click({ ...AT_EDGE, button: 'right' });
+  await textsOf(second, 'c0').first().click({ button: 'right', force: true });
   await page.getByRole('menuitem', { name: 'Kill c1 (kill -9)', exact: true }).click();
   await expect(page.getByTestId('done')).toContainText('c1 crashes');
   await page.getByRole('button', { name: 'Share', exact: true }).click();
