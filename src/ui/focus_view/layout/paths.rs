@@ -26,6 +26,8 @@ pub(crate) fn leg_path(leg: &Leg, series: &str, before: &Picture, after: &Pictur
 
     let end = match (leg.to, leg.group) {
         (Station::Acked { .. }, Some(group)) => after.at(&Anchor::Processed(group, leg.msg)),
+        (Station::Queue { queue, .. }, _) => station(after, leg.to, leg.msg, series)
+            .or_else(|| after.at(&Anchor::Topic(queue.topic))),
         _ => station(after, leg.to, leg.msg, series),
     };
     let Some((start, end)) = station(before, leg.from, leg.msg, series).zip(end) else {

@@ -1,7 +1,7 @@
 //! The picture: positioned shapes, and the anchors that wires, callouts and travelling tokens use.
 
 use lockstep_sim::base::ids::{
-    BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId, RecordId,
+    BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId, RecordId, TopicId,
 };
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
@@ -141,6 +141,8 @@ pub(crate) enum Anchor {
     /// The line above which the producers' wires end on a phone, if not at the queues.
     Entrance,
     Shelf(ShelfKind),
+    /// The tab of a topic whose queues are not drawn.
+    Topic(TopicId),
     Lane(MessageQueue),
     /// A position in a queue, by offset.
     Slot(MessageQueue, usize),

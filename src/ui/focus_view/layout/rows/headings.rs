@@ -11,6 +11,7 @@ use crate::ui::stage::layout::Rect;
 
 /// Width of a tab beyond its name: its padding, and room for a badge.
 const TAB_PADDING_EM: f64 = 2.6;
+const TOPIC_PADDING_EM: f64 = 1.2;
 /// Width of the switch between the listener types.
 const SWITCH_EM: f64 = 12.4;
 
@@ -50,6 +51,21 @@ fn tabs(context: &Context<'_>, picture: &mut Picture, columns: &Columns, area: &
         for ((slot, name), mut cell) in line.iter().zip(cells) {
             picture.lead(&mut cell, Style::Note, name);
             picture.anchor(Anchor::Control(slot.clone()), cell);
+            if let Slot::Topics(tabs) = slot {
+                anchor_topics(picture, tabs, cell);
+            }
+        }
+    }
+}
+
+/// Estimates where the browser puts each tab, so that a message can travel to its topic.
+fn anchor_topics(picture: &mut Picture, tabs: &[Tab], mut line: Rect) {
+    let metrics = picture.metrics;
+    for tab in tabs {
+        let width = metrics.measure(Style::Note, &tab.name) + TOPIC_PADDING_EM * metrics.px;
+        let rect = line.take_left(width.max(metrics.control()).min(line.w));
+        if !tab.is_selected {
+            picture.anchor(Anchor::Topic(tab.choice.topic), rect);
         }
     }
 }
