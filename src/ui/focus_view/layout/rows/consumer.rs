@@ -227,6 +227,10 @@ fn notes(
             };
             notes.push(Status::new(tone, [short]));
         }
+        if context.cue.is_detailed && task.note.words.iter().any(|words| words.countdown.is_some())
+        {
+            notes.push(task.note.clone());
+        }
     }
 
     let fits = |status: &Status| {

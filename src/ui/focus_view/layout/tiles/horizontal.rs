@@ -324,7 +324,10 @@ fn producers(context: &Context<'_>, picture: &mut Picture, mut column: Rect) {
 /// Places each route beside its queue. Round robin has no queue, and takes the middle.
 fn routes(context: &Context<'_>, picture: &mut Picture, column: Rect) {
     let metrics = picture.metrics;
-    let is_wide = column.w > metrics.px * 12.0 && context.cue.parts.keys;
+    // A wire from a producer straight to a queue would cross a wide route.
+    let is_crossed = context.cue.is_detailed
+        && context.scene.lanes.iter().any(|lane| !lane.producers.is_empty());
+    let is_wide = column.w > metrics.px * 12.0 && context.cue.parts.keys && !is_crossed;
     let size = match is_wide {
         true => (metrics.px * 10.2, 2.0 * metrics.line() + 4.0),
         false => (metrics.letter(), metrics.letter()),
@@ -344,6 +347,7 @@ fn routes(context: &Context<'_>, picture: &mut Picture, column: Rect) {
             let left_out = siblings().count() - count;
             if left_out > 0 && nth > 0 && nth + 1 == count {
                 let rest = Shape::Letter(format!("+{}", left_out + 1), NO_HUE);
+                picture.start_decoration();
                 picture.add(rest, rect.centred(metrics.letter(), metrics.letter()));
             } else {
                 context.route(picture, route, rect);

@@ -15,6 +15,7 @@ use crate::ui::stage::svg::Path;
 const POLE: f64 = 2.0;
 /// Height of the triangle at the committed offset.
 const TRIANGLE: f64 = 9.0;
+const BADGE_EM: f64 = 0.65;
 const RING_EM: f64 = 2.4;
 /// The greatest part of a card that the queue's name takes.
 const NAME_FRACTION: f64 = 0.25;
@@ -44,8 +45,12 @@ impl Lines {
     pub(super) fn bands(self, metrics: Metrics, card: Rect) -> Bands {
         let extra = if metrics.is_tall() { metrics.gap() } else { 0.0 };
         let mut rest = card.inner(metrics.pad(), metrics.gap() + extra / 2.0);
+
+        // The badge of a small token reaches beyond its band.
+        let badge_h =
+            if self.above == 1 { (metrics.px * BADGE_EM - metrics.gap()).max(0.0) } else { 0.0 };
         Bands {
-            above: rest.take_top(self.above as f64 * metrics.line()),
+            above: rest.take_top(self.above as f64 * metrics.line() + badge_h),
             tokens: rest.take_top(metrics.token.1 + 2.0 * metrics.gap() + extra),
             below: rest.take_top(self.below as f64 * metrics.line() + extra),
             footer: rest.take_top(if self.has_footer { metrics.title() + extra } else { 0.0 }),
