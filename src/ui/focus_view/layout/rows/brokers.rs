@@ -153,14 +153,13 @@ fn choose_pitch(context: &Context<'_>, picture: &mut Picture, height: f64) -> f6
     let pitch = ((height - fixed) / rows as f64).floor();
 
     let least = metrics.two_lines() + metrics.row_gap();
+    let has_few_queues = extent.used_queues + extent.empty_queues <= ALWAYS_ROWS;
+    let keeps_rows = context.cue.is_detailed && has_few_queues;
     // The workbench scrolls on a phone anyway, so its rows keep their offsets.
-    if context.cue.is_detailed
-        && metrics.is_vertical
-        && extent.used_queues + extent.empty_queues <= ALWAYS_ROWS
-    {
+    if keeps_rows && metrics.is_vertical {
         return queue::height_with_offsets(*metrics) + metrics.row_gap();
     }
-    if pitch >= least || rows <= ALWAYS_ROWS {
+    if pitch >= least || rows <= ALWAYS_ROWS || keeps_rows {
         let is_tight = metrics.is_vertical && context.cue.live.is_some();
         return pitch.clamp(least, if is_tight { MAX_PHONE_PITCH } else { MAX_PITCH });
     }

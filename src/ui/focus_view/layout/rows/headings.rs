@@ -142,6 +142,7 @@ fn column_headings(context: &Context<'_>, picture: &mut Picture, columns: &Colum
             context.message_hint(picture, rest);
         }
     } else {
+        queues.take_right(picture.metrics.gap());
         picture.text(queues, Style::Title, Align::Start, &scene.queue_headings);
     }
 

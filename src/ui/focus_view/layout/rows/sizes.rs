@@ -22,8 +22,6 @@ const SLIDE_TEXT_PX: f64 = 18.0;
 const FOUR_COLUMNS_EM: f64 = 60.0;
 const FOUR_COLUMNS_WITH_CONTROLS_EM: f64 = 70.0;
 const FOUR_COLUMNS_WITH_DETAILS_EM: f64 = 104.0;
-/// The same in a diagram that is too low for the usual text size, and has no keys.
-const FOUR_LOW_COLUMNS_EM: f64 = 78.0;
 /// The least width at which the workbench has room for the details of producers, and for keys.
 const WIDE_EM: f64 = 68.0;
 
@@ -129,8 +127,6 @@ impl Columns {
 
         let least_em = if is_live {
             FOUR_COLUMNS_WITH_CONTROLS_EM
-        } else if context.cue.is_detailed && metrics.px < TEXT_PX {
-            FOUR_LOW_COLUMNS_EM
         } else if context.cue.is_detailed {
             FOUR_COLUMNS_WITH_DETAILS_EM
         } else {
@@ -159,7 +155,7 @@ fn is_wide(metrics: Metrics) -> bool {
 fn routes_width(context: &Context<'_>, metrics: Metrics) -> f64 {
     let cue = context.cue;
     let queues = context.scene.extent.used_queues + context.scene.extent.empty_queues;
-    let has_room_for_keys = is_wide(metrics) && metrics.px >= TEXT_PX && queues <= MAX_KEYED_QUEUES;
+    let has_room_for_keys = is_wide(metrics) && queues <= MAX_KEYED_QUEUES;
 
     if !cue.has_routes() || context.scene.routes.is_empty() || cue.is_lesson && metrics.px < TEXT_PX
     {
