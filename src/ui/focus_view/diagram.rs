@@ -202,6 +202,7 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
         frame: calm.clone(),
         slots: shown.slots(),
         metrics,
+        is_live: live.is_some(),
         expand: (*expand).clone(),
         on: on.clone(),
     };

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::layout::{Anchor, Area as _, Picture, Shape};
 use super::scene::inside::InsideText;
-use crate::i18n::focus_view::FocusText;
+use crate::i18n::focus_view::{FocusText, SceneText};
 use crate::i18n::Locale;
 use crate::state::focus_view::{use_focus_view, Request};
 use crate::ui::focus;
@@ -20,6 +20,9 @@ pub(crate) struct OpenProps {
     /// Replaces "Look inside".
     #[prop_or_default]
     pub label: Option<&'static str>,
+    /// The node's name, where several buttons need to be told apart.
+    #[prop_or_default]
+    pub name: Option<String>,
     /// Closes the card that has the button.
     #[prop_or_default]
     pub close: Callback<()>,
@@ -27,7 +30,7 @@ pub(crate) struct OpenProps {
 
 /// The button that opens a producer, a broker or a consumer. Other targets have none.
 #[component]
-pub(crate) fn OpenButton(OpenProps { target, locale, label, close }: &OpenProps) -> Html {
+pub(crate) fn OpenButton(OpenProps { target, locale, label, name, close }: &OpenProps) -> Html {
     let view = use_focus_view();
     let node = match *target {
         ActionTarget::Subject(Subject::Producer(id)) => Party::Producer(id),
@@ -44,7 +47,8 @@ pub(crate) fn OpenButton(OpenProps { target, locale, label, close }: &OpenProps)
         Request::LookInside(Some(node))
     });
     let label = label.unwrap_or(InsideText(*locale).look_inside());
-    html! { <button class="button inside-open" title={label} {onclick}>{ icon(Icon::Search) }<span>{ label }</span></button> }
+    let full = name.as_ref().map_or(label.to_owned(), |name| SceneText(*locale).about(label, name));
+    html! { <button class="button inside-open" aria-label={full.clone()} title={full} {onclick}>{ icon(Icon::Search) }<span>{ label }</span></button> }
 }
 
 #[derive(PartialEq, Properties)]

@@ -36,8 +36,8 @@ pub(crate) enum Slot {
         name: String,
         is_up: bool,
     },
-    /// The button that opens a broker in the workbench.
-    CommitLog(ActionTarget),
+    /// The button that opens a node, with its name.
+    Open(ActionTarget, String),
     Topics(Vec<Tab>),
     Groups(Vec<Tab>),
     /// The transparent button on a count of hidden items.

@@ -10,9 +10,9 @@ use crate::ui::stage::layout::Rect;
 pub(super) const BUTTON_EM: f64 = 6.3;
 /// A narrower line leaves the button to the host's card.
 const LINE_WITH_BUTTON_EM: f64 = 16.0;
-/// Width of the button that opens the commit log. In a narrow line it is only an icon.
-const LOG_BUTTON_EM: f64 = 8.4;
-const LINE_WITH_LOG_LABEL_EM: f64 = 26.0;
+/// Width of the button that opens a broker. In a narrow line it is only an icon.
+const OPEN_BUTTON_EM: f64 = 8.4;
+const LINE_WITH_OPEN_LABEL_EM: f64 = 25.0;
 
 impl Context<'_> {
     fn has_host_buttons(&self, metrics: Metrics) -> bool {
@@ -66,11 +66,23 @@ impl Context<'_> {
 
         let is_closed_broker =
             matches!(host.id, ActionTarget::Broker(_)) && self.scene.inside.is_none();
-        if self.cue.is_detailed && is_closed_broker {
-            let side = metrics.least_target().min(rect.h);
-            let has_label = rect.w >= LINE_WITH_LOG_LABEL_EM * metrics.px;
-            let cell = line.take_right(if has_label { LOG_BUTTON_EM * metrics.px } else { side });
-            picture.anchor(Anchor::Control(Slot::CommitLog(host.id)), cell.centred(cell.w, side));
+        let has_room = self.has_host_buttons(metrics) && line.w >= LINE_WITH_BUTTON_EM * metrics.px;
+        if is_closed_broker && (self.cue.is_detailed || has_room) {
+            let side = if self.cue.is_detailed {
+                metrics.least_target().min(rect.h)
+            } else {
+                line.take_right(metrics.gap());
+                metrics.control()
+            };
+
+            // In the playground, this line is the only place for the key and hash of a send.
+            let has_send = self.scene.send_path.is_some() && !self.cue.is_detailed;
+            let has_label = !has_send && line.w >= LINE_WITH_OPEN_LABEL_EM * metrics.px;
+            let cell = line.take_right(if has_label { OPEN_BUTTON_EM * metrics.px } else { side });
+            picture.anchor(
+                Anchor::Control(Slot::Open(host.id, host.name.clone())),
+                cell.centred(cell.w, side),
+            );
         }
 
         line = line.inner(metrics.gap(), 0.0);

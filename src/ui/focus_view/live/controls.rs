@@ -32,6 +32,7 @@ pub(crate) struct Props {
     pub frame: Rc<Frame>,
     pub slots: Vec<(Slot, Rect)>,
     pub metrics: Metrics,
+    pub is_live: bool,
     /// Opens the items that the diagram only counts.
     pub expand: Callback<MouseEvent>,
     pub on: Callback<Msg>,
@@ -117,13 +118,13 @@ fn control(props: &Props, live: &Live, slot: &Slot, index: usize) -> (String, Ht
             let control = if *is_up { Control::StopHost(*id) } else { Control::StartHost(*id) };
             (format!("host {name}"), power_button(frame, live, name, control))
         }
-        Slot::CommitLog(target) => {
+        Slot::Open(target, name) => {
             // Nodes are opened by their ids in the first run.
             let button = (frame.side != Some(Side::Second)).then(|| {
-                let label = CommitLogText(frame.locale).title();
-                html! { <OpenButton target={*target} locale={frame.locale} {label} /> }
+                let label = (!props.is_live).then(|| CommitLogText(frame.locale).title());
+                html! { <OpenButton target={*target} locale={frame.locale} {label} name={props.is_live.then(|| name.clone())} /> }
             });
-            (format!("log {index}"), button.unwrap_or_default())
+            (format!("open {name}"), button.unwrap_or_default())
         }
         Slot::Crash(id) => consumer_button(frame, live, *id, Control::Crash(*id)),
         Slot::Restart(id) => consumer_button(frame, live, *id, Control::Restart(*id)),

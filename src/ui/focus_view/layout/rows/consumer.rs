@@ -155,7 +155,13 @@ fn name_and_status(
         let word_w = BUTTON_EM * metrics.px;
         let cell = if area.h >= with_button_h && area.w >= word_w {
             area.take_bottom(metrics.gap());
-            Rect { w: word_w, ..area.take_bottom(metrics.control()) }
+            let mut line = area.take_bottom(metrics.control());
+            let cell = line.take_left(word_w);
+            line.take_left(metrics.gap());
+            if line.w >= line.h {
+                context.open_button(picture, consumer, line.take_left(line.h));
+            }
+            cell
         } else {
             area.take_right(if area.w >= 3.0 * word_w { word_w } else { metrics.control() })
         };

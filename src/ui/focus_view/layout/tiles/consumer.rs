@@ -2,10 +2,11 @@
 
 use lockstep_sim::base::ids::ClientId;
 use lockstep_sim::world::subject::Subject;
+use lockstep_view::actions::ActionTarget;
 
 use crate::ui::focus_view::layout::host::BUTTON_EM;
 use crate::ui::focus_view::layout::{
-    Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Style,
+    Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Slot, Style,
 };
 use crate::ui::focus_view::scene::{Consumer, Task, Tone};
 use crate::ui::stage::layout::Rect;
@@ -93,9 +94,26 @@ impl Context<'_> {
         let Some(slot) = self.consumer_slot(consumer) else { return line };
         let metrics = picture.metrics;
         let w = metrics.px * BUTTON_EM;
-        let rest = line.take_left(line.w + metrics.gap() / 2.0 - w);
+        let mut rest = line.take_left(line.w + metrics.gap() / 2.0 - w);
         picture.anchor(Anchor::Control(slot), Rect { w, ..line }.centred(w, metrics.control()));
-        Rect { w: rest.w - metrics.gap(), ..rest }
+        rest.take_right(metrics.gap());
+
+        // The name, a fault and the count of hidden tasks come first.
+        let side = metrics.control();
+        let needed = metrics.measure(Style::Title, &consumer.name) + metrics.least_target();
+        if consumer.status.tone == Tone::Quiet && !metrics.is_vertical && needed + side <= rest.w {
+            self.open_button(picture, consumer, rest.take_right(side).centred(side, side));
+        }
+        rest
+    }
+
+    /// Places the button that opens a running consumer, unless a node is open.
+    pub(crate) fn open_button(&self, picture: &mut Picture, consumer: &Consumer, rect: Rect) {
+        if let Some(id) = consumer.id.filter(|_| !consumer.has_ended && self.scene.inside.is_none())
+        {
+            let target = ActionTarget::Subject(Subject::Client(id));
+            picture.anchor(Anchor::Control(Slot::Open(target, consumer.name.clone())), rect);
+        }
     }
 
     pub(crate) fn task(
