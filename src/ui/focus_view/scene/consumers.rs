@@ -192,7 +192,8 @@ impl Builder<'_> {
             _ => None,
         };
         let lanes = self.lanes.iter().filter(|lane| task.sources.contains(&lane.queue));
-        let of_lane = lanes.map(|lane| lane.rank).min().filter(|_| task.link != Link::Idle);
+        let of_lane =
+            if task.link == Link::Idle { None } else { lanes.map(|lane| lane.rank).min() };
         let alert = (task.note.tone == Tone::Alert).then_some(TROUBLED);
         [named, of_lane.map(|rank| rank + 1), alert]
             .into_iter()

@@ -363,6 +363,8 @@ pub(crate) struct Row {
     pub strip: Strip,
     /// The number of messages that were processed before the strip's first, if it is known.
     pub processed_before: Option<usize>,
+    /// The number of stored messages without an outcome.
+    pub waiting: usize,
     /// The consumer that processed the message that the step is about, or else the latest.
     pub consumer: Option<ClientId>,
     pub earlier: Option<Earlier>,

@@ -94,6 +94,9 @@ impl Row {
 
         let mut parts = vec![entries.join(text.0.pick(", ", "、"))];
         parts.extend(self.status.words.first().map(|words| words.text.clone()));
+        if self.waiting > 0 {
+            parts.push(text.waiting(self.waiting));
+        }
 
         let name = if self.title.is_empty() { &self.series } else { &self.title };
         text.row(name, &parts.join(text.0.pick("; ", "；")))

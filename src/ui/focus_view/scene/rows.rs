@@ -45,9 +45,7 @@ pub(crate) fn rows(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> 
     let has_groups = by_group(source, views).count() > 1;
     for (group, _) in by_group(source, views) {
         let own_views = views.iter().filter(|view| group_of(view) == Some(group));
-        let queues: Vec<&LaneView> = own_views.flat_map(|view| &view.lanes).collect();
-        let surroundings =
-            Surroundings { lanes, queues: &queues, outside: &outside, unstored: &unstored };
+        let queued = Queued::by_message_group(source, lanes, own_views);
         let found = source.processed.rows(source.world, group, 1);
         let mut rows = Vec::new();
         for (index, row) in found.iter().enumerate() {
@@ -55,6 +53,8 @@ pub(crate) fn rows(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> 
             let unknown = Stream { message_group: series, topic, series, size: 0 };
             let mut built =
                 vacant(source, group, source.outline.stream(series, topic).unwrap_or(unknown));
+            let queued = &queued[series.index()];
+            let surroundings = Surroundings { queued, outside: &outside, unstored: &unstored };
             fill(source, &mut built, row, surroundings, index < row_limit(source.cue));
             rows.push(((series, topic), built));
         }
@@ -139,18 +139,51 @@ fn vacant(source: &Source<'_>, group: GroupId, stream: Stream) -> Row {
         status: Status::default(),
         strip: Strip { final_len: stream.size, ..Strip::default() },
         processed_before: Some(0),
+        waiting: 0,
         consumer: None,
         earlier: None,
         rank: rank.unwrap_or(UNUSED),
     }
 }
 
+/// The messages of one message group that the queues show.
+#[derive(Default)]
+struct Queued<'a> {
+    /// Each with the rank of its queue.
+    ranks: Vec<(MsgId, u32)>,
+    /// With the states of one consumer group.
+    slots: Vec<(&'a LaneView, &'a SlotView)>,
+}
+
+impl<'a> Queued<'a> {
+    fn by_message_group(
+        source: &Source<'_>,
+        lanes: &[Lane],
+        views: impl Iterator<Item = &'a StageView>,
+    ) -> Vec<Self> {
+        let shared = &source.world.shared;
+        let index = |msg| shared.names.order_of(shared.message(msg).series).index();
+
+        let mut all = Vec::new();
+        all.resize_with(shared.names.series.len(), Self::default);
+        for lane in lanes {
+            for chip in &lane.strip.chips {
+                all[index(chip.name.msg)].ranks.push((chip.name.msg, lane.rank));
+            }
+        }
+        for lane in views.flat_map(|view| &view.lanes) {
+            for slot in &lane.slots {
+                all[index(slot.name.msg)].slots.push((lane, slot));
+            }
+        }
+        all
+    }
+}
+
 /// The messages that have no entry in a row yet.
 #[derive(Clone, Copy)]
 struct Surroundings<'a> {
-    lanes: &'a [Lane],
-    /// The queues with the states of the row's own consumer group.
-    queues: &'a [&'a LaneView],
+    queued: &'a Queued<'a>,
     /// The messages in transit, in a delay level or in an open transaction.
     outside: &'a [&'a Named],
     /// The messages whose sends have failed.
@@ -165,7 +198,7 @@ fn fill(
     surroundings: Surroundings<'_>,
     is_likely: bool,
 ) {
-    let Surroundings { lanes, queues, outside, unstored } = surroundings;
+    let Surroundings { queued, outside, unstored } = surroundings;
     let (world, processed, group) = (source.world, source.processed, row.group);
     let len = found.earlier + found.entries.len();
     let is_own = |msg| {
@@ -173,10 +206,10 @@ fn fill(
         (world.shared.names.order_of(message.series), message.topic)
             == (found.series_id, found.topic)
     };
-    let lanes = || lanes.iter().filter(|lane| lane.strip.chips.iter().any(|c| is_own(c.name.msg)));
+    let ranks = queued.ranks.iter().filter(|(msg, _)| is_own(*msg));
     let is_troubled = found.first_anomaly.is_some() || found.is_order_broken();
     let usual = if is_troubled { TROUBLED } else { IN_USE };
-    row.rank = lanes().map(|lane| lane.rank + 2).chain([row.rank]).fold(usual + 2, u32::min);
+    row.rank = ranks.map(|(_, rank)| rank + 2).chain([row.rank]).fold(usual + 2, u32::min);
     // A stop that names no message shows the outcome, which is the first anomaly.
     let named = source.cue.messages().find_map(|msg| processed.position(world, group, found, msg));
     let is_summary = source.cue.is_settled && source.cue.messages().next().is_none();
@@ -195,6 +228,7 @@ fn fill(
         final_len: row.strip.final_len.max(len + found.waiting),
         anchor,
     };
+    row.waiting = found.waiting;
     let is_complete = found.missing + found.dead_lettered == 0;
     row.processed_before = (first == 0 || is_complete).then_some(first);
     let shown = entries.get(anchor - first).and_then(|entry| entry.client);
@@ -208,11 +242,9 @@ fn fill(
     };
     let first_anomaly = || processed.window(world, group, found, found.first_anomaly?, 1).pop();
     let anomaly = at_anchor.filter(|entry| entry.mark.is_anomaly()).or_else(overtaker).copied();
-    let unfinished = queues.iter().filter(|_| found.waiting > 0).flat_map(|lane| {
-        let open = lane.slots.iter().filter(|slot| is_own(slot.name.msg));
-        let open =
-            open.filter(|slot| processed.position(world, group, found, slot.name.msg).is_none());
-        open.map(move |slot| (*lane, slot))
+    let unfinished = queued.slots.iter().copied().filter(|(_, slot)| {
+        let msg = slot.name.msg;
+        found.waiting > 0 && is_own(msg) && processed.position(world, group, found, msg).is_none()
     });
     let is_skipped = |lane: &LaneView, slot: &SlotView| {
         let has_failed = source.history.has_failed(group, lane.queue, slot.offset, world.event());
