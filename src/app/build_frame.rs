@@ -176,20 +176,11 @@ impl View<'_> {
     fn shown_stage(&self, now_ms: Ms) -> StageView {
         let mut core = self.core.write();
         let shown = self.stage(&core, core.shown_world(), now_ms);
-        let (stage, views) = match core.trail().travel() {
-            Some(travel) if shown.lanes.len() <= MAX_LANES => {
-                let after = self.stage(&core, &travel.after, now_ms);
-                (shown.clone().without_departures(&travel.wave.legs), Some((shown, after)))
-            }
-            // Strips have no tokens that could travel.
-            Some(_) => {
-                core.end_animation();
-                (self.stage(&core, core.session.world(), now_ms), None)
-            }
-            None => (shown, None),
-        };
-        core.set_wave_views(views);
-        stage
+        core.set_queue_count(shown.lanes.len());
+        match core.trail().travel() {
+            Some(travel) => shown.without_departures(&travel.wave.legs),
+            None => shown,
+        }
     }
 
     /// Projects a state of the run for the current stage size.

@@ -78,7 +78,7 @@ pub(super) struct Root {
     /// Whether `calm` describes the session's current position.
     panels_current: bool,
     pub(super) began_with_welcome: bool,
-    schedule: RenderSchedule,
+    pub(super) schedule: RenderSchedule,
     published: Published,
     pub(super) follower: Follower,
     pub(super) step_views: super::step_view::StepViews,

@@ -139,6 +139,14 @@ impl RenderSchedule {
         self.held = true;
     }
 
+    /// Schedules the rest of the page for the next frame that does not render the stage.
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub(crate) fn request_rest(&mut self) {
+        self.calm_ms = f64::MIN;
+        self.since_calm = REST_FRAMES;
+        self.behind = true;
+    }
+
     /// Whether the rest of the page lags behind the stage.
     pub fn is_behind(&self) -> bool {
         self.behind
@@ -223,6 +231,17 @@ mod tests {
             turn
         };
         assert_eq!((0..80).map(&mut frame).filter(|turn| *turn == RenderScope::Calm).count(), 10);
+    }
+
+    #[test]
+    fn new_text_renders_at_once_without_the_stage() {
+        let mut schedule = RenderSchedule::default();
+        schedule.set_travelling(true);
+        schedule.caught_up(0.0);
+        assert_eq!(schedule.turn(16.0, true), RenderScope::Paint);
+
+        schedule.request_rest();
+        assert_eq!(schedule.turn(33.0, true), RenderScope::Calm);
     }
 
     #[test]

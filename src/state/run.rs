@@ -1,8 +1,8 @@
 //! The session and its derived data, shared read-only with components.
 
+use super::live::Replay;
 use super::slice::percent;
 use super::trail::{Pace, Trail};
-use lockstep_view::stage::StageView;
 use std::cell::{Cell, Ref, RefCell, RefMut};
 use std::ops::Deref;
 use std::rc::Rc;
@@ -36,8 +36,6 @@ pub struct RunData {
     /// The same for the fact index, which a component may have brought further.
     indexed: Cell<(u32, usize)>,
     trail: Trail,
-    /// The stage before and after the wave in progress, with all resting tokens.
-    wave_views: Option<(StageView, StageView)>,
     /// None at a fixed speed; otherwise the idle time that guided pacing is skipping, if any.
     guidance: Option<Option<Ms>>,
 }
@@ -65,6 +63,19 @@ impl RunData {
         let mut world = self.session.world().clone();
         world.wait_until(now_ms);
         world
+    }
+
+    /// Starts another run, and returns the one that it replaces.
+    pub(crate) fn replace(&mut self, session: Session) -> Replay {
+        let replaced = Replay {
+            session: std::mem::replace(&mut self.session, session),
+            index: self.ledger.take(),
+            generation: self.generation,
+            processed: std::mem::take(&mut self.processed),
+        };
+        self.generation += 1;
+        self.end_animation();
+        replaced
     }
 
     /// Adds at most `limit` new facts to the derived data.
@@ -123,6 +134,10 @@ impl RunData {
         was_travelling != self.trail.travel().is_some()
     }
 
+    pub(crate) fn set_queue_count(&mut self, count: usize) {
+        self.trail.set_queue_count(count);
+    }
+
     pub(crate) fn expect_manual_send(&mut self) {
         self.trail.expect_manual_send();
     }
@@ -135,15 +150,6 @@ impl RunData {
     /// Ends any animation, so that the stage shows the session's present.
     pub(crate) fn end_animation(&mut self) {
         self.trail.jump(&self.session);
-    }
-
-    /// Returns the stage before and after the wave in progress.
-    pub(crate) fn wave_views(&self) -> Option<&(StageView, StageView)> {
-        self.wave_views.as_ref()
-    }
-
-    pub(crate) fn set_wave_views(&mut self, views: Option<(StageView, StageView)>) {
-        self.wave_views = views;
     }
 
     /// Whether pacing is guided.
@@ -202,7 +208,6 @@ impl RunOwner {
             fed: (0, 0),
             indexed: Cell::default(),
             trail: Trail::default(),
-            wave_views: None,
             guidance: None,
         }))))
     }

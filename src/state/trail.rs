@@ -45,6 +45,10 @@ const MAX_BACKLOG: usize = 40;
 const MAX_LOAD: f64 = 40.0;
 const LOAD_WINDOW_MS: f64 = 2_000.0;
 const LOADED_WAVE_MS: f64 = 400.0;
+/// With more queues, the few waves that fit would show too little of such a load, so it is a flow.
+const MAX_LOADED_QUEUES: usize = 12;
+/// With more queues, nearly every path is out of sight, and no token travels.
+const MAX_TRAVEL_QUEUES: usize = 64;
 /// Each hurried wave takes this share of the one before, until the target is reached. The first
 /// repetitions of a pattern stay slow enough to follow.
 const RAMP: f64 = 0.85;
@@ -94,6 +98,10 @@ pub struct Trail {
     /// Waves may take until this real time, even if that exceeds the usual lag.
     relaxed_until_ms: f64,
     expects_manual_send: bool,
+    /// The first legs of manual sends that have set out ahead of their waves, with their progress.
+    head_starts: Vec<(Leg, f64)>,
+    /// The number of queues that the diagram draws.
+    queue_count: usize,
     /// The consumer whose inside the diagram draws. Its pulls and commits travel too.
     pub(crate) open_consumer: Cell<Option<ClientId>>,
     /// Recent movements that travelled at a fixed speed; it decays with real time.
@@ -111,7 +119,8 @@ impl Trail {
     /// Jumps to the session's present without animation.
     pub fn jump(&mut self, session: &Session) {
         let open_consumer = self.open_consumer.clone();
-        *self = Self { event: session.event(), open_consumer, ..Self::default() };
+        let queue_count = self.queue_count;
+        *self = Self { event: session.event(), open_consumer, queue_count, ..Self::default() };
     }
 
     /// Jumps if the session has moved without [`Self::follow`], as in a seek or a step back.
@@ -119,15 +128,6 @@ impl Trail {
         if self.event != session.event() {
             self.jump(session);
         }
-    }
-
-    /// Gives the next waves the time to show a manual send from its producer to its consumer.
-    #[cfg_attr(
-        not(any(target_arch = "wasm32", test)),
-        expect(dead_code, reason = "used in the page")
-    )]
-    pub(crate) fn expect_manual_send(&mut self) {
-        self.expects_manual_send = true;
     }
 
     /// Queues everything that moved since the last call. `index` is only called when single tokens
@@ -152,21 +152,28 @@ impl Trail {
         if movements == 0 {
             return;
         }
-        if std::mem::take(&mut self.expects_manual_send) {
+        let is_manual = std::mem::take(&mut self.expects_manual_send);
+        if is_manual {
             self.relaxed_until_ms = self.real_ms + MANUAL_SEND_LAG_MS;
         }
+        let has_many_queues = self.queue_count > MAX_LOADED_QUEUES;
         let is_heavy = match pace {
+            _ if self.queue_count > MAX_TRAVEL_QUEUES => true,
             Pace::Step | Pace::Guided(_) => self.queue.len() + movements > MAX_STEP_MOVEMENTS,
             Pace::Fixed(speed) => {
                 let waiting = self.queue.len() + movements;
                 self.load += movements as f64;
-                speed >= FLOW_SPEED || waiting > MAX_BACKLOG || self.flow.is_dense()
+                let is_crowded = self.load > MAX_LOAD && has_many_queues;
+                speed >= FLOW_SPEED || waiting > MAX_BACKLOG || is_crowded || self.flow.is_dense()
             }
             Pace::Flow => true,
         };
         if is_heavy {
             self.queue.clear();
-            (self.travel, self.load) = (None, 0.0);
+            self.head_starts.clear();
+            self.travel = None;
+            // Spread over many queues, a flow takes a while to become dense. The load keeps it up.
+            self.load = if has_many_queues { self.load.min(2.0 * MAX_LOAD) } else { 0.0 };
             return self.flow.record(new);
         }
         let due_ms = match pace {
@@ -174,6 +181,12 @@ impl Trail {
             _ => f64::INFINITY,
         };
         let waves = waves_inside(&Run::of(session, &index()), shown, open);
+        if is_manual && self.travel.is_some() {
+            let mut legs = waves.iter().flat_map(|wave| &wave.legs);
+            if let Some(leg) = legs.find(|leg| matches!(leg.from, Station::Producer(_))) {
+                self.head_starts.push((*leg, 0.0));
+            }
+        }
         self.queue.extend(waves.into_iter().map(|wave| (wave, due_ms)));
         let target_ms = match pace {
             Pace::Step => Some(STEP_MS / self.queue.len().max(1) as f64),
@@ -196,11 +209,17 @@ impl Trail {
         self.real_ms += passed_ms;
         self.load *= (-passed_ms / LOAD_WINDOW_MS).exp();
         let is_loaded = self.load > MAX_LOAD;
+        for (_, progress) in &mut self.head_starts {
+            *progress = (*progress + passed_ms.min(MAX_FRAME_MS) / WAVE_MS).min(1.0);
+        }
+
         // Tokens are painted at their destination for one frame before the state changes.
         let is_over = |travel: &mut Travel| travel.progress >= 1.0 || travel.due_ms < self.real_ms;
         if let Some(arrived) = self.travel.take_if(is_over) {
             let least_ms = if is_loaded { LOADED_WAVE_MS } else { 0.0 };
             self.queue.retain(|(_, due_ms)| *due_ms >= self.real_ms + least_ms);
+            let is_queued = |leg: &Leg| self.queue.iter().any(|(wave, _)| wave.legs.contains(leg));
+            self.head_starts.retain(|(leg, _)| is_queued(leg));
             self.start(session, Some(arrived.after));
             return true;
         }
@@ -260,29 +279,144 @@ impl Trail {
     }
 }
 
+#[cfg(any(target_arch = "wasm32", test))]
+impl Trail {
+    pub(crate) fn set_queue_count(&mut self, count: usize) {
+        self.queue_count = count;
+    }
+
+    /// Gives the next waves the time to show a manual send from its producer to its consumer. If
+    /// its first wave has to wait for others, its token leaves the producer meanwhile.
+    pub(crate) fn expect_manual_send(&mut self) {
+        self.expects_manual_send = true;
+    }
+
+    /// Returns the legs of the wave in progress, and those that have set out ahead of theirs.
+    pub(crate) fn moving_legs(&self) -> Vec<Leg> {
+        let mut legs = self.wave_legs().to_vec();
+        for (leg, _) in &self.head_starts {
+            if !legs.contains(leg) {
+                legs.push(*leg);
+            }
+        }
+        legs
+    }
+
+    /// Returns the progress of one of the moving legs, from 0 to 1.
+    pub(crate) fn progress_of(&self, leg: &Leg) -> Option<f64> {
+        let of_wave = self.travel.as_ref()?.progress;
+        Some(match self.head_start(leg) {
+            Some(own) if self.wave_legs().contains(leg) => own.max(of_wave),
+            Some(own) => own,
+            None => of_wave,
+        })
+    }
+
+    fn wave_legs(&self) -> &[Leg] {
+        self.travel.as_ref().map_or(&[], |travel| &travel.wave.legs)
+    }
+
+    fn head_start(&self, leg: &Leg) -> Option<f64> {
+        self.head_starts.iter().find(|(own, _)| own == leg).map(|(_, progress)| *progress)
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    /// Returns the real time that the animation of one send and its delivery takes at normal speed.
-    fn journey_ms(is_manual: bool) -> f64 {
-        const FRAME_MS: f64 = 16.0;
-        const PAUSE_MS: f64 = 9_000.0;
-        let source = "topic t 1 queue\ngroup g reads t orderly, handles in 2s\n\
-            producer p selects by hash\nconsumer c in g\nat 5s p sends A1\n";
-        let program = lockstep_scenario::load(source).unwrap();
-        let mut session = Session::new(program.seed, program.model.clone(), program.journal());
+    const FRAME_MS: f64 = 16.0;
+
+    fn session_with(queues: usize, sends: &str) -> Session {
+        let source = format!(
+            "topic t {queues} queues\ngroup g reads t orderly, handles in 2s\n\
+            producer p selects by hash\nconsumer c in g\nat 5s p sends {sends}\n"
+        );
+        let program = lockstep_scenario::load(&source).unwrap();
+        Session::new(program.seed, program.model.clone(), program.journal())
+    }
+
+    /// Returns a run and its trail, just before the first send.
+    fn before_sends(queues: usize, sends: &str) -> (Session, Trail) {
+        let mut session = session_with(queues, sends);
         session.run_until(4_999);
 
         let mut trail = Trail::default();
+        trail.set_queue_count(queues);
         trail.jump(&session);
+        (session, trail)
+    }
+
+    fn follow(trail: &mut Trail, session: &Session, pace: Pace) {
+        trail.follow(session, || Box::new(FactIndex::of(session.facts())), pace);
+    }
+
+    /// Plays four seconds, and returns whether a token travels in the last of them.
+    fn keeps_travelling(queues: usize, per_second: u32) -> bool {
+        let sends = format!("100 messages over 20 groups, {per_second} a second");
+        let (mut session, mut trail) = before_sends(queues, &sends);
+
+        let mut has_travelled = false;
+        for now_ms in (5_000..9_000).step_by(FRAME_MS as usize) {
+            session.run_until(now_ms);
+            trail.advance(&session, FRAME_MS);
+            follow(&mut trail, &session, Pace::Fixed(1.0));
+            has_travelled |= now_ms >= 8_000 && trail.travel().is_some();
+        }
+        has_travelled
+    }
+
+    #[test]
+    fn tokens_travel_unless_many_queues_are_busy() {
+        assert!(keeps_travelling(12, 20));
+        assert!(keeps_travelling(64, 1));
+        assert!(!keeps_travelling(16, 20));
+        assert!(!keeps_travelling(65, 1));
+    }
+
+    #[test]
+    fn a_manual_send_sets_out_while_earlier_tokens_travel_on() {
+        let (mut session, mut trail) = before_sends(2, "A1");
+        session.run_until(5_016);
+        follow(&mut trail, &session, Pace::Fixed(1.0));
+        trail.advance(&session, FRAME_MS);
+        let earlier = trail.moving_legs()[0];
+        let earlier_progress = trail.progress_of(&earlier);
+
+        let (_, send) = session_with(2, "B1").journal().last().unwrap().clone();
+        let sent_ms = session.do_at(5_032, send);
+        session.run_until(sent_ms);
+        trail.expect_manual_send();
+        follow(&mut trail, &session, Pace::Fixed(1.0));
+
+        let [first, sent] = trail.moving_legs()[..] else { panic!("two tokens should move") };
+        assert_eq!((first, trail.progress_of(&first)), (earlier, earlier_progress));
+
+        // It does not start again when its own wave begins.
+        let mut reached = 0.0;
+        trail.advance(&session, FRAME_MS);
+        while trail.moving_legs().contains(&sent) {
+            let progress = trail.progress_of(&sent).unwrap();
+            assert!(progress > reached || progress == 1.0);
+            assert_eq!(trail.moving_legs().iter().filter(|leg| **leg == sent).count(), 1);
+            reached = progress;
+            trail.advance(&session, FRAME_MS);
+        }
+        assert_eq!(reached, 1.0);
+        assert!(trail.travel().is_some(), "its later legs follow");
+    }
+
+    /// Returns the real time that the animation of one send and its delivery takes at normal speed.
+    fn journey_ms(is_manual: bool) -> f64 {
+        const PAUSE_MS: f64 = 9_000.0;
+        let (mut session, mut trail) = before_sends(2, "A1");
         if is_manual {
             trail.expect_manual_send();
         }
         // The first frame after a pause includes the pause.
         trail.advance(&session, PAUSE_MS);
         session.run_until(5_016);
-        trail.follow(&session, || Box::new(FactIndex::of(session.facts())), Pace::Fixed(1.0));
+        follow(&mut trail, &session, Pace::Fixed(1.0));
 
         while trail.travel().is_some() {
             trail.advance(&session, FRAME_MS);

@@ -140,7 +140,7 @@ impl Root {
                 self.dispatch(Msg::Do(commands.into()));
                 self.play.animate_step();
                 if matches!(control, Control::Send { .. } | Control::SendFrom { .. }) {
-                    self.play.core.write().expect_manual_send();
+                    self.play.animate_manual_send();
                 }
             }
             Some(Ok(Edit::Rewrite(source))) => {
@@ -163,6 +163,10 @@ impl Root {
 
         if let Some(live) = &mut self.live {
             live.has_own_changes = true;
+            if let Some(replaced) = self.play.replaced.take() {
+                let generation = self.play.core.read().generation;
+                live.experiment.compare_with(replaced, &self.play.text(), generation);
+            }
         }
         if let Some(notice) = notice {
             self.notify(notice);
@@ -271,6 +275,7 @@ impl Root {
     /// Keeps the run going and the report current. Returns whether to render.
     pub(super) fn follow_live(&mut self) -> bool {
         self.start_live();
+        self.play.replaced = None;
         if self.play.is_seeking() {
             return false;
         }
@@ -309,14 +314,21 @@ impl Root {
                 report.kind = last.kind;
             }
             let has_changed = live.shared.why.take().is_some() || report != **last;
+            let changes_diagram = !LivePage::has_same_diagram(&report, last);
             if has_changed {
                 live.shared.report = Rc::new(report);
             }
-            (has_changed, live.reported.is_none())
+            (has_changed, changes_diagram, live.reported.is_none())
         };
-        let (has_changed, is_behind) = self.with_present(update).unwrap_or_default();
+        let (has_changed, changes_diagram, is_behind) =
+            self.with_present(update).unwrap_or_default();
         if is_behind {
             self.frames.request();
+        }
+
+        if has_changed && !changes_diagram && self.play.clock.playing() {
+            self.schedule.request_rest();
+            return is_extended;
         }
         has_changed || is_extended
     }

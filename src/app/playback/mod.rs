@@ -23,6 +23,7 @@ use crate::platform::real_time;
 use crate::state::clock::Clock;
 use crate::state::lesson::answers::Answers;
 use crate::state::lesson::scenario::Scenario;
+use crate::state::live::Replay;
 use crate::state::msg::StopAt;
 use crate::state::run::RunOwner;
 use crate::state::seek::{Seek, Target};
@@ -50,6 +51,8 @@ pub struct Playback {
     pub written: Option<EditedSource>,
     /// Whether the live playground plays the run: at a fixed speed, and without pausing by itself.
     is_live: bool,
+    /// The run before the current one, until the playground takes it to compare the two.
+    pub(super) replaced: Option<Replay>,
     pacing: Pacing,
     pending: Option<PendingSeek>,
 }
@@ -97,6 +100,7 @@ impl Playback {
             second,
             written,
             is_live: false,
+            replaced: None,
             pacing,
             pending: None,
         };
@@ -123,11 +127,8 @@ impl Playback {
         if scenario.changed.is_some() {
             self.leave_reading_mode();
         }
-        let mut core = self.core.write();
-        core.session = session(&scenario);
-        core.generation += 1;
-        core.end_animation();
-        drop(core);
+        let replaced = self.core.write().replace(session(&scenario));
+        self.replaced = self.is_live.then_some(replaced);
         self.scenario = scenario;
         self.reset_pacing();
     }

@@ -51,6 +51,7 @@ impl Playback {
 
     pub(in crate::app) fn set_live(&mut self, is_live: bool) {
         if std::mem::replace(&mut self.is_live, is_live) != is_live {
+            self.replaced = None;
             self.clock.set_speed(1.0);
             self.reset_pacing();
         }
@@ -160,6 +161,15 @@ impl Playback {
         let is_animated = self.animate_pending_seek();
         for run in self.owners().filter(|_| is_animated) {
             run.write().follow(Pace::Step);
+        }
+    }
+
+    /// Starts the journey of a message that the user has just sent, without waiting for a frame.
+    pub(in crate::app) fn animate_manual_send(&mut self) {
+        self.core.write().expect_manual_send();
+        if !self.is_seeking() {
+            self.runs(|runs| runs.seek_time(self.now()));
+            self.animate_frame(real_time::now_ms());
         }
     }
 

@@ -103,6 +103,7 @@ pub(super) struct Situation<'a> {
     /// The same run with its whole journal.
     pub whole: Run<'a>,
     pub text: &'a str,
+    pub setup: Option<&'a Setup>,
     pub script: &'a Script,
     pub group: GroupId,
     pub topic: Option<TopicId>,
@@ -172,7 +173,7 @@ impl Situation<'_> {
         if members().next().is_none() {
             let group = names.groups.get(self.group.index())?.name.clone();
             let name = self.free_name("c", 1);
-            return Some(match Clients::of(&Setup::read(self.text)?) {
+            return Some(match Clients::of(self.setup?) {
                 Some(Clients::Grpc) => Command::Pop(PopCommand::Start {
                     name,
                     group,
@@ -207,7 +208,7 @@ impl Situation<'_> {
     }
 
     pub(super) fn set(&self, item: &SetupItem, key: SetupKey, value: &str) -> Resolved {
-        let setup = Setup::read(self.text).ok_or(SetupError::NotFound)?;
+        let setup = self.setup.ok_or(SetupError::NotFound)?;
         let mut old = setup.field(item, key).ok_or(SetupError::NotFound)?.value.clone();
         let mut text = SetupEdit::Set(item.clone(), key, value.to_owned()).apply(self.text)?;
 

@@ -13,7 +13,9 @@ use super::actions::{source_with, Journal, Script};
 use super::challenge::outlook::{Attempts, Outlook};
 use super::controls::{Change, Situation};
 use super::sentence::{LastChange, Narrator, Without};
-use super::{skip, Allowed, Board, Control, Counters, EarlierRow, Edit, GoalState, Observed, Why};
+use super::{
+    skip, Allowed, Board, Control, Counters, EarlierRow, Edit, GoalState, Observed, Replay, Why,
+};
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::Scenario;
 
@@ -28,12 +30,36 @@ const LOOK_AHEAD_MS: Ms = 60_000;
 
 pub(crate) struct Experiment {
     script: Script,
-    /// The last source that was read, and its settings.
-    setup: Option<(Rc<str>, Option<Setup>)>,
+    setup: SetupCache,
     rewrite: Option<Rewrite>,
     wait: Option<Wait>,
     attempts: Attempts,
     pub(super) narrator: Narrator,
+}
+
+/// The settings of the run. Reading them parses the source, which a manual send should not wait for.
+#[derive(Default)]
+struct SetupCache {
+    /// The source as it was opened.
+    opened: Rc<str>,
+    /// The commands that have been injected since, except the sends.
+    changes: Vec<(Ms, Command)>,
+    setup: Option<Setup>,
+}
+
+impl SetupCache {
+    fn get(&mut self, present: &Present<'_>) -> Option<&Setup> {
+        let session = present.run.session;
+        let injected = session.injected().iter().map(|one| &session.journal()[one.index as usize]);
+        let changes = injected.filter(|(_, command)| !matches!(command, Command::Send { .. }));
+
+        if self.opened != present.scenario.text || !changes.clone().eq(&self.changes) {
+            self.opened = Rc::clone(&present.scenario.text);
+            self.changes = changes.cloned().collect();
+            self.setup = Setup::read(&present.text);
+        }
+        self.setup.as_ref()
+    }
 }
 
 /// The last change, if it edited the source instead of adding an action.
@@ -115,7 +141,7 @@ impl Experiment {
         let script = Script::of(script);
         Self {
             script,
-            setup: None,
+            setup: SetupCache::default(),
             rewrite: None,
             wait: None,
             attempts,
@@ -138,6 +164,7 @@ impl Experiment {
             run: Run { journal: &journal, ..run.run() },
             whole: run.run(),
             text,
+            setup: self.setup.get(present),
             script: &self.script,
             group: present.group,
             topic: present.topic,
@@ -149,6 +176,14 @@ impl Experiment {
             self.rewrite = Some(Rewrite { change, since_ms, before, after });
         }
         Ok(edit)
+    }
+
+    /// Takes the run that the last edit has replaced, so that it need not be simulated again. `text`
+    /// and `generation` are those of the new run.
+    pub(crate) fn compare_with(&mut self, replaced: Replay, text: &str, generation: u32) {
+        if self.rewrite.as_ref().is_some_and(|rewrite| rewrite.after == text) {
+            self.narrator = Narrator::after_rewrite(generation, replaced);
+        }
     }
 
     /// If the user has gone back before some actions, returns the source in which `commands` replace
@@ -213,12 +248,11 @@ impl Experiment {
     }
 
     fn board(&mut self, present: &Present<'_>) -> Board {
-        let (run, text) = (&present.run, &present.text);
-        self.setup.take_if(|(read, _)| read != text);
-        let (_, setup) = self.setup.get_or_insert_with(|| (Rc::clone(text), Setup::read(text)));
+        let run = &present.run;
+        let setup = self.setup.get(present);
         let journal = self.script.journal_until(run.session.journal(), run.now_ms());
         let run = Run { journal: &journal, ..run.run() };
-        Board::of(&run, setup.as_ref(), present.group, present.topic, Allowed::of(present.scenario))
+        Board::of(&run, setup, present.group, present.topic, Allowed::of(present.scenario))
     }
 
     fn wait_until_ms(&mut self, present: &Present<'_>) -> Option<Ms> {

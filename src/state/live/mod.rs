@@ -39,6 +39,7 @@ pub(crate) use card::{setting_values, Card, CardSection};
 pub(crate) use challenge::outlook::Outlook;
 pub(crate) use challenge::{Allowed, Challenge, GoalState};
 pub(crate) use clients::{Clients, Conversion, Difference};
+pub(crate) use consequence::replay::Replay;
 pub(crate) use control_text::ControlText;
 pub(crate) use controls::{setting_control, Behaviour, Control, Edit};
 pub(crate) use counters::Counters;

@@ -243,6 +243,7 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
         travel.is_some().then_some("is-travelling"),
         (!run.is_fed()).then_some("is-incomplete")
     );
+    let has_marks = has_panel || live.is_some() && !run.trail().flow().is_empty();
     let view_box = AttrValue::from(format!("0 0 {width} {height}"));
     let font = AttrValue::from(format!("font-size:{}px", num(metrics.px)));
     html! {
@@ -255,7 +256,7 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
                     </svg>
                     // A separate element, so that moving tokens do not repaint the rest.
                     <svg class="is-moving" viewBox={view_box} aria-hidden="true">
-                        <g class="marks">if has_panel { { lazy(Part::Marks(shown), frame, on) } }</g>
+                        <g class="marks">if has_marks { { lazy(Part::Marks(shown), frame, on) } }</g>
                         <g class="scene" style={font}>{ travellers }</g>
                     </svg>
                     if has_controls { { lazy(Part::Controls(controls), calm, on) } }

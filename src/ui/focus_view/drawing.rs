@@ -9,7 +9,7 @@ use lockstep_view::itinerary::{Leg, Station};
 use lockstep_view::stage::NO_HUE;
 use yew::prelude::*;
 
-use super::layout::{leg_path, Picture, Viewport};
+use super::layout::{leg_path, Item, Metrics, Picture, Shape, Viewport};
 use super::scene::{named, Chip, Cue, Face, Outline, Scene, Source};
 use super::shapes;
 use crate::state::frame::Frame;
@@ -38,11 +38,21 @@ impl Drawing {
 
         let legs = &travel.wave.legs;
         let (scene, picture) = lay_out(run.shown_world(), legs);
-        let (_, before) = lay_out(&travel.before, &[]);
         let (_, after) = lay_out(&travel.after, &[]);
 
-        let traveller = |leg: &Leg| traveller(frame, &travel.after, leg, &before, &after);
-        Self { scene, picture, travellers: legs.iter().filter_map(traveller).collect() }
+        // A producer and a position in a queue keep their places when a token has left them.
+        let keeps_place =
+            |leg: &Leg| matches!(leg.from, Station::Producer(_) | Station::Queue { .. });
+        let has_all_starts = scene.inside.is_none() && legs.iter().all(keeps_place);
+        let before = (!has_all_starts).then(|| lay_out(&travel.before, &[]).1);
+        let before = before.as_ref().unwrap_or(&picture);
+
+        let mut travellers = Vec::new();
+        for leg in &run.trail().moving_legs() {
+            let world = if legs.contains(leg) { &travel.after } else { run.session.world() };
+            travellers.extend(traveller(frame, world, leg, before, &after));
+        }
+        Self { scene, picture, travellers }
     }
 }
 
@@ -64,7 +74,48 @@ pub(super) struct Props {
 /// Everything that is at rest.
 #[component]
 pub(super) fn Shapes(Props { drawing, selection, drawn }: &Props) -> Html {
-    shapes::draw(&drawing.picture, *selection, drawn.clone()).finish()
+    let picture = &drawing.picture;
+    let mut sections = Vec::new();
+    let mut keys = Vec::new();
+
+    for items in picture.items.chunk_by(is_same_section) {
+        if !items.iter().any(|item| shapes::reaches(item, drawn)) {
+            continue;
+        }
+
+        // Unlike its index, the place of a section stays when shapes come and go before it.
+        let corner = items[0].rect;
+        let mut key = (corner.y as u64) << 32 | (corner.x as u64) << 16;
+        while keys.contains(&key) {
+            key += 1;
+        }
+        keys.push(key);
+
+        sections.push(html! { <Section {key} items={items.to_vec()} metrics={picture.metrics} selection={*selection} /> });
+    }
+    Html::from_iter(sections)
+}
+
+/// A section is a panel with the shapes that follow it, or the wires at one height.
+fn is_same_section(last: &Item, next: &Item) -> bool {
+    match next.shape {
+        Shape::Panel(..) | Shape::Host(..) => false,
+        Shape::Path(..) => last.rect == next.rect,
+        _ => !matches!(last.shape, Shape::Path(..)),
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct SectionProps {
+    items: Vec<Item>,
+    metrics: Metrics,
+    selection: Option<ActionTarget>,
+}
+
+/// Consecutive shapes, which are rendered only when one of them changes.
+#[component]
+fn Section(SectionProps { items, metrics, selection }: &SectionProps) -> Html {
+    shapes::draw_items(items, *metrics, *selection, f64::MIN..f64::MAX).finish()
 }
 
 /// Lays out one state of the run, without the tokens that `legs` carry away.

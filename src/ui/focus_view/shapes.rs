@@ -16,16 +16,29 @@ use crate::ui::token::{shape_lettered, Hue, Lettering, Look, TokenState};
 
 /// Draws the items that reach into a range of heights. `selection` gets a ring.
 pub(crate) fn draw(picture: &Picture, selection: Option<ActionTarget>, range: Range<f64>) -> Draw {
+    draw_items(&picture.items, picture.metrics, selection, range)
+}
+
+/// Whether an item reaches into a range of heights. A wire without a rectangle may be anywhere.
+pub(super) fn reaches(item: &Item, range: &Range<f64>) -> bool {
+    item.rect == Rect::default() || item.rect.bottom() >= range.start && item.rect.y <= range.end
+}
+
+/// Like [`draw`], for a part of a picture.
+pub(super) fn draw_items(
+    items: &[Item],
+    metrics: Metrics,
+    selection: Option<ActionTarget>,
+    range: Range<f64>,
+) -> Draw {
     let mut all = Draw::new();
-    for (index, item) in picture.items.iter().enumerate() {
-        // Wires have no rectangle.
-        let is_outside = item.rect.bottom() < range.start || item.rect.y > range.end;
-        if is_outside && !matches!(item.shape, Shape::Path(..)) {
+    for (index, item) in items.iter().enumerate() {
+        if !reaches(item, &range) {
             continue;
         }
 
         let mut draw = Draw::new();
-        let class = shape(&mut draw, item, picture.metrics);
+        let class = shape(&mut draw, item, metrics);
         if let Shape::Host(host, _) = item.shape {
             let class = if selection == Some(host) { "is-chosen" } else { class };
             match host {
@@ -49,7 +62,7 @@ pub(crate) fn draw(picture: &Picture, selection: Option<ActionTarget>, range: Ra
         if is_selected
             && !matches!(item.shape, Shape::Panel(class, _) if ["vacancy", "deleted", "pole", "repeat"].contains(&class) || class.starts_with("marker"))
         {
-            draw.rect("ring", "ring", item.rect.grown(3.0), picture.metrics.px);
+            draw.rect("ring", "ring", item.rect.grown(3.0), metrics.px);
         }
 
         let class = classes(class, &[(item.is_dim, "is-dim"), (is_selected, "is-selected")]);

@@ -58,7 +58,7 @@ pub(crate) fn use_travellers(frame: &Frame, travellers: Vec<Traveller>) -> Html 
             let key = u64::from(leg.fact) << 32 | u64::from(leg.msg.0);
             let written = known.iter().find(|(own, _)| *own == key);
             positions.borrow_mut().push(written.copied().unwrap_or((key, Written::at((x, y)))));
-            moving.push((node.clone(), path, rest));
+            moving.push((leg, node.clone(), path, rest));
             html! {
                 <g {key} ref={node} {class} transform={translate(x, y)}
                     data-subject={subject_id(Subject::Message(leg.msg))}>{ draw.finish() }</g>
@@ -69,12 +69,10 @@ pub(crate) fn use_travellers(frame: &Frame, travellers: Vec<Traveller>) -> Html 
     use_effect(move || {
         let painting = (!moving.is_empty()).then(|| {
             painter.add(move |_| {
-                let Some(progress) = handle.read().trail().travel().map(|t| t.progress) else {
-                    return false;
-                };
-                for ((node, path, rest), (_, written)) in
+                for ((leg, node, path, rest), (_, written)) in
                     moving.iter().zip(&mut *positions.borrow_mut())
                 {
+                    let Some(progress) = handle.read().trail().progress_of(leg) else { break };
                     // With reduced motion a token is highlighted at one station, then at the next.
                     let share = if is_reduced {
                         (progress + 0.2).round()

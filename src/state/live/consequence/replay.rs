@@ -14,13 +14,20 @@ const EVENTS_PER_BATCH: usize = 128;
 
 pub(crate) struct Replay {
     pub session: Session,
-    index: FactIndex,
-    processed: Processed,
+    pub index: FactIndex,
+    /// The generation with which `index` is updated.
+    pub generation: u32,
+    pub processed: Processed,
 }
 
 impl Replay {
-    fn new(session: Session) -> Self {
-        Self { session, index: FactIndex::default(), processed: Processed::default() }
+    pub(crate) fn new(session: Session) -> Self {
+        Self {
+            session,
+            index: FactIndex::default(),
+            generation: 0,
+            processed: Processed::default(),
+        }
     }
 
     /// Starts the run of a source; `None` if it has errors.
@@ -50,7 +57,7 @@ impl Replay {
             let mut step =
                 || session.next_event_at().is_some_and(|ms| ms <= now_ms) && session.step();
             let has_arrived = !(0..EVENTS_PER_BATCH).all(|_| step());
-            self.index.update(session.recorded_facts(), 0);
+            self.index.update(session.recorded_facts(), self.generation);
             self.processed.feed(session);
 
             if has_arrived {

@@ -138,6 +138,13 @@ pub(in crate::state::live) struct Narrator {
 }
 
 impl Narrator {
+    /// Starts on the run that a rewrite has opened, with the run before it.
+    pub(in crate::state::live) fn after_rewrite(generation: u32, before: Replay) -> Self {
+        let mut narrator = Self { generation, ..Self::default() };
+        narrator.replays.insert(None, before);
+        narrator
+    }
+
     /// Writes the sentence into `report`, unless `is_late` interrupts a replay. `actions` are the
     /// journal indices of the user's actions so far.
     pub(in crate::state::live) fn narrate(

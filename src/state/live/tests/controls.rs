@@ -130,3 +130,19 @@ fn every_value_in_a_card_can_be_chosen() {
     }
     assert_eq!(refused, []);
 }
+
+#[test]
+fn a_changed_setting_does_not_simulate_the_earlier_run_again() {
+    let mut player = Player::starter();
+    player.send("A");
+    player.send("A");
+    player.wait(300_000);
+    player.set(SetupKey::Listener, "concurrent");
+
+    let at_once = player.with_present(|experiment, present| experiment.report(present, &|| true));
+    assert!(at_once.sentence.is_some());
+
+    // Reopening discards the earlier run, so this report simulates it from its source.
+    player.reopen(player.text());
+    assert_eq!(at_once, player.report());
+}

@@ -23,7 +23,8 @@ use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId};
 use lockstep_sim::session::Session;
 
 use super::{
-    Behaviour, Control, Edit, Experiment, Observed, Present, Report, Why, STARTER, STARTER_READY_MS,
+    Behaviour, Control, Edit, Experiment, Observed, Present, Replay, Report, Why, STARTER,
+    STARTER_READY_MS,
 };
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::Scenario;
@@ -66,10 +67,13 @@ impl Player {
         with_injected_commands(&self.source, &self.session)
     }
 
-    fn reopen(&mut self, source: String) {
-        (self.scenario, self.session) = start(&source, self.now_ms);
+    /// Continues with another source, and returns the run that it replaces.
+    fn reopen(&mut self, source: String) -> Replay {
+        let (scenario, session) = start(&source, self.now_ms);
+        self.scenario = scenario;
         self.source = source;
         self.generation += 1;
+        Replay::new(std::mem::replace(&mut self.session, session))
     }
 
     fn with_present<T>(&mut self, work: impl FnOnce(&mut Experiment, &Present<'_>) -> T) -> T {
@@ -99,7 +103,10 @@ impl Player {
     /// Uses a control, and returns whether it applied.
     fn try_use(&mut self, control: &Control) -> bool {
         match self.with_present(|experiment, present| experiment.edit(present, control)) {
-            Ok(Edit::Rewrite(source)) => self.reopen(source),
+            Ok(Edit::Rewrite(source)) => {
+                let replaced = self.reopen(source);
+                self.experiment.compare_with(replaced, &self.source, self.generation);
+            }
             Ok(Edit::Act(commands)) => {
                 let replace = |experiment: &mut Experiment, present: &Present<'_>| {
                     experiment.replace_future(present, &commands)

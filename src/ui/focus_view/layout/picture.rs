@@ -34,7 +34,7 @@ pub(crate) struct Picture {
     pub(super) is_dim: bool,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Item {
     pub shape: Shape,
     pub rect: Rect,
@@ -45,7 +45,7 @@ pub(crate) struct Item {
     pub is_dim: bool,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Shape {
     /// A rounded rectangle with its CSS class and corner radius.
     Panel(&'static str, f64),

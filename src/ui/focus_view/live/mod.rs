@@ -22,6 +22,7 @@ use super::scene::LiveCue;
 use crate::state::frame::Frame;
 use crate::state::lesson::stops::Stop;
 use crate::state::live::context::{use_live, Task};
+use crate::state::live::Report;
 use crate::state::msg::Msg;
 use crate::ui::header::title;
 use crate::ui::keys::Keys;
@@ -75,6 +76,13 @@ pub(crate) fn LivePage(PageProps { frame, calm, on }: &PageProps) -> Html {
             <Keys key="keys" frame={frame.clone()} on={on.clone()} />
             <key="dialogs">{ lazy(Part::Dialogs, calm, on) }</>
         </div>
+    }
+}
+
+impl LivePage {
+    /// Whether two reports differ only in the text and the controls around the diagram.
+    pub(crate) fn has_same_diagram(first: &Report, second: &Report) -> bool {
+        LiveCue::of(first) == LiveCue::of(second)
     }
 }
 

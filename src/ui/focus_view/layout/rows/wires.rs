@@ -1,5 +1,7 @@
 //! The wires between rows. They are straight, and turn only in the channels between the columns.
 
+use std::collections::BTreeMap;
+
 use lockstep_view::actions::ActionTarget;
 
 use super::sizes::Columns;
@@ -158,23 +160,31 @@ fn deliveries(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
     let metrics = picture.metrics;
     let channel = columns.brokers.right();
 
-    let inlets: Vec<_> = picture
-        .anchors()
-        .filter_map(|(anchor, rect)| match anchor {
-            Anchor::Inlet(id, queue, link) => Some((*id, *queue, *link, *rect)),
-            _ => None,
-        })
-        .collect();
+    // One pass, because a search for each wire would be quadratic in the number of queues.
+    let mut inlets = Vec::new();
+    let mut cuts = Vec::new();
+    let mut rows = BTreeMap::new();
+    let mut rings = BTreeMap::new();
+    let mut texts = BTreeMap::new();
+    for (anchor, rect) in picture.anchors() {
+        match *anchor {
+            Anchor::Inlet(id, queue, link) => inlets.push((id, queue, link, *rect)),
+            Anchor::Cache(id, broker) => cuts.push((id, broker)),
+            Anchor::Lane(queue) => _ = rows.insert(queue, *rect),
+            Anchor::Lock(queue) => _ = rings.insert(queue, *rect),
+            Anchor::LockText(queue) => _ = texts.insert(queue, *rect),
+            _ => {}
+        }
+    }
 
     for (id, queue, link, inlet) in inlets {
-        let Some(row) = picture.at(&Anchor::Lane(queue)) else { continue };
-        let is_cut = picture.at(&Anchor::Cache(id, queue.broker)).is_some();
+        let Some(row) = rows.get(&queue) else { continue };
+        let first_item = picture.items.len();
+        let is_cut = cuts.contains(&(id, queue.broker));
         let link = if is_cut { Link::Stopped } else { link };
 
         let mut start = row.right();
-        if let Some((ring, text)) =
-            picture.at(&Anchor::Lock(queue)).zip(picture.at(&Anchor::LockText(queue)))
-        {
+        if let Some((ring, text)) = rings.get(&queue).zip(texts.get(&queue)) {
             picture.path(class(link), Path::at(start, row.middle()).h(ring.x));
             start = (text.right() + metrics.gap()).min(channel);
         }
@@ -193,6 +203,12 @@ fn deliveries(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
         }
         if is_cut {
             picture.cut(((channel + columns.consumers.x) / 2.0, inlet.middle()));
+        }
+
+        // With its vertical extent, a wire that is out of sight is not rendered.
+        let y = row.middle().min(inlet.middle());
+        for item in &mut picture.items[first_item..] {
+            item.rect = Rect { x: channel, y, w: 0.0, h: rise.abs() };
         }
     }
 
