@@ -150,6 +150,21 @@ test('a link and the workbench show the same run, and Undo takes an action back'
   await says(page, 'You sent A1');
 });
 
+test('a second send sets out beside the first, among 16 queues too', async ({ page }) => {
+  const source = 'topic t 16 queues\ngroup g reads t orderly\nproducer p1 selects by hash\nconsumer c1 in g\nrun until 10m\n';
+  await page.goto(`./#x=${encodeURIComponent(source)}&t=5000&view=playground`);
+  await settled(page);
+
+  const moving = await button(page, /^Send A1/).evaluate(async (send) => {
+    for (let click = 0; click < 2; click += 1) {
+      send.click();
+      await new Promise(requestAnimationFrame);
+    }
+    return [...document.querySelectorAll('.traveller')].map((token) => token.textContent);
+  });
+  expect(moving).toEqual(['A1', 'A2']);
+});
+
 test('Why? gives the cause and opens its lesson', async ({ page }) => {
   await page.goto('./#playground');
   await button(page, /^Send A1/).click();

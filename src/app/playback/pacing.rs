@@ -169,7 +169,9 @@ impl Playback {
         self.core.write().expect_manual_send();
         if !self.is_seeking() {
             self.runs(|runs| runs.seek_time(self.now()));
-            self.animate_frame(real_time::now_ms());
+            self.core.write().follow(Pace::Fixed(self.clock.speed()));
+            // The time until the next frame may include a pause, and is no part of the journey.
+            self.pacing.last_real_ms = f64::INFINITY;
         }
     }
 
