@@ -42,6 +42,8 @@ pub struct Capture {
     /// Viewport position of the current part, and the zoom at which it is shown.
     origin: (f64, f64),
     zoom: f64,
+    /// The size of one unit of the current `svg` element, in the part's coordinates.
+    unit: f64,
     /// Lowest edge of the current part's content.
     bottom: f64,
 }
@@ -100,6 +102,7 @@ impl Capture {
             font_family,
             origin: (0.0, 0.0),
             zoom: 1.0,
+            unit: 1.0,
             bottom: 0.0,
         };
         Some((capture, Sheet::new(f64::from(canvas.offset_width()), theme)))
@@ -160,6 +163,7 @@ impl Capture {
             for name in ["viewBox", "preserveAspectRatio"] {
                 viewport.extend(element.get_attribute(name).map(|value| (name, value)));
             }
+            self.unit = view_box_width(element).map_or(1.0, |width| rect[2] / width);
             viewport.push(("overflow", "visible".to_owned()));
             out.element("svg", &viewport, |out| {
                 for child in children(element).filter_map(|node| node.dyn_into::<Element>().ok()) {
@@ -246,7 +250,8 @@ impl Capture {
 
     fn font(&mut self, style: &Style) -> Vec<(&'static str, String)> {
         let mut attributes = self.properties(style, &FONT);
-        let family = Some(style.get("font-family")).filter(|family| *family != self.font_family);
+        let family =
+            Some(style.get("font-family")).filter(|family| !family.ends_with(&self.font_family));
         attributes.extend(family.map(|family| ("font-family", family)));
         let line = Some(style.get("text-decoration-line")).filter(|line| line != "none");
         attributes.extend(line.map(|line| ("text-decoration", line)));
@@ -282,6 +287,12 @@ impl Capture {
         if matches!(&*tag, "text" | "tspan") {
             computed.extend(self.font(&style));
         }
+        // The file has no fonts, and a wider one would run into the next text.
+        if tag == "text" && element.child_element_count() == 0 {
+            let [_, _, width, _] = self.local(client_rect(element));
+            computed.push(("textLength", num(width / self.unit)));
+            computed.push(("lengthAdjust", "spacingAndGlyphs".to_owned()));
+        }
         if let Ok(scale) = style.get("scale").parse::<f64>() {
             let own = element.get_attribute("transform").unwrap_or_default();
             computed.push(("transform", format!("scale({scale}) {own}")));
@@ -307,6 +318,10 @@ impl Capture {
         });
         Some(())
     }
+}
+
+fn view_box_width(svg: &Element) -> Option<f64> {
+    svg.get_attribute("viewBox")?.split(' ').nth(2)?.parse().ok()
 }
 
 fn position([x, y, width, height]: [f64; 4]) -> [(&'static str, String); 4] {
