@@ -52,6 +52,16 @@ test('the keyboard opens and closes each node, and the run stays the same', { ta
   expect(await hash(page)).toBe(before);
 });
 
+test('the playground opens a broker or a consumer with one click', async ({ page }) => {
+  await open(page, SHOP, 6_000, '&view=playground');
+
+  for (const [node, part] of [['broker', 'Commit log'], ['c1', 'Thread pool']]) {
+    await button(page, `Look inside: ${node}`).click();
+    await expect(picture(page)).toContainText(part);
+    await button(page, 'Close').click();
+  }
+});
+
 test('a consumer stays open through its crash and its restart', async ({ page }) => {
   await open(page, SHOP, 6_000, '&view=playground&inside=c1');
   await button(page, /^Crash c1/).click();
