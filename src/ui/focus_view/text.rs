@@ -188,4 +188,8 @@ impl DiagramText {
     pub(crate) fn invisible(self) -> &'static str {
         self.0.pick("Invisible", "不可见")
     }
+
+    pub(crate) fn refused(self) -> &'static str {
+        self.0.pick("refused", "被拒绝")
+    }
 }

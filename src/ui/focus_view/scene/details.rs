@@ -8,7 +8,7 @@ use lockstep_view::stage::{
     TokenState, TrayView,
 };
 
-use super::{Face, Host, Link, Route, Scene, SendPath, Shelf, Source, Status, Task, Tone};
+use super::{Face, Host, Route, Scene, SendPath, Shelf, Source, Status, Task, Tone};
 use crate::i18n::number;
 
 type Add = fn(&Source<'_>, &StageView, &mut Scene);
@@ -44,9 +44,7 @@ fn add_all(source: &Source<'_>, view: &StageView, scene: &mut Scene) {
         if let Some(own) = own.filter(|own| own.state != ConsumerState::Gone) {
             consumer.details = of_consumer(source, own);
         }
-        if consumer.tasks.iter().any(|task| task.link == Link::Refused) {
-            consumer.details.insert(0, note(source.text().lock_refused()));
-        }
+
         for task in
             consumer.tasks.iter_mut().filter(|task| task.is_routine() && is_redelivery(task))
         {

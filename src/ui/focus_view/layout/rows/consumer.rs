@@ -233,7 +233,10 @@ fn notes(
             };
             notes.push(Status::new(tone, [short]));
         }
-        if context.cue.is_detailed && task.note.words.iter().any(|words| words.countdown.is_some())
+        if context.cue.is_detailed && task.link == Link::Refused {
+            notes.push(Status::new(tone, [context.text.lock_refused(), context.diagram.refused()]));
+        } else if context.cue.is_detailed
+            && task.note.words.iter().any(|words| words.countdown.is_some())
         {
             notes.push(task.note.clone());
         }

@@ -324,9 +324,9 @@ fn producers(context: &Context<'_>, picture: &mut Picture, mut column: Rect) {
 /// Places each route beside its queue. Round robin has no queue, and takes the middle.
 fn routes(context: &Context<'_>, picture: &mut Picture, column: Rect) {
     let metrics = picture.metrics;
-    // A wire from a producer straight to a queue would cross a wide route.
-    let is_crossed = context.cue.is_detailed
-        && context.scene.lanes.iter().any(|lane| !lane.producers.is_empty());
+    // A wire from a producer straight to a queue or a shelf would cross a wide route.
+    let is_direct = context.scene.lanes.iter().any(|lane| !lane.producers.is_empty());
+    let is_crossed = context.cue.is_detailed && (is_direct || !context.scene.shelves.is_empty());
     let is_wide = column.w > metrics.px * 12.0 && context.cue.parts.keys && !is_crossed;
     let size = match is_wide {
         true => (metrics.px * 10.2, 2.0 * metrics.line() + 4.0),
