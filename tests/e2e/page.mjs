@@ -83,7 +83,7 @@ export async function openText(page, text, ms) {
 
 const withoutOwnType = () => {
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync(':root { --family: system-ui, "Noto Sans CJK SC", sans-serif; }');
+  sheet.replaceSync(':root { --web-font: "Missing"; --family: system-ui, "Noto Sans CJK SC", sans-serif; }');
   document.adoptedStyleSheets = [sheet];
 };
 
