@@ -301,15 +301,19 @@ fn chip(source: &Source<'_>, entry: &Entry) -> Chip {
         Mark::Missing | Mark::Deduplicated => SlotState::Passed,
         _ => SlotState::Done,
     };
+    let lacks_ack = if source.cue.is_detailed {
+        entry.is_discarded
+    } else {
+        source.cue.is_lesson && is_discarded(source, entry)
+    };
+
     Chip {
         is_alert: matches!(entry.mark, Mark::OutOfOrder { .. })
             || entry.mark == Mark::Repeated && duplicate_tone(source) == Tone::Alert,
         badge: match entry.mark {
             Mark::Repeated => Some(source.text().again()),
             Mark::Deduplicated => Some(source.text().ignored()),
-            _ if source.cue.is_lesson && is_discarded(source, entry) => {
-                Some(source.diagram_text().not_acknowledged())
-            }
+            _ if lacks_ack => Some(source.diagram_text().not_acknowledged()),
             _ => None,
         },
         ..source.chip(&source.name(entry.msg), Face::Slot(state))
