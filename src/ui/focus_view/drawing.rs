@@ -171,7 +171,6 @@ fn traveller(
         path,
         look,
         lettering: Some(lettering),
-        is_faded: false,
         rest: if is_new_in_queue(world, leg) { QUEUE_REST } else { 0.0 },
     })
 }

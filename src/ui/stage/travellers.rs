@@ -27,8 +27,6 @@ pub(crate) struct Traveller {
     pub path: Vec<Point>,
     pub look: Look,
     pub lettering: Option<Lettering>,
-    /// Whether it belongs to a consumer group that is not shown.
-    pub is_faded: bool,
     /// The part of the wave for which it stays at its start.
     pub rest: f64,
 }
@@ -43,7 +41,7 @@ pub(crate) fn use_travellers(frame: &Frame, travellers: Vec<Traveller>) -> Html 
     let mut moving = Vec::new();
     let tokens: Vec<Html> = travellers
         .into_iter()
-        .map(|Traveller { leg, path, look, lettering, is_faded, rest }| {
+        .map(|Traveller { leg, path, look, lettering, rest }| {
             let node = NodeRef::default();
             let (x, y) = path[0];
             let corner = (-look.size.0 / 2.0, -look.size.1 / 2.0);
@@ -53,14 +51,13 @@ pub(crate) fn use_travellers(frame: &Frame, travellers: Vec<Traveller>) -> Html 
                 draw.rect("ring", "ring", rect.grown(RING_GAP), radius(rect.h) + RING_GAP);
             }
             shape_lettered(&mut draw, &look, corner, lettering.as_ref());
-            let class = classes!("traveller", is_faded.then_some("is-other-group"));
             // The messages of one pull share a fact.
             let key = u64::from(leg.fact) << 32 | u64::from(leg.msg.0);
             let written = known.iter().find(|(own, _)| *own == key);
             positions.borrow_mut().push(written.copied().unwrap_or((key, Written::at((x, y)))));
             moving.push((leg, node.clone(), path, rest));
             html! {
-                <g {key} ref={node} {class} transform={translate(x, y)}
+                <g {key} ref={node} class="traveller" transform={translate(x, y)}
                     data-subject={subject_id(Subject::Message(leg.msg))}>{ draw.finish() }</g>
             }
         })
