@@ -57,7 +57,7 @@ test('an export of 64 queues has the rows that are scrolled far out of view', as
   await page.setViewportSize({ width: 1800, height: 720 });
   await openText(page, MANY_QUEUES, 2_000);
   await expect(scene(page).getByText('q0', { exact: true })).toBeVisible();
-  await expect(scene(page).getByText('q63', { exact: true })).toHaveCount(0);
+  await expect(scene(page).getByText('q62', { exact: true })).toHaveCount(0);
   const canvas = await page.locator('.stage-canvas').boundingBox();
 
   const svg = await exported(page);
