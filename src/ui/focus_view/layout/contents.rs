@@ -21,13 +21,17 @@ impl Context<'_> {
 
     /// Draws the messages of a queue, and its offsets.
     pub(super) fn stored_messages(&self, picture: &mut Picture, lane: &Lane, cells: &[Cell<'_>]) {
-        let mut deleted = cells.iter().filter(|cell| cell.position < lane.strip.deleted);
-        if let Some(first) = deleted.next() {
-            let last = deleted.next_back().unwrap_or(first);
-            let stretch = Rect { w: last.rect.right() - first.rect.x, ..first.rect };
+        let deleted = &cells[..cells.partition_point(|cell| cell.position < lane.strip.deleted)];
+        if let Some(stretch) = extent(deleted) {
             picture.add(Shape::Panel("deleted", stretch.h * 0.17), stretch);
+
+            // The word stays clear of the markers of offsets.
+            let is_marked =
+                |offset| [Some(lane.next), lane.committed, lane.reset].contains(&Some(offset));
+            let parts = deleted.chunk_by(|_, next| !is_marked(next.position));
+            let place = parts.max_by_key(|part| part.len()).and_then(extent).unwrap_or(stretch);
             let words = [self.text.slot_deleted().into(), "×".into()];
-            picture.text(stretch, Style::Note, Align::Middle, &words);
+            picture.text(place, Style::Note, Align::Middle, &words);
         }
 
         strip::draw(picture, self.cue, &lane.strip, cells);
@@ -143,4 +147,8 @@ impl Context<'_> {
         }
         strip::draw(picture, self.cue, &row.strip, cells);
     }
+}
+
+fn extent(cells: &[Cell<'_>]) -> Option<Rect> {
+    Some(cells.first()?.rect.union(&cells.last()?.rect))
 }

@@ -18,6 +18,7 @@ mod states;
 mod subjects;
 #[cfg(not(target_arch = "wasm32"))]
 mod systems;
+#[cfg(not(target_arch = "wasm32"))]
 mod workbench;
 
 use lockstep_analysis::processed::Processed;
@@ -53,6 +54,7 @@ const PLAYGROUND_VIEWPORTS: [Viewport; 4] = [
 ];
 
 /// The workbench's diagram areas in windows of 1440x900 and 1366x650, in a comparison and on a phone.
+#[cfg(not(target_arch = "wasm32"))]
 const WORKBENCH_VIEWPORTS: [Viewport; 4] = [
     Viewport { size: (1_064.0, 518.0), is_slide: false },
     Viewport { size: (990.0, 292.0), is_slide: false },

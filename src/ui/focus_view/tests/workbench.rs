@@ -2,6 +2,7 @@
 
 use super::super::layout::{Anchor, Picture, Viewport};
 use super::super::scene::{Cue, Scene};
+use super::clearance::crossed_texts;
 use super::geometry::faults;
 use super::{assert_texts, one_queue, texts, Player, LESSONS, WORKBENCH_VIEWPORTS};
 use crate::i18n::Locale;
@@ -35,7 +36,7 @@ fn every_step_of_every_lesson_has_all_its_queues_and_nothing_overlaps() {
             let (scene, cue) = player.detailed_scene(stop, locale);
             for viewport in WORKBENCH_VIEWPORTS {
                 let picture = Picture::of(&scene, &cue, viewport, locale);
-                let mut faults = faults(&picture);
+                let mut faults = [faults(&picture), crossed_texts(&picture)].concat();
                 let missing = scene
                     .lanes
                     .iter()
