@@ -5,6 +5,7 @@ use lockstep_sim::base::ids::{ClientId, Ms, MsgId, Party};
 use lockstep_sim::nodes::consumer::classic::Thread;
 use lockstep_sim::protocol::fact::{PullPause, SendFailure, StopKind};
 use lockstep_sim::protocol::pop::GrpcKind;
+use lockstep_sim::runtime::names::TopicUse;
 
 use super::reason_text::ReasonText;
 use super::refinement::RefinementText;
@@ -197,6 +198,19 @@ impl Speaker<'_> {
         Some(plain.to_owned())
     }
 
+    /// Whether the name server lists queues that a consumer's cached routes do not have yet.
+    fn lacks_new_queues(&self, client: ClientId) -> bool {
+        let shared = &self.world.shared;
+        let consumer = self.world.clients.get(client.index()).and_then(|process| process.classic());
+        let mut routes = consumer.into_iter().flat_map(|consumer| &consumer.routes);
+
+        routes.any(|(topic, known)| {
+            let is_user_topic = shared.names.topics[topic.index()].usage == TopicUse::User;
+            let route = shared.name_server.route(&shared.names, *topic);
+            is_user_topic && route.read_list(*topic).len() > known.len()
+        })
+    }
+
     fn standing(&self, reason: &Reason) -> Option<String> {
         let text = ReasonText(self.locale);
         let at = |ms: Ms| clock(ms);
@@ -209,6 +223,9 @@ impl Speaker<'_> {
                 text.nobody_now(self.client(client), self.ended_how(how))
             }
             Reason::Starting { client, at_ms } => text.starting(self.client(client), &at(at_ms)),
+            Reason::Rebalancing { client, .. } if self.lacks_new_queues(client) => {
+                text.awaits_route(self.client(client))
+            }
             Reason::Rebalancing { client, at_ms: Some(at_ms) } => {
                 text.rebalancing(self.client(client), &at(at_ms))
             }

@@ -89,6 +89,7 @@ crate::catalogue! {
         nobody_now(client: &str, how: &str) = "The consumer group has no running consumers. The last one, {client}, {how}.", "该消费组没有运行中的消费者。最后一个消费者 {client} {how}。";
         starting(client: &str, at: &str) = "{client} has just started and owns no queues until its first rebalance at {at}.", "{client} 刚刚启动，将于 {at} 执行首次重平衡，此前不持有任何队列。";
         rebalancing(client: &str, at: &str) = "The queue has no owner. {client} will take it over at its next rebalance, at {at}.", "该队列暂无持有者，{client} 将在下一轮重平衡（{at}）时接管。";
+        awaits_route(client: &str) = "The queue has no owner. {client} does not know the new queues yet, and can take one only in a rebalance after its next route refresh.", "该队列暂无持有者。{client} 还不知道新增的队列，要等下一次路由刷新之后的重平衡才能接管。";
         rebalancing_now(client: &str) = "The queue has no owner. {client} is rebalancing and will take it over.", "该队列暂无持有者，{client} 正在重平衡，即将接管。";
         lock_held(owner: &str, until: &str) = "{owner} holds the broker lock on the queue until {until}, or longer if it renews the lock. No other consumer can acquire it in the meantime.", "{owner} 持有该队列在 Broker 上的锁。如果不续期，锁将于 {until} 过期；在此之前，其他消费者无法加锁。";
         lock_given(owner: &str, at: &str) = "{owner} has stopped consuming the queue but will not release the broker lock until {at}. No other consumer can acquire it before then.", "{owner} 已停止消费该队列，但要到 {at} 才释放 Broker 上的锁，此前其他消费者无法加锁。";

@@ -274,3 +274,19 @@ fn the_ready_questions_end_with_their_answers() {
     }
     assert_eq!(unanswered, [""; 0]);
 }
+
+#[test]
+fn no_takeover_is_promised_before_the_consumer_knows_the_new_queue() {
+    let mut player = Player::starter();
+    player.use_control(&Control::Queues(8));
+    player.wait(1_000);
+    player.send("A");
+    player.wait(5_000);
+
+    let sentence = player.says();
+    assert!(sentence.contains("after its next route refresh"), "{sentence}");
+
+    player.wait(27_000);
+    let sentence = player.says();
+    assert!(sentence.contains("at its next rebalance, at 00:41.000"), "{sentence}");
+}
