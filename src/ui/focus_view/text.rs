@@ -192,4 +192,12 @@ impl DiagramText {
     pub(crate) fn refused(self) -> &'static str {
         self.0.pick("refused", "被拒绝")
     }
+
+    pub(crate) fn uncommitted(self, count: i64) -> String {
+        self.0.pick(format!("{count} uncommitted"), format!("{count} 条未提交"))
+    }
+
+    pub(crate) fn offsets_of(self, slave: &str) -> String {
+        self.0.pick(format!("offsets of {slave}"), format!("{slave} 上的位点"))
+    }
 }

@@ -77,7 +77,8 @@ impl Context<'_> {
 
             // In the playground, this line is the only place for the key and hash of a send.
             let has_send = self.scene.send_path.is_some() && !self.cue.is_detailed;
-            let has_label = !has_send && line.w >= LINE_WITH_OPEN_LABEL_EM * metrics.px;
+            let has_label =
+                host.is_up && !has_send && line.w >= LINE_WITH_OPEN_LABEL_EM * metrics.px;
             let cell = line.take_right(if has_label { OPEN_BUTTON_EM * metrics.px } else { side });
             picture.anchor(
                 Anchor::Control(Slot::Open(host.id, host.name.clone())),

@@ -265,9 +265,14 @@ fn lag(
         committed.unwrap_or(lane.min)
     };
     let lag = source.text().lag((lane.max - offset).max(0));
+    let uncommitted = if broadcasts { 0 } else { offset - committed.unwrap_or(lane.min) };
     let tone = if lane.stands.is_some() { Tone::Waiting } else { Tone::Quiet };
     match stage.limits(lane) {
         Some(note) => Status::new(tone, [stage.joined(note, &lag), note.to_owned()]),
+        None if uncommitted > 0 => Status::new(
+            tone,
+            [stage.joined(&lag, &source.diagram_text().uncommitted(uncommitted)), lag],
+        ),
         None => Status::new(tone, [lag]),
     }
 }

@@ -66,7 +66,8 @@ fn role(source: &Source<'_>, views: &[StageView], id: BrokerId) -> Status {
 fn outage(source: &Source<'_>, lanes: &[Lane], id: BrokerId) -> Status {
     let stage = source.stage_text();
     let mut own = lanes.iter().filter(|lane| lane.queue.broker == id);
-    let failover = own.find_map(|lane| slaves::read_elsewhere(source, lane.queue));
+    let reads = own.clone().find_map(|lane| slaves::read_elsewhere(source, lane.queue));
+    let failover = reads.or_else(|| slaves::offsets_elsewhere(source, own.next()?.queue));
     let long = failover.map(|note| stage.joined(stage.down(), &note));
     Status::new(Tone::Alert, long.into_iter().chain([stage.down().to_owned()]))
 }

@@ -95,3 +95,10 @@ pub(crate) fn read_elsewhere(source: &Source<'_>, queue: MessageQueue) -> Option
     let name = source.display_name(&world.shared.names.brokers[slave.id.index()]);
     Some(source.text().read_from(&name))
 }
+
+/// Returns the note of a queue whose committed offset, and so its lag, comes from a slave.
+pub(super) fn offsets_elsewhere(source: &Source<'_>, queue: MessageQueue) -> Option<String> {
+    let slave = source.world.serving(queue).filter(|broker| broker.id != queue.broker)?;
+    let name = source.display_name(&source.world.shared.names.brokers[slave.id.index()]);
+    (!source.cue.is_lesson).then(|| source.diagram_text().offsets_of(&name))
+}

@@ -9,6 +9,7 @@ use super::super::layout::{leg_path, Anchor, Detail, Picture, Shape};
 use super::super::scene::{Cue, Scene};
 use super::{assert_texts, texts, Player, PLAYGROUND_VIEWPORTS};
 use crate::i18n::Locale;
+use crate::state::lesson::stops::Stop;
 
 /// A shop in the playground.
 struct Shop {
@@ -139,4 +140,16 @@ fn no_token_crosses_a_cut_wire() {
             "{fault}: {path:?}"
         );
     }
+}
+
+#[test]
+fn a_master_that_is_down_says_whose_offsets_its_lag_uses() {
+    let mut player = Player::new(
+        "topic t FIFO 1 queue\ngroup g reads t fifo\nproducer p1\nconsumer c1 in g grpc push\n\
+         add slave s1 of broker\nat 14s p1 sends A1..A3\nat 16s broker stops\n",
+    );
+
+    let (scene, _) = player.scene((Stop::Outcome, 17_000), Locale::En);
+    assert_eq!(scene.lanes[0].lag.words[0].text, "lag 3");
+    assert_eq!(scene.brokers[0].status.words[0].text, "down · offsets of s1");
 }

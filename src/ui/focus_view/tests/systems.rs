@@ -185,7 +185,10 @@ impl Check<'_> {
                 workbench.and_then(|scene| scene.lanes.iter().find(|lane| lane.queue == queue));
             let offset = lane.map_or(committed.unwrap_or(min), |lane| lane.next as i64);
             let lag = SceneText(self.locale).lag(max - offset);
-            self.that(self.has_text(row, |text| text == lag), &format!("q{} has {lag}", queue.id));
+            self.that(
+                self.has_text(row, |text| text.split(" · ").next() == Some(&lag)),
+                &format!("q{} has {lag}", queue.id),
+            );
 
             if let Some(lock) = serving.locks.get(self.group, queue) {
                 let owner = &world.shared.names.clients[lock.owner.index()];
