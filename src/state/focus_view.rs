@@ -3,6 +3,8 @@
 use std::rc::Rc;
 
 use lockstep_sim::base::ids::Party;
+use lockstep_view::actions::ActionTarget;
+use lockstep_view::compare::Side;
 use yew::prelude::*;
 
 use super::lesson::stops::Stop;
@@ -60,7 +62,11 @@ pub(crate) enum Request {
     Experiment,
     /// Opens a node, or closes the open one.
     LookInside(Option<Party>),
+    SelectHost(Option<SelectedHost>),
 }
+
+/// A broker or a proxy, with its run in a comparison. `Subject` is a released enum that has neither.
+pub(crate) type SelectedHost = (ActionTarget, Option<Side>);
 
 /// The user's choice of the node whose inside is drawn.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -90,6 +96,7 @@ pub(crate) struct FocusView {
     /// The source of the lesson before any change, if it is known.
     pub original: Option<Rc<str>>,
     pub opened: Opened,
+    pub host: Option<SelectedHost>,
     pub send: Callback<Request>,
 }
 

@@ -207,3 +207,13 @@ test('a link that is shared from the workbench opens the node there, also after 
   await expect(page.locator(WORKBENCH)).toContainText('Inside c1');
   await expect.poll(() => state(page)).toMatchObject({ time, hash });
 });
+
+test('a new playground keeps its locks and its selected broker in the workbench', async ({ page }) => {
+  await page.goto('./#playground');
+  await expect(page.locator('.live-send').first()).toBeVisible();
+  await page.locator('.node-list').getByRole('button', { name: /^broker/ }).press('Enter');
+  await page.getByRole('button', { name: 'Open workbench' }).click();
+
+  await expect(page.locator('.stage-body .details h2')).toHaveText('broker');
+  await expect(page.locator('.stage-body [data-subject^="k"] > .dial')).toHaveCount(2);
+});

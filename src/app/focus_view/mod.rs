@@ -11,7 +11,7 @@ use super::component::RootMsg;
 use super::Root;
 use crate::i18n::Locale;
 use crate::platform::paint::Painter;
-use crate::state::focus_view::{FocusView, Opened, Request, Screen};
+use crate::state::focus_view::{FocusView, Opened, Request, Screen, SelectedHost};
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::next_of;
 use crate::state::lesson::stops::Stop;
@@ -36,6 +36,8 @@ pub(super) struct FocusState {
     /// Whether the lesson that is being fetched was chosen in the page, and not named by a link.
     pub is_chosen: bool,
     pub opened: Opened,
+    /// The selected host, and the id of its scenario.
+    host: Option<(SelectedHost, Rc<str>)>,
 }
 
 impl FocusState {
@@ -50,6 +52,7 @@ impl FocusState {
             attempt: None,
             is_chosen: false,
             opened: Opened::ByStep,
+            host: None,
         }
     }
 
@@ -81,6 +84,9 @@ impl Root {
                     self.frame.core.read().session.world().shared.names.party_name(node).into();
                 self.focus.opened = Opened::Node(name);
             }
+            Request::SelectHost(host) => {
+                self.focus.host = host.map(|host| (host, Rc::clone(&self.play.scenario.id)));
+            }
             Request::Course => self.go_to_course(false),
             Request::Resume => self.fetch_suggested(false),
             Request::Solve(_)
@@ -107,6 +113,8 @@ impl Root {
         if stop != last.stop && self.focus.opened == Opened::Closed {
             self.focus.opened = Opened::ByStep;
         }
+        let has_moved_on = stop != last.stop && !last.is_live;
+        self.focus.host.take_if(|(_, id)| has_moved_on || *id != self.play.scenario.id);
 
         let follows = self.play.scenario.lesson_id().and_then(next_of).is_some();
         let shared = FocusView {
@@ -118,6 +126,7 @@ impl Root {
             has_sequel: follows || self.is_in_track(),
             original: self.original(),
             opened: self.focus.opened.clone(),
+            host: self.focus.host.as_ref().map(|(host, _)| *host),
             send: last.send.clone(),
         };
         screen::publish(shared.is_shown);

@@ -105,6 +105,10 @@ impl Root {
                 write_for_tab(TAB_FOLLOWS_COURSE, "");
             }
         }
+        // The playground shows no note about an action, so it would appear late.
+        if self.play.is_live() {
+            self.state.done = None;
+        }
         if screen == Screen::Focus {
             (self.state.picker_open, self.state.shows_results) = (false, false);
             self.dispatch(Msg::EndCompare);

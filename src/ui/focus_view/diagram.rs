@@ -70,6 +70,8 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
         let outline = Outline::of(&run.session, frame.until_ms);
         match orders {
             Some(orders) => outline.left_open(orders),
+            // As in the playground, any queue may receive a message.
+            None if has_panel && frame.scenario.program.beats.is_empty() => outline.left_open(&[]),
             None => outline,
         }
     });
@@ -77,17 +79,14 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
     let cue_stop = heading.unwrap_or(*stop);
     let topic = frame.stage.lanes.first().map(|lane| lane.queue.topic);
 
-    // `Subject` is a released enum without brokers and proxies, so their selection is local.
-    let selected_host = use_state_eq(|| None);
-    let selection = calm.selection.map(ActionTarget::Subject).or(*selected_host);
+    let view = use_focus_view();
+    let side = frame.side;
+    let selected_host = view.host.filter(|(_, own)| *own == side).map(|(host, _)| host);
+    let selection = calm.selection.map(ActionTarget::Subject).or(selected_host);
     let expansions = use_state_eq(|| 0);
     use_effect_with((frame.scenario.id.clone(), *stop), {
-        let selected_host = selected_host.setter();
         let expansions = expansions.setter();
-        move |_| {
-            selected_host.set(None);
-            expansions.set(0);
-        }
+        move |_| expansions.set(0)
     });
 
     let selected = frame.selection.and_then(|subject| Target::Entity(subject).message());
@@ -96,7 +95,6 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
         _ => None,
     };
     let key = (frame.generation, cue_stop, is_settled, topic, frame.locale, live.clone());
-    let view = use_focus_view();
     let cue = use_memo(
         (key, selected, selected_route, *expansions, view.opened.clone(), frame.asked),
         |_| {
@@ -149,19 +147,21 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
     );
     use_scroll_to(&host, occasion, subject.map(|rect| rect.y * scale..rect.bottom() * scale));
 
-    let select =
-        use_callback((on.clone(), selected_host.setter()), move |target, (on, selected_host)| {
-            if let Some(ActionTarget::Subject(subject)) = target {
-                selected_host.set(None);
-                on.emit(Msg::Select(Some(subject)));
-                if has_panel {
-                    on.emit(Msg::OpenTab(Tab::Why));
-                }
-            } else {
-                selected_host.set(target);
-                on.emit(Msg::Select(None));
-            }
-        });
+    let inputs = (on.clone(), view.send.clone(), selected_host);
+    let select = use_callback(inputs, move |target, (on, send, selected_host)| {
+        let (subject, host) = match target {
+            Some(ActionTarget::Subject(subject)) => (Some(subject), None),
+            host => (None, host),
+        };
+        if host != *selected_host {
+            send.emit(Request::SelectHost(host.map(|host| (host, side))));
+        }
+
+        on.emit(Msg::Select(subject));
+        if has_panel && subject.is_some() {
+            on.emit(Msg::OpenTab(Tab::Why));
+        }
+    });
     let onclick = use_clicks(select.clone());
     let close_host = selected_host.is_some().then(|| {
         on_escape(select.reform(|()| {
