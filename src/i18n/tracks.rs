@@ -132,7 +132,7 @@ crate::catalogue! {
     ExportText;
     plain {
         title = "Export diagram", "导出拓扑图";
-        about = "Saves the diagram at the current time, in the current theme and language, with its title and caption.", "按当前主题和语言保存当前时刻的拓扑图，并附带标题和字幕。";
+        about = "Saves the diagram at the current time, in the current theme and language, with its title and a lesson's caption.", "按当前主题和语言保存当前时刻的拓扑图，并附带标题和课程字幕。";
         svg = "Save as SVG", "保存为 SVG";
         png = "Save as PNG", "保存为 PNG";
         failed = "The browser could not create the image. Try the other format.", "浏览器无法生成图片。请尝试另一种格式。";

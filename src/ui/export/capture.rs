@@ -182,7 +182,7 @@ impl Capture {
                 };
             }
         };
-        if style.get("overflow-x") == "hidden" {
+        if style.get("overflow-x") == "hidden" || style.get("overflow-y") == "hidden" {
             viewport.push(("viewBox", rect.map(num).join(" ")));
             out.element("svg", &viewport, content);
         } else {
