@@ -31,6 +31,8 @@ const STALL: usize = STEPS.len();
 const VIEW_BOX: &str = "0 0 60 4";
 const HEIGHT: f64 = 4.0;
 const STALL_HEIGHT: f64 = 1.0;
+/// The drawn length of a stall that is new, or whose start is not recorded.
+const MIN_STALL_MS: Ms = 4_000;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -134,7 +136,8 @@ impl CellProps {
             .history
             .iter()
             .map(|run| Span::new(run.step, now_ms - run.from_ms, now_ms - run.until_ms));
-        let stall = lane.since_ms.map(|since_ms| Span::new(STALL, now_ms - since_ms, 0));
+        let stalled_ms = lane.since_ms.map_or(0, |since_ms| now_ms - since_ms).max(MIN_STALL_MS);
+        let stall = lane.stands.as_ref().map(|_| Span::new(STALL, stalled_ms, 0));
 
         Self {
             queue: lane.queue,
