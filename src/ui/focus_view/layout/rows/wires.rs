@@ -62,8 +62,9 @@ fn sends_from_above(context: &Context<'_>, picture: &mut Picture, band: Rect) {
     }
 
     let x = band.x + band.w / 2.0;
-    // The wire ends at the first broker.
-    if scene.brokers.first().is_some_and(|host| is_unreachable(context, host)) {
+    // The wire ends at the first broker, or at the proxy in front of all of them.
+    let reached = if scene.proxies.is_empty() { 1 } else { scene.brokers.len() };
+    if scene.brokers.iter().take(reached).all(|host| is_unreachable(context, host)) {
         picture.cut((x, band.middle()));
         return;
     }
