@@ -44,7 +44,14 @@ fn tabs(context: &Context<'_>, picture: &mut Picture, columns: &Columns, area: &
         slots.push((Slot::Groups(scene.group_tabs.clone()), context.diagram.groups()));
     }
 
-    let per_line = if metrics.is_vertical { 1 } else { 2 };
+    let fits_half = |(slot, name): &(Slot, &str)| {
+        let (Slot::Topics(tabs) | Slot::Groups(tabs)) = slot else { return true };
+        let names = tabs.iter().map(|tab| tab.name.as_str()).chain([*name]);
+        let widths =
+            names.map(|name| metrics.measure(Style::Strong, name) + TOPIC_PADDING_EM * metrics.px);
+        widths.sum::<f64>() <= area.w / 2.0
+    };
+    let per_line = if !metrics.is_vertical && slots.iter().all(fits_half) { 2 } else { 1 };
     for line in slots.chunks(per_line) {
         let cells = area.take_top(metrics.control()).columns(line.len(), metrics.px);
         area.take_top(SECTION_GAP);

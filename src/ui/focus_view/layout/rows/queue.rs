@@ -13,6 +13,7 @@ use crate::ui::stage::layout::Rect;
 const LOCK_EM: f64 = 9.4;
 const SHORT_LOCK_EM: f64 = 5.6;
 const NARROW_COLUMN_EM: f64 = 30.0;
+const MIN_OWNER_EM: f64 = 3.0;
 const RING_EM: f64 = 2.4;
 const SMALL_RING_EM: f64 = 1.8;
 /// Width of the lag, and of the longer status in a lesson.
@@ -192,7 +193,11 @@ fn draw_lock(
             picture.text(lines.take_top(metrics.line()), Style::Strong, Align::Start, &lock.names);
         first.max(picture.status(lines, Align::Start, &lock.left))
     } else {
-        picture.lead(&mut cell, Style::Strong, owner);
+        // A long name leaves room for the time.
+        let time_w =
+            if is_short { 0.0 } else { picture.least_width(&lock.left) + metrics.pad() + 1.0 };
+        let name = Rect { w: (cell.w - time_w).max(MIN_OWNER_EM * metrics.px).min(cell.w), ..cell };
+        cell.take_left(picture.label(name, Style::Strong, Align::Start, owner) + metrics.pad());
         cell.x - start
             + picture.optional_text(cell, lock.left.tone.into(), Align::Start, &lock.left.words)
     };
