@@ -32,8 +32,28 @@ pub(super) struct Code {
     benchmark: fn(now_ms: &dyn Fn() -> f64) -> String,
 }
 
+/// The styles of views that only the chunk has.
+const STYLES: &str = concat!(
+    include_str!("../../www/styles/import.css"),
+    include_str!("../../www/styles/sequence.css"),
+    include_str!("../../www/styles/results.css"),
+    include_str!("../../www/styles/plot.css"),
+    include_str!("../../www/styles/views.css"),
+    include_str!("../../www/styles/overview.css"),
+);
+
+/// Fills the element that keeps their place in the cascade.
+fn install_styles() {
+    let document = web_sys::window().and_then(|window| window.document());
+    if let Some(element) = document.and_then(|document| document.get_element_by_id("chunk-styles"))
+    {
+        element.set_text_content(Some(STYLES));
+    }
+}
+
 static CODE: Code = Code {
     start: |root| {
+        install_styles();
         lazy::install();
         root.teaching.restore();
     },
