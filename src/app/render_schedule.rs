@@ -22,8 +22,8 @@ const STAGE_DEADLINE_MS: f64 = 150.0;
 /// Minimum real time between renders of the rest of the page.
 const REST_MS: f64 = 150.0;
 
-/// Minimum number of frames between them while tokens travel. At 60 fps this is within
-/// [`REST_MS`]; at low frame rates it leaves most frames to the motion.
+/// Minimum number of frames between them while tokens travel or the stage has many queues. At 60 fps
+/// this is within [`REST_MS`]; at low frame rates it leaves most frames to the motion.
 const REST_FRAMES: u8 = 8;
 
 /// The work done in one animation frame.
@@ -95,7 +95,7 @@ impl RenderSchedule {
         }
         self.between = self.between.saturating_add(1);
         self.since_calm = self.since_calm.saturating_add(1);
-        let has_room = !self.travelling || self.since_calm >= REST_FRAMES;
+        let has_room = !(self.travelling || self.steady) || self.since_calm >= REST_FRAMES;
         if self.behind && has_room && real_ms - self.calm_ms >= REST_MS {
             return RenderScope::Calm;
         }

@@ -18,6 +18,9 @@ use yew::prelude::*;
 
 /// Minimum real time between ring updates.
 const RINGS_MS: f64 = 30.0;
+/// With more timed elements than this, the rings are small, and move only as often as the countdowns.
+const MANY_TIMERS: usize = 40;
+const MANY_RINGS_MS: f64 = 100.0;
 
 /// Timing information for one paint.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -117,13 +120,17 @@ impl Painter {
             let mut timers = self.shared.timers.borrow_mut();
             *timers = collect(std::mem::take(&mut *timers));
         }
+        let has_many = self.shared.timers.borrow().len() > MANY_TIMERS;
+        let interval_ms = if has_many { MANY_RINGS_MS } else { RINGS_MS };
+
         // Update all rings together, so that the frames in between have nothing to repaint.
-        let rings = stale || !at.playing || at.real_ms - self.shared.rings_ms.get() >= RINGS_MS;
+        let rings = stale || !at.playing || at.real_ms - self.shared.rings_ms.get() >= interval_ms;
         if rings {
             self.shared.rings_ms.set(at.real_ms);
         }
         let tenth = at.now_ms as Ms / 100;
-        let figures = self.shared.tenth.replace(tenth) != tenth || stale || !at.playing;
+        let is_new_tenth = self.shared.tenth.replace(tenth) != tenth;
+        let figures = if has_many { rings } else { is_new_tenth || stale || !at.playing };
         for timer in self.shared.timers.borrow_mut().iter_mut() {
             let is_due = match timer.cadence {
                 Cadence::Frame => true,
