@@ -77,6 +77,8 @@ for (const [lang, theme, title] of [['en', 'light', 'Poison message'], ['zh', 'd
     await expect(page.getByRole('heading', { level: 1 })).toContainText(title);
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
     await expect(page.locator('.diagram')).toContainText('q1');
+    // The layout is final once the chunk has arrived.
+    await expect(page.locator('.node-list')).toBeAttached();
     const parts = page.locator('.diagram .stage-canvas, .narration-text, .embed-header :is(.chip, a), .embed-controls > *').filter({ visible: true });
     for (const part of await parts.all()) await expect(part).toBeInViewport({ ratio: 0.99 });
     const { violations } = await new AxeBuilder({ page }).analyze();

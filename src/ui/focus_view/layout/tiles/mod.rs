@@ -14,6 +14,10 @@ use super::{Anchor, Area as _, Context, Metrics, Picture, Shape};
 use crate::ui::focus_view::scene::{Host, Status};
 use crate::ui::stage::layout::Rect;
 
+/// In a lower diagram, such as a small player, rows would scroll. A lesson keeps its tiles and counts
+/// the nodes that have no room.
+const PLAYER_HEIGHT: f64 = 280.0;
+
 /// Whether tiles can show the whole run. A lesson may count the queues that stay empty.
 pub(super) fn fits(context: &Context<'_>, metrics: Metrics) -> bool {
     let scene = context.scene;
@@ -34,7 +38,9 @@ pub(super) fn fits(context: &Context<'_>, metrics: Metrics) -> bool {
     if metrics.is_vertical {
         !context.cue.is_detailed && vertical::fits(context)
     } else {
-        horizontal::fits(context, metrics)
+        let is_player = context.cue.is_lesson && metrics.height < PLAYER_HEIGHT;
+        let has_only_queues = scene.shelves.is_empty() && extent.slaves == 0 && !extent.has_outage;
+        is_player && has_only_queues || horizontal::fits(context, metrics)
     }
 }
 
