@@ -11,7 +11,8 @@ const CONTROLS = ':is(.live-controls, .live-phone-sending) button:not([aria-disa
 
 /** Returns a sentence for each control that is too small, cut off or covered by another. Runs in the page. */
 function controlFaults(sizes) {
-  const { text, touch } = { ...sizes, ...sizes[document.querySelector('.diagram').dataset.detail] };
+  const { detail } = document.querySelector('.diagram').dataset;
+  const { text, touch } = { ...sizes, ...sizes[detail === 'inside' ? 'rows' : detail] };
   const found = [];
   const all = [...document.querySelectorAll(':is(.live-controls, .live-footer, .live-task) :is(button, .select)')];
   const controls = all.filter((control) => control.checkVisibility() && !control.closest('.live-sentence'));
