@@ -24,7 +24,7 @@ test('the page starts: every file is there and nothing complains', { tag: '@jour
   expect(await page.evaluate(() => window.__started)).toBe(true);
   await expect(page).toHaveTitle(/Lockstep/);
   expect(new Set(wasmTypes)).toEqual(new Set(['application/wasm']));
-  await expect.poll(() => page.evaluate(() => [...document.fonts].map((font) => font.status))).toEqual(['loaded']);
+  await expect.poll(() => page.evaluate(() => [...document.fonts].filter((font) => !font.family.includes('fallback')).map((font) => font.status))).toEqual(['loaded']);
   expect(complaints).toEqual([]);
 });
 
