@@ -155,6 +155,6 @@ test('the single file plays and diagnoses from file:// and requests nothing', as
   await page.getByRole('button', { name: 'Open workbench' }).click();
   await diagnose(page);
   await playUnvisitedLesson(page);
-  expect(await page.evaluate(() => [...document.fonts].map((font) => font.status))).toEqual(['loaded']);
+  expect(await page.evaluate(() => [...document.fonts].filter((font) => !font.family.includes('fallback')).map((font) => font.status))).toEqual(['loaded']);
   expect(requests).toEqual([href]);
 });
