@@ -66,7 +66,9 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
     let run = frame.core.read();
     let travel = run.trail().travel();
     let orders = live.as_ref().map(|live| live.orders.clone());
-    let outline = use_memo((frame.generation, frame.until_ms, orders), |(.., orders)| {
+    // Each second run of a comparison counts its generations from the start.
+    let version = (frame.core.clone(), frame.generation);
+    let outline = use_memo((version.clone(), frame.until_ms, orders), |(.., orders)| {
         let outline = Outline::of(&run.session, frame.until_ms);
         match orders {
             Some(orders) => outline.left_open(orders),
@@ -94,7 +96,7 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
         Some(Subject::MessageGroup(id)) => Some(id),
         _ => None,
     };
-    let key = (frame.generation, cue_stop, is_settled, topic, frame.locale, live.clone());
+    let key = (version, cue_stop, is_settled, topic, frame.locale, live.clone());
     let cue = use_memo(
         (key, selected, selected_route, *expansions, view.opened.clone(), frame.asked),
         |_| {

@@ -52,7 +52,9 @@ pub(super) struct Props {
 #[component]
 pub(super) fn LifecycleStrip(Props { frame, msg, group, on }: &Props) -> Html {
     // The visits that have been seen stay reachable after going back to an earlier one.
-    let seen = use_memo((frame.generation, *msg, *group), |_| RefCell::new(Vec::<Visit>::new()));
+    let seen = use_memo((frame.core.clone(), frame.generation, *msg, *group), |_| {
+        RefCell::new(Vec::<Visit>::new())
+    });
 
     let core = frame.core.read();
     if !Subject::Message(*msg).is_in(core.session.world()) {
