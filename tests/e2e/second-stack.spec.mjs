@@ -37,6 +37,8 @@ test('a message with a consumer, and one that is held back, say why they wait', 
 });
 
 test('the other group is there, its offset is a mark, and a choice colours the lanes by it', async ({ page }) => {
+  // Lower rows have only the triangle, without the line of offsets and letters.
+  await page.setViewportSize({ width: 1440, height: 900 });
   await openAt(page, ORDERED, 5_600);
   const otherGroup = groupTabs(page).getByRole('button', { pressed: false });
   const reset = scene(page).locator('.marker.is-alert');
