@@ -117,6 +117,7 @@ test('a manual action in a lesson opens the playground, which shows its conseque
   // The step opens a node when the chunk arrives, which moves the tokens.
   await expect(page.locator('.inside-close')).toBeVisible();
   await diagram(page).locator('.tok', { hasText: 'D1' }).first().click();
+  await page.getByRole('button', { name: 'Details', exact: true }).click();
   await page.getByRole('button', { name: 'Send D4' }).click();
   await expect(page.getByTestId('sentence')).toContainText('D4 was processed before D2');
   await page.getByRole('button', { name: 'Back to the lesson' }).click();
