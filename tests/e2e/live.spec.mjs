@@ -250,3 +250,20 @@ test("Share gives a link with the run's hash", async ({ page, context }) => {
   await other.goto(url);
   await until(other, (now) => now.hash === hash);
 });
+
+test('the first sentence after a crash is about the lock, not about the membership', async ({ page }) => {
+  const source = 'run until 10m\ntopic orders 1 queue\ngroup billing reads orders orderly, handles in 9s\nproducer p1 selects by hash\nconsumer c1 in billing\nconsumer c2 in billing\nat 3s p1 sends A1 A2\n';
+  await page.goto(`./#x=${encodeURIComponent(source)}&t=4000&view=playground`);
+  const sentence = page.getByTestId('sentence');
+  await expect(sentence).not.toBeEmpty();
+  await page.evaluate(() => {
+    window.sentences = [];
+    const record = () => window.sentences.push(document.querySelector('[data-testid=sentence]').textContent);
+    new MutationObserver(record).observe(document.querySelector('.live-footer'), { subtree: true, childList: true, characterData: true });
+  });
+
+  await page.getByRole('button', { name: 'Crash c1' }).click();
+  await expect(sentence).toContainText('holds the lock');
+  const all = await page.evaluate(() => window.sentences);
+  expect(all.find((text) => text.includes('You crashed'))).toContain('holds the lock');
+});

@@ -140,8 +140,9 @@ impl Root {
                 self.dispatch(Msg::Do(commands.into()));
                 self.play.animate_step();
                 if matches!(control, Control::Send { .. } | Control::SendFrom { .. }) {
-                    self.play.animate_manual_send();
+                    self.play.core.write().expect_manual_send();
                 }
+                self.play.complete_action();
             }
             Some(Ok(Edit::Rewrite(source))) => {
                 self.rewrite(control, source);

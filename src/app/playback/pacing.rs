@@ -164,9 +164,9 @@ impl Playback {
         }
     }
 
-    /// Starts the journey of a message that the user has just sent, without waiting for a frame.
-    pub(in crate::app) fn animate_manual_send(&mut self) {
-        self.core.write().expect_manual_send();
+    /// Runs the rest of an action's millisecond without waiting for a frame. A sent message then sets
+    /// out at once, and no sentence describes a crash that the broker is just about to notice.
+    pub(in crate::app) fn complete_action(&mut self) {
         if !self.is_seeking() {
             self.runs(|runs| runs.seek_time(self.now()));
             self.core.write().follow(Pace::Fixed(self.clock.speed()));
