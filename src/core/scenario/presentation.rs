@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use lockstep_sim::base::ids::Ms;
+
 use crate::program::Text;
 use crate::syntax::value::label;
 
@@ -18,6 +20,8 @@ pub struct Presentation {
     pub(crate) parts: Vec<(u32, Part, bool)>,
     /// The line of the step, and the name of the node that it opens.
     pub(crate) open_nodes: Vec<(u32, String)>,
+    /// The line of the step, and the start and the rows of its time chart.
+    pub(crate) charts: Vec<(u32, Ms, Vec<Subject>)>,
     pub(crate) control: Option<Control>,
     pub(crate) options: Vec<ExerciseOption>,
     pub(crate) solved: Option<Text>,
@@ -69,6 +73,12 @@ impl Presentation {
     pub fn open_node(&self, step_line: u32) -> Option<&str> {
         let (_, name) = self.open_nodes.iter().find(|(line, _)| *line == step_line)?;
         Some(name)
+    }
+
+    /// Returns the start and the rows of the time chart of a step or question.
+    pub fn time_chart(&self, step_line: u32) -> Option<(Ms, &[Subject])> {
+        let (_, from_ms, rows) = self.charts.iter().find(|(line, ..)| *line == step_line)?;
+        Some((*from_ms, rows))
     }
 
     /// Returns the words of the exercise's switch.

@@ -220,6 +220,7 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
     let overlay = Overlay {
         scene,
         cue: &cue,
+        outline: &outline,
         is_heading: heading.is_some(),
         has_panel,
         picture: shown,

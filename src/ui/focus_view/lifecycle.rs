@@ -11,11 +11,11 @@ use yew::prelude::*;
 
 use super::scene::inside::InsideText;
 use super::scene::named;
+use super::text::state_name;
 use crate::i18n::clock;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::draw::Draw;
-use crate::ui::panel::lifecycle::name;
 use crate::ui::token::{shape_lettered, Hue, Look, TokenState};
 
 const TOKEN: (f64, f64) = (36.0, 28.0);
@@ -93,7 +93,7 @@ pub(super) fn LifecycleStrip(Props { frame, msg, group, on }: &Props) -> Html {
         let mut token = Draw::new();
         shape_lettered(&mut token, &look, (2.0, 2.0), None);
 
-        let name = name(*state, frame.locale);
+        let name = state_name(*state, frame.locale);
         let onclick = visit.map(|visit| {
             // A state that outlasts its millisecond is shown with everything that happened in it.
             let is_passing =

@@ -48,11 +48,13 @@ mod shapes;
 mod tabs;
 #[cfg(target_arch = "wasm32")]
 mod takeaway;
+#[cfg(target_arch = "wasm32")]
+mod time_chart;
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) use {
     diagram::still, diagram::Diagram, diagram::Workbench, exercise::Exercise, header::ScreenButton,
     layout::install_rows, layout::Picture, live::Controls, live::ControlsProps, live::LivePage,
     look_inside::OpenButton, marks::marks, overlay::Overlay, page::FocusPage, takeaway::Takeaway,
-    text::DiagramText,
+    text::state_name, text::DiagramText,
 };

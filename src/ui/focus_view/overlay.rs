@@ -13,9 +13,9 @@ use super::layout::{Anchor, Picture};
 use super::lifecycle::{LifecycleBar, LifecycleStrip};
 use super::look_inside::{in_words, CloseButton};
 use super::scene::inside::InsideText;
-use super::scene::{Cue, Node, Scene, Target};
-use super::scrolling;
+use super::scene::{Cue, Node, Outline, Scene, Target};
 use super::text::DiagramText;
+use super::{scrolling, time_chart};
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::processed::ProcessedText;
 use crate::state::frame::Frame;
@@ -27,6 +27,7 @@ use crate::ui::stage::svg::num;
 pub(crate) struct Overlay<'a> {
     pub scene: &'a Scene,
     pub cue: &'a Cue,
+    pub outline: &'a Outline,
     /// Whether playback is on its way to the cue's stop.
     pub is_heading: bool,
     /// Whether a panel describes the selection. Only a broker or a proxy then has a card.
@@ -49,6 +50,9 @@ impl Overlay<'_> {
         let nodes = self.scene.nodes(SceneText(frame.locale));
         let height = self.picture.metrics.height * self.scale;
 
+        // The workbench has its own timeline, and a slide needs the height for its larger text.
+        let has_chart = !self.has_panel && !frame.presenting;
+
         html! {<>
             <div class="diagram-edge is-top">
                 { self.out_of_view(0.0..self.visible.start, self.visible.start, text.more_above(), text) }
@@ -61,6 +65,7 @@ impl Overlay<'_> {
                 <div>{ self.watch_hint(frame) }</div>
             </div>
             <div>{ self.open_node(frame) }</div>
+            <div>if has_chart { { time_chart::view(frame, self.outline, self.scene, self.cue) } }</div>
             <div>{ self.with_lifecycle(frame, self.card(frame, &nodes, on), on) }</div>
             { self.node_list(&nodes, text) }
             { self.processed_list(ProcessedText(frame.locale)) }

@@ -1,5 +1,9 @@
 //! Texts of the diagram that are not part of the public catalogues.
 
+use lockstep_view::lifecycle::State;
+
+use crate::i18n::lifecycle::LifecycleText;
+use crate::i18n::stage::StageText;
 use crate::i18n::{resolve_plurals, Locale};
 
 #[derive(Clone, Copy)]
@@ -16,6 +20,10 @@ impl DiagramText {
 
     pub(crate) fn proxy_receives(self) -> &'static str {
         self.0.pick("any consumer may receive from any queue", "任一消费者都可从任一队列接收消息")
+    }
+
+    pub(crate) fn unassigned(self) -> &'static str {
+        self.0.pick("no consumer", "无消费者")
     }
 
     pub(crate) fn running(self) -> &'static str {
@@ -219,5 +227,23 @@ impl DiagramText {
 
     pub(crate) fn only_acknowledged(self) -> &'static str {
         self.0.pick("ack only", "仅确认")
+    }
+}
+
+/// Returns the name of a lifecycle state.
+pub(crate) fn state_name(state: State, locale: Locale) -> &'static str {
+    let (stage, own) = (StageText(locale), LifecycleText(locale));
+    match state {
+        State::Initialized => stage.initialised(),
+        State::Scheduled => stage.scheduled(),
+        State::Ready => stage.ready(),
+        State::Blocked => stage.blocked(),
+        State::InFlight => stage.in_flight(),
+        State::WaitingForRetry => stage.waiting_for_retry(),
+        State::Acknowledged => stage.acknowledged(),
+        State::DeadLetter => stage.dead_letter(),
+        State::Skipped => own.skipped(),
+        State::Deleted => own.deleted(),
+        _ => own.discarded(),
     }
 }

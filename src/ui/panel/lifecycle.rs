@@ -6,10 +6,10 @@ use yew::prelude::*;
 
 use crate::i18n::lifecycle::LifecycleText;
 use crate::i18n::sentence::Speaker;
-use crate::i18n::stage::StageText;
 use crate::i18n::{clock, span, Locale};
 use crate::state::msg::Msg;
 use crate::ui::draw::Draw;
+use crate::ui::focus_view::state_name;
 use crate::ui::stage::svg::Path;
 
 /// Size of a state and of the gaps between states, in the units of the view box. The ratios must
@@ -81,7 +81,7 @@ fn node(
     locale: Locale,
     on: &Callback<Msg>,
 ) -> Html {
-    let (name, count) = (name(state, locale), life.visits_to(state).count());
+    let (name, count) = (state_name(state, locale), life.visits_to(state).count());
     let time = span(life.time_in(state));
     let latest = life.visits_to(state).next_back().copied();
     let figure = match latest {
@@ -110,23 +110,6 @@ fn node(
 
 fn starts_at(visit: &Visit, event: u32, now_ms: Ms) -> bool {
     visit.from_ms == now_ms && visit.event.is_none_or(|own| own == event)
-}
-
-pub(crate) fn name(state: State, locale: Locale) -> &'static str {
-    let (stage, own) = (StageText(locale), LifecycleText(locale));
-    match state {
-        State::Initialized => stage.initialised(),
-        State::Scheduled => stage.scheduled(),
-        State::Ready => stage.ready(),
-        State::Blocked => stage.blocked(),
-        State::InFlight => stage.in_flight(),
-        State::WaitingForRetry => stage.waiting_for_retry(),
-        State::Acknowledged => stage.acknowledged(),
-        State::DeadLetter => stage.dead_letter(),
-        State::Skipped => own.skipped(),
-        State::Deleted => own.deleted(),
-        _ => own.discarded(),
-    }
 }
 
 /// Returns the path data of a transition with its arrowhead.

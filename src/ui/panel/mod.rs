@@ -32,7 +32,7 @@ mod inspect_fields;
 mod inspect_pop;
 mod lesson;
 mod lesson_intro;
-pub(crate) mod lifecycle;
+mod lifecycle;
 mod log;
 mod lookup;
 mod order;

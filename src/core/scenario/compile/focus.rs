@@ -96,7 +96,7 @@ pub(super) fn shows(scenario: &Scenario, problems: &mut Vec<Diagnostic>) -> Vec<
             LineKind::Comment if is_show(&line.text) => match (above, show(place)) {
                 (
                     Above::Step { line: step_line, is_question },
-                    Ok(Show { focus, parts, inside }),
+                    Ok(Show { focus, parts, inside, chart }),
                 ) => {
                     // A question needs the Lesson tab for its options.
                     if let Some(view) = focus.view.as_ref().filter(|_| is_question) {
@@ -104,7 +104,7 @@ pub(super) fn shows(scenario: &Scenario, problems: &mut Vec<Diagnostic>) -> Vec<
                         let kind = DiagnosticKind::DoesNotApply { word, event: "ask" };
                         problems.push(Diagnostic::new(view.span, kind));
                     }
-                    found.push(Show { focus: Focus { step_line, ..focus }, parts, inside });
+                    found.push(Show { focus: Focus { step_line, ..focus }, parts, inside, chart });
                     above = Above::Show(line.number);
                 }
                 (Above::Show(line), _) => {

@@ -43,6 +43,11 @@ pub(super) fn validate(scenario: &Scenario, scope: &Scope, problems: &mut Vec<Di
             ) => {}
         }
     }
+    for show in &shows {
+        for row in show.chart.iter().flat_map(|(_, rows)| rows) {
+            check_subject(row, show.focus.topic.as_ref(), scope, problems);
+        }
+    }
     collect(declarations, scenario, problems);
 }
 
@@ -137,6 +142,9 @@ fn collect(
     for show in shows(scenario, &mut Vec::new()) {
         let line = show.focus.step_line;
         all.open_nodes.extend(show.inside.map(|node| (line, node.value)));
+        if let Some((from_ms, rows)) = show.chart {
+            all.charts.push((line, from_ms, rows.into_iter().map(|row| row.value).collect()));
+        }
         all.parts.extend(show.parts.into_iter().map(|(part, shown)| (line, part, shown)));
     }
     let mut taken: Vec<(Slot, u32)> = Vec::new();

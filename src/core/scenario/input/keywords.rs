@@ -12,7 +12,7 @@ use crate::syntax::form::{self, Elem};
 use crate::syntax::grammar::{Grammar, GRAMMAR};
 use crate::syntax::lex::is_blank;
 use crate::syntax::names::Declared;
-use crate::syntax::show::{INSIDE, NO, PARTS, SHOW, SUBJECTS, VIEWS};
+use crate::syntax::show::{CHART_ROWS, INSIDE, NO, PARTS, SHOW, SINCE, SUBJECTS, VIEWS};
 use crate::syntax::slot::TOPIC_TYPES;
 
 /// Returns every keyword's spellings, by its lower-case form.
@@ -99,9 +99,13 @@ pub(super) fn respell(line: &mut Respelled, from: usize, declared: &Declared) {
 pub(super) fn respell_parts(line: &mut Respelled) {
     let words = line.words(0);
     let edits = words.windows(2).filter_map(|pair| {
-        let mut keywords = PARTS.iter().map(|(word, _)| *word).chain([NO, INSIDE]);
+        let mut keywords =
+            PARTS.iter().map(|(word, _)| *word).chain([NO, INSIDE, SINCE]).chain(CHART_ROWS);
         let keyword = keywords.find(|keyword| pair[1].text.eq_ignore_ascii_case(keyword))?;
-        let is_name = SUBJECTS.iter().any(|subject| pair[0].text.eq_ignore_ascii_case(subject));
+        let is_name = SUBJECTS
+            .iter()
+            .chain(&CHART_ROWS)
+            .any(|subject| pair[0].text.eq_ignore_ascii_case(subject));
         (!is_name).then(|| (pair[1].range.clone(), keyword.to_owned()))
     });
     line.replace_all(edits.collect());

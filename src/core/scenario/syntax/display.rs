@@ -159,16 +159,25 @@ fn target(keyword: Keyword, cursor: &mut Cursor<'_>) -> Result<Target, Box<Diagn
         ranges.extend(std::iter::from_fn(|| cursor.read(|token| label_range(token.text()?))));
         return Ok(Target::Messages(ranges));
     }
+    subject(cursor, &CALLOUT_SUBJECTS).map(Target::Callout)
+}
+
+/// Parses one of the `kinds` of [`CALLOUT_SUBJECTS`] and its name.
+pub(super) fn subject(
+    cursor: &mut Cursor<'_>,
+    kinds: &[&'static str],
+) -> Result<Spanned<Subject>, Box<Diagnostic>> {
+    let name = |text: &str| Some(text.to_owned());
     let message = |text: &str| label(text).and(name(text));
-    let subject = match cursor.keyword(&CALLOUT_SUBJECTS, None)?.value {
+
+    match cursor.keyword(kinds, None)?.value {
         "message" => cursor.value(&["label"], |text| message(text).map(Subject::Message)),
         "queue" => cursor.value(&["queue"], |text| queue_id(text).map(Subject::Queue)),
         "lock" => cursor.value(&["queue"], |text| queue_id(text).map(Subject::Lock)),
         "consumer" => cursor.value(&["consumer"], |text| name(text).map(Subject::Consumer)),
         "producer" => cursor.value(&["producer"], |text| name(text).map(Subject::Producer)),
         _ => cursor.value(&["label"], |text| message(text).map(Subject::Processed)),
-    };
-    subject.map(Target::Callout)
+    }
 }
 
 /// Parses the text that starts at byte `from`, and checks that it fits its place in the diagram.

@@ -1,20 +1,29 @@
 //! Parser of `show` lines. They do not affect the program, so the syntax tree holds them as
 //! [`LineKind::Comment`](super::ast::LineKind::Comment).
 
+use lockstep_sim::base::ids::Ms;
+
 use super::cursor::Cursor;
+use super::display::subject;
 use super::keywords::{value_of, words};
 use super::lex::lex;
 use super::prose::first_word;
 use super::span::{SourceLine, Spanned};
-use super::value::{label, queue_id};
+use super::value::{label, queue_id, time};
 use crate::diagnostic::{Diagnostic, Expected};
 use crate::focus::{Focus, StepView};
-use crate::presentation::Part;
+use crate::presentation::{Part, Subject};
 
 /// The keyword.
 pub(crate) const SHOW: &str = "show";
 /// The word that opens a node.
 pub(crate) const INSIDE: &str = "inside";
+
+/// The word that starts a time chart, which takes the rest of the line.
+pub(crate) const SINCE: &str = "since";
+/// The kinds of row in a time chart.
+pub(crate) const CHART_ROWS: [&str; 5] = ["message", "queue", "lock", "consumer", "producer"];
+const MAX_CHART_ROWS: usize = 4;
 
 /// The word that hides a part.
 pub(crate) const NO: &str = "no";
@@ -60,6 +69,8 @@ pub(crate) struct Show {
     pub parts: Vec<(Part, bool)>,
     /// The node that the line opens.
     pub inside: Option<Spanned<String>>,
+    /// The start and the rows of the time chart.
+    pub chart: Option<(Ms, Vec<Spanned<Subject>>)>,
 }
 
 /// Whether a line starts with the keyword.
@@ -95,6 +106,7 @@ fn item(
     let mut accepted: Vec<&'static str> = SUBJECTS.into_iter().filter(is_new).collect();
     accepted.extend(VIEWS.iter().map(StepView::word).filter(|_| focus.view.is_none()));
     accepted.extend(parts.iter().chain(parts.first().and(Some(&NO))));
+    accepted.push(SINCE);
     let end = (!seen.is_empty()).then_some(Expected::End);
     // Neither a repeated word nor a second view is a misspelt part.
     let mut known: Vec<&str> = VIEWS.iter().map(StepView::word).collect::<Vec<_>>();
@@ -112,10 +124,24 @@ fn item(
         ("consumer", _) => focus.consumer = Some(cursor.value(&["consumer"], name)?),
         ("group", _) => focus.group = Some(cursor.value(&["group"], name)?),
         (INSIDE, _) => show.inside = Some(cursor.value(&["consumer", "producer", "broker"], name)?),
+        (SINCE, _) => {
+            show.chart = Some((cursor.value(&["time"], time)?.value, chart_rows(cursor)?))
+        }
         ("topic", _) => focus.topic = Some(cursor.value(&["topic"], name)?),
         _ => focus.view = view(cursor, word).map(|value| Spanned { value, span }),
     }
     Ok(word)
+}
+
+fn chart_rows(cursor: &mut Cursor<'_>) -> Result<Vec<Spanned<Subject>>, Box<Diagnostic>> {
+    let mut rows = Vec::new();
+    while rows.is_empty() || cursor.peek().is_some() {
+        if rows.len() == MAX_CHART_ROWS {
+            return Err(cursor.unexpected(vec![Expected::End]));
+        }
+        rows.push(subject(cursor, &CHART_ROWS)?);
+    }
+    Ok(rows)
 }
 
 /// Reads one of the `accepted` words. It suggests no correction for one of the `known` words.

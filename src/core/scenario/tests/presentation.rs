@@ -321,3 +321,19 @@ fn a_step_opens_a_producer_a_broker_or_a_consumer() {
         assert_eq!((problem.code(), problem.span.line), ("unknown-name", STEP_LINE + 1), "{name}");
     }
 }
+
+#[test]
+fn a_step_declares_a_time_chart() {
+    const STEP_LINE: u32 = 6;
+    let all = declared("show consumer c1, Since 500ms, Lock q0, consumer c1\n");
+    let rows = [Subject::Lock(0), Subject::Consumer("c1".to_owned())];
+    assert_eq!(all.time_chart(STEP_LINE), Some((500, &rows[..])));
+
+    let five_rows = format!("1s{}", ", lock q0".repeat(5));
+    for rest in
+        ["", "1s", "lock q0", "1s, consumer c9", "1s, lock q99", "1s, lock q0, hash", &five_rows]
+    {
+        let problem = problem(&format!("{RUN}show since {rest}\n"));
+        assert_eq!(problem.span.line, STEP_LINE + 1, "{rest}");
+    }
+}

@@ -16,6 +16,7 @@ mod ruler;
 mod strip;
 mod text;
 mod tiles;
+mod time_chart;
 mod transit;
 mod wire;
 

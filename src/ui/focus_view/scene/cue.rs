@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use lockstep_scenario::{parse_label, Focus, Lang, Part, Subject as Declared, Text};
 use lockstep_sim::base::ids::{
-    BrokerId, MessageGroupId, MessageQueue, MsgId, Party, ProducerId, TopicId,
+    BrokerId, MessageGroupId, MessageQueue, Ms, MsgId, Party, ProducerId, TopicId,
 };
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
@@ -38,6 +38,8 @@ impl Target {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Parts {
     pub keys: bool,
+    /// Whether the routes lead nowhere until the first send.
+    pub hides_routes: bool,
     pub hash: bool,
     pub locks: bool,
     pub offsets: bool,
@@ -77,6 +79,7 @@ impl Parts {
         let hash = shows(Part::Hash, false);
         Self {
             keys: shows(Part::RoutingKeys, hash),
+            hides_routes: declared(Part::RoutingKeys) == Some(false),
             hash,
             locks: shows(Part::Locks, outline.has_lock_conflict),
             offsets: shows(Part::Offsets, outline.has_offset_jump),
@@ -151,8 +154,18 @@ pub(crate) struct Cue {
     pub selected_route: Option<MessageGroupId>,
     /// The name of the node whose inside is drawn.
     pub open: Option<Rc<str>>,
+    pub chart: Option<ChartCue>,
     /// `None` outside the playground.
     pub live: Option<LiveCue>,
+}
+
+/// The time chart that a step declares.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct ChartCue {
+    pub from_ms: Ms,
+    /// The time of the step.
+    pub until_ms: Ms,
+    pub rows: Vec<Target>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -317,7 +330,13 @@ impl Cue {
         let callout = callout.filter(|_| pointed.is_some() && is_settled);
         let is_lesson = !program.beats.is_empty();
         let open = step.and_then(|(line, _)| scenario.presentation().open_node(line)).map(Rc::from);
+        let chart = step.and_then(|(line, _)| {
+            let (from_ms, rows) = scenario.presentation().time_chart(line)?;
+            let rows = rows.iter().filter_map(|row| resolve(row, world, topic)).collect();
+            Some(ChartCue { from_ms, until_ms: at_ms?, rows })
+        });
         Self {
+            chart,
             targets,
             callout,
             watched,

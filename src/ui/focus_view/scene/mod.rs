@@ -22,6 +22,7 @@ mod settings;
 mod shelves;
 mod slaves;
 mod tabs;
+pub(super) mod time_chart;
 mod views;
 
 use lockstep_analysis::processed::Processed;

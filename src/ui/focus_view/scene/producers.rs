@@ -161,7 +161,14 @@ pub(crate) fn routes(source: &Source<'_>, views: &[StageView]) -> Vec<Route> {
     let mut routes: Vec<Route> = Vec::new();
     for view in views.iter().filter(|view| view.lanes.iter().filter(|l| !l.retry).count() > 1) {
         for (index, port) in view.ports.iter().enumerate() {
-            let route = route(source, view, index, port);
+            let mut route = route(source, view, index, port);
+            if source.cue.is_lesson
+                && source.cue.parts.hides_routes
+                && source.world.shared.messages.is_empty()
+            {
+                route.queue = None;
+                route.is_invalid = true;
+            }
             if source.cue.is_lesson && is_rejected(source, &unstored, &route) {
                 continue;
             }

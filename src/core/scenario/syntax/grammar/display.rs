@@ -45,6 +45,13 @@ pub const PRESENTATION_SYNTAX: Section = Section {
             Make::Sentence,
         ),
         form(
+            "show since <time> [message <label> | queue <queue> | lock <queue> | consumer <consumer> | producer <producer>]*",
+            "Adds a time chart below the diagram, from this time to that of the preceding step or question. It has up to four rows: a message's states, a queue's committed offset, a lock's holders, a consumer's calls or a producer's sends. It ends the step's `show` line.",
+            "none",
+            "show since 1s, lock q0, consumer c1",
+            Make::Sentence,
+        ),
+        form(
             "control <text>: <text> | <text>",
             "The two-way switch of the preceding goal: its name, the lesson as written, and the lesson with the edit of the last hint. Each text has up to 32 characters.",
             "none",

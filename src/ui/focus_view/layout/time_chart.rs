@@ -1,0 +1,214 @@
+//! The layout of a step's time chart: rows of bars above a time axis.
+
+use std::ops::Range;
+
+use lockstep_sim::base::ids::Ms;
+
+use super::{Align, Area as _, Detail, Metrics, Picture, Shape, Style};
+use crate::i18n::span;
+use crate::ui::focus_view::scene::time_chart::{Bar, BarKind, ChartRow, TimeChart};
+use crate::ui::stage::layout::Rect;
+
+/// A narrower chart has the text size of a phone.
+const WIDE: f64 = 700.0;
+/// Most lines of a row. Further bars overlap in the last.
+const MAX_LINES: usize = 4;
+/// Width of an event, and the space around a label.
+const MARK_W: f64 = 3.0;
+const PADDING: f64 = 4.0;
+const LINE_GAP: f64 = 2.0;
+/// The room after the step's time, for the labels of what begins then.
+const TAIL_EM: f64 = 5.2;
+const WIDE_TAIL_EM: f64 = 9.0;
+/// The length by which a bar that is still running passes the present.
+const RUNNING_EM: f64 = 0.7;
+/// An earlier time is written in seconds, as in the lessons.
+const SHORT_RUN_MS: Ms = 200_000;
+
+struct Axis<'a> {
+    chart: &'a TimeChart,
+    /// The x of the chart's start and of the step.
+    xs: Range<f64>,
+    metrics: Metrics,
+}
+
+/// A bar on a line of its row.
+struct Placed<'a> {
+    bar: &'a Bar,
+    line: usize,
+    xs: Range<f64>,
+    label: Option<(&'a str, Range<f64>)>,
+}
+
+impl Picture {
+    pub(crate) fn of_time_chart(chart: &TimeChart, width: f64) -> Self {
+        let (px, tail_em) = if width < WIDE { (13.0, TAIL_EM) } else { (16.0, WIDE_TAIL_EM) };
+        let metrics = Metrics {
+            detail: Detail::Rows,
+            width,
+            height: 0.0,
+            is_vertical: false,
+            px,
+            token: (0.0, 0.0),
+            has_events: false,
+        };
+        let mut picture = Self::new(metrics, None);
+
+        let titles = chart.rows.iter().map(|row| metrics.measure(Style::Strong, &row.title));
+        let title_w = titles.fold(0.0, f64::max).ceil().min(width / 4.0);
+        let axis = Axis { chart, xs: title_w + 2.0 * metrics.pad()..width - tail_em * px, metrics };
+
+        let mut y = PADDING;
+        for row in &chart.rows {
+            let title = Rect { x: metrics.pad(), y, w: title_w, h: metrics.line() };
+            picture.label(title, Style::Strong, Align::Start, &row.title);
+
+            let bars = axis.place(row);
+            let pitch = metrics.line() + LINE_GAP;
+            for placed in &bars {
+                draw(&mut picture, placed, y + placed.line as f64 * pitch);
+            }
+
+            y += bars.iter().map(|placed| placed.line + 1).max().unwrap_or(1) as f64 * pitch;
+            picture.add(Shape::Panel("rule", 0.0), Rect { x: 0.0, y: y - 1.0, w: width, h: 1.0 });
+            y += 1.0;
+        }
+
+        picture
+            .add(Shape::Panel("pole", 0.0), Rect { x: axis.x(chart.now_ms), y: 0.0, w: 1.0, h: y });
+        axis.draw_times(&mut picture, y);
+        picture.metrics.height = y + metrics.line() + LINE_GAP;
+        picture
+    }
+}
+
+impl<'a> Axis<'a> {
+    fn x(&self, at_ms: Ms) -> f64 {
+        let TimeChart { from_ms, until_ms, now_ms, .. } = *self.chart;
+        let share = (at_ms.min(now_ms) - from_ms).max(0) as f64 / (until_ms - from_ms) as f64;
+        self.xs.start + share * (self.xs.end - self.xs.start)
+    }
+
+    /// Gives each bar of a row a line, and a label where it has room.
+    fn place(&self, row: &'a ChartRow) -> Vec<Placed<'a>> {
+        let (events, activities): (Vec<&Bar>, Vec<&Bar>) =
+            row.bars.iter().partition(|bar| bar.is_event());
+        let xs = |bar: &Bar| {
+            let start = self.x(bar.from_ms);
+            let beyond =
+                if bar.until_ms > self.chart.now_ms { RUNNING_EM * self.metrics.px } else { 0.0 };
+            start..(self.x(bar.until_ms) + beyond).max(start + MARK_W)
+        };
+
+        let mut all: Vec<Placed<'a>> = Vec::new();
+        for bar in activities {
+            let is_simultaneous =
+                |other: &Bar| other.from_ms < bar.until_ms && bar.from_ms < other.until_ms;
+            let is_free = |line: &usize| {
+                !all.iter().any(|other| other.line == *line && is_simultaneous(other.bar))
+            };
+            let line = (0..MAX_LINES).find(is_free).unwrap_or(MAX_LINES - 1);
+            all.push(Placed { bar, line, xs: xs(bar), label: None });
+        }
+        for index in 0..all.len() {
+            all[index].label = self.label(&all[index], &all);
+        }
+
+        // An event means nothing without its label, so it takes the first line with room for one.
+        for bar in events {
+            let mut placed = Placed { bar, line: 0, xs: xs(bar), label: None };
+            for line in 0..MAX_LINES {
+                placed.line = line;
+                placed.label = self.label(&placed, &all);
+                if placed.label.is_some() {
+                    break;
+                }
+            }
+            all.push(placed);
+        }
+        all
+    }
+
+    /// Returns the longest label that fits inside a bar, or else beside it.
+    fn label(&self, own: &Placed<'a>, all: &[Placed<'a>]) -> Option<(&'a str, Range<f64>)> {
+        let others =
+            all.iter().filter(|other| other.line == own.line && !std::ptr::eq(other.bar, own.bar));
+        let is_free = |xs: &Range<f64>| {
+            let is_within = xs.start >= self.xs.start && xs.end <= self.metrics.width;
+            is_within
+                && !others.clone().any(|other| {
+                    intersect(&other.xs, xs)
+                        || other.label.as_ref().is_some_and(|(_, taken)| intersect(taken, xs))
+                })
+        };
+        let fitting = |start: &dyn Fn(f64) -> Option<f64>| {
+            own.bar.labels.iter().find_map(|text| {
+                let w = self.metrics.measure(Style::Strong, text).ceil();
+                let x = start(w)?;
+                is_free(&(x..x + w)).then_some((text.as_str(), x..x + w))
+            })
+        };
+
+        let room = own.xs.end.min(self.x(self.chart.now_ms)) - own.xs.start - PADDING;
+        fitting(&|w| (w <= room).then_some(own.xs.start + PADDING))
+            .or_else(|| fitting(&|_| Some(own.xs.end + PADDING)))
+            .or_else(|| fitting(&|w| Some(own.xs.start - PADDING - w)))
+    }
+
+    /// Marks the present, and as many starts and ends of bars as have room, those of long bars first.
+    fn draw_times(&self, picture: &mut Picture, y: f64) {
+        let TimeChart { from_ms, now_ms, .. } = *self.chart;
+        let mut bars: Vec<&Bar> = self.chart.rows.iter().flat_map(|row| &row.bars).collect();
+        bars.sort_by_key(|bar| (!bar.is_event(), bar.from_ms - bar.until_ms.min(now_ms)));
+
+        let edges = bars.iter().flat_map(|bar| [bar.from_ms, bar.until_ms]);
+        let times = [now_ms].into_iter().chain(edges).chain([from_ms]);
+        let mut taken: Vec<Range<f64>> = Vec::new();
+
+        for at_ms in times.filter(|at_ms| (from_ms..=now_ms).contains(at_ms)) {
+            let text = if self.chart.until_ms < SHORT_RUN_MS {
+                format!("{} s", at_ms as f64 / 1_000.0)
+            } else {
+                span(at_ms)
+            };
+            let x = self.x(at_ms);
+            let w = self.metrics.measure(Style::Strong, &text) + 2.0 * PADDING;
+            let start = (x - w / 2.0).min(self.metrics.width - w).max(0.0);
+            if taken.iter().any(|other| intersect(other, &(start..start + w))) {
+                continue;
+            }
+            taken.push(start..start + w);
+
+            let style = if at_ms == now_ms { Style::Strong } else { Style::Note };
+            picture.add(Shape::Panel("pole", 0.0), Rect { x, y: y - 1.0, w: 1.0, h: PADDING });
+            picture.label(
+                Rect { x: start, y: y + LINE_GAP, w, h: self.metrics.line() },
+                style,
+                Align::Middle,
+                &text,
+            );
+        }
+    }
+}
+
+fn intersect(one: &Range<f64>, other: &Range<f64>) -> bool {
+    one.start < other.end && other.start < one.end
+}
+
+fn draw(picture: &mut Picture, placed: &Placed<'_>, y: f64) {
+    let h = picture.metrics.line();
+    let rect = |xs: &Range<f64>| Rect { x: xs.start, y, w: xs.end - xs.start, h };
+
+    let shape = match placed.bar.kind {
+        BarKind::Message(hue) => Shape::SmallToken(String::new(), hue),
+        BarKind::Plain => Shape::Panel("period", MARK_W),
+        BarKind::Waiting => Shape::Panel("period is-waiting", MARK_W),
+        BarKind::Alert => Shape::Panel("period is-alert", MARK_W),
+    };
+    picture.add(shape, rect(&placed.xs).inner(0.5, 0.5));
+
+    if let Some((text, xs)) = &placed.label {
+        let style = if placed.bar.kind == BarKind::Alert { Style::Alert } else { Style::Strong };
+        picture.label(rect(xs).inner(-0.01, 0.0), style, Align::Start, text);
+    }
+}

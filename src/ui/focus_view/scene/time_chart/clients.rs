@@ -1,0 +1,156 @@
+//! The rows of producers and consumers.
+
+use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, ProducerId};
+use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::protocol::fact::{Decision, Fact, FactRecord, SendFailure, StopKind};
+use lockstep_sim::protocol::pop::{ActKind, GrpcKind, PopFact, SimpleMode};
+
+use super::{BarKind, ChartRow, ChartSource};
+
+/// Returns a producer's sends, each up to its response, and the decisions on its transactions.
+pub(super) fn sends(source: &ChartSource<'_>, id: ProducerId) -> ChartRow {
+    let text = source.text();
+    let name = source.display_name(&source.furthest.shared.names.producers[id.index()]);
+    let mut row = ChartRow::new(text.sends_of(&name));
+    let mut own = Vec::new();
+
+    for &FactRecord { at_ms, fact, .. } in source.facts() {
+        match fact {
+            Fact::SendStarted { producer, msg, attempt, .. } if producer == id => {
+                if let Some(earlier) = row.end(at_ms, Some(msg)) {
+                    earlier.fail(text.failed());
+                }
+                let bar = source.start_work(&mut row, at_ms, msg);
+                if attempt > 1 {
+                    bar.add_detail(text.retry());
+                }
+                own.push(msg);
+            }
+            Fact::SendCompleted { msg, .. } => {
+                if let Some(bar) = row.end(at_ms, Some(msg)) {
+                    bar.add_duration();
+                }
+            }
+            Fact::SendFailed { producer, msg, reason } if producer == id => {
+                if !own.contains(&msg) {
+                    source.start_work(&mut row, at_ms, msg);
+                }
+                if let Some(bar) = row.end(at_ms, Some(msg)) {
+                    bar.fail(if reason == SendFailure::TimedOut {
+                        text.timed_out()
+                    } else {
+                        text.failed()
+                    });
+                }
+            }
+            Fact::TransactionChecked { msg, .. } if own.contains(&msg) => {
+                row.mark(at_ms, BarKind::Plain, text.status_check());
+            }
+            Fact::TransactionEnded { msg, decision } if own.contains(&msg) => {
+                let answer = match decision {
+                    Decision::Commit => "COMMIT",
+                    Decision::Rollback => "ROLLBACK",
+                    Decision::Unknown => "UNKNOW",
+                };
+                let label = source.run.world.shared.label(msg);
+                row.mark(at_ms, BarKind::Plain, format!("{label} {answer}"));
+            }
+            _ => {}
+        }
+    }
+    row
+}
+
+/// Returns the listener calls, waits, starts and stops of all processes with a consumer's name.
+pub(super) fn calls(
+    source: &ChartSource<'_>,
+    id: ClientId,
+    only_queue: Option<MessageQueue>,
+) -> ChartRow {
+    let text = source.text();
+    let name = &source.furthest.shared.names.clients[id.index()];
+    let is_own = |client: ClientId| source.run.world.shared.names.clients[client.index()] == *name;
+    let is_shown = |client, queue| is_own(client) && only_queue.is_none_or(|only| only == queue);
+
+    // A script has no listener, so its work lasts from the receive call to the acknowledgement.
+    let grpc = source.furthest.clients[id.index()].grpc();
+    let is_scripted =
+        grpc.is_some_and(|client| client.kind == GrpcKind::Simple(SimpleMode::Scripted));
+
+    let mut row = ChartRow::new(source.display_name(name));
+    let mut refusals = Vec::new();
+
+    for &FactRecord { at_ms, fact, .. } in source.facts() {
+        match fact {
+            Fact::Pop(PopFact::Received { client, queue, msg, .. })
+                if is_scripted && is_shown(client, queue) =>
+            {
+                row.end(at_ms, Some(msg));
+                source.start_work(&mut row, at_ms, msg);
+            }
+            Fact::Pop(PopFact::ReceivedNothing { client, .. }) if is_scripted && is_own(client) => {
+                row.mark(at_ms, BarKind::Plain, text.no_messages());
+            }
+            Fact::HandlingStarted { client, queue, msg, .. }
+                if !is_scripted && is_shown(client, queue) =>
+            {
+                source.start_work(&mut row, at_ms, msg);
+            }
+            Fact::HandlingEnded { client, msg, outcome, .. } if is_own(client) => {
+                let Some(bar) = row.end(at_ms, Some(msg)) else { continue };
+                if matches!(outcome, Outcome::Success | Outcome::Commit) {
+                    bar.add_duration();
+                } else {
+                    bar.fail(text.failed());
+                }
+            }
+            Fact::ResultDiscarded { client, queue, .. } if is_shown(client, queue) => {
+                row.mark(at_ms, BarKind::Alert, text.result_discarded());
+            }
+            Fact::Pop(PopFact::ActFailed { client, act: ActKind::Ack, code: Some(_), .. })
+                if is_own(client) =>
+            {
+                row.mark(at_ms, BarKind::Alert, text.ack_rejected());
+            }
+            Fact::QueueSuspended { client, queue, until_ms, .. }
+            | Fact::Pop(PopFact::AttemptFailed { client, queue, next_ms: until_ms, .. })
+                if is_shown(client, queue) =>
+            {
+                let bar = row.start(at_ms, BarKind::Waiting, text.pause());
+                bar.until_ms = until_ms;
+                bar.add_duration();
+            }
+            Fact::LockRefused { client, queue, .. }
+                if is_own(client) && only_queue == Some(queue) =>
+            {
+                refusals.push(at_ms);
+            }
+            Fact::LockGranted { client, queue, .. } if is_shown(client, queue) => {
+                add_refusals(source, &mut row, &std::mem::take(&mut refusals));
+            }
+            Fact::ConsumerStarted { client } if is_own(client) && at_ms > 0 => {
+                row.mark(at_ms, BarKind::Plain, text.starts());
+            }
+            Fact::ConsumerStopped { client, how, .. } if is_own(client) => match how {
+                StopKind::Clean => row.mark(at_ms, BarKind::Plain, text.shuts_down()),
+                StopKind::Hang => row.mark(at_ms, BarKind::Alert, text.hangs()),
+                StopKind::Crash | StopKind::Silent => {
+                    row.end_all(at_ms);
+                    row.mark(at_ms, BarKind::Alert, text.crashes());
+                }
+            },
+            _ => {}
+        }
+    }
+
+    add_refusals(source, &mut row, &refusals);
+    row
+}
+
+/// Adds one bar for a series of refused lock requests.
+fn add_refusals(source: &ChartSource<'_>, row: &mut ChartRow, times: &[Ms]) {
+    if let (Some(first_ms), Some(last_ms)) = (times.first(), times.last()) {
+        let label = format!("{} ×{}", source.text().lock_refused(), times.len());
+        row.start(*first_ms, BarKind::Waiting, label).until_ms = *last_ms;
+    }
+}

@@ -1,0 +1,287 @@
+//! The time chart of a step: what a few entities did before it, read from the facts.
+
+mod clients;
+mod queues;
+mod text;
+
+use lockstep_analysis::explain::Run;
+use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::protocol::fact::FactRecord;
+use lockstep_sim::world::subject::Subject;
+use lockstep_sim::world::World;
+use lockstep_view::lifecycle::{Lifecycle, State};
+
+use super::{named, Cue, Target};
+use crate::i18n::{span, Locale};
+use crate::state::lesson::scenario::{lang, Scenario};
+use crate::ui::focus_view::text::state_name;
+use text::ChartText;
+
+/// A longer run has no chart, because each row reads the facts from the start.
+const MAX_FACTS: usize = 20_000;
+
+/// Calls of which this many would fit the chart are short. A series of them becomes one bar.
+const SHORT_CALLS_PER_CHART: Ms = 36;
+const MIN_SERIES: usize = 4;
+
+/// The end of a bar that no fact has ended yet.
+const OPEN_MS: Ms = Ms::MAX;
+
+#[derive(Debug)]
+pub(crate) struct TimeChart {
+    pub from_ms: Ms,
+    pub until_ms: Ms,
+    pub now_ms: Ms,
+    pub rows: Vec<ChartRow>,
+}
+
+#[derive(Debug)]
+pub(crate) struct ChartRow {
+    pub title: String,
+    pub bars: Vec<Bar>,
+}
+
+/// An activity or, without a duration, an event.
+#[derive(Clone, Debug)]
+pub(crate) struct Bar {
+    pub from_ms: Ms,
+    pub until_ms: Ms,
+    pub kind: BarKind,
+    /// Alternatives, longest first.
+    pub labels: Vec<String>,
+    /// The message by which a later fact finds the bar.
+    msg: Option<MsgId>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum BarKind {
+    /// Work on a message of this colour.
+    Message(u8),
+    Plain,
+    Waiting,
+    Alert,
+}
+
+/// The inputs of a chart.
+pub(crate) struct ChartSource<'a> {
+    pub scenario: &'a Scenario,
+    pub run: &'a Run<'a>,
+    /// A state that has the names of the whole run.
+    pub furthest: &'a World,
+    /// The last event and the time that the diagram shows.
+    pub event: u32,
+    pub now_ms: Ms,
+    pub group: Option<GroupId>,
+    pub locale: Locale,
+}
+
+impl TimeChart {
+    pub(crate) fn of(source: &ChartSource<'_>, cue: &Cue) -> Option<Self> {
+        let chart = cue.chart.as_ref()?;
+        if chart.from_ms >= chart.until_ms || source.facts().len() > MAX_FACTS {
+            return None;
+        }
+
+        // Beside a queue or a lock, a consumer's row has only the work on that queue.
+        let only_queue = chart.rows.iter().find_map(|row| match row {
+            Target::Entity(Subject::Queue(queue) | Subject::Lock(queue)) => Some(*queue),
+            _ => None,
+        });
+
+        let mut rows: Vec<_> =
+            chart.rows.iter().filter_map(|row| source.row(*row, only_queue)).collect();
+        if cue.parts.pulls || cue.parts.receives || cue.parts.pauses {
+            rows.extend(only_queue.map(|queue| queues::long_polls(source, queue)));
+        }
+
+        let now_ms = source.now_ms.min(chart.until_ms);
+        for row in &mut rows {
+            row.bars.retain(|bar| {
+                bar.from_ms <= now_ms
+                    && (bar.until_ms > chart.from_ms || bar.from_ms == chart.from_ms)
+            });
+            row.join_events();
+            row.join_series((chart.until_ms - chart.from_ms) / SHORT_CALLS_PER_CHART);
+        }
+        Some(Self { from_ms: chart.from_ms, until_ms: chart.until_ms, now_ms, rows })
+    }
+}
+
+impl ChartRow {
+    fn new(title: String) -> Self {
+        Self { title, bars: Vec::new() }
+    }
+
+    fn start(&mut self, from_ms: Ms, kind: BarKind, label: impl Into<String>) -> &mut Bar {
+        self.bars.push_mut(Bar {
+            from_ms,
+            until_ms: OPEN_MS,
+            kind,
+            labels: vec![label.into()],
+            msg: None,
+        })
+    }
+
+    fn mark(&mut self, at_ms: Ms, kind: BarKind, label: impl Into<String>) {
+        self.start(at_ms, kind, label).until_ms = at_ms;
+    }
+
+    /// Ends the oldest running bar of a message, or without one.
+    fn end(&mut self, at_ms: Ms, msg: Option<MsgId>) -> Option<&mut Bar> {
+        let bar = self.bars.iter_mut().find(|bar| bar.msg == msg && bar.until_ms > at_ms)?;
+        bar.until_ms = at_ms;
+        Some(bar)
+    }
+
+    fn end_all(&mut self, at_ms: Ms) {
+        for bar in &mut self.bars {
+            bar.until_ms = bar.until_ms.min(at_ms);
+        }
+    }
+
+    /// Lists the events of one instant in one label, so that it keeps their order.
+    fn join_events(&mut self) {
+        let is_simultaneous = |one: &Bar, next: &Bar| {
+            one.is_event() && next.is_event() && one.from_ms == next.from_ms
+        };
+        let mut joined = Vec::new();
+
+        for events in self.bars.chunk_by(is_simultaneous) {
+            let mut bar =
+                events.iter().find(|one| one.kind == BarKind::Alert).unwrap_or(&events[0]).clone();
+            if let [first, .., last] = events {
+                let labels: Vec<&str> = events.iter().map(|one| one.labels[0].as_str()).collect();
+                bar.labels =
+                    vec![labels.join(" → "), format!("{} … {}", first.name(), last.name())];
+            }
+            joined.push(bar);
+        }
+        self.bars = joined;
+    }
+
+    /// Replaces each series of short, successful calls without a pause with one bar.
+    fn join_series(&mut self, longest_ms: Ms) {
+        let is_short = |bar: &Bar| {
+            bar.msg.is_some()
+                && bar.kind != BarKind::Alert
+                && (1..=longest_ms).contains(&(bar.until_ms - bar.from_ms))
+        };
+        let continues = |one: &Bar, next: &Bar| {
+            is_short(one) && is_short(next) && one.until_ms == next.from_ms && one.kind == next.kind
+        };
+        let mut joined = Vec::new();
+
+        for series in self.bars.chunk_by(continues) {
+            match series {
+                [first, .., last] if series.len() >= MIN_SERIES => {
+                    let labels = vec![format!("{} … {}", first.name(), last.name())];
+                    joined.push(Bar { until_ms: last.until_ms, labels, ..*first });
+                }
+                _ => joined.extend_from_slice(series),
+            }
+        }
+        self.bars = joined;
+    }
+
+    /// Returns the row in words, for a screen reader.
+    pub(crate) fn in_words(&self) -> String {
+        let bars: Vec<_> = self
+            .bars
+            .iter()
+            .map(|bar| format!("{} {}", span(bar.from_ms), bar.labels[0]))
+            .collect();
+        format!("{}: {}", self.title, bars.join("; "))
+    }
+}
+
+impl Bar {
+    pub(crate) fn is_event(&self) -> bool {
+        self.from_ms == self.until_ms
+    }
+
+    fn name(&self) -> &str {
+        self.labels.last().map_or("", String::as_str)
+    }
+
+    /// Adds a longer label, which ends with a detail.
+    fn add_detail(&mut self, detail: &str) {
+        self.labels.insert(0, format!("{} · {detail}", self.labels[0]));
+    }
+
+    fn add_duration(&mut self) {
+        if self.until_ms > self.from_ms {
+            self.add_detail(&span(self.until_ms - self.from_ms));
+        }
+    }
+
+    fn fail(&mut self, reason: &str) {
+        self.kind = BarKind::Alert;
+        self.add_detail(reason);
+    }
+}
+
+impl ChartSource<'_> {
+    fn facts(&self) -> &[FactRecord] {
+        let all = self.run.facts;
+        &all[..all.partition_point(|record| record.event <= self.event)]
+    }
+
+    fn text(&self) -> ChartText {
+        ChartText(self.locale)
+    }
+
+    fn display_name(&self, name: &str) -> String {
+        let label = self.scenario.presentation().label(name);
+        label.map_or(name, |label| label.get(lang(self.locale))).to_owned()
+    }
+
+    /// Starts a bar with the label and the colour of a message.
+    fn start_work<'a>(&self, row: &'a mut ChartRow, from_ms: Ms, msg: MsgId) -> &'a mut Bar {
+        let name = named(self.run.world, msg);
+        let bar = row.start(from_ms, BarKind::Message(name.hue), &*name.label);
+        bar.msg = Some(msg);
+        bar
+    }
+
+    fn row(&self, target: Target, only_queue: Option<MessageQueue>) -> Option<ChartRow> {
+        let Target::Entity(subject) = target else { return None };
+        match subject {
+            Subject::Message(msg) => Some(self.states(msg)),
+            Subject::Queue(queue) => Some(queues::offsets(self, queue)),
+            Subject::Lock(queue) => Some(queues::holders(self, queue)),
+            Subject::Client(id) => Some(clients::calls(self, id, only_queue)),
+            Subject::Producer(id) => Some(clients::sends(self, id)),
+            Subject::MessageGroup(_) | Subject::Level(_) => None,
+        }
+    }
+
+    fn states(&self, msg: MsgId) -> ChartRow {
+        let name = named(self.furthest, msg);
+        let mut row = ChartRow::new(name.label.to_string());
+        if !Subject::Message(msg).is_in(self.run.world) {
+            return row;
+        }
+
+        let visits = Lifecycle::of(self.run, msg, self.group).visits;
+        for visit in
+            visits.iter().take_while(|visit| visit.event.is_none_or(|event| event <= self.event))
+        {
+            if let Some(bar) = row.end(visit.from_ms, None) {
+                bar.add_duration();
+                row.bars.pop_if(|bar| bar.is_event() && !matches!(bar.kind, BarKind::Message(_)));
+            }
+
+            let kind = match visit.state {
+                State::InFlight => BarKind::Message(name.hue),
+                State::Scheduled | State::Blocked | State::WaitingForRetry => BarKind::Waiting,
+                State::DeadLetter | State::Skipped | State::Discarded => BarKind::Alert,
+                _ => BarKind::Plain,
+            };
+            let bar = row.start(visit.from_ms, kind, state_name(visit.state, self.locale));
+            if visit.state.is_final() {
+                bar.until_ms = visit.from_ms;
+            }
+        }
+        row
+    }
+}

@@ -1,0 +1,150 @@
+//! The rows of what a broker keeps for one queue and consumer group.
+
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue};
+use lockstep_sim::protocol::fact::{Fact, FactRecord, GrantKind};
+use lockstep_sim::protocol::pop::PopFact;
+
+use super::{BarKind, ChartRow, ChartSource};
+
+/// Returns the committed offsets of a queue, with its resets and deletions.
+pub(super) fn offsets(source: &ChartSource<'_>, own: MessageQueue) -> ChartRow {
+    let text = source.text();
+    let is_own = |group: GroupId, queue| Some(group) == source.group && queue == own;
+    let mut row = ChartRow::new(text.committed_of(own.id));
+    let mut committed = None;
+
+    for &FactRecord { at_ms, fact, .. } in source.facts() {
+        match fact {
+            Fact::OffsetCommitted { group, queue, offset }
+                if is_own(group, queue) && committed != Some(offset) =>
+            {
+                committed = Some(offset);
+                row.end(at_ms, None);
+                row.bars.pop_if(|bar| bar.from_ms == at_ms && bar.kind == BarKind::Plain);
+                row.start(at_ms, BarKind::Plain, text.offset(offset))
+                    .labels
+                    .push(offset.to_string());
+            }
+            Fact::OffsetReset { group, queue, offset, .. } if is_own(group, queue) => {
+                row.mark(at_ms, BarKind::Alert, text.reset_to(offset));
+            }
+            Fact::MinOffsetRaised { queue, min } if queue == own => {
+                row.mark(at_ms, BarKind::Alert, text.deleted_below(min));
+            }
+            _ => {}
+        }
+    }
+    row
+}
+
+/// Returns the leases on a queue or, with POP, the invisible times of its messages.
+pub(super) fn holders(source: &ChartSource<'_>, own: MessageQueue) -> ChartRow {
+    let text = source.text();
+    let shared = &source.run.world.shared;
+    let is_own = |group: GroupId, queue| Some(group) == source.group && queue == own;
+
+    let mut members =
+        source.furthest.clients.iter().filter(|client| Some(client.group()) == source.group);
+    let is_pop = members.any(|client| client.grpc().is_some());
+    let mut row =
+        ChartRow::new(if is_pop { text.invisible_in(own.id) } else { text.lock_of(own.id) });
+
+    for &FactRecord { at_ms, fact, .. } in source.facts() {
+        match fact {
+            Fact::LockGranted { group, queue, client, how } if is_own(group, queue) => {
+                row.end_all(at_ms);
+                row.bars.pop_if(|bar| bar.from_ms == at_ms);
+
+                let holder = source.display_name(&shared.names.clients[client.index()]);
+                let bar = row.start(at_ms, BarKind::Plain, holder);
+                bar.until_ms = at_ms + shared.model.rebalance_lock_max_live_time_ms;
+                bar.add_detail(if how == GrantKind::Renewed {
+                    text.renewed()
+                } else {
+                    text.granted()
+                });
+            }
+            Fact::LockReleased { group, queue, .. } if is_own(group, queue) => {
+                row.end_all(at_ms);
+                row.start(at_ms, BarKind::Waiting, text.released());
+            }
+            Fact::BrokerStopped { broker, .. } if broker == own.broker => {
+                row.end(at_ms, None);
+                row.start(at_ms, BarKind::Alert, text.broker_down());
+            }
+            Fact::BrokerStarted { broker } if broker == own.broker => {
+                row.end(at_ms, None);
+            }
+            Fact::Pop(PopFact::Popped { group, queue, msg, until_ms, attempt, .. })
+                if is_own(group, queue) =>
+            {
+                row.end(at_ms, Some(msg));
+                let bar = source.start_work(&mut row, at_ms, msg);
+                bar.until_ms = until_ms;
+                bar.add_detail(&text.delivery(attempt));
+            }
+            Fact::Pop(PopFact::InvisibleChanged { group, queue, msg, until_ms, .. })
+                if is_own(group, queue) =>
+            {
+                row.end(at_ms, Some(msg));
+                let bar = source.start_work(&mut row, at_ms, msg);
+                bar.until_ms = until_ms;
+                bar.add_detail(text.renewed());
+            }
+            Fact::MessageAcknowledged { client, queue, msg, .. }
+                if is_own(group_of(source, client), queue) =>
+            {
+                row.end(at_ms, Some(msg));
+            }
+            _ => {}
+        }
+    }
+    row
+}
+
+/// Returns the pulls or receive calls that the broker held, because it had nothing to return.
+pub(super) fn long_polls(source: &ChartSource<'_>, own: MessageQueue) -> ChartRow {
+    let text = source.text();
+    let is_own_pull =
+        |client, queue| Some(group_of(source, client)) == source.group && queue == own;
+    let is_own_receive = |group, queue: Option<u16>| {
+        Some(group) == source.group && queue.is_none_or(|id| id == own.id)
+    };
+    let mut row = ChartRow::new(text.long_poll().to_owned());
+
+    for &FactRecord { at_ms, fact, .. } in source.facts() {
+        let (ends, starts) = match fact {
+            Fact::PullHeld { client, queue, .. } if is_own_pull(client, queue) => (true, true),
+            Fact::MessagesPulled { client, queue, .. }
+            | Fact::OffsetCorrected { client, queue, .. }
+            | Fact::QueueDropped { client, queue, .. } => (is_own_pull(client, queue), false),
+            Fact::Pop(PopFact::PollParked { group, queue, .. }) => {
+                (false, is_own_receive(group, queue))
+            }
+            Fact::Pop(PopFact::PollWoken { group, queue, .. }) => {
+                (is_own_receive(group, queue), false)
+            }
+            Fact::BrokerStopped { broker, .. } if broker == own.broker => {
+                row.end_all(at_ms);
+                continue;
+            }
+            _ => continue,
+        };
+
+        if ends {
+            if let Some(bar) = row.end(at_ms, None) {
+                bar.add_duration();
+            }
+        }
+        if starts {
+            row.start(at_ms, BarKind::Waiting, text.held());
+        }
+    }
+
+    row.bars.retain(|bar| bar.until_ms > bar.from_ms);
+    row
+}
+
+fn group_of(source: &ChartSource<'_>, client: ClientId) -> GroupId {
+    source.run.world.clients[client.index()].group()
+}

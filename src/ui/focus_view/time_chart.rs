@@ -1,0 +1,45 @@
+//! The time chart below the diagram.
+
+use lockstep_analysis::explain::Run;
+use yew::prelude::*;
+
+use super::layout::Picture;
+use super::scene::time_chart::{ChartSource, TimeChart};
+use super::scene::{Cue, Outline, Scene};
+use super::shapes;
+use crate::state::frame::Frame;
+use crate::ui::stage::svg::num;
+
+/// A wider chart is drawn scaled up, like the diagram.
+const MAX_WIDTH: f64 = 1_440.0;
+
+/// Renders the chart of a step, up to the instant of the scene.
+pub(super) fn view(frame: &Frame, outline: &Outline, scene: &Scene, cue: &Cue) -> Option<Html> {
+    cue.chart.as_ref()?;
+
+    let core = frame.core.read();
+    let world = core.world_at(frame.now_ms);
+    let index = core.ledger();
+    let source = ChartSource {
+        scenario: &frame.scenario,
+        run: &Run { world: &world, ..Run::of(&core.session, &index) },
+        furthest: &outline.world,
+        event: core.shown_world().event(),
+        now_ms: scene.now_ms,
+        group: scene.group,
+        locale: frame.locale,
+    };
+    let chart = TimeChart::of(&source, cue)?;
+    let rows: Vec<String> = chart.rows.iter().map(|row| row.in_words()).collect();
+
+    let picture = Picture::of_time_chart(&chart, f64::from(frame.size.0).min(MAX_WIDTH));
+    let metrics = picture.metrics;
+    let view_box = format!("0 0 {} {}", num(metrics.width), num(metrics.height));
+    Some(html! {
+        <svg class="time-chart" viewBox={view_box} role="img" aria-label={rows.join(". ")}>
+            <g class="scene" style={format!("font-size:{}px", num(metrics.px))}>
+                { shapes::draw(&picture, None, 0.0..metrics.height).finish() }
+            </g>
+        </svg>
+    })
+}
