@@ -345,6 +345,12 @@ fn status(
         .filter(|_| source.cue.is_lesson)
         .map(|group| owners(source, group, lane.queue))
         .unwrap_or_default();
+    let members_disagree = group.is_some_and(|group| {
+        source.world.mixed_strategies(group).is_some()
+            || source.world.same_client_id(group).is_some()
+    });
+    let is_unassigned = source.cue.is_lesson && members_disagree && lane.rows.is_empty();
+
     let (tone, words) = match (lane.up, lane.reset, waiting) {
         (false, ..) => {
             let note = slaves::read_elsewhere(source, lane.queue);
@@ -358,6 +364,7 @@ fn status(
             Tone::Waiting,
             vec![source.diagram_text().owned_by(&owners.join(", ")), owners.join(", ")],
         ),
+        _ if is_unassigned => (Tone::Waiting, vec![source.diagram_text().unassigned().to_owned()]),
         _ if lane.max == 0 => (Tone::Quiet, vec![text.empty().to_owned()]),
         _ if group.is_none() => (Tone::Quiet, vec![stage.stored(&lane.max.to_string())]),
         (.., 0) if is_busy => (Tone::Quiet, Vec::new()),

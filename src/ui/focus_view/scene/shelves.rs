@@ -34,6 +34,7 @@ pub(crate) fn shelves(source: &Source<'_>, views: &[StageView]) -> Vec<Shelf> {
     let mut levels = source.outline.levels.clone();
     let occupied = view.shelf.levels.iter().filter(|level| level.count > 0).map(|l| l.level);
     levels.extend(occupied.filter(|level| !source.outline.levels.contains(level)));
+    levels.order();
     levels.retain(|_| source.cue.reserved.delay_levels);
     let mut shelves: Vec<Shelf> = levels.into_iter().map(|l| level(source, views, l)).collect();
     if source.outline.has_half_messages || view.halves > 0 {

@@ -54,7 +54,11 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture) {
         None => processed::place_below(context, picture, columns.whole.below(bottom + SECTION_GAP)),
     };
     bottom = bottom.max(processed_bottom);
-    if metrics.is_vertical && context.cue.is_detailed && !context.scene.routes.is_empty() {
+    if metrics.is_vertical
+        && context.cue.has_routes()
+        && context.cue.parts.keys
+        && !context.scene.routes.is_empty()
+    {
         bottom = producers::list_routes(context, picture, columns.whole.below(bottom));
     }
 

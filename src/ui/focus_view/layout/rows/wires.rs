@@ -65,7 +65,10 @@ fn sends_from_above(context: &Context<'_>, picture: &mut Picture, band: Rect) {
     // The wire ends at the first broker, or at the proxy in front of all of them.
     let reached = if scene.proxies.is_empty() { 1 } else { scene.brokers.len() };
     if scene.brokers.iter().take(reached).all(|host| is_unreachable(context, host)) {
-        picture.cut((x, band.middle()));
+        // While another broker takes the sends, a cross would say that they fail.
+        if scene.brokers.iter().all(|host| is_unreachable(context, host)) {
+            picture.cut((x, band.middle()));
+        }
         return;
     }
 

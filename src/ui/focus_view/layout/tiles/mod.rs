@@ -18,6 +18,9 @@ use crate::ui::stage::layout::Rect;
 /// the nodes that have no room.
 const PLAYER_HEIGHT: f64 = 280.0;
 
+/// The space between the proxy and the broker.
+const PROXY_GAP: f64 = 3.0;
+
 /// Whether tiles can show the whole run. A lesson may count the queues that stay empty.
 pub(super) fn fits(context: &Context<'_>, metrics: Metrics) -> bool {
     let scene = context.scene;
@@ -61,8 +64,10 @@ fn hosts(context: &Context<'_>, picture: &mut Picture, mut zone: Rect) -> Rect {
     let line_h = context.host_height(metrics);
 
     if let Some(proxy) = scene.proxies.first() {
-        context.host_panel(picture, proxy, zone);
-        context.host_line(picture, proxy, zone.take_top(line_h));
+        let mut line = zone.take_top(line_h);
+        line.take_bottom(PROXY_GAP);
+        context.host_panel(picture, proxy, line);
+        context.host_line(picture, proxy, line);
     }
 
     let Some(broker) = scene.brokers.first() else { return zone };
@@ -83,10 +88,10 @@ fn hosts(context: &Context<'_>, picture: &mut Picture, mut zone: Rect) -> Rect {
     zone
 }
 
-/// Keeps the slaves, which are below the queues, out of the frame that marks their master's outage.
-fn end_outage_above_slaves(context: &Context<'_>, picture: &mut Picture) {
+/// Keeps the slaves, which are below the queues, out of their master's frame.
+fn end_master_above_slaves(context: &Context<'_>, picture: &mut Picture) {
     let scene = context.scene;
-    let Some(master) = scene.brokers.first().filter(|host| !host.is_up) else { return };
+    let Some(master) = scene.brokers.first() else { return };
     let Some(slave) = scene.slaves.iter().find_map(|slave| picture.at(&Anchor::Shelf(slave.kind)))
     else {
         return;
@@ -103,7 +108,7 @@ fn end_outage_above_slaves(context: &Context<'_>, picture: &mut Picture) {
 pub(super) fn place(context: &Context<'_>, picture: &mut Picture) {
     if !picture.metrics.is_vertical {
         horizontal::place(context, picture);
-        end_outage_above_slaves(context, picture);
+        end_master_above_slaves(context, picture);
     } else if context.cue.live.is_some() {
         vertical::place_live(context, picture);
     } else {

@@ -92,7 +92,9 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let free = metrics.height - least - transit_h;
     let ruler_h = when(has_ruler && free >= 3.0 * line + gap, wanted.min(free));
     let least = least + transit_h + ruler_h;
-    let has_two_lines = scene.rows.len() > COLUMNS && least + row_h + gap <= metrics.height;
+    let has_row_per_group = scene.rows.len() == shown_consumers.len() && scene.group_name.is_none();
+    let per_line = if has_row_per_group { scene.rows.len().max(COLUMNS) } else { COLUMNS };
+    let has_two_lines = scene.rows.len() > per_line && least + row_h + gap <= metrics.height;
     let needed = least + when(has_two_lines, row_h + gap);
     let extra = ((metrics.height - needed) / 6.0).clamp(0.0, 26.0);
     picture.metrics.height = metrics.height.max(needed);
@@ -129,14 +131,23 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let below = area.take_top(WIRE_H + extra / 2.0);
     picture.anchor(Anchor::Note, below);
     let heading = area.take_top(line);
-    let count = if has_two_lines { 2 * COLUMNS } else { COLUMNS };
-    let shown = strongest(scene.rows.iter().map(|row| row.rank), count);
+    let count = if has_two_lines { 2 * per_line } else { per_line };
+    let mut shown = strongest(scene.rows.iter().map(|row| row.rank), count);
+
+    // The rows of two consumer groups go below their consumers.
+    if let [first, second, third, _] = shown[..] {
+        let group = |index: usize| scene.rows[index].group;
+        if group(first) == group(second) && group(second) != group(third) {
+            shown.swap(1, 2);
+        }
+    }
+
     let hidden =
         Some(scene.rows.len() - shown.len()).filter(|n| *n > 0).map(|n| (n, context.more_rows(n)));
     let title = [ProcessedText(context.text.0).title().into()];
     band_heading(picture, heading, &title, hidden, shown.len());
-    for indices in shown.chunks(COLUMNS) {
-        let rects = area.take_top(row_h + extra / 2.0).columns(shown.len().min(COLUMNS), gap);
+    for indices in shown.chunks(per_line) {
+        let rects = area.take_top(row_h + extra / 2.0).columns(shown.len().min(per_line), gap);
         area.take_top(gap);
         for (index, rect) in indices.iter().zip(rects) {
             context.row(picture, *index, &scene.rows[*index], rect);
@@ -299,7 +310,8 @@ fn shown_consumers(context: &Context<'_>, most: usize) -> Vec<usize> {
             consumer.rank + 2
         }
     });
-    let needed = ranks.clone().filter(|rank| *rank < 2).count();
+    let groups = consumers.chunk_by(|one, other| one.group == other.group).count();
+    let needed = ranks.clone().filter(|rank| *rank < 2).count().max(groups);
     strongest(ranks, needed.clamp(COLUMNS, most))
 }
 

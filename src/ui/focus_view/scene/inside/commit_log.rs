@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::{BrokerId, MessageQueue, Ms, MsgId, RecordId};
 use lockstep_sim::nodes::broker::Broker;
-use lockstep_sim::protocol::fact::BrokerStop;
+use lockstep_sim::protocol::fact::{BrokerStop, Fact};
 use lockstep_sim::protocol::message::Record;
 use lockstep_sim::runtime::names::{TopicUse, HALF_TOPIC, SCHEDULE_TOPIC, WHEEL_TOPIC};
 use lockstep_view::actions::ActionTarget;
@@ -172,9 +172,27 @@ impl<'a> Reader<'a> {
         let mut own = self.newest().filter(|(_, record)| record.msg == msg);
         let Some((id, latest)) = own.next() else { return Vec::new() };
 
-        let original = own
-            .find(|(_, record)| is_parked(record) && record.real == (latest.topic, latest.queue));
+        let mut parked = own
+            .filter(|(_, record)| is_parked(record) && record.real == (latest.topic, latest.queue));
+        let original = if self.is_released(latest) && self.is_committed_unasked(msg) {
+            parked.last()
+        } else {
+            parked.next()
+        };
         [(id, latest)].into_iter().chain(original).collect()
+    }
+
+    /// Whether the latest decision on a transaction follows the answer to its last status check. Such
+    /// a decision refers to the first half message.
+    fn is_committed_unasked(&self, msg: MsgId) -> bool {
+        let facts = self.source.recent().map(|record| record.fact);
+        let since_check = facts.take_while(
+            |fact| !matches!(*fact, Fact::TransactionChecked { msg: own, .. } if own == msg),
+        );
+        since_check
+            .filter(|fact| matches!(*fact, Fact::TransactionEnded { msg: own, .. } if own == msg))
+            .count()
+            > 1
     }
 
     /// Whether a record is a half message that a status check has appended again.

@@ -10,8 +10,9 @@ use lockstep_view::stage::TokenState;
 use super::{quiet, waiting, Excerpt, Timer, AWAY};
 use crate::ui::focus_view::scene::{Chip, Face, Source, Status, Tone, Words};
 
-/// Most sends that are listed.
-const MAX_SENDS: usize = 4;
+/// The number of sends that are listed, and the most if a followed one is older.
+const USUAL_SENDS: usize = 4;
+const MAX_SENDS: usize = 6;
 /// Most threads that are drawn until the user opens the count of the others.
 const MAX_THREADS: usize = 4;
 
@@ -213,6 +214,10 @@ fn recorded(source: &Source<'_>, id: ProducerId) -> Vec<Recorded> {
         let Some(oldest) = sends.iter().rposition(is_other) else { break };
         sends.remove(oldest);
     }
+
+    let oldest_followed =
+        sends.iter().rposition(|send| source.cue.followed().any(|msg| msg == send.msg));
+    sends.truncate(oldest_followed.map_or(0, |index| index + 1).max(USUAL_SENDS));
     sends
 }
 
