@@ -93,6 +93,7 @@ crate::catalogue! {
         sends_to_own_topic = "The listener sends to the topic that it reads. If that postpones a message, later ones overtake it.", "监听器向自己订阅的主题发送消息。如果这是为了推迟处理某条消息，后续消息会先于它被处理。";
         swallows = "This code may not report a failure. Later messages are then processed without the one that failed.", "这段代码可能不会报告失败，后续消息会在缺少这条消息的情况下继续处理。";
         conditional_success = "Depending on this condition, the listener may report success without doing its work. If the condition can change, later messages are processed without this one.", "取决于这个条件，监听器可能未做处理就报告成功。如果该条件会变化，后续消息会在缺少这条消息的情况下继续处理。";
+        unordered_source = "The code that sends takes items from a query or a collection that may change their order. Check that the messages of one key are sent in the order of their events.", "发送消息的代码从可能改变顺序的查询或集合中取数据。请确认同一个键的消息按事件发生的顺序发送。";
         ignored_send_failure = "A `catch` may hide a failure of this send. Later messages of its key are then sent without it.", "`catch` 可能会掩盖这次发送的失败，同一个键的后续消息会在缺少这条消息的情况下继续发送。";
         early_ack = "This may acknowledge a message whose work has not finished, which releases the next one.", "这里可能在处理完成之前就确认消息，从而放行下一条消息。";
         within_batch = "The consumer gets several messages at a time. Check that it processes each in turn and stops at the first failure.", "消费者一次会收到多条消息。请确认它逐条处理，并在第一次失败时停止。";

@@ -259,6 +259,8 @@ pub(crate) struct Context {
     pub is_after_failure: bool,
     /// Whether the application goes on if it fails.
     pub ignores_failure: bool,
+    /// Whether a loop may take the messages in another order than that of their events.
+    pub may_be_reordered: bool,
     /// The consumer groups whose listener makes it.
     pub listeners: Vec<usize>,
 }

@@ -15,6 +15,8 @@ const MAX_USES: usize = 64;
 /// Calls that leave a value in a container.
 pub(super) const STORING_CALLS: Words =
     Words("add addAll addLast addFirst offer push put putAll putIfAbsent set merge compute");
+/// Calls that take values out of a container, or go through all of them.
+const TAKING_CALLS: Words = Words("remove removeLast pollFirst pollLast pollFirstEntry getAndSet drainTo values entrySet forEach iterator stream");
 /// Types that cannot hold a message.
 const COUNTERS: Words =
     Words("int long boolean Int Long Boolean AtomicInteger AtomicLong AtomicBoolean LongAdder");
@@ -32,10 +34,9 @@ pub(super) fn find<'a>(reached: &[Span<'a>], scope: &Scope<'_, 'a, '_>) -> Optio
 
     for body in reached {
         for site in body.sites().filter(|site| STORING_CALLS.has(site.name)) {
-            if containers(site, code)
-                .into_iter()
-                .any(|one| is_injected(one, code) || is_buffer(one))
-            {
+            if containers(site, code).into_iter().any(|one| {
+                is_injected(one, code) || keeps_message(site, one, code) || is_buffer(one)
+            }) {
                 return Some((site.shown(), site.head.at()));
             }
         }
@@ -71,6 +72,14 @@ fn containers<'a>(site: Site<'a>, code: &Code<'a>) -> Vec<VariableRef<'a>> {
     values.into_iter().filter_map(|value| code.variable_of(value)).collect()
 }
 
+/// Whether a call leaves a whole message in a field, or adds to a collection that each thread has.
+fn keeps_message<'a>(store: Site<'a>, field: VariableRef<'a>, code: &Code<'a>) -> bool {
+    let mut types = store.arguments().into_iter().filter_map(|value| code.type_of(value));
+    let is_message = types.any(|(name, _)| ["MessageExt", "MessageView"].contains(&name));
+    let is_per_thread = field.item.type_name == "ThreadLocal" && store.name != "set";
+    field.is_field() && (is_message || is_per_thread)
+}
+
 /// Whether a field outlives a listener call, unlike that of a data object.
 fn is_long_lived(field: VariableRef<'_>) -> bool {
     let class = field.file.class_around(field.item.index);
@@ -100,11 +109,16 @@ fn is_used_elsewhere<'a>(
                 .iter()
                 .any(|body| body.file.input == file.input && body.range().contains(&used.start));
             let is_drained = file.is_at(used.end + 1, &["clear", "poll", "pop", "removeFirst"]);
+            let is_taken_out = file.is_before(used.start, &[":"]) && file.is_at(used.end, &[")"])
+                || Site::at(file, used.end + 1).is_some_and(|site| {
+                    TAKING_CALLS.has(site.name) && field.item.type_name != "ThreadLocal"
+                });
             let is_given_away = !file.is_at(used.end, &[".", "["])
                 && Site::around(file, used.start)
                     .is_some_and(|site| !site.targets(scope.code).is_empty());
 
             is_drained
+                || is_own && is_taken_out
                 || threads::is_scheduled(used, scope)
                 || !is_own && (is_given_away || threads::is_in_task(used, scope))
         })

@@ -1,8 +1,10 @@
 //! Finds the ways in which a listener lets later messages pass one that it has not processed.
 
+use super::buffers::STORING_CALLS;
 use super::code::Code;
 use super::guards::{first_statement, Guard};
 use super::listener::{Listener, ENTRIES};
+use super::reordering;
 use super::site::Site;
 use super::span::Span;
 use crate::report::At;
@@ -15,8 +17,7 @@ pub(super) const REPORTS: [&str; 4] =
 /// Parts of the names of exceptions after which a retry would not help.
 const PERMANENT: Words = Words("Duplicate Json JSON Parse Format Encoding Interrupted");
 /// Words of a loop that may not take its messages in turn.
-const REORDERING: Words =
-    Words("reverse reversed shuffle sort sorted continue HashSet changeInvisibleDuration");
+const REORDERING: Words = Words("continue HashSet changeInvisibleDuration");
 /// The most occurrences of a word that are examined in one method.
 const MAX_USES: usize = 64;
 
@@ -157,9 +158,22 @@ pub(super) fn skips<'a>(
                 .map(|word| (Skip::Swallows, word.at())),
         );
 
+        // Work that is collected first may be done in another order.
+        let collects = |site: &Site<'a>| {
+            STORING_CALLS.has(site.name)
+                && !is_helper
+                && site
+                    .lineage(code)
+                    .iter()
+                    .any(|holder| code.variable_of(*holder).is_some_and(|one| !one.is_field()))
+        };
+        let irregular =
+            reordering::find(body, code).or_else(|| Some(body.sites().find(collects)?.head));
+        found.extend(irregular.map(|place| (Skip::WithinBatch, place.at())));
+
         if client == Client::Simple {
-            let reordering = REORDERING.iter().flat_map(|word| occurrences(body, word));
-            found.extend(reordering.map(|word| (Skip::WithinBatch, word.at())));
+            let words = REORDERING.iter().flat_map(|word| occurrences(body, word));
+            found.extend(words.map(|word| (Skip::WithinBatch, word.at())));
             found.extend(
                 occurrences(body, "ack")
                     .filter(|ack| is_early(*ack))

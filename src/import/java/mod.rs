@@ -17,6 +17,7 @@ mod library;
 mod listener;
 mod outline;
 mod producers;
+mod reordering;
 mod selector;
 mod site;
 mod span;

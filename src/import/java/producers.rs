@@ -5,7 +5,7 @@ use super::callers::bind;
 use super::clients::{creates_message, Object, MAX_MESSAGE_USES};
 use super::failures::{is_after_failure, is_failure_ignored, Catch};
 use super::span::{Call, Chain, Root, Span};
-use super::{selector, threads, Scope};
+use super::{reordering, selector, threads, Scope};
 use crate::client_settings::{constant, set_constant};
 use crate::reader::Name;
 use crate::system::{Api, Context, Delay, Known, Owner, Routing, Send, Tag};
@@ -147,6 +147,10 @@ pub(super) fn read_context<'a>(send: &mut Send, name: Span<'a>, scope: &Scope<'_
         is_scheduled: !may_overlap && threads::is_scheduled(name, scope),
         ignores_failure: !may_overlap
             && scope.callers.any_above(name, scope.code, is_failure_ignored),
+        may_be_reordered: !may_overlap
+            && scope
+                .callers
+                .any_above(name, scope.code, |place| reordering::is_around(place, scope.code)),
         is_after_failure: places.iter().any(|place| is_after_failure(*place)),
         listeners: scope.listeners_running(&places),
     };

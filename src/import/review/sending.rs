@@ -157,6 +157,9 @@ impl Reviewer<'_> {
         if !is_async && send.context.ignores_failure {
             return self.cannot_tell(Condition::SerialSends, at, text.ignored_send_failure());
         }
+        if !is_async && send.context.may_be_reordered {
+            return self.cannot_tell(Condition::SerialSends, at, text.unordered_source());
+        }
         let change = if send.api == Api::Stream {
             text.stream_sync().into()
         } else {
