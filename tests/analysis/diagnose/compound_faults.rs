@@ -84,3 +84,30 @@ fn a_change_that_starts_no_call_sooner_does_not_fix_a_stall() {
     assert!(report.contains("stuck at T23"), "{report}");
     assert!(!report.contains("JVM: -Drocketmq.client.unlockDelayTimeMills=0\n"), "{report}");
 }
+
+#[test]
+fn a_plan_has_the_capacity_for_a_longer_load() {
+    let source = case("ordered-group-overloads");
+    let (diagnosis, report) = diagnosed(&source);
+    let planned = diagnosis.planned_source(&source).expect(&report);
+
+    let (longer, report) = diagnosed(&planned.replace("600 messages", "2700 messages"));
+    let figures = longer.summary.total();
+    assert_eq!((figures.out_of_order, figures.is_lag_growing), (0, false), "{report}");
+}
+
+#[test]
+fn a_stall_that_goes_on_comes_first_and_no_early_unlock_is_added_in_vain() {
+    let (diagnosis, report) = diagnosed(&case("poison-during-kills"));
+    assert!(report.starts_with("A failing message blocks its queue"), "{report}");
+    assert!(diagnosis.plan.steps.iter().all(|step| step.kind != HandoverDelays), "{report}");
+}
+
+#[test]
+fn a_hang_is_no_lack_of_threads() {
+    let (diagnosis, report) = diagnosed(&case("hang-fills-batches"));
+    assert!(!report.contains("The bottleneck is the threads"), "{report}");
+
+    let mut remedies = diagnosis.issues.iter().flat_map(|issue| &issue.remedies);
+    assert!(remedies.any(|remedy| remedy.kind == InvisibleDuration), "{report}");
+}

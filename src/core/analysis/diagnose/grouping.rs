@@ -107,6 +107,7 @@ impl<'a> Bucket<'a> {
 }
 
 /// Returns one bucket for each cause, worst first: by the worst kind of symptom, then by its count.
+/// A stall that goes on is worse than any that have ended.
 pub(super) fn by_cause<'a>(measurement: &'a Measurement<'_>) -> Vec<Bucket<'a>> {
     by_corrected_cause(measurement, &Corrections::new())
 }
@@ -157,8 +158,16 @@ pub(super) fn by_corrected_cause<'a>(
         .into_iter()
         .map(|bucket| {
             let symptoms = bucket.symptoms().into_iter();
-            let worst = symptoms.map(|one| (one.kind.rank(), Reverse(one.total))).min();
-            (worst.unwrap_or((usize::MAX, Reverse(0))), bucket)
+            let has_recovered =
+                !bucket.occurrences.iter().any(|one| one.is_stall() && one.is_ongoing);
+            let rank = |one: Observation| {
+                (
+                    one.kind.rank(),
+                    one.kind == SymptomKind::Stalled && has_recovered,
+                    Reverse(one.total),
+                )
+            };
+            (symptoms.map(rank).min().unwrap_or((usize::MAX, true, Reverse(0))), bucket)
         })
         .collect();
     ranked.order_by_key(|(worst, _)| *worst);

@@ -24,6 +24,24 @@ const PARTS: Ms = 3;
 /// The ratio of the peak lag to the lag at which the rise to that peak counts as beginning.
 const PEAK_TO_START: usize = 50;
 
+/// What makes a lag count as growing.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Proof {
+    /// It grew steadily, and messages waited long.
+    Growth,
+    /// The traffic exceeds the capacity, so it would do so in a longer run.
+    Overload,
+}
+
+impl Proof {
+    fn least_lag(self) -> usize {
+        match self {
+            Self::Growth => MANY,
+            Self::Overload => MANY / 4,
+        }
+    }
+}
+
 /// A growing lag in one topic.
 #[derive(Debug)]
 pub(crate) struct Lag {
@@ -56,9 +74,13 @@ impl Passage {
 
 /// Returns an occurrence for each message of a reader's growing backlogs. The measurement must
 /// already have the stalls.
-pub(super) fn backlog(measurement: &Measurement<'_>, tally: &Tally) -> Vec<Occurrence> {
+pub(super) fn backlog(
+    measurement: &Measurement<'_>,
+    tally: &Tally,
+    proof: Proof,
+) -> Vec<Occurrence> {
     let Measurement { observer, scan, occurrences: found, .. } = measurement;
-    if tally.lag.iter().all(|(_, lag)| (*lag as usize) < MANY) {
+    if tally.lag.iter().all(|(_, lag)| (*lag as usize) < proof.least_lag()) {
         return Vec::new();
     }
     let group = Some(tally.group);
@@ -101,9 +123,12 @@ pub(super) fn backlog(measurement: &Measurement<'_>, tally: &Tally) -> Vec<Occur
     }
     let is_disturbed = stalls.iter().any(|one| !one.is_ongoing || !is_busy(one.msg));
     let sustained = |topic, passages: &[Passage]| {
-        let (lag, period_ms, at_ms) = growth(topic, passages, observer.until_ms)?;
+        let (lag, period_ms, at_ms) = growth(topic, passages, observer.until_ms, proof)?;
         // Otherwise the backlog may be that of a stall or of a burst.
-        let is_evident = !is_disturbed && period_ms >= LONG_MS && at_ms == observer.until_ms;
+        let is_evident = proof == Proof::Growth
+            && !is_disturbed
+            && period_ms >= LONG_MS
+            && at_ms == observer.until_ms;
         let limit = Throughput::of(measurement, tally.group).filter(Throughput::is_overloaded);
         (is_evident || limit.is_some()).then_some((Lag { limit, ..lag }, at_ms))
     };
@@ -142,7 +167,7 @@ fn temporary(
     let period = rise(passages)?;
     let stored: Vec<Passage> =
         passages.iter().filter(|one| period.contains(&one.stored_ms)).copied().collect();
-    let (lag, _, at_ms) = growth(topic, &stored, measurement.observer.until_ms)?;
+    let (lag, _, at_ms) = growth(topic, &stored, measurement.observer.until_ms, Proof::Growth)?;
     // The backlog of a stall belongs to that stall.
     let has_stall = measurement.occurrences.iter().any(|one| {
         let overlap_ms = one.until_ms.min(*period.end()) - one.from_ms.max(*period.start());
@@ -173,7 +198,12 @@ fn rise(passages: &[Passage]) -> Option<RangeInclusive<Ms>> {
 
 /// Returns the lag if it grows throughout the traffic period, with the length of that period and the
 /// time at which the backlog is counted: the present or, if it has drained, the end of the traffic.
-fn growth(topic: TopicId, passages: &[Passage], until_ms: Ms) -> Option<(Lag, Ms, Ms)> {
+fn growth(
+    topic: TopicId,
+    passages: &[Passage],
+    until_ms: Ms,
+    proof: Proof,
+) -> Option<(Lag, Ms, Ms)> {
     let times = || passages.iter().map(|one| one.stored_ms);
     let (from_ms, to_ms) = (times().min()?, times().max()?);
     let period_ms = to_ms - from_ms;
@@ -185,12 +215,8 @@ fn growth(topic: TopicId, passages: &[Passage], until_ms: Ms) -> Option<(Lag, Ms
         backlog(at_ms).map(|one| one.left_ms.unwrap_or(until_ms) - one.stored_ms).max()?;
     let (waiting, processed) = (backlog(at_ms).count(), passages.len() - backlog(to_ms).count());
     let grows = lags.windows(2).all(|pair| pair[0] < pair[1]);
-    if !grows
-        || processed == 0
-        || period_ms < MIN_TRAFFIC_MS
-        || waiting < MANY
-        || waited_ms < WAIT_MS
-    {
+    let is_proved = proof == Proof::Overload || grows && waited_ms >= WAIT_MS;
+    if !is_proved || processed == 0 || period_ms < MIN_TRAFFIC_MS || waiting < proof.least_lag() {
         return None;
     }
     let [arrival_rate, processing_rate] =

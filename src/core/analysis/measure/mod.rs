@@ -86,8 +86,9 @@ impl<'a> Measurement<'a> {
         let mut measurement =
             Self { session, observer, scan, tallies, occurrences: found, longest_stall_ms };
         let tallies = measurement.tallies.iter();
-        let backlogs: Vec<_> =
-            tallies.flat_map(|tally| lag::backlog(&measurement, tally)).collect();
+        let backlogs: Vec<_> = tallies
+            .flat_map(|tally| lag::backlog(&measurement, tally, lag::Proof::Growth))
+            .collect();
         let found = &mut measurement.occurrences;
         found.extend(backlogs);
         found.order_by_key(|one| (one.kind, one.from_ms, one.msg));
@@ -105,6 +106,21 @@ impl<'a> Measurement<'a> {
             _ => true,
         });
         measurement
+    }
+
+    /// Adds a growing lag for each of these consumer groups that is overloaded and has none yet.
+    pub(crate) fn with_overloads(mut self, groups: &BTreeSet<GroupId>) -> Self {
+        let lags = self.occurrences.iter().filter(|one| one.kind == SymptomKind::GrowingLag);
+        let lagging: BTreeSet<GroupId> = lags.filter_map(|one| one.group).collect();
+
+        let tallies = self
+            .tallies
+            .iter()
+            .filter(|tally| groups.contains(&tally.group) && !lagging.contains(&tally.group));
+        let added: Vec<_> =
+            tallies.flat_map(|tally| lag::backlog(&self, tally, lag::Proof::Overload)).collect();
+        self.occurrences.extend(added);
+        self
     }
 
     /// Returns a consumer group's tally. Each broadcasting consumer does all the work, so the first

@@ -4,12 +4,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::model::Blocking;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::nodes::consumer::status::Status;
-use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::rules::allocate::averagely;
 
 use super::{thread_count, Detail, Measurement, MIN_STALL_MS};
@@ -47,7 +48,7 @@ pub enum Bottleneck {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Throughput {
-    /// The messages stored per second while there was traffic.
+    /// The messages per second while there was traffic, with the sends that failed in an outage.
     pub rate: f64,
     /// The rate at which the bottleneck is always busy.
     pub capacity: f64,
@@ -153,7 +154,7 @@ impl Throughput {
         let busy_ms: Ms = if period.is_some() {
             work_ms(measurement, group, &finished, is_member)?
         } else {
-            members.clone().map(|p| scan.work[p.id().index()].busy_ms).sum()
+            members.clone().map(|p| busy_ms_without_hangs(measurement, p.id())).sum()
         };
         let (count, finished) = (times.len() as f64, finished.len() as f64);
         if period_ms < MIN_TRAFFIC_MS
@@ -173,8 +174,9 @@ impl Throughput {
         let repeats = if period.is_some() { 0.0 } else { tally.entries.len() as f64 - finished };
         let call_ms = (busy_ms + back_off_ms) as f64 / (finished + repeats);
         let serial_ms = call_ms + waits_ms as f64 / finished;
+        let offered = count + sends_in_outages(measurement, group, times) as f64;
         let limit = |bottleneck, messages: f64, service_ms: f64, servers: f64| Self {
-            rate: (count - 1.0) * 1_000.0 / period_ms as f64,
+            rate: (offered - 1.0) * 1_000.0 / period_ms as f64,
             capacity: servers * 1_000.0 / (service_ms * messages / count),
             bottleneck,
             share: messages / count,
@@ -255,6 +257,52 @@ impl Throughput {
         let serial = serial.filter(|serial| serial.capacity <= by_threads.capacity);
         Some(Self { idle_consumers: by_threads.idle_consumers, ..serial.unwrap_or(by_threads) })
     }
+}
+
+/// Counts the failed sends in the pauses between the times at which a group's messages were stored.
+/// Without them, an outage would hide an overload.
+fn sends_in_outages(
+    measurement: &Measurement<'_>,
+    group: GroupId,
+    mut stored_ms: Vec<Ms>,
+) -> usize {
+    let shared = &measurement.observer.run.world.shared;
+    stored_ms.order();
+
+    let is_in_pause = |at_ms: Ms| {
+        let next = stored_ms.partition_point(|ms| *ms < at_ms);
+        (1..stored_ms.len()).contains(&next)
+            && stored_ms[next] - stored_ms[next - 1] >= MIN_TRAFFIC_MS
+    };
+    let is_read = |topic| {
+        shared
+            .group(group)
+            .subscriptions
+            .iter()
+            .any(|one| one.topic == topic && one.tags.is_empty())
+    };
+
+    let failed =
+        measurement.occurrences.iter().filter(|one| matches!(one.detail, Detail::Refused(_)));
+    failed
+        .map(|one| shared.message(one.msg))
+        .filter(|message| is_read(message.topic) && is_in_pause(message.built_ms))
+        .count()
+}
+
+/// Returns the time that a consumer spent in calls. A call that a hang stretched counts as a mean one.
+fn busy_ms_without_hangs(measurement: &Measurement<'_>, client: ClientId) -> Ms {
+    let Measurement { observer, scan, .. } = measurement;
+    let own = scan.work[client.index()];
+    if !matches!(observer.stop_of(client, 0, u32::MAX), Some((_, StopKind::Hang))) {
+        return own.busy_ms;
+    }
+
+    let usual =
+        scan.queue_work.iter().filter(|((group, _), _)| *group == observer.group_of(client));
+    let busy_ms: Ms = usual.clone().map(|(_, work)| work.busy_ms).sum();
+    let messages: Ms = usual.map(|(_, work)| Ms::from(work.messages)).sum();
+    (busy_ms * Ms::from(own.messages)).checked_div(messages).unwrap_or(own.busy_ms)
 }
 
 /// Returns the time for which threads worked on these messages, in ms. Returns `None` if the mean

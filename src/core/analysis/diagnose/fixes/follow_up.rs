@@ -98,7 +98,8 @@ impl Verifier<'_> {
         let changes = self.changes(steps).filter(|_| self.follow_ups_left > 0)?;
         let (session, until_ms) = self.play(&changes)?;
         let index = FactIndex::of(session.facts());
-        let measurement = Measurement::of(&session, &index, until_ms);
+        let measurement =
+            Measurement::of(&session, &index, until_ms).with_overloads(&self.keeping_up);
 
         let mut kept: Vec<u32> = (0..self.measurement.session.journal().len() as u32).collect();
         for change in &changes {

@@ -73,7 +73,19 @@ impl Verifier<'_> {
                 && whole.side_effects(after, false).is_empty()
                 && !after.has_other_issue_than(&whole)
         };
-        let steps = self.smallest(steps, is_as_good);
+        let mut steps = self.smallest(steps, is_as_good);
+
+        // An early unlock risks two owners, so it has to improve a figure of the run.
+        let mut safer = steps.clone();
+        safer.retain(|step| step.kind != RemedyKind::HandoverDelays);
+        if self.replay_steps(&safer).is_some_and(|after| {
+            whole.has_same_amounts(&after)
+                && !after.has_new_violation
+                && !before.is_harmed(&after, false)
+        }) {
+            steps = safer;
+        }
+
         let (Some(changes), Some(after)) = (self.changes(&steps), self.replay_steps(&steps)) else {
             diagnosis.plan.unaddressed = why_unaddressed(&diagnosis.issues[0]);
             return;

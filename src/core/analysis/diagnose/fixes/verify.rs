@@ -9,7 +9,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{Ms, MsgId};
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::protocol::command::{Command, GroupSetting, Label};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
@@ -39,6 +39,8 @@ pub(in crate::diagnose) struct Verifier<'a> {
     pub(super) before: Rc<Outcome>,
     examples: Vec<Example>,
     suspects: Vec<Suspect>,
+    /// The consumer groups that have enough capacity, which no change may take from them.
+    pub(super) keeping_up: BTreeSet<GroupId>,
     /// The number of changes that may still be tried on top of a plan.
     pub(super) follow_ups_left: usize,
     /// The sets of changes replayed so far, each with its result if it could run.
@@ -56,7 +58,15 @@ impl<'a> Verifier<'a> {
         let examples: Vec<Example> =
             buckets[..count].iter().filter_map(|bucket| Example::of(measurement, bucket)).collect();
         let before = Rc::new(Outcome::of(measurement, buckets, &examples, summary.clone()));
+
+        let mut keeping_up: BTreeSet<GroupId> =
+            measurement.tallies.iter().map(|tally| tally.group).collect();
+        keeping_up.retain(|group| {
+            Throughput::tightest(measurement, *group).is_none_or(|limit| !limit.is_overloaded())
+        });
+
         Self {
+            keeping_up,
             measurement,
             before,
             examples,
@@ -89,7 +99,8 @@ impl<'a> Verifier<'a> {
     fn run(&self, changes: &[Change]) -> Option<Outcome> {
         let (after, until_ms) = self.play(changes)?;
         let index = FactIndex::of(after.facts());
-        let measurement = Measurement::of(&after, &index, until_ms);
+        let measurement =
+            Measurement::of(&after, &index, until_ms).with_overloads(&self.keeping_up);
         let mut outcome = Outcome::of(
             &measurement,
             &grouping::by_cause(&measurement),
@@ -152,10 +163,10 @@ impl<'a> Verifier<'a> {
             }
             // A backlog that drains only because the load ends is not removed.
             let backlog = self.before.effect(SymptomKind::GrowingLag, &after);
-            let is_backlog = self
-                .before
-                .issue(key)
-                .is_some_and(|own| own.iter().any(|(kind, _)| *kind == SymptomKind::GrowingLag));
+            let is_backlog = self.before.issue(key).is_some_and(|own| {
+                let has = |wanted| own.iter().any(|(kind, _)| *kind == wanted);
+                has(SymptomKind::GrowingLag) && !has(SymptomKind::Duplicated)
+            });
             // Smaller message groups are for the other groups' sake, whatever the capacity.
             let adds_capacity = kind.is_some_and(|kind| kind != RemedyKind::FinerMessageGroups);
             if is_backlog && adds_capacity && backlog.after == 0 && after.is_overloaded {
@@ -197,8 +208,13 @@ impl<'a> Verifier<'a> {
         let mut candidates = scope.candidates(&bucket.examples);
         if let Some(repair) = self.repair_of_consumer(&scope, issue) {
             // Settings that make up for a bad consumer only hide it.
-            candidates
-                .retain(|one| !repair.is_complete || one.kind == RemedyKind::DeadLetterHandling);
+            candidates.retain(|one| {
+                !repair.is_complete
+                    || matches!(
+                        one.kind,
+                        RemedyKind::DeadLetterHandling | RemedyKind::DrainBeforeResize
+                    )
+            });
             verified.push((repair, None));
         }
         for candidate in candidates {
