@@ -111,6 +111,10 @@ fn shape(draw: &mut Draw, Item { shape, rect, .. }: &Item, metrics: Metrics) -> 
             draw.text("label", "is-strong at-middle", at, label.clone());
             return Hue(*hue).class();
         }
+        Shape::Period(hue) => {
+            draw.rect("period", "small-token", *rect, 3.0);
+            return Hue(*hue).class();
+        }
         Shape::Sliver(hue) => {
             draw.rect("sliver", "sliver", *rect, 2.0);
             return Hue(*hue).class();

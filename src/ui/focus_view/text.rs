@@ -15,7 +15,7 @@ impl DiagramText {
     }
 
     pub(crate) fn proxy_sends(self) -> &'static str {
-        self.0.pick("routes each send", "为每次发送选择队列")
+        self.0.pick("checks and forwards sends", "校验并转发消息")
     }
 
     pub(crate) fn proxy_receives(self) -> &'static str {
@@ -24,6 +24,14 @@ impl DiagramText {
 
     pub(crate) fn unassigned(self) -> &'static str {
         self.0.pick("no consumer", "无消费者")
+    }
+
+    pub(crate) fn offsets_in_consumers(self) -> &'static str {
+        self.0.pick("consumers keep the offsets", "位点由各消费者保存")
+    }
+
+    pub(crate) fn view_of(self, group: &str) -> String {
+        self.0.pick(format!("seen by {group}"), format!("{group} 视角"))
     }
 
     pub(crate) fn running(self) -> &'static str {
@@ -207,10 +215,6 @@ impl DiagramText {
 
     pub(crate) fn offsets_of(self, slave: &str) -> String {
         self.0.pick(format!("offsets of {slave}"), format!("{slave} 上的位点"))
-    }
-
-    pub(crate) fn never_sent(self, label: &str) -> String {
-        self.0.pick(format!("The SDK did not send {label}"), format!("SDK 未发出 {label}"))
     }
 
     pub(crate) fn to_repeat(self) -> &'static str {

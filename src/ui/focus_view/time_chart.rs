@@ -28,11 +28,12 @@ pub(super) fn view(frame: &Frame, outline: &Outline, scene: &Scene, cue: &Cue) -
         now_ms: scene.now_ms,
         group: scene.group,
         locale: frame.locale,
+        width: f64::from(frame.size.0).min(MAX_WIDTH),
     };
     let chart = TimeChart::of(&source, cue)?;
     let rows: Vec<String> = chart.rows.iter().map(|row| row.in_words()).collect();
 
-    let picture = Picture::of_time_chart(&chart, f64::from(frame.size.0).min(MAX_WIDTH));
+    let picture = Picture::of_time_chart(&chart, source.width);
     let metrics = picture.metrics;
     let view_box = format!("0 0 {} {}", num(metrics.width), num(metrics.height));
     Some(html! {

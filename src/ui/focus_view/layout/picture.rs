@@ -57,6 +57,8 @@ pub(crate) enum Shape {
     Sending(Chip),
     /// The label of a processed message on a tint of its colour.
     SmallToken(String, u8),
+    /// A bar of the time chart on a tint of a colour.
+    Period(u8),
     /// The edge of a hidden token, by colour.
     Sliver(u8),
     /// The number of tokens that are hidden on one side, as a badge on the last visible one.

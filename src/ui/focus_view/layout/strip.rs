@@ -14,6 +14,9 @@ const SLIVER_W: f64 = 4.0;
 /// Height of the badge that counts hidden tokens.
 const BADGE_EM: f64 = 1.1;
 
+/// The least height of a token that has room for that badge.
+const COUNTED_TOKEN_H: f64 = 44.0;
+
 /// The lines of a window that does not wrap.
 pub(crate) const ONE_LINE: (usize, f64) = (1, 0.0);
 
@@ -92,8 +95,8 @@ pub(crate) fn draw(picture: &mut Picture, cue: &Cue, strip: &Strip, cells: &[Cel
     }
 
     // A caption may count the messages. Smaller tokens, and those with an event, have no room.
-    let has_room = picture.metrics.detail == Detail::Tiles
-        && strip.chips.iter().all(|chip| chip.event.is_none());
+    let has_room = picture.metrics.token.1 >= COUNTED_TOKEN_H
+        && (!picture.metrics.has_events || strip.chips.iter().all(|chip| chip.event.is_none()));
     if cue.is_lesson && has_room && cells.len() > 1 {
         overflow(picture, first.position.saturating_sub(strip.deleted), first.rect, Align::Start);
         overflow(picture, strip.len.saturating_sub(last.position + 1), last.rect, Align::End);

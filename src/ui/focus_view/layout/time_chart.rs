@@ -8,6 +8,7 @@ use super::{Align, Area as _, Detail, Metrics, Picture, Shape, Style};
 use crate::i18n::span;
 use crate::ui::focus_view::scene::time_chart::{Bar, BarKind, ChartRow, TimeChart};
 use crate::ui::stage::layout::Rect;
+use crate::ui::stage::svg::Path;
 
 /// A narrower chart has the text size of a phone.
 const WIDE: f64 = 700.0;
@@ -21,7 +22,9 @@ const LINE_GAP: f64 = 2.0;
 const TAIL_EM: f64 = 5.2;
 const WIDE_TAIL_EM: f64 = 9.0;
 /// The length by which a bar that is still running passes the present.
-const RUNNING_EM: f64 = 0.7;
+const RUNNING_EM: f64 = 0.4;
+/// Width of the point at the end of a bar that goes on beyond the chart.
+const POINT_W: f64 = 7.0;
 /// An earlier time is written in seconds, as in the lessons.
 const SHORT_RUN_MS: Ms = 200_000;
 
@@ -37,7 +40,7 @@ struct Placed<'a> {
     bar: &'a Bar,
     line: usize,
     xs: Range<f64>,
-    label: Option<(&'a str, Range<f64>)>,
+    label: Option<(String, Range<f64>)>,
 }
 
 impl Picture {
@@ -56,7 +59,11 @@ impl Picture {
 
         let titles = chart.rows.iter().map(|row| metrics.measure(Style::Strong, &row.title));
         let title_w = titles.fold(0.0, f64::max).ceil().min(width / 4.0);
-        let axis = Axis { chart, xs: title_w + 2.0 * metrics.pad()..width - tail_em * px, metrics };
+        let axis = Axis {
+            chart,
+            xs: title_w + 2.0 * metrics.pad() + PADDING..width - tail_em * px,
+            metrics,
+        };
 
         let mut y = PADDING;
         for row in &chart.rows {
@@ -66,7 +73,7 @@ impl Picture {
             let bars = axis.place(row);
             let pitch = metrics.line() + LINE_GAP;
             for placed in &bars {
-                draw(&mut picture, placed, y + placed.line as f64 * pitch);
+                draw(&mut picture, chart, placed, y + placed.line as f64 * pitch);
             }
 
             y += bars.iter().map(|placed| placed.line + 1).max().unwrap_or(1) as f64 * pitch;
@@ -116,21 +123,22 @@ impl<'a> Axis<'a> {
 
         // An event means nothing without its label, so it takes the first line with room for one.
         for bar in events {
-            let mut placed = Placed { bar, line: 0, xs: xs(bar), label: None };
-            for line in 0..MAX_LINES {
-                placed.line = line;
-                placed.label = self.label(&placed, &all);
-                if placed.label.is_some() {
-                    break;
-                }
-            }
-            all.push(placed);
+            let places = (0..MAX_LINES).map(|line| {
+                let bare = Placed { bar, line, xs: xs(bar), label: None };
+                Placed { label: self.label(&bare, &all), ..bare }
+            });
+            let best = places.min_by_key(|placed| {
+                let is_whole =
+                    placed.label.as_ref().is_some_and(|(text, _)| text.starts_with(&bar.labels[0]));
+                (placed.label.is_none(), !is_whole)
+            });
+            all.extend(best);
         }
         all
     }
 
     /// Returns the longest label that fits inside a bar, or else beside it.
-    fn label(&self, own: &Placed<'a>, all: &[Placed<'a>]) -> Option<(&'a str, Range<f64>)> {
+    fn label(&self, own: &Placed<'a>, all: &[Placed<'a>]) -> Option<(String, Range<f64>)> {
         let others =
             all.iter().filter(|other| other.line == own.line && !std::ptr::eq(other.bar, own.bar));
         let is_free = |xs: &Range<f64>| {
@@ -141,18 +149,39 @@ impl<'a> Axis<'a> {
                         || other.label.as_ref().is_some_and(|(_, taken)| intersect(taken, xs))
                 })
         };
-        let fitting = |start: &dyn Fn(f64) -> Option<f64>| {
-            own.bar.labels.iter().find_map(|text| {
-                let w = self.metrics.measure(Style::Strong, text).ceil();
+        let fitting = |suffix: &str, start: &dyn Fn(f64) -> Option<f64>| {
+            own.bar.labels.iter().find_map(|label| {
+                let text = format!("{label}{suffix}");
+                let w = self.metrics.measure(Style::Strong, &text).ceil();
                 let x = start(w)?;
-                is_free(&(x..x + w)).then_some((text.as_str(), x..x + w))
+                is_free(&(x..x + w)).then_some((text, x..x + w))
             })
         };
 
-        let room = own.xs.end.min(self.x(self.chart.now_ms)) - own.xs.start - PADDING;
-        fitting(&|w| (w <= room).then_some(own.xs.start + PADDING))
-            .or_else(|| fitting(&|_| Some(own.xs.end + PADDING)))
-            .or_else(|| fitting(&|w| Some(own.xs.start - PADDING - w)))
+        let now_x = self.x(self.chart.now_ms);
+        let room = own.xs.end.min(now_x) - own.xs.start - PADDING;
+        let inside = fitting("", &|w| (w <= room).then_some(own.xs.start + PADDING));
+
+        // Beyond the present, a label would name the present state. That of a wait would name a gap.
+        let is_running = own.bar.until_ms > self.chart.now_ms;
+        let is_present = is_running || own.bar.from_ms == self.chart.now_ms;
+        if inside.is_some()
+            || own.bar.kind == BarKind::Waiting && !is_present && !own.bar.is_event()
+        {
+            return inside;
+        }
+
+        let after = own.xs.end + PADDING + if is_running { POINT_W } else { 0.0 };
+        let right = fitting("", &|w| (is_present || after + w <= now_x).then_some(after));
+        let left = fitting(" →", &|w| Some(own.xs.start - PADDING - w));
+
+        let is_cut_short = own.bar.is_event()
+            && right.as_ref().is_some_and(|(text, _)| *text != own.bar.labels[0]);
+        if is_cut_short {
+            left.or(right)
+        } else {
+            right.or(left)
+        }
     }
 
     /// Marks the present, and as many starts and ends of bars as have room, those of long bars first.
@@ -195,17 +224,25 @@ fn intersect(one: &Range<f64>, other: &Range<f64>) -> bool {
     one.start < other.end && other.start < one.end
 }
 
-fn draw(picture: &mut Picture, placed: &Placed<'_>, y: f64) {
+fn draw(picture: &mut Picture, chart: &TimeChart, placed: &Placed<'_>, y: f64) {
     let h = picture.metrics.line();
     let rect = |xs: &Range<f64>| Rect { x: xs.start, y, w: xs.end - xs.start, h };
 
     let shape = match placed.bar.kind {
-        BarKind::Message(hue) => Shape::SmallToken(String::new(), hue),
+        BarKind::Message(hue) => Shape::Period(hue),
         BarKind::Plain => Shape::Panel("period", MARK_W),
         BarKind::Waiting => Shape::Panel("period is-waiting", MARK_W),
         BarKind::Alert => Shape::Panel("period is-alert", MARK_W),
     };
     picture.add(shape, rect(&placed.xs).inner(0.5, 0.5));
+
+    let point = |x: f64, w: f64| Path::at(x, y + 1.0).l(w, h / 2.0 - 1.0).l(-w, h / 2.0 - 1.0);
+    if placed.bar.from_ms < chart.from_ms {
+        picture.path("arrow", point(placed.xs.start + 1.0, -POINT_W));
+    }
+    if placed.bar.until_ms > chart.now_ms {
+        picture.path("arrow", point(placed.xs.end - 1.0, POINT_W));
+    }
 
     if let Some((text, xs)) = &placed.label {
         let style = if placed.bar.kind == BarKind::Alert { Style::Alert } else { Style::Strong };

@@ -77,13 +77,15 @@ fn mark_unstored(source: &Source<'_>, views: &[StageView], lanes: &mut [Lane]) {
             Some(SendFailure::TypeConflict { expected: Some(expected), actual, .. }) => {
                 Some(format!("{} ≠ {}", type_name(actual), type_name(expected)))
             }
-            Some(SendFailure::GroupWithDelay) => {
-                Some(source.diagram_text().group_with_delay().to_owned())
-            }
             _ => None,
         };
         let is_by_proxy = unstored.reason.is_some_and(SendFailure::is_by_proxy);
         let is_rejected = unstored.is_rejected();
+
+        // What the SDK rejects is a matter of its producer alone.
+        if is_rejected && !is_by_proxy {
+            continue;
+        }
 
         let routed = || routed_queue(source, views, unstored.msg);
         let queue = unstored.queue.or_else(|| routed().filter(|_| is_rejected));
@@ -97,16 +99,12 @@ fn mark_unstored(source: &Source<'_>, views: &[StageView], lanes: &mut [Lane]) {
             continue;
         };
         let (text, label) = (source.text(), source.name(unstored.msg).label);
-        let outcome = if is_by_proxy {
-            text.rejected_by_proxy(&label)
-        } else if is_rejected {
-            source.diagram_text().never_sent(&label)
-        } else {
-            text.not_stored(&label)
-        };
+        let outcome =
+            if is_by_proxy { text.rejected_by_proxy(&label) } else { text.not_stored(&label) };
         let mut words = Vec::new();
         if let Some(conflict) = &conflict {
-            words = vec![text.about(&outcome, conflict), text.about(&label, conflict)];
+            words =
+                vec![text.about(&outcome, conflict), outcome.clone(), text.about(&label, conflict)];
         }
         words.extend([outcome, text.not_stored(&label)]);
         lane.status = Status::new(Tone::Alert, words);
@@ -155,6 +153,18 @@ fn headings(
     mut names: Vec<String>,
     plain: &str,
 ) -> Vec<Words> {
+    names.push(plain.to_owned());
+    let Some(group) = viewers(source, views) else {
+        return names.into_iter().map(Words::from).collect();
+    };
+    let seen = names.iter().map(|name| source.text().seen_by(name, &group));
+    seen.chain([source.diagram_text().view_of(&group), group.clone(), plain.to_owned()])
+        .map(Words::from)
+        .collect()
+}
+
+/// Names the consumer groups whose states the queues show, if others read them too.
+pub(super) fn viewers(source: &Source<'_>, views: &[StageView]) -> Option<String> {
     let is_first_of_several = |(index, view): &(usize, &StageView)| {
         let is_same = |other: &StageView| other.topic == view.topic;
         !views[..*index].iter().any(is_same) && views[index + 1..].iter().any(is_same)
@@ -164,15 +174,7 @@ fn headings(
         .filter_map(|(_, view)| Some(source.display_name(&view.group.as_ref()?.name)))
         .collect();
     groups.dedup();
-    names.push(plain.to_owned());
-    if groups.is_empty() {
-        return names.into_iter().map(Words::from).collect();
-    }
-    let group = groups.join(", ");
-    let seen = names.iter().map(|name| source.text().seen_by(name, &group));
-    seen.chain([source.stage_text().joined(plain, &group), group.clone(), plain.to_owned()])
-        .map(Words::from)
-        .collect()
+    (!groups.is_empty()).then(|| groups.join(", "))
 }
 
 fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
@@ -416,6 +418,13 @@ fn invisible_time(source: &Source<'_>, lane: &LaneView) -> Option<Status> {
 /// Returns the consumer offset with the pull position or the lag, longest form first.
 fn offsets(source: &Source<'_>, group: GroupId, lane: &LaneView, pull: Option<i64>) -> Vec<String> {
     let (text, stage, next) = (source.text(), source.stage_text(), lane.next.to_string());
+    if source.world.shared.names.group_broadcasts(group) {
+        return vec![
+            source.diagram_text().offsets_in_consumers().to_owned(),
+            stage.stored(&lane.max.to_string()),
+        ];
+    }
+
     let has_offset = has_offset(source, group, lane);
     let names = if has_offset {
         [text.consumer_offset(&next), text.offset(&next)]

@@ -116,6 +116,8 @@ impl Scene {
                 && steps.any(|at_ms| source.outline.sends.has_transit_at(at_ms)),
             queue_headings: broker::queue_headings(source, &views, &lanes),
             broker_headings: broker::broker_headings(source, &views),
+            queue_view: broker::viewers(source, &views)
+                .map(|group| source.diagram_text().view_of(&group).into()),
             now_ms: source.now_ms,
             producer_names: producer_names.map(|name| source.display_name(name)).collect(),
             producers: producers::producers(source, &views),

@@ -38,6 +38,8 @@ pub(crate) struct Scene {
     pub queue_headings: Vec<Words>,
     /// Its names if it also contains the shelves.
     pub broker_headings: Vec<Words>,
+    /// Says whose states the queues show, if several consumer groups read them.
+    pub queue_view: Option<Words>,
     /// The table of delay levels.
     pub ruler: Vec<Level>,
     pub shelves: Vec<Shelf>,

@@ -169,7 +169,9 @@ pub(crate) fn routes(source: &Source<'_>, views: &[StageView]) -> Vec<Route> {
                 route.queue = None;
                 route.is_invalid = true;
             }
-            if source.cue.is_lesson && is_rejected(source, &unstored, &route) {
+            if source.cue.is_lesson
+                && (is_rejected(source, &unstored, &route) || is_never_stored(source, &route))
+            {
                 continue;
             }
 
@@ -187,6 +189,12 @@ pub(crate) fn routes(source: &Source<'_>, views: &[StageView]) -> Vec<Route> {
         }
     }
     routes
+}
+
+/// Whether a route without a key has only messages that will be rejected.
+fn is_never_stored(source: &Source<'_>, route: &Route) -> bool {
+    let last = Source { world: &source.outline.world, ..*source };
+    route.queue.is_none() && is_rejected(&last, &last.unstored(), route)
 }
 
 /// Whether every message on a route has been rejected, so that none has reached its queue.

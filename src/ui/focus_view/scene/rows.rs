@@ -44,6 +44,12 @@ pub(crate) fn rows(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> 
     let outside: Vec<&Named> = tokens.filter(is_outside).map(|token| &token.name).collect();
     let has_groups = by_group(source, views).count() > 1;
     for (group, _) in by_group(source, views) {
+        // Its empty rows would seem to belong to the consumers of another group.
+        let has_started = source.world.clients.iter().any(|client| client.group() == group);
+        if source.cue.is_lesson && !has_started && group.index() != source.group {
+            continue;
+        }
+
         let own_views = views.iter().filter(|view| group_of(view) == Some(group));
         let queued = Queued::by_message_group(source, lanes, own_views);
         let found = source.processed.rows(source.world, group, 1);
@@ -124,6 +130,11 @@ fn vacant(source: &Source<'_>, group: GroupId, stream: Stream) -> Row {
     let names = if is_outlined { &shared.names } else { &source.world.shared.names };
     let named = &names.series[series.index()];
     let key = named.key.clone().filter(|key| *key != named.name);
+    // A bare number would read like that of a queue.
+    let key =
+        key.map(
+            |key| if key.parse::<u8>().is_ok() { source.diagram_text().key(&key) } else { key },
+        );
     let rank = source.cue.rank(|target| {
         target.message().map(|msg| shared.message(msg)).is_some_and(|message| {
             (shared.names.order_of(message.series), message.topic)
@@ -265,7 +276,10 @@ fn fill(
                 Some(StallCause::Suspended { .. } | StallCause::Retrying { .. })
             )
             || matches!(slot.state, SlotState::Blocked | SlotState::Retry(_));
-        lane.stands.is_some() && is_held_up || !lane.up && !is_busy(lane)
+        // The message group still moves in its old queue, while its new one awaits an owner.
+        let moves_elsewhere = matches!(lane.stands, Some(StallCause::NoOwner))
+            && unfinished.clone().any(|(_, slot)| slot.state == SlotState::Away);
+        lane.stands.is_some() && is_held_up && !moves_elsewhere || !lane.up && !is_busy(lane)
     });
     let latest = found.entries.last().map(|entry| world.shared.message(entry.msg));
     let is_open = |name: &&Named| processed.position(world, group, found, name.msg).is_none();

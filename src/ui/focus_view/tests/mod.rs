@@ -18,6 +18,7 @@ mod states;
 mod subjects;
 #[cfg(not(target_arch = "wasm32"))]
 mod systems;
+mod time_chart;
 #[cfg(not(target_arch = "wasm32"))]
 mod workbench;
 

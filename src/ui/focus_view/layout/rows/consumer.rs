@@ -85,7 +85,9 @@ pub(super) fn draw(context: &Context<'_>, picture: &mut Picture, card: &Card<'_>
 
         // A lesson about one consumer group also draws which queues an idle consumer has.
         let has_wires = |task: &&Task| {
-            task.chip().is_some() || context.cue.is_lesson && context.scene.group_name.is_some()
+            task.chip().is_some()
+                || context.cue.is_lesson
+                    && (context.scene.group_name.is_some() || task.link == Link::Stopped)
         };
         let sources = task.filter(has_wires).map_or(&[][..], |task| &task.sources);
         for queue in if line.queue.is_some() { line.queue.as_slice() } else { sources } {

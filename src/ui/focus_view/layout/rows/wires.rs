@@ -61,7 +61,10 @@ fn sends_from_above(context: &Context<'_>, picture: &mut Picture, band: Rect) {
         return;
     }
 
+    // Below one of several producers, an arrow would say that this one has sent.
     let x = band.x + band.w / 2.0;
+    let has_arrow = scene.producers.len() == 1 || !context.cue.is_lesson;
+
     // The wire ends at the first broker, or at the proxy in front of all of them.
     let reached = if scene.proxies.is_empty() { 1 } else { scene.brokers.len() };
     if scene.brokers.iter().take(reached).all(|host| is_unreachable(context, host)) {
@@ -69,6 +72,10 @@ fn sends_from_above(context: &Context<'_>, picture: &mut Picture, band: Rect) {
         if scene.brokers.iter().all(|host| is_unreachable(context, host)) {
             picture.cut((x, band.middle()));
         }
+        return;
+    }
+
+    if !has_arrow {
         return;
     }
 

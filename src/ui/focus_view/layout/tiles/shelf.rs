@@ -53,7 +53,23 @@ impl Context<'_> {
             let count = metrics.capacity(band.w - wide).min(shelf.strip.final_len);
             let tokens = band.take_left(metrics.strip_width(count));
             ringed(picture, band.take_left(side).centred(side, side), shelf.wait, Glyph::Clock);
-            picture.status(band.inner(metrics.gap(), 0.0), Align::Start, &shelf.status);
+
+            let mut text = band.inner(metrics.gap(), 0.0);
+            if let Some(due) = shelf
+                .strip
+                .chips
+                .get(shelf.strip.anchor)
+                .filter(|_| count > 1 && text.h >= 2.0 * metrics.line())
+            {
+                text = text.centred(text.w, 2.0 * metrics.line());
+                picture.label(
+                    text.take_top(metrics.line()),
+                    Style::Note,
+                    Align::Start,
+                    &due.name.label,
+                );
+            }
+            picture.status(text, Align::Start, &shelf.status);
             return tokens;
         }
         let tokens = band.take_left(metrics.strip_width(1));

@@ -191,18 +191,20 @@ impl Wires<'_> {
         let scene = self.context.scene;
         let are_all_empty = scene.shelves.iter().all(|shelf| shelf.strip.len == 0);
         let mut has_wire = !self.is_vertical();
+        let first =
+            scene.shelves.iter().find_map(|shelf| self.picture.at(&Anchor::Shelf(shelf.kind)));
         for shelf in &scene.shelves {
             let Some(rect) = self.picture.at(&Anchor::Shelf(shelf.kind)) else { continue };
-            // A wire to a later shelf would cross the first.
+            // One wire stands for all of them.
             let sender =
                 shelf.sender.filter(|_| has_wire && (shelf.strip.len > 0 || are_all_empty));
-            has_wire = false;
+            has_wire &= sender.is_none();
             if let Some(producer) = sender.and_then(|id| self.picture.at(&Anchor::Producer(id))) {
                 // In the playground, the middle of the producer's card belongs to one order.
                 let (x, middle) = self.exit(producer);
                 let beside_name = producer.y + self.picture.metrics.title();
                 let y = if self.context.cue.live.is_some() { beside_name } else { middle };
-                self.curve("wire", (x, y), self.entry(rect), End::Arrow);
+                self.to_shelf((x, y), first.unwrap_or(rect), rect);
             }
             let lane = scene.lanes.iter().find(|lane| Some(lane.queue) == shelf.destination);
             let Some((lane, to)) = lane.and_then(|lane| Some((lane, self.write_point(lane)?)))
@@ -214,12 +216,29 @@ impl Wires<'_> {
             } else {
                 // Down the margin of the broker, past the queues in between.
                 let x = to.0 - self.picture.metrics.gap() / 2.0;
-                let newest = self.slot(lane, lane.strip.len.saturating_sub(1));
+                let is_pending = shelf.wait.is_some();
+                let slot = self.slot(lane, lane.strip.len.saturating_sub(usize::from(!is_pending)));
+                let end = slot.map_or(to.0, |slot| slot.centre().0);
                 let path = Path::at(rect.x + HEAD * 4.0, rect.bottom()).dv(HEAD).h(x).v(to.1);
-                self.picture
-                    .path("wire is-pending", path.h(newest.map_or(to.0, |slot| slot.centre().0)));
+                self.picture.path("wire is-pending", path.h(end));
+                if let Some(slot) = slot {
+                    self.picture.arrow(Link::Idle, (end, slot.y - 1.0), true);
+                }
             }
         }
+    }
+
+    /// Draws a wire to a shelf. It passes below the first, unless that is its target.
+    fn to_shelf(&mut self, from: Point, first: Rect, shelf: Rect) {
+        if shelf.x <= first.x {
+            return self.curve("wire", from, self.entry(shelf), End::Arrow);
+        }
+
+        let y = shelf.bottom() + 2.0;
+        let tip = (shelf.x + HEAD, shelf.middle());
+        self.curve("wire", from, (first.x, y), End::Plain);
+        self.picture.path("wire", Path::at(first.x, y).h(shelf.x - HEAD / 2.0).v(tip.1).h(shelf.x));
+        self.picture.arrow(Link::Idle, tip, false);
     }
 
     fn deliveries(&mut self, lane: &Lane) {

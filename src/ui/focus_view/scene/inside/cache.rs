@@ -277,7 +277,7 @@ fn of_grpc(
         _ if ids.is_empty() => quiet(text.idle()),
         // One receive call can return messages of several queues.
         None => {
-            head.map(|msg| waiting(text.waits_for(&source.name(msg).label))).unwrap_or_default()
+            head.map(|msg| waiting(text.in_batch_of(&source.name(msg).label))).unwrap_or_default()
         }
         _ => Status::default(),
     };

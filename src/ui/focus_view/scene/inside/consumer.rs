@@ -230,6 +230,12 @@ fn renewal(source: &Source<'_>, consumer: &Consumer, client: &Client, lane: &Lan
         return waiting(text.cannot_renew());
     }
 
+    // A consume task asks for an expired lock before the periodic renewal does.
+    if cache.is_lock_expired(source.now_ms, source.world.shared.model.client_lock_max_live_time_ms)
+    {
+        return waiting(text.not_renewed());
+    }
+
     // The bare time would read like the lease above it.
     let mut status =
         source.countdown(Tone::Quiet, text.renews_in(), client.renew_at_ms.max(source.now_ms));

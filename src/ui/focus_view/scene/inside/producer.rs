@@ -9,6 +9,7 @@ use lockstep_view::stage::TokenState;
 
 use super::{quiet, waiting, Excerpt, Timer, AWAY};
 use crate::ui::focus_view::scene::{Chip, Face, Source, Status, Tone, Words};
+use crate::ui::stage::type_name;
 
 /// The number of sends that are listed, and the most if a followed one is older.
 const USUAL_SENDS: usize = 4;
@@ -243,6 +244,16 @@ fn send(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Send {
         steps.push(queue_name(source, queue));
     }
 
+    match recorded.failure {
+        Some(SendFailure::TypeConflict { expected: Some(expected), actual, .. }) => {
+            steps = vec![format!("{} ≠ {}", type_name(actual), type_name(expected))];
+        }
+        Some(SendFailure::GroupWithDelay) => {
+            steps = vec![source.diagram_text().group_with_delay().to_owned()]
+        }
+        _ => {}
+    }
+
     let (face, status) = if producer.sending.iter().any(|sending| producer.is_in(sending, msg)) {
         if source.is_request_lost(msg) {
             (AWAY, Status::new(Tone::Alert, [source.diagram_text().request_lost()]))
@@ -250,8 +261,12 @@ fn send(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Send {
             (AWAY, waiting(text.unanswered()))
         }
     } else if let Some(failure) = recorded.failure {
-        let word =
-            if failure == SendFailure::TimedOut { text.timed_out() } else { text.send_failed() };
+        let word = match failure {
+            SendFailure::TimedOut => text.timed_out(),
+            _ if failure.is_by_proxy() => text.rejected_by_proxy(),
+            SendFailure::TypeConflict { .. } | SendFailure::GroupWithDelay => text.never_sent(),
+            _ => text.send_failed(),
+        };
         (Face::Failed, Status::new(Tone::Alert, [word]))
     } else {
         (AWAY, quiet(text.answered()))

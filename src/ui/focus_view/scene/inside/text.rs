@@ -260,6 +260,18 @@ impl InsideText {
         self.0.pick("Queue", "队列")
     }
 
+    pub(crate) fn blocked_by(self) -> &'static str {
+        self.0.pick("Blocked by", "阻塞于")
+    }
+
+    pub(crate) fn rejected_by_proxy(self) -> &'static str {
+        self.0.pick("proxy rejected", "被 Proxy 拒绝")
+    }
+
+    pub(crate) fn never_sent(self) -> &'static str {
+        self.0.pick("never sent", "未发出")
+    }
+
     pub(crate) fn lock(self) -> &'static str {
         self.0.pick("Lock", "锁")
     }
@@ -456,7 +468,7 @@ impl InsideText {
 /// The texts before and after a countdown.
 impl InsideText {
     pub(crate) fn commit_in(self) -> [&'static str; 2] {
-        self.0.pick(["commit in ", ""], ["", " 后提交"])
+        self.0.pick(["periodic commit in ", ""], ["", " 后定时提交"])
     }
 
     pub(crate) fn save_in(self) -> [&'static str; 2] {
@@ -566,8 +578,8 @@ impl InsideText {
         )
     }
 
-    pub(crate) fn waits_for(self, label: &str) -> String {
-        self.0.pick(format!("waits for {label}"), format!("等待 {label}"))
+    pub(crate) fn in_batch_of(self, label: &str) -> String {
+        self.0.pick(format!("in {label}'s batch"), format!("与 {label} 同批"))
     }
 
     pub(crate) fn unanswered(self) -> &'static str {

@@ -2,6 +2,7 @@
 
 use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, ProducerId};
 use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Decision, Fact, FactRecord, SendFailure, StopKind};
 use lockstep_sim::protocol::pop::{ActKind, GrpcKind, PopFact, SimpleMode};
 
@@ -11,7 +12,7 @@ use super::{BarKind, ChartRow, ChartSource};
 pub(super) fn sends(source: &ChartSource<'_>, id: ProducerId) -> ChartRow {
     let text = source.text();
     let name = source.display_name(&source.furthest.shared.names.producers[id.index()]);
-    let mut row = ChartRow::new(text.sends_of(&name));
+    let mut row = ChartRow::new(name);
     let mut own = Vec::new();
 
     for &FactRecord { at_ms, fact, .. } in source.facts() {
@@ -53,6 +54,7 @@ pub(super) fn sends(source: &ChartSource<'_>, id: ProducerId) -> ChartRow {
                     Decision::Unknown => "UNKNOW",
                 };
                 let label = source.run.world.shared.label(msg);
+                row.bars.pop_if(|send| send.msg == Some(msg) && send.from_ms == at_ms);
                 row.mark(at_ms, BarKind::Plain, format!("{label} {answer}"));
             }
             _ => {}
@@ -79,8 +81,11 @@ pub(super) fn calls(
 
     let mut row = ChartRow::new(source.display_name(name));
     let mut refusals = Vec::new();
+    let has_batches =
+        source.furthest.shared.group(source.furthest.clients[id.index()].group()).batch_max > 1;
+    let mut last_start = None;
 
-    for &FactRecord { at_ms, fact, .. } in source.facts() {
+    for &FactRecord { at_ms, event, fact } in source.facts() {
         match fact {
             Fact::Pop(PopFact::Received { client, queue, msg, .. })
                 if is_scripted && is_shown(client, queue) =>
@@ -94,7 +99,14 @@ pub(super) fn calls(
             Fact::HandlingStarted { client, queue, msg, .. }
                 if !is_scripted && is_shown(client, queue) =>
             {
-                source.start_work(&mut row, at_ms, msg);
+                let is_same_call =
+                    has_batches && last_start.replace((event, queue)) == Some((event, queue));
+                match row.bars.last_mut().filter(|_| is_same_call) {
+                    Some(call) => {
+                        call.labels[0] += &format!(" {}", source.run.world.shared.label(msg))
+                    }
+                    None => _ = source.start_work(&mut row, at_ms, msg),
+                }
             }
             Fact::HandlingEnded { client, msg, outcome, .. } if is_own(client) => {
                 let Some(bar) = row.end(at_ms, Some(msg)) else { continue };
@@ -118,8 +130,15 @@ pub(super) fn calls(
             {
                 let bar = row.start(at_ms, BarKind::Waiting, text.pause());
                 bar.until_ms = until_ms;
-                bar.add_duration();
+                if until_ms <= source.now_ms {
+                    bar.add_duration();
+                }
             }
+            Fact::ResetReceived { client, until_ms, .. } if is_own(client) => {
+                row.end_named(at_ms, text.pause());
+                row.start(at_ms, BarKind::Waiting, text.awaits_reset()).until_ms = until_ms;
+            }
+            Fact::CommandApplied { index } => add_command(source, &mut row, name, index),
             Fact::LockRefused { client, queue, .. }
                 if is_own(client) && only_queue == Some(queue) =>
             {
@@ -132,7 +151,7 @@ pub(super) fn calls(
                 row.mark(at_ms, BarKind::Plain, text.starts());
             }
             Fact::ConsumerStopped { client, how, .. } if is_own(client) => match how {
-                StopKind::Clean => row.mark(at_ms, BarKind::Plain, text.shuts_down()),
+                StopKind::Clean => row.end_named(at_ms, text.shuts_down()),
                 StopKind::Hang => row.mark(at_ms, BarKind::Alert, text.hangs()),
                 StopKind::Crash | StopKind::Silent => {
                     row.end_all(at_ms);
@@ -145,6 +164,23 @@ pub(super) fn calls(
 
     add_refusals(source, &mut row, &refusals);
     row
+}
+
+/// Starts a consumer's shutdown, or starts or ends its partition. Only the journal records those.
+fn add_command(source: &ChartSource<'_>, row: &mut ChartRow, own: &str, index: u32) {
+    let text = source.text();
+    let (at_ms, command) = &source.run.journal[index as usize];
+
+    match command {
+        Command::StopConsumer { name, how: StopKind::Clean } if name == own => {
+            row.start(*at_ms, BarKind::Plain, text.shuts_down());
+        }
+        Command::Cut { a, b } if a == own || b == own => {
+            row.start(*at_ms, BarKind::Alert, text.partitioned());
+        }
+        Command::Heal { a, b } if a == own || b == own => row.end_named(*at_ms, text.partitioned()),
+        _ => {}
+    }
 }
 
 /// Adds one bar for a series of refused lock requests.

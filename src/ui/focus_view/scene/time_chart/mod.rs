@@ -20,9 +20,10 @@ use text::ChartText;
 /// A longer run has no chart, because each row reads the facts from the start.
 const MAX_FACTS: usize = 20_000;
 
-/// Calls of which this many would fit the chart are short. A series of them becomes one bar.
-const SHORT_CALLS_PER_CHART: Ms = 36;
-const MIN_SERIES: usize = 4;
+/// A call that gets fewer CSS px has no room for its label. A series of them becomes one bar.
+const SHORT_CALL_W: f64 = 40.0;
+/// Most messages or events that one label lists.
+const MAX_LISTED: usize = 4;
 
 /// The end of a bar that no fact has ended yet.
 const OPEN_MS: Ms = Ms::MAX;
@@ -73,6 +74,8 @@ pub(crate) struct ChartSource<'a> {
     pub now_ms: Ms,
     pub group: Option<GroupId>,
     pub locale: Locale,
+    /// The width of the chart, in CSS px.
+    pub width: f64,
 }
 
 impl TimeChart {
@@ -95,13 +98,15 @@ impl TimeChart {
         }
 
         let now_ms = source.now_ms.min(chart.until_ms);
+        let short_call_ms =
+            ((chart.until_ms - chart.from_ms) as f64 * SHORT_CALL_W / source.width) as Ms;
         for row in &mut rows {
             row.bars.retain(|bar| {
                 bar.from_ms <= now_ms
                     && (bar.until_ms > chart.from_ms || bar.from_ms == chart.from_ms)
             });
             row.join_events();
-            row.join_series((chart.until_ms - chart.from_ms) / SHORT_CALLS_PER_CHART);
+            row.join_series(short_call_ms);
         }
         Some(Self { from_ms: chart.from_ms, until_ms: chart.until_ms, now_ms, rows })
     }
@@ -133,6 +138,14 @@ impl ChartRow {
         Some(bar)
     }
 
+    fn end_named(&mut self, at_ms: Ms, name: &str) {
+        if let Some(bar) =
+            self.bars.iter_mut().find(|bar| bar.name() == name && bar.until_ms > at_ms)
+        {
+            bar.until_ms = at_ms;
+        }
+    }
+
     fn end_all(&mut self, at_ms: Ms) {
         for bar in &mut self.bars {
             bar.until_ms = bar.until_ms.min(at_ms);
@@ -144,19 +157,7 @@ impl ChartRow {
         let is_simultaneous = |one: &Bar, next: &Bar| {
             one.is_event() && next.is_event() && one.from_ms == next.from_ms
         };
-        let mut joined = Vec::new();
-
-        for events in self.bars.chunk_by(is_simultaneous) {
-            let mut bar =
-                events.iter().find(|one| one.kind == BarKind::Alert).unwrap_or(&events[0]).clone();
-            if let [first, .., last] = events {
-                let labels: Vec<&str> = events.iter().map(|one| one.labels[0].as_str()).collect();
-                bar.labels =
-                    vec![labels.join(" → "), format!("{} … {}", first.name(), last.name())];
-            }
-            joined.push(bar);
-        }
-        self.bars = joined;
+        self.bars = self.bars.chunk_by(is_simultaneous).map(Bar::joined).collect();
     }
 
     /// Replaces each series of short, successful calls without a pause with one bar.
@@ -166,21 +167,9 @@ impl ChartRow {
                 && bar.kind != BarKind::Alert
                 && (1..=longest_ms).contains(&(bar.until_ms - bar.from_ms))
         };
-        let continues = |one: &Bar, next: &Bar| {
-            is_short(one) && is_short(next) && one.until_ms == next.from_ms && one.kind == next.kind
-        };
-        let mut joined = Vec::new();
-
-        for series in self.bars.chunk_by(continues) {
-            match series {
-                [first, .., last] if series.len() >= MIN_SERIES => {
-                    let labels = vec![format!("{} … {}", first.name(), last.name())];
-                    joined.push(Bar { until_ms: last.until_ms, labels, ..*first });
-                }
-                _ => joined.extend_from_slice(series),
-            }
-        }
-        self.bars = joined;
+        let continues =
+            |one: &Bar, next: &Bar| is_short(one) && is_short(next) && one.until_ms == next.from_ms;
+        self.bars = self.bars.chunk_by(continues).map(Bar::joined).collect();
     }
 
     /// Returns the row in words, for a screen reader.
@@ -195,6 +184,27 @@ impl ChartRow {
 }
 
 impl Bar {
+    /// Returns one bar for several that follow each other.
+    fn joined(all: &[Self]) -> Self {
+        let [first, .., last] = all else { return all[0].clone() };
+        let names: Vec<&str> = all
+            .iter()
+            .map(|bar| if bar.is_event() { &bar.labels[0] } else { bar.name() })
+            .collect();
+
+        let mut labels = vec![format!("{} … {}", first.name(), last.name())];
+        if all.iter().any(|bar| bar.msg.is_none() || bar.kind == BarKind::Alert) {
+            labels = vec![last.name().to_owned()];
+        }
+        if all.len() <= MAX_LISTED {
+            labels.insert(0, names.join(", "));
+        }
+
+        let kind =
+            if all.iter().all(|bar| bar.kind == first.kind) { first.kind } else { BarKind::Plain };
+        Self { until_ms: last.until_ms, kind, labels, ..*first }
+    }
+
     pub(crate) fn is_event(&self) -> bool {
         self.from_ms == self.until_ms
     }
@@ -268,7 +278,17 @@ impl ChartSource<'_> {
         {
             if let Some(bar) = row.end(visit.from_ms, None) {
                 bar.add_duration();
-                row.bars.pop_if(|bar| bar.is_event() && !matches!(bar.kind, BarKind::Message(_)));
+
+                let is_attempt = matches!(bar.kind, BarKind::Message(_));
+                let has_failed =
+                    is_attempt && matches!(visit.state, State::WaitingForRetry | State::DeadLetter);
+                if has_failed {
+                    bar.kind = BarKind::Alert;
+                }
+                if has_failed && bar.is_event() {
+                    bar.labels = vec![self.text().failed().to_owned()];
+                }
+                row.bars.pop_if(|bar| bar.is_event() && !has_failed);
             }
 
             let kind = match visit.state {

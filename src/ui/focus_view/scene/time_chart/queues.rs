@@ -5,6 +5,7 @@ use lockstep_sim::protocol::fact::{Fact, FactRecord, GrantKind};
 use lockstep_sim::protocol::pop::PopFact;
 
 use super::{BarKind, ChartRow, ChartSource};
+use crate::i18n::span;
 
 /// Returns the committed offsets of a queue, with its resets and deletions.
 pub(super) fn offsets(source: &ChartSource<'_>, own: MessageQueue) -> ChartRow {
@@ -58,22 +59,36 @@ pub(super) fn holders(source: &ChartSource<'_>, own: MessageQueue) -> ChartRow {
                 let holder = source.display_name(&shared.names.clients[client.index()]);
                 let bar = row.start(at_ms, BarKind::Plain, holder);
                 bar.until_ms = at_ms + shared.model.rebalance_lock_max_live_time_ms;
-                bar.add_detail(if how == GrantKind::Renewed {
-                    text.renewed()
+                if how == GrantKind::Renewed {
+                    bar.add_detail(&text.renewed_at(&span(at_ms)));
                 } else {
-                    text.granted()
-                });
+                    bar.add_detail(text.granted());
+                }
             }
             Fact::LockReleased { group, queue, .. } if is_own(group, queue) => {
                 row.end_all(at_ms);
-                row.start(at_ms, BarKind::Waiting, text.released());
+                row.start(at_ms, BarKind::Waiting, text.free());
             }
             Fact::BrokerStopped { broker, .. } if broker == own.broker => {
                 row.end(at_ms, None);
-                row.start(at_ms, BarKind::Alert, text.broker_down());
+                row.start(at_ms, BarKind::Alert, text.broker_down())
+                    .labels
+                    .push(text.down().to_owned());
             }
             Fact::BrokerStarted { broker } if broker == own.broker => {
                 row.end(at_ms, None);
+                if !is_pop {
+                    row.start(at_ms, BarKind::Waiting, text.free());
+                }
+            }
+            Fact::Pop(
+                PopFact::DeadOnReceive { group, msg, .. }
+                | PopFact::FilteredOnReceive { group, msg, .. },
+            ) if Some(group) == source.group => {
+                row.bars.retain(|bar| bar.msg != Some(msg) || bar.until_ms <= at_ms);
+            }
+            Fact::DeadLettered { group, msg, .. } if Some(group) == source.group => {
+                row.end(at_ms, Some(msg));
             }
             Fact::Pop(PopFact::Popped { group, queue, msg, until_ms, attempt, .. })
                 if is_own(group, queue) =>
@@ -116,8 +131,12 @@ pub(super) fn long_polls(source: &ChartSource<'_>, own: MessageQueue) -> ChartRo
         let (ends, starts) = match fact {
             Fact::PullHeld { client, queue, .. } if is_own_pull(client, queue) => (true, true),
             Fact::MessagesPulled { client, queue, .. }
-            | Fact::OffsetCorrected { client, queue, .. }
-            | Fact::QueueDropped { client, queue, .. } => (is_own_pull(client, queue), false),
+            | Fact::OffsetCorrected { client, queue, .. } => (is_own_pull(client, queue), false),
+            // No fact says when the pull of a dropped queue returns.
+            Fact::QueueDropped { client, queue, .. } if is_own_pull(client, queue) => {
+                row.bars.retain(|bar| bar.until_ms <= at_ms);
+                continue;
+            }
             Fact::Pop(PopFact::PollParked { group, queue, .. }) => {
                 (false, is_own_receive(group, queue))
             }

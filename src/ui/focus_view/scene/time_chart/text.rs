@@ -66,8 +66,8 @@ impl ChartText {
         self.0.pick("holds", "持有")
     }
 
-    pub(super) fn released(self) -> &'static str {
-        self.0.pick("released", "已释放")
+    pub(super) fn free(self) -> &'static str {
+        self.0.pick("free", "空闲")
     }
 
     pub(super) fn broker_down(self) -> &'static str {
@@ -82,12 +82,24 @@ impl ChartText {
         self.0.pick("waits", "等待")
     }
 
-    pub(super) fn sends_of(self, name: &str) -> String {
-        self.0.pick(format!("{name} sends"), format!("{name} 发送"))
+    pub(super) fn awaits_reset(self) -> &'static str {
+        self.0.pick("reset pending", "等待重置")
+    }
+
+    pub(super) fn partitioned(self) -> &'static str {
+        self.0.pick("partitioned", "网络分区")
+    }
+
+    pub(super) fn down(self) -> &'static str {
+        self.0.pick("down", "停机")
+    }
+
+    pub(super) fn renewed_at(self, time: &str) -> String {
+        self.0.pick(format!("renewed at {time}"), format!("{time} 时续期"))
     }
 
     pub(super) fn committed_of(self, queue: u16) -> String {
-        self.0.pick(format!("q{queue} commits"), format!("q{queue} 已提交"))
+        self.0.pick(format!("q{queue} commits"), format!("q{queue} 提交位点"))
     }
 
     pub(super) fn lock_of(self, queue: u16) -> String {

@@ -45,6 +45,7 @@ const SHORT_MARGIN_EM: f64 = 4.5;
 /// The least sizes of a lesson's diagram that have larger text and tokens than rows.
 const LARGE_AREA: (f64, f64) = (1_400.0, 560.0);
 const MEDIUM_AREA: (f64, f64) = (1_200.0, 380.0);
+const CHART_H: f64 = 70.0;
 const LARGE: (f64, (f64, f64)) = (18.0, (52.0, 48.0));
 const MEDIUM: (f64, (f64, f64)) = (16.0, (48.0, 44.0));
 /// A broker with delay queues needs the width for their entries.
@@ -83,7 +84,16 @@ fn is_short(inside: &Inside) -> bool {
 }
 
 fn enlarge(metrics: &mut Metrics, inside: &Inside) {
-    let fits = |(w, h): (f64, f64)| metrics.width >= w && metrics.height >= h;
+    // One queue leaves the room for a time chart below it.
+    let spare = if matches!(inside, Inside::Consumer(_))
+        && is_short(inside)
+        && metrics.width >= LARGE_AREA.0
+    {
+        CHART_H
+    } else {
+        0.0
+    };
+    let fits = |(w, h): (f64, f64)| metrics.width >= w && metrics.height + spare >= h;
     let (px, token) = match inside {
         Inside::Consumer(_) if fits(LARGE_AREA) && is_short(inside) => LARGE,
         Inside::Broker(_) if fits(LARGE_AREA) && !is_short(inside) => DENSE,
@@ -110,7 +120,10 @@ fn in_columns(
     let mut rest = metrics.whole().inner(MARGIN, metrics.pad());
     let mut bottom: f64 = 0.0;
 
-    if is_short(inside) && metrics.is_tall() && !is_live {
+    if is_short(inside)
+        && (metrics.is_tall() || context.cue.chart.is_some() && metrics.token == LARGE.1)
+        && !is_live
+    {
         rest.take_top(SHORT_MARGIN_EM * metrics.px);
     }
 

@@ -1,5 +1,7 @@
 //! The closed nodes around an open one, in brief.
 
+use std::collections::BTreeSet;
+
 use lockstep_sim::base::ids::{BrokerId, ProducerId};
 
 use super::SECTION_GAP;
@@ -150,7 +152,9 @@ pub(super) fn consumers_beside(
 
         // Beside closed queues, a straight wire would point from whichever one is level with it.
         picture.start_decoration();
-        for queue in task.iter().flat_map(|task| &task.sources) {
+        let busy = consumer.tasks.iter().filter(|task| task.link == Link::Active);
+        let queues: BTreeSet<_> = busy.chain(task).flat_map(|task| &task.sources).collect();
+        for queue in queues {
             if let Some(row) = picture.at(&Anchor::Lane(*queue)) {
                 let link = if consumer.unreachable.contains(&queue.broker) {
                     Link::Stopped

@@ -42,7 +42,11 @@ pub(super) fn draw(
         columns.push((Column::Filter, text.filter()));
     }
     if context.cue.parts.locks {
-        columns.push((Column::Lock, text.lock()));
+        let mut locks = context.scene.lanes.iter().filter_map(|lane| lane.lock.as_ref()).peekable();
+        let is_pop = context.cue.is_lesson
+            && locks.peek().is_some()
+            && locks.all(|lock| lock.is_order_block);
+        columns.push((Column::Lock, if is_pop { text.blocked_by() } else { text.lock() }));
     }
     if context.cue.parts.offsets {
         columns.push((Column::Committed, text.committed_column()));
