@@ -94,8 +94,9 @@ crate::catalogue! {
         swallows = "This code may not report a failure. Later messages are then processed without the one that failed.", "这段代码可能不会报告失败，后续消息会在缺少这条消息的情况下继续处理。";
         conditional_success = "Depending on this condition, the listener may report success without doing its work. If the condition can change, later messages are processed without this one.", "取决于这个条件，监听器可能未做处理就报告成功。如果该条件会变化，后续消息会在缺少这条消息的情况下继续处理。";
         unordered_source = "The code that sends takes items from a query or a collection that may change their order. Check that the messages of one key are sent in the order of their events.", "发送消息的代码从可能改变顺序的查询或集合中取数据。请确认同一个键的消息按事件发生的顺序发送。";
-        ignored_send_failure = "A `catch` may hide a failure of this send. Later messages of its key are then sent without it.", "`catch` 可能会掩盖这次发送的失败，同一个键的后续消息会在缺少这条消息的情况下继续发送。";
+        ignored_send_failure = "The code may skip this send or hide its failure. Later messages of its key are then sent without it.", "代码可能跳过这次发送或掩盖其失败，同一个键的后续消息会在缺少这条消息的情况下继续发送。";
         early_ack = "This may acknowledge a message whose work has not finished, which releases the next one.", "这里可能在处理完成之前就确认消息，从而放行下一条消息。";
+        missing_ack = "A message may be left without an ack. It is then delivered again, with the later ones of its batch. Check that each processed or skipped message is acknowledged.", "可能有消息未被确认，它会连同同批的后续消息被重新投递。请确认每条已处理或跳过的消息都得到确认。";
         within_batch = "The consumer gets several messages at a time. Check that it processes each in turn and stops at the first failure.", "消费者一次会收到多条消息。请确认它逐条处理，并在第一次失败时停止。";
         manual_commit = "`autoCommit` is off, and the listener's own commits are not checked.", "`autoCommit` 已关闭，监听器自行提交的逻辑不在检查范围内。";
         throw_failure = "Let the exception leave the listener instead, so that the message is retried before later ones.", "请改为让异常抛出监听器，这样该消息会先于后续消息重试。";

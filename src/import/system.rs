@@ -122,6 +122,7 @@ pub(crate) enum Skip {
     /// It omits its work under a condition that may pass.
     Conditional,
     EarlyAck,
+    MissingAck,
     /// It may not take the messages of a batch in turn, and stop at the first failure.
     WithinBatch,
 }
@@ -215,6 +216,8 @@ pub(crate) struct Group {
     pub topics: BTreeMap<usize, At>,
     /// The number of processes that own queues, if known.
     pub processes: Option<usize>,
+    /// The input that has an `updateSubGroup` command with `-o`.
+    pub ordered_in: Option<usize>,
     /// An `updateSubGroup` command without `-o`.
     pub unordered: Option<At>,
     /// An `updateSubGroup` command without `-d true`.

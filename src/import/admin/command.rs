@@ -162,8 +162,19 @@ fn update_group(name: Name, options: &mut Options<'_>, reader: &mut Reader<'_>) 
     ];
     for (flag, key) in keys {
         match options.value(flag, reader) {
-            Some(Ok(value)) => group_setting(group, key, value, at, reader),
-            None if flag == "-o" => reader.system.groups[group].unordered = Some(at),
+            Some(Ok(value)) => {
+                group_setting(group, key, value, at, reader);
+                if flag == "-o" {
+                    reader.system.groups[group].ordered_in = Some(at.input);
+                }
+            }
+            None if flag == "-o" => {
+                // The command replaces the whole configuration, and so undoes an earlier `-o` of its script.
+                if reader.system.groups[group].ordered_in == Some(at.input) {
+                    group_setting(group, key, "false", at, reader);
+                }
+                reader.system.groups[group].unordered = Some(at);
+            }
             Some(Err(_)) | None => {}
         }
     }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::code::{Code, MethodRef, VariableRef};
+use super::failures::occurrences;
 use super::site::Site;
 use super::span::Span;
 use super::{library, threads, Scope};
@@ -45,8 +46,10 @@ pub(super) fn find<'a>(reached: &[Span<'a>], scope: &Scope<'_, 'a, '_>) -> Optio
             let start =
                 if body.file.is_before(index, &["."]) { index.saturating_sub(2) } else { index };
             let name = body.file.span(start..index + 1);
-            if code.variable_of(name).is_some_and(|field| is_long_lived(field) && is_buffer(field))
-            {
+            if code.variable_of(name).is_some_and(|field| {
+                is_long_lived(field)
+                    && (is_passed_on(field, body.skip(index + 1 - body.start)) || is_buffer(field))
+            }) {
                 return Some((name.shown(), name.at()));
             }
         }
@@ -80,6 +83,16 @@ fn keeps_message<'a>(store: Site<'a>, field: VariableRef<'a>, code: &Code<'a>) -
     field.is_field() && (is_message || is_per_thread)
 }
 
+/// Whether a field is an argument after its assignment. Another queue's thread may assign it between.
+fn is_passed_on(field: VariableRef<'_>, rest: Span<'_>) -> bool {
+    let is_argument = |word: Span<'_>| {
+        word.file.is_before(word.start, &["(", ","]) && word.file.is_at(word.end, &[")", ","])
+    };
+    field.is_field()
+        && !COUNTERS.has(field.item.type_name)
+        && occurrences(rest, field.file.tokens[field.item.index].text).any(is_argument)
+}
+
 /// Whether a field outlives a listener call, unlike that of a data object.
 fn is_long_lived(field: VariableRef<'_>) -> bool {
     let class = field.file.class_around(field.item.index);
@@ -110,9 +123,8 @@ fn is_used_elsewhere<'a>(
                 .any(|body| body.file.input == file.input && body.range().contains(&used.start));
             let is_drained = file.is_at(used.end + 1, &["clear", "poll", "pop", "removeFirst"]);
             let is_taken_out = file.is_before(used.start, &[":"]) && file.is_at(used.end, &[")"])
-                || Site::at(file, used.end + 1).is_some_and(|site| {
-                    TAKING_CALLS.has(site.name) && field.item.type_name != "ThreadLocal"
-                });
+                || Site::at(file, used.end + 1)
+                    .is_some_and(|site| TAKING_CALLS.has(site.name) && !only_deletes(site, field));
             let is_given_away = !file.is_at(used.end, &[".", "["])
                 && Site::around(file, used.start)
                     .is_some_and(|site| !site.targets(scope.code).is_empty());
@@ -122,4 +134,13 @@ fn is_used_elsewhere<'a>(
                 || threads::is_scheduled(used, scope)
                 || !is_own && (is_given_away || threads::is_in_task(used, scope))
         })
+}
+
+/// Whether a call deletes an entry of a map or a thread's value, and ignores the result.
+fn only_deletes(site: Site<'_>, field: VariableRef<'_>) -> bool {
+    let file = site.head.file;
+    let is_statement = file
+        .is_before(site.receiver.start, &[";", "{", "}", ")", "->", ":", "else"])
+        && site.call.is_some_and(|call| file.is_at(call.list.end + 1, &[";"]));
+    site.name == "remove" && is_statement && !field.item.type_name.ends_with("List")
 }

@@ -1,12 +1,12 @@
 //! Finds the ways in which a listener lets later messages pass one that it has not processed.
 
 use super::buffers::STORING_CALLS;
-use super::code::Code;
-use super::guards::{first_statement, Guard};
-use super::listener::{Listener, ENTRIES};
-use super::reordering;
+use super::code::{Code, MethodRef};
+use super::guards::{self, first_statement, Guard};
+use super::listener::Listener;
 use super::site::Site;
 use super::span::Span;
+use super::{acks, reordering};
 use crate::report::At;
 use crate::system::{Client, Skip};
 use crate::words::Words;
@@ -16,10 +16,10 @@ pub(super) const REPORTS: [&str; 4] =
     ["throw", "SUSPEND_CURRENT_QUEUE_A_MOMENT", "FAILURE", "RECONSUME_LATER"];
 /// Parts of the names of exceptions after which a retry would not help.
 const PERMANENT: Words = Words("Duplicate Json JSON Parse Format Encoding Interrupted");
-/// Words of a loop that may not take its messages in turn.
-const REORDERING: Words = Words("continue HashSet changeInvisibleDuration");
+/// Calls that hide the failure of a future, or that decide whether to send at all.
+const HIDING: Words = Words("exceptionally completeOnTimeout getNow tryAcquire");
 /// The most occurrences of a word that are examined in one method.
-const MAX_USES: usize = 64;
+pub(super) const MAX_USES: usize = 64;
 
 /// A `catch` clause.
 pub(super) struct Catch<'a> {
@@ -45,9 +45,14 @@ impl<'a> Catch<'a> {
         }
 
         let rest = method.file.span(self.body.end..method.end);
-        let is_reported = self.body.has_any(&REPORTS)
-            || self.body.has_any(exits)
-            || rest.has_any(&REPORTS[1..]) && !rest.has("SUCCESS");
+        let sure = unconditional_statements(self.body);
+        let leaves = sure.iter().any(|statement| statement.has_any(&["throw", "return", "break"]));
+
+        // A status that is only assigned may be overwritten, or let the rest of a batch go on.
+        let is_final = leaves || !rest.has("SUCCESS") && enclosing_loop(self.body).is_none();
+        let is_reported =
+            sure.iter().any(|one| one.has_any(&REPORTS) && is_final || one.has_any(exits))
+                || rest.has_any(&REPORTS[1..]) && !rest.has("SUCCESS");
         let returns_nothing =
             occurrences(self.body, "return").any(|word| word.file.is_at(word.end, &[";", "}"]));
         !is_reported
@@ -56,13 +61,85 @@ impl<'a> Catch<'a> {
     }
 }
 
+/// Returns the statements of a block that are in no `if`.
+fn unconditional_statements(block: Span<'_>) -> Vec<Span<'_>> {
+    let file = block.file;
+    let mut statements = Vec::new();
+    let mut start = block.start;
+    let mut is_branch = false;
+
+    while start < block.end && statements.len() < MAX_USES {
+        if file.is_at(start, &["if", "else"]) {
+            let has_condition = file.is_at(start, &["if"]) && file.is_at(start + 1, &["("]);
+            start = if has_condition { file.inside(start + 1).end + 1 } else { start + 1 };
+            is_branch = true;
+            continue;
+        }
+
+        let statement = first_statement(file.span(start..block.end));
+        if !std::mem::take(&mut is_branch) {
+            statements.push(statement);
+        }
+        start = statement.end.max(start + 1);
+    }
+    statements
+}
+
+/// Returns the block of the innermost `for` loop around a span.
+pub(super) fn enclosing_loop(span: Span<'_>) -> Option<Span<'_>> {
+    let file = span.file;
+    let is_loop = |open: &usize| {
+        *open > 0
+            && file.is_at(*open, &["{"])
+            && file.is_before(file.tokens[open - 1].partner, &["for"])
+    };
+    file.parents(span.start).find(is_loop).map(|open| file.span(file.inside(open)))
+}
+
+/// Returns the `finally` blocks of some code.
+fn finally_blocks(body: Span<'_>) -> impl Iterator<Item = Span<'_>> {
+    let keywords = occurrences(body, "finally").filter(|word| word.file.is_at(word.end, &["{"]));
+    keywords.map(|word| word.file.span(word.file.inside(word.end)))
+}
+
 pub(super) fn occurrences<'a>(body: Span<'a>, word: &str) -> impl Iterator<Item = Span<'a>> {
     let positions = body.file.positions(word, &body.range()).iter().take(MAX_USES);
     positions.map(move |index| body.file.span(*index..index + 1))
 }
 
-/// Whether a `catch` around a call lets the program go on as if the call had succeeded.
-pub(super) fn is_failure_ignored(call: Span<'_>) -> bool {
+/// Whether an annotation gives the method around a span a fallback for its failures.
+fn has_fallback<'a>(span: Span<'a>, code: &Code<'a>) -> bool {
+    code.method_around(span).is_some_and(|method| {
+        let whole = span.file.span(0..span.file.tokens.len());
+        method.head().has_any(&["fallbackMethod", "fallback", "blockHandler"])
+            || method.head().has("Retryable") && whole.has("Recover")
+    })
+}
+
+/// Whether the program may go on as if a call had succeeded.
+pub(super) fn is_failure_ignored<'a>(call: Span<'a>, code: &Code<'a>) -> bool {
+    let body = code.method_around(call).and_then(|method| method.body());
+    let is_hidden = body.is_some_and(|body| {
+        HIDING.iter().any(|word| body.has(word))
+            || finally_blocks(body).any(|block| block.has("return"))
+    });
+
+    let returns_failure = |method: &MethodRef<'a>| {
+        let keywords = method.body().into_iter().flat_map(|body| occurrences(body, "catch"));
+        keywords.filter_map(Catch::at).any(|catch| catch.body.has("return"))
+    };
+    let drops_result = Site::at(call.file, call.start)
+        .is_some_and(|site| is_statement(site) && site.targets(code).iter().any(returns_failure));
+
+    is_hidden || drops_result || has_fallback(call, code) || is_swallowed(call)
+}
+
+fn is_statement(site: Site<'_>) -> bool {
+    site.head.file.is_before(site.receiver.start, &[";", "{", "}", ")"])
+}
+
+/// Whether a `catch` around a call reports nothing.
+fn is_swallowed(call: Span<'_>) -> bool {
     let file = call.file;
     let method = file.method_around(call.start);
     let scope = file.parents(call.start).find(|open| file.is_declaration_body(*open));
@@ -146,12 +223,22 @@ pub(super) fn skips<'a>(
             let attempts = occurrences(body, "tryLock").chain(occurrences(body, "tryAcquire"));
             found.extend(attempts.map(|word| (Skip::Swallows, word.at())));
         }
-        for keyword in occurrences(body, "finally").filter(|word| word.file.is_at(word.end, &["{"]))
-        {
-            if body.file.span(body.file.inside(keyword.end)).has("return") {
-                found.push((Skip::Swallows, keyword.at()));
-            }
+
+        // A message that is recorded after a failure is skipped in its retry.
+        let hides = |block: &Span<'_>| block.has_any(&["return", "add", "put", "setIfAbsent"]);
+        found.extend(finally_blocks(body).filter(hides).map(|block| (Skip::Swallows, block.at())));
+
+        let loses_status =
+            is_helper && body.has_any(&REPORTS[1..]) && is_result_ignored(body, reached);
+        if loses_status || has_fallback(body, code) {
+            found.push((Skip::Swallows, body.at()));
         }
+        found.extend(
+            guards::hidden_condition(body, code)
+                .filter(|_| !is_helper)
+                .map(|place| (Skip::Conditional, place.at())),
+        );
+
         found.extend(
             occurrences(body, "getReconsumeTimes")
                 .filter(|word| word.file.is_at(word.end + 2, &[">", "==", "<", "<="]))
@@ -170,20 +257,13 @@ pub(super) fn skips<'a>(
         let irregular =
             reordering::find(body, code).or_else(|| Some(body.sites().find(collects)?.head));
         found.extend(irregular.map(|place| (Skip::WithinBatch, place.at())));
-
-        if client == Client::Simple {
-            let words = REORDERING.iter().flat_map(|word| occurrences(body, word));
-            found.extend(words.map(|word| (Skip::WithinBatch, word.at())));
-            found.extend(
-                occurrences(body, "ack")
-                    .filter(|ack| is_early(*ack))
-                    .map(|ack| (Skip::EarlyAck, ack.at())),
-            );
-        }
     }
 
+    if client == Client::Simple {
+        found.extend(acks::skips(reached, listener.bodies.len()));
+    }
     if client == Client::Classic {
-        let uses = listener.bodies.iter().filter_map(|body| irregular_batch_use(*body));
+        let uses = listener.bodies.iter().filter_map(|body| reordering::irregular_batch_use(*body));
         found.extend(uses.map(|at| (Skip::WithinBatch, at)));
     }
     found
@@ -194,7 +274,7 @@ fn is_result_ignored<'a>(body: Span<'a>, reached: &[Span<'a>]) -> bool {
     let Some(method) = body.file.method_around(body.start) else { return true };
     let names = reached.iter().flat_map(|caller| occurrences(*caller, method.name));
     let mut sites = names.filter_map(|name| Site::at(name.file, name.start));
-    sites.any(|site| site.head.file.is_before(site.receiver.start, &[";", "{", "}", ")"]))
+    sites.any(is_statement)
 }
 
 /// Returns the effect of a `catch` that reports nothing. A simple consumer reports by not
@@ -211,44 +291,4 @@ fn swallowed(keyword: Span<'_>, client: Client) -> Option<Skip> {
     } else {
         Some(Skip::WithinBatch)
     }
-}
-
-/// Whether work follows an acknowledgement in its block, or a failure does not prevent it.
-fn is_early(ack: Span<'_>) -> bool {
-    let file = ack.file;
-    let Some((open, call)) = file.parents(ack.start).next().zip(super::Call::at(file, ack.start))
-    else {
-        return false;
-    };
-    let is_work = |site: Site<'_>| {
-        !Words("info debug println printf").has(site.name) && !site.name.starts_with("get")
-    };
-    file.is_before(open, &["finally"])
-        || file.span(call.list.end..file.inside(open).end).sites().any(is_work)
-}
-
-/// Returns a use of a classic listener's list other than a loop over all of it.
-fn irregular_batch_use(body: Span<'_>) -> Option<At> {
-    let file = body.file;
-    let method = file.methods_named(ENTRIES[0], &body.range()).next();
-    let parameters = match method {
-        Some(method) => file.span(method.parameters.clone()),
-        None => body.lambda()?.0,
-    };
-    let [list, _context] = parameters.split(",")[..] else { return None };
-    let name = list.split(":").first()?.tokens().last()?.text;
-
-    let mut uses = occurrences(file.span(parameters.end..body.end), name);
-    let irregular = uses.find(|used| {
-        let is_loop = file.is_before(used.start, &[":", "in"]) && file.is_at(used.end, &[")"]);
-        if is_loop {
-            let pass = first_statement(file.span(used.end + 1..body.end));
-            return pass.has("SUCCESS")
-                || pass.has("break") && !pass.has("switch")
-                || occurrences(pass, "return")
-                    .any(|word| !Span::expression(file, word.end).has_any(&REPORTS));
-        }
-        !file.is_at(used.end + 1, &["forEach", "size", "isEmpty"])
-    });
-    irregular.map(Span::at)
 }

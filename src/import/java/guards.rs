@@ -16,6 +16,7 @@ const DUPLICATE: Words = Words("duplicate dedup idempot already seen processed h
 const INSERTS: Words = Words("add setIfAbsent");
 const PARSERS: Words = Words("readValue readTree parse parseObject parseFrom fromJson");
 const LOGGING: Words = Words("trace debug info warn error println printf increment");
+const CLOCK: [&str; 3] = ["currentTimeMillis", "nanoTime", "now"];
 const EXITS: [&str; 3] = ["return", "continue", "break"];
 /// The most variables through which a condition is followed.
 const MAX_VARIABLES: u32 = 32;
@@ -61,7 +62,11 @@ impl<'a> Guard<'a> {
             self.then.has("SUCCESS") && !self.rest.has("SUCCESS") && self.rest.has_any(&REPORTS);
         let works_either_way =
             !self.exits() && has_work(self.then) && self.otherwise.is_some_and(has_work);
-        if self.has_any(&REPORTS) || fails_otherwise || works_either_way {
+        let only_times = self.condition.has_any(&CLOCK)
+            && !self.exits()
+            && !has_work(self.then)
+            && self.otherwise.is_none();
+        if only_times || self.has_any(&REPORTS) || fails_otherwise || works_either_way {
             return false;
         }
 
@@ -87,6 +92,22 @@ impl<'a> Guard<'a> {
     }
 }
 
+/// Returns a `switch` on a field, a filter by the time or a loop with a second condition. Each can
+/// omit work as an `if` does.
+pub(super) fn hidden_condition<'a>(body: Span<'a>, code: &Code<'a>) -> Option<Span<'a>> {
+    let arguments = |word| {
+        occurrences(body, word).filter_map(|name| Some(Call::at(body.file, name.start)?.list))
+    };
+    let is_field = |value: &Span<'a>| {
+        code.variable_of(*value).is_some_and(|one| one.is_field() && value.range().len() == 1)
+    };
+
+    arguments("switch")
+        .find(is_field)
+        .or_else(|| arguments("filter").find(|test| test.has_any(&CLOCK)))
+        .or_else(|| arguments("for").find(|head| head.split("&").len() > 1))
+}
+
 /// Returns the block or the statement that some code starts with.
 pub(super) fn first_statement(code: Span<'_>) -> Span<'_> {
     let file = code.file;
@@ -108,9 +129,14 @@ fn is_from_message<'a>(value: Span<'a>, code: &Code<'a>, budget: &mut u32) -> bo
     let is_pure = |site: Site<'a>| {
         let is_accessor =
             library::is_value_method(site.name) || code.is_record_component(site.name);
+        let reads_clock = site
+            .targets(code)
+            .iter()
+            .filter_map(|method| method.body())
+            .any(|body| body.has_any(&CLOCK));
         PARSERS.has(site.name)
             || site.form == Form::Constructor && site.name == "String"
-            || is_accessor && !site.is_on_this() && !is_static_state(site)
+            || is_accessor && !site.is_on_this() && !is_static_state(site) && !reads_clock
     };
     if !value.sites().all(is_pure) || value.has("this") {
         return false;

@@ -2,6 +2,7 @@
 //! builders. The code need not compile, and is not run: names are followed through their scopes,
 //! and whatever a condition or a caller decides is unknown.
 
+mod acks;
 mod annotation;
 mod buffers;
 mod callers;

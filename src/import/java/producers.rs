@@ -146,7 +146,9 @@ pub(super) fn read_context<'a>(send: &mut Send, name: Span<'a>, scope: &Scope<'_
     send.context = Context {
         is_scheduled: !may_overlap && threads::is_scheduled(name, scope),
         ignores_failure: !may_overlap
-            && scope.callers.any_above(name, scope.code, is_failure_ignored),
+            && scope
+                .callers
+                .any_above(name, scope.code, |place| is_failure_ignored(place, scope.code)),
         may_be_reordered: !may_overlap
             && scope
                 .callers

@@ -1,9 +1,14 @@
 //! Finds loops that may take their items in another order than that in which they arose.
 
+use std::collections::BTreeSet;
+
 use super::code::Code;
-use super::failures::occurrences;
+use super::failures::{enclosing_loop, occurrences, MAX_USES, REPORTS};
+use super::guards::first_statement;
+use super::listener::ENTRIES;
 use super::site::Site;
 use super::span::{Call, Span};
+use crate::report::At;
 use crate::words::Words;
 
 /// Calls that rearrange a sequence, read it from its end or go through a map.
@@ -26,17 +31,36 @@ pub(super) fn find<'a>(body: Span<'a>, code: &Code<'a>) -> Option<Span<'a>> {
     };
     let rearranges = |site: &Site<'a>| {
         let is_enum = site.name == "values" && code.variable_of(site.receiver).is_none();
-        REARRANGING.has(site.name) && !is_enum
+        let inserts = site.name == "add" && site.arguments().len() == 2;
+        inserts
+            || REARRANGING.has(site.name) && !is_enum
             || ITERATING.has(site.name) && is_unordered(site.receiver)
     };
     let is_irregular = |head: &Span<'a>| {
-        let counts_down = head.has("--");
+        let counts_down = head.tokens().iter().any(|sign| sign.is_any(&["--", "-="]));
         counts_down || matches!(head.split(":")[..], [_, items] if is_unordered(items))
     };
 
     let mut heads =
         occurrences(body, "for").filter_map(|word| Some(Call::at(body.file, word.start)?.list));
-    body.sites().find(rearranges).map(|site| site.head).or_else(|| heads.find(is_irregular))
+    body.sites()
+        .find(rearranges)
+        .map(|site| site.head)
+        .or_else(|| heads.find(is_irregular))
+        .or_else(|| second_pass(body, code))
+}
+
+/// Returns a second loop over one variable. Each of the two may work on a part of its items.
+fn second_pass<'a>(body: Span<'a>, code: &Code<'a>) -> Option<Span<'a>> {
+    let heads =
+        occurrences(body, "for").filter_map(|word| Some(Call::at(body.file, word.start)?.list));
+    let in_loops = heads.filter_map(|head| head.split(":").get(1).copied());
+    let in_calls = body.sites().filter(|site| ITERATING.has(site.name)).map(|site| site.receiver);
+
+    let mut seen = BTreeSet::new();
+    in_loops
+        .chain(in_calls)
+        .find(|items| code.variable_of(*items).is_some_and(|one| !seen.insert(one.id())))
 }
 
 /// Whether the method around a send has a loop whose items may be out of order.
@@ -45,16 +69,111 @@ pub(super) fn is_around<'a>(send: Span<'a>, code: &Code<'a>) -> bool {
         return false;
     };
     body.has_any(&["for", "while", "forEach"])
-        && (find(body, code).is_some() || has_unordered_query(body))
+        && (find(body, code).is_some()
+            || has_unordered_query(body, code)
+            || repeats_list(send)
+            || body.sites().any(takes_first))
+}
+
+/// Whether a send is in a loop within a `try` within another loop, which may start the list again.
+fn repeats_list(send: Span<'_>) -> bool {
+    let file = send.file;
+    let Some(tried) = file.parents(send.start).find(|open| file.is_before(*open, &["try"])) else {
+        return false;
+    };
+    let before = file.span(tried..send.start);
+    before.has("for") && enclosing_loop(before).is_some()
+}
+
+/// The first item of a list may give its key to a batch of several keys.
+fn takes_first(site: Site<'_>) -> bool {
+    let is_first = matches!(site.arguments()[..], [index] if index.has("0"));
+    site.name == "get"
+        && is_first
+        && !site.head.file.is_before(site.receiver.start, &["->", "return"])
 }
 
 /// A database returns rows in any order unless the query asks for one.
-fn has_unordered_query(body: Span<'_>) -> bool {
-    let words: Vec<String> =
-        body.tokens().iter().map(|token| token.text.to_ascii_lowercase()).collect();
+fn has_unordered_query<'a>(body: Span<'a>, code: &Code<'a>) -> bool {
+    // A mapper has its query in an annotation.
+    let annotations = body.sites().flat_map(|site| site.targets(code)).map(|method| method.head());
+    let tokens = annotations.chain([body]).flat_map(Span::tokens);
+    let words: Vec<String> = tokens.map(|token| token.text.to_ascii_lowercase()).collect();
     let has =
         |parts: &[&str]| words.iter().any(|word| parts.iter().any(|part| word.contains(part)));
 
     let is_query = has(&["select ", "findall", "findby", "selectlist"]);
     is_query && (!has(&["order by", "orderby"]) || has(&[" desc", "skip locked"]))
+}
+
+/// Returns a use of a classic listener's list other than a loop over all of it.
+pub(super) fn irregular_batch_use(body: Span<'_>) -> Option<At> {
+    let file = body.file;
+    let method = file.methods_named(ENTRIES[0], &body.range()).next();
+    let parameters = match method {
+        Some(method) => file.span(method.parameters.clone()),
+        None => body.lambda()?.0,
+    };
+    let [list, _context] = parameters.split(",")[..] else { return None };
+    let name = list.split(":").first()?.tokens().last()?.text;
+
+    let mut passes = 0;
+    let mut counted: Option<(&str, Span<'_>)> = None;
+
+    let mut uses = occurrences(file.span(parameters.end..body.end), name);
+    let irregular = uses.find(|used| {
+        let head =
+            file.span(file.parents(used.start).next().map_or(0..0, |open| file.inside(open)));
+        let counter = counter_of(head);
+        if counter.is_some()
+            || file.is_before(used.start, &[":", "in"]) && file.is_at(used.end, &[")"])
+        {
+            let pass = first_statement(file.span(head.end + 1..body.end));
+            counted = counter.map(|counter| (counter, pass));
+            passes += 1;
+            return passes > 1 || ends_early(pass);
+        }
+
+        if file.is_at(used.end + 1, &["forEach"]) {
+            passes += 1;
+            return passes > 1;
+        }
+
+        // The counter selects the message, and has no other use.
+        let is_counted = counted.is_some_and(|(counter, pass)| {
+            pass.range().contains(&used.start)
+                && file.is_at(used.end + 1, &["get"])
+                && file.is_at(used.end + 3, &[counter])
+                && occurrences(pass, counter)
+                    .all(|word| file.is_before(word.start, &["("]) && file.is_at(word.end, &[")"]))
+        });
+        !is_counted && !file.is_at(used.end + 1, &["size", "isEmpty"])
+    });
+    irregular.map(Span::at)
+}
+
+/// Returns the counter in a loop head of the form `int i = 0; i < list.size(); i++`.
+fn counter_of(head: Span<'_>) -> Option<&str> {
+    let words: Vec<&str> = head.tokens().iter().take(MAX_USES).map(|token| token.text).collect();
+    match words[..] {
+        [_, counter, "=", "0", ";", _, "<", _, ".", "size", "(", ")", ";", _, "++"] => {
+            Some(counter)
+        }
+        _ => None,
+    }
+}
+
+/// Whether the body of a loop over a batch can leave it early or miss a failure.
+fn ends_early(pass: Span<'_>) -> bool {
+    // The result of one message may overwrite that of another.
+    let file = pass.file;
+    let assigns = pass.range().any(|index| {
+        file.is_before(index, &[";", "{", "}", ")"]) && file.is_at(index + 1, &["=", "&"])
+    });
+
+    assigns && !pass.has_any(&REPORTS)
+        || pass.has("SUCCESS")
+        || pass.has("break") && !pass.has("switch")
+        || occurrences(pass, "return")
+            .any(|word| !Span::expression(pass.file, word.end).has_any(&REPORTS))
 }

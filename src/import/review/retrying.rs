@@ -135,6 +135,7 @@ impl Reviewer<'_> {
                     self.not_safe(condition, at, text.rollback(), &self.how_to_fail(member))
                 }
                 Skip::SendsBack => self.resend(at, member),
+                Skip::MissingAck => self.cannot_tell(condition, at, text.missing_ack()),
                 Skip::EarlyAck => self.cannot_tell(condition, at, text.early_ack()),
                 Skip::Swallows if !is_explained => self.cannot_tell(condition, at, text.swallows()),
                 Skip::Conditional if !is_explained => {

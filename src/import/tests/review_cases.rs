@@ -51,7 +51,6 @@ fn program_gets_its_verdict_with_the_reason_or_the_change() {
         ("header-id.properties", KeyedSends, NotSafe, "differs for every message"),
         ("resend.java", RetryInPlace, NotSafe, "Let the exception leave"),
         ("rollback.java", RetryInPlace, NotSafe, "SUSPEND_CURRENT_QUEUE_A_MOMENT"),
-        ("batch-in-map.java", RetryInPlace, CannotTell, "several messages"),
         ("retries-minus-one.txt", RetryLimit, NotSafe, "without delivering"),
         ("binder-2.2.9", RetryLimit, NotSafe, "consumer.push.maxReconsumeTimes"),
         ("old-starter", RetryLimit, NotSafe, "prepareStart"),

@@ -42,3 +42,53 @@ fn ordinary_code_is_safe() {
     let wrong = misjudged(include_str!("cases/understood/safe.txt"), true);
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
+
+#[test]
+fn a_batch_is_understood_only_in_one_plain_pass() {
+    const CONSUMER: &str = r#"class Billing { void main() {
+        DefaultMQPushConsumer consumer = new DefaultMQPushConsumer("billing");
+        consumer.subscribe("orders", "*");
+        consumer.setConsumeMessageBatchMaxSize(16);
+        consumer.registerMessageListener((MessageListenerOrderly) (all, context) -> {
+            LOOP return ConsumeOrderlyStatus.SUCCESS;
+        });
+        consumer.start();
+    } void book(MessageExt message) {} }"#;
+
+    for (code, is_understood) in [
+        ("for (MessageExt m : all) book(m);", true),
+        ("for (int i = 0; i < all.size(); i++) book(all.get(i));", true),
+        ("for (int i = 0; i < all.size(); i++) book(all.get(i ^ 1));", false),
+        ("for (int i = 1; i < all.size(); i++) book(all.get(i));", false),
+        ("for (var m : all) if (m.getFlag() > 0) book(m); for (var m : all) book(m);", false),
+        ("Map byId = new HashMap(); for (var m : all) byId.put(1, m); book(byId.get(1));", false),
+    ] {
+        let verdict = read(&[&CONSUMER.replace("LOOP", code)]).verdict(Condition::RetryInPlace);
+        assert_eq!(verdict, (!is_understood).then_some(Verdict::CannotTell), "{code}");
+    }
+}
+
+#[test]
+fn a_simple_consumer_acknowledges_each_message_in_a_group_that_stays_ordered() {
+    const GROUP: &str = "mqadmin updateSubGroup -g billing -o true\n";
+    const CONSUMER: &str = r#"class Billing { void main() {
+        SimpleConsumer c = provider.newSimpleConsumerBuilder().setConsumerGroup("billing")
+            .setSubscriptionExpressions(Map.of("orders", FilterExpression.SUB_ALL)).build();
+        while (true) { List<MessageView> all = c.receive(16, Duration.ofSeconds(60)); LOOP }
+    } void book(MessageView message) {} }"#;
+
+    for (code, is_understood) in [
+        ("if (all.isEmpty()) { continue; } for (var m : all) { book(m); c.ack(m); }", true),
+        ("for (var m : all) { book(m); }", false),
+        ("for (var m : all) { book(m); } c.ack(all.getLast());", false),
+        ("for (var m : all) { if (m.getTag().isEmpty()) continue; book(m); c.ack(m); }", false),
+    ] {
+        let verdict =
+            read(&[GROUP, &CONSUMER.replace("LOOP", code)]).verdict(Condition::RetryInPlace);
+        assert_eq!(verdict, (!is_understood).then_some(Verdict::CannotTell), "{code}");
+    }
+
+    let topic = "mqadmin updateTopic -t orders -a +message.type=FIFO";
+    let script = format!("{GROUP}mqadmin updateSubGroup -g billing -r 20\n{topic}");
+    assert_eq!(read(&[&script, CONSUMER]).verdict(Condition::OrderedGroup), Some(Verdict::NotSafe));
+}
