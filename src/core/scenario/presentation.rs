@@ -1,6 +1,7 @@
 //! The words and parts that a scenario declares for its diagram. None of them affects the run.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use lockstep_sim::base::ids::Ms;
 
@@ -20,8 +21,8 @@ pub struct Presentation {
     pub(crate) parts: Vec<(u32, Part, bool)>,
     /// The line of the step, and the name of the node that it opens.
     pub(crate) open_nodes: Vec<(u32, String)>,
-    /// The line of the step, and the start and the rows of its time chart.
-    pub(crate) charts: Vec<(u32, Ms, Vec<Subject>)>,
+    /// The line of the step, and the period and the rows of its time chart.
+    pub(crate) charts: Vec<(u32, Range<Ms>, Vec<Subject>)>,
     pub(crate) control: Option<Control>,
     pub(crate) options: Vec<ExerciseOption>,
     pub(crate) solved: Option<Text>,
@@ -75,10 +76,11 @@ impl Presentation {
         Some(name)
     }
 
-    /// Returns the start and the rows of the time chart of a step or question.
-    pub fn time_chart(&self, step_line: u32) -> Option<(Ms, &[Subject])> {
-        let (_, from_ms, rows) = self.charts.iter().find(|(line, ..)| *line == step_line)?;
-        Some((*from_ms, rows))
+    /// Returns the period and the rows of the time chart of a step or question. Without a declared
+    /// end, the period is unbounded.
+    pub fn time_chart(&self, step_line: u32) -> Option<(Range<Ms>, &[Subject])> {
+        let (_, period, rows) = self.charts.iter().find(|(line, ..)| *line == step_line)?;
+        Some((period.clone(), rows))
     }
 
     /// Returns the words of the exercise's switch.
@@ -201,6 +203,10 @@ pub enum Part {
     Tags,
     /// The lifecycle of the step's message.
     Lifecycle,
+    /// In a time chart: what each consumer exchanges with the broker.
+    Requests,
+    /// The position of each consumer in the member list.
+    Members,
 }
 
 /// A further position of an exercise's switch.

@@ -34,6 +34,10 @@ impl DiagramText {
         self.0.pick(format!("seen by {group}"), format!("{group} 视角"))
     }
 
+    pub(crate) fn member(self, position: usize, count: usize) -> String {
+        self.0.pick(format!("member {position} of {count}"), format!("成员 {position}/{count}"))
+    }
+
     pub(crate) fn running(self) -> &'static str {
         self.0.pick("running", "运行中")
     }

@@ -1,6 +1,7 @@
 //! Attaches the display lines to their messages, nodes, steps and goals, and validates the names in
 //! them.
 
+use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Label;
 
 use super::focus::{shows, unknown_queue};
@@ -142,8 +143,13 @@ fn collect(
     for show in shows(scenario, &mut Vec::new()) {
         let line = show.focus.step_line;
         all.open_nodes.extend(show.inside.map(|node| (line, node.value)));
-        if let Some((from_ms, rows)) = show.chart {
-            all.charts.push((line, from_ms, rows.into_iter().map(|row| row.value).collect()));
+        if let Some(((from_ms, to_ms), rows)) = show.chart {
+            let until_ms = if to_ms > from_ms { to_ms } else { Ms::MAX };
+            all.charts.push((
+                line,
+                from_ms..until_ms,
+                rows.into_iter().map(|row| row.value).collect(),
+            ));
         }
         all.parts.extend(show.parts.into_iter().map(|(part, shown)| (line, part, shown)));
     }

@@ -9,7 +9,7 @@ use super::keywords::{value_of, words};
 use super::lex::lex;
 use super::prose::first_word;
 use super::span::{SourceLine, Spanned};
-use super::value::{label, queue_id, time};
+use super::value::{label, queue_id, time_range};
 use crate::diagnostic::{Diagnostic, Expected};
 use crate::focus::{Focus, StepView};
 use crate::presentation::{Part, Subject};
@@ -59,6 +59,8 @@ pub(crate) const PARTS: &[(&str, Part)] = &[
     ("would-repeat", Part::WouldRepeat),
     ("tags", Part::Tags),
     ("lifecycle", Part::Lifecycle),
+    ("requests", Part::Requests),
+    ("members", Part::Members),
 ];
 
 /// The content of a `show` line.
@@ -69,8 +71,8 @@ pub(crate) struct Show {
     pub parts: Vec<(Part, bool)>,
     /// The node that the line opens.
     pub inside: Option<Spanned<String>>,
-    /// The start and the rows of the time chart.
-    pub chart: Option<(Ms, Vec<Spanned<Subject>>)>,
+    /// The times and the rows of the time chart.
+    pub chart: Option<((Ms, Ms), Vec<Spanned<Subject>>)>,
 }
 
 /// Whether a line starts with the keyword.
@@ -125,7 +127,7 @@ fn item(
         ("group", _) => focus.group = Some(cursor.value(&["group"], name)?),
         (INSIDE, _) => show.inside = Some(cursor.value(&["consumer", "producer", "broker"], name)?),
         (SINCE, _) => {
-            show.chart = Some((cursor.value(&["time"], time)?.value, chart_rows(cursor)?))
+            show.chart = Some((cursor.value(&["time"], time_range)?.value, chart_rows(cursor)?))
         }
         ("topic", _) => focus.topic = Some(cursor.value(&["topic"], name)?),
         _ => focus.view = view(cursor, word).map(|value| Spanned { value, span }),

@@ -327,7 +327,7 @@ fn a_step_declares_a_time_chart() {
     const STEP_LINE: u32 = 6;
     let all = declared("show consumer c1, Since 500ms, Lock q0, consumer c1\n");
     let rows = [Subject::Lock(0), Subject::Consumer("c1".to_owned())];
-    assert_eq!(all.time_chart(STEP_LINE), Some((500, &rows[..])));
+    assert_eq!(all.time_chart(STEP_LINE), Some((500..i64::MAX, &rows[..])));
 
     let five_rows = format!("1s{}", ", lock q0".repeat(5));
     for rest in

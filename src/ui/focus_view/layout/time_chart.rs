@@ -13,7 +13,7 @@ use crate::ui::stage::svg::Path;
 /// A narrower chart has the text size of a phone.
 const WIDE: f64 = 700.0;
 /// Most lines of a row. Further bars overlap in the last.
-const MAX_LINES: usize = 4;
+const MAX_LINES: usize = 6;
 /// Width of an event, and the space around a label.
 const MARK_W: f64 = 3.0;
 const PADDING: f64 = 4.0;

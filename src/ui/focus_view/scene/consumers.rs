@@ -169,6 +169,13 @@ impl Builder<'_> {
                     with_name.into_iter().filter(|_| view.groups.len() > 1 && source.shows_all());
                 let mut words: Vec<String> = with_name.chain([kind]).collect();
                 let setting = id.and_then(|id| settings::notable(source, id));
+                if let Some(member) = id.and_then(|id| settings::membership(source, id)) {
+                    let long = setting.as_ref().map(|setting| stage.joined(&member, setting));
+                    return Status::new(
+                        Tone::Quiet,
+                        long.into_iter().chain(setting).chain([member]),
+                    );
+                }
                 if let Some(setting) = setting.or_else(|| settings::retry_limit(source, view)) {
                     // The group's name matters more than the setting, and the listener's kind less.
                     let plain = words.len() - 1;

@@ -60,6 +60,8 @@ pub(crate) struct Parts {
     pub would_repeat: bool,
     pub tags: bool,
     pub lifecycle: bool,
+    pub requests: bool,
+    pub members: bool,
 }
 
 impl Parts {
@@ -94,6 +96,8 @@ impl Parts {
             would_repeat: shows(Part::WouldRepeat, false),
             tags: shows(Part::Tags, false),
             lifecycle: shows(Part::Lifecycle, false),
+            requests: shows(Part::Requests, false),
+            members: shows(Part::Members, false),
         }
     }
 
@@ -163,7 +167,7 @@ pub(crate) struct Cue {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct ChartCue {
     pub from_ms: Ms,
-    /// The time of the step.
+    /// At most the time of the step.
     pub until_ms: Ms,
     pub rows: Vec<Target>,
 }
@@ -331,9 +335,9 @@ impl Cue {
         let is_lesson = !program.beats.is_empty();
         let open = step.and_then(|(line, _)| scenario.presentation().open_node(line)).map(Rc::from);
         let chart = step.and_then(|(line, _)| {
-            let (from_ms, rows) = scenario.presentation().time_chart(line)?;
+            let (period, rows) = scenario.presentation().time_chart(line)?;
             let rows = rows.iter().filter_map(|row| resolve(row, world, topic)).collect();
-            Some(ChartCue { from_ms, until_ms: at_ms?, rows })
+            Some(ChartCue { from_ms: period.start, until_ms: period.end.min(at_ms?), rows })
         });
         Self {
             chart,

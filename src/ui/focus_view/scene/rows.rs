@@ -46,7 +46,8 @@ pub(crate) fn rows(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> 
     for (group, _) in by_group(source, views) {
         // Its empty rows would seem to belong to the consumers of another group.
         let has_started = source.world.clients.iter().any(|client| client.group() == group);
-        if source.cue.is_lesson && !has_started && group.index() != source.group {
+        let has_neighbours = source.cue.open.is_none() && source.world.clients.len() > 1;
+        if source.cue.is_lesson && has_neighbours && !has_started && group.index() != source.group {
             continue;
         }
 

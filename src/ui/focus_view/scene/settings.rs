@@ -23,7 +23,7 @@ pub(super) fn notable(source: &Source<'_>, id: ClientId) -> Option<String> {
     }
     if source.world.mixed_strategies(client.group).is_some() {
         let is_circle = source.world.shared.names.strategy(id) == Strategy::Circle;
-        return Some(if is_circle { "AVG_BY_CIRCLE" } else { "AVG" }.to_owned());
+        return Some(if is_circle { "BY_CIRCLE" } else { "AVG" }.to_owned());
     }
     if let Some(filter) = client.subscriptions.iter().find(|own| !own.tags.is_empty()) {
         let names = &source.world.shared.names.tags;
@@ -81,4 +81,16 @@ fn start(source: &Source<'_>, client: &Client) -> Option<&'static str> {
         FromWhere::Last => text.starts_at_last(),
         FromWhere::Timestamp(_) => text.starts_at_time(),
     })
+}
+
+/// Returns the position at which a consumer finds its client ID in the sorted member list.
+pub(super) fn membership(source: &Source<'_>, id: ClientId) -> Option<String> {
+    let names = &source.world.shared.names;
+    let client = source.world.clients[id.index()].classic().filter(|_| source.cue.parts.members)?;
+    let registered = source.world.masters().find_map(|broker| broker.members(client.group))?;
+    let mut members: Vec<ClientId> = registered.0.iter().map(|member| member.client).collect();
+    names.sort_members(&mut members);
+
+    let index = members.iter().position(|member| names.identity(*member) == names.identity(id))?;
+    Some(source.diagram_text().member(index + 1, members.len()))
 }

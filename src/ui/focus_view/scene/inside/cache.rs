@@ -149,7 +149,9 @@ fn of_classic(source: &Source<'_>, client: &Client, lane: &Lane, is_cut: bool) -
     let call_status = match task {
         _ if !client.is_running() => waiting(text.frozen()),
         _ if calls.len() > 1 && running.count() == 1 => quiet(source.text().batch(calls.len())),
-        _ if !calls.is_empty() => progress(source, &calls),
+        _ if !calls.is_empty() => {
+            attempt(source, client, &calls).unwrap_or_else(|| progress(source, &calls))
+        }
         _ if cache.is_none_or(|cache| cache.dropped) => quiet(text.idle()),
         Task::Suspended { until_ms } => source.countdown(Tone::Waiting, text.retry_in(), until_ms),
         Task::SendingBack => waiting(text.sending_back()),
@@ -389,4 +391,16 @@ fn progress(source: &Source<'_>, calls: &[Call]) -> Status {
         [(_, _, until_ms)] => source.time_left(Tone::Quiet, *until_ms),
         _ => quiet(source.inside_text().calls(calls.len())),
     }
+}
+
+/// Names the attempt of a single call, in a lesson in which its message has failed before.
+fn attempt(source: &Source<'_>, client: &Client, calls: &[Call]) -> Option<Status> {
+    let (&[(msg, ..)], true) = (calls, source.cue.is_lesson) else { return None };
+    let has_failed = source.recent().any(|record| {
+        matches!(record.fact, Fact::QueueSuspended { client: by, msg: own, .. } if (by, own) == (client.id, msg))
+    });
+
+    let called =
+        client.calls.iter().flat_map(|call| &call.batch).find(|called| called.msg == msg)?;
+    has_failed.then(|| waiting(source.text().attempt(called.reconsume_times + 1)))
 }

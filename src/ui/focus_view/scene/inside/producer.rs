@@ -238,6 +238,15 @@ fn send(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Send {
         Vec::new()
     };
     if let Some((queue, attempt)) = recorded.attempt {
+        if producer.is_grpc(shared) && (size == 1 || shared.model.multi_message_keeps_group == 0) {
+            let is_hashed = size == 1 && shared.message_group(msg).is_some();
+            steps.retain(|_| is_hashed);
+            steps.push(text.by_proxy(if is_hashed {
+                text.consistent_hash()
+            } else {
+                text.round_robin()
+            }));
+        }
         if attempt > 1 {
             steps.push(text.attempt(attempt));
         }

@@ -272,6 +272,14 @@ impl InsideText {
         self.0.pick("never sent", "未发出")
     }
 
+    pub(crate) fn consistent_hash(self) -> &'static str {
+        self.0.pick("consistent hash", "一致性哈希")
+    }
+
+    pub(crate) fn by_proxy(self, rule: &str) -> String {
+        self.0.pick(format!("proxy: {rule}"), format!("Proxy：{rule}"))
+    }
+
     pub(crate) fn lock(self) -> &'static str {
         self.0.pick("Lock", "锁")
     }

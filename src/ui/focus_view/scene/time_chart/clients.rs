@@ -1,6 +1,6 @@
 //! The rows of producers and consumers.
 
-use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, ProducerId};
+use lockstep_sim::base::ids::{BrokerId, ClientId, MessageQueue, Ms, Party, ProducerId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Decision, Fact, FactRecord, SendFailure, StopKind};
@@ -14,6 +14,9 @@ pub(super) fn sends(source: &ChartSource<'_>, id: ProducerId) -> ChartRow {
     let name = source.display_name(&source.furthest.shared.names.producers[id.index()]);
     let mut row = ChartRow::new(name);
     let mut own = Vec::new();
+    let outage = |broker: BrokerId| {
+        format!("{} {}", source.run.world.shared.names.brokers[broker.index()], text.down())
+    };
 
     for &FactRecord { at_ms, fact, .. } in source.facts() {
         match fact {
@@ -44,6 +47,13 @@ pub(super) fn sends(source: &ChartSource<'_>, id: ProducerId) -> ChartRow {
                     });
                 }
             }
+            Fact::RouteChanged { party, queues, .. } if party == Party::Producer(id) => {
+                row.mark(at_ms, BarKind::Plain, text.route_has(queues));
+            }
+            Fact::BrokerStopped { broker, .. } => {
+                row.start(at_ms, BarKind::Alert, outage(broker));
+            }
+            Fact::BrokerStarted { broker } => row.end_named(at_ms, &outage(broker)),
             Fact::TransactionChecked { msg, .. } if own.contains(&msg) => {
                 row.mark(at_ms, BarKind::Plain, text.status_check());
             }
@@ -114,6 +124,11 @@ pub(super) fn calls(
                     bar.add_duration();
                 } else {
                     bar.fail(text.failed());
+                    match outcome {
+                        Outcome::Null => bar.add_detail("null"),
+                        Outcome::Exception => bar.add_detail("Exception"),
+                        _ => {}
+                    }
                 }
             }
             Fact::ResultDiscarded { client, queue, .. } if is_shown(client, queue) => {

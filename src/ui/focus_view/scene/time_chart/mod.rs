@@ -2,11 +2,13 @@
 
 mod clients;
 mod queues;
+mod requests;
 mod text;
 
 use lockstep_analysis::explain::Run;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId};
-use lockstep_sim::protocol::fact::FactRecord;
+use lockstep_sim::protocol::fact::{Fact, FactRecord};
+use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 use lockstep_view::lifecycle::{Lifecycle, State};
@@ -91,8 +93,13 @@ impl TimeChart {
             _ => None,
         });
 
-        let mut rows: Vec<_> =
-            chart.rows.iter().filter_map(|row| source.row(*row, only_queue)).collect();
+        let mut rows = Vec::new();
+        for target in &chart.rows {
+            rows.extend(source.row(*target, only_queue));
+            if let (Target::Entity(Subject::Client(id)), true) = (target, cue.parts.requests) {
+                rows.push(requests::row(source, *id, only_queue, chart.from_ms));
+            }
+        }
         if cue.parts.pulls || cue.parts.receives || cue.parts.pauses {
             rows.extend(only_queue.map(|queue| queues::long_polls(source, queue)));
         }
@@ -187,17 +194,20 @@ impl Bar {
     /// Returns one bar for several that follow each other.
     fn joined(all: &[Self]) -> Self {
         let [first, .., last] = all else { return all[0].clone() };
-        let names: Vec<&str> = all
-            .iter()
-            .map(|bar| if bar.is_event() { &bar.labels[0] } else { bar.name() })
-            .collect();
-
-        let mut labels = vec![format!("{} … {}", first.name(), last.name())];
-        if all.iter().any(|bar| bar.msg.is_none() || bar.kind == BarKind::Alert) {
-            labels = vec![last.name().to_owned()];
+        let mut names: Vec<&str> = Vec::new();
+        for bar in all {
+            let name = if bar.is_event() { &bar.labels[0] } else { bar.name() };
+            if bar.msg.is_some() || !names.contains(&name) {
+                names.push(name);
+            }
         }
-        if all.len() <= MAX_LISTED {
-            labels.insert(0, names.join(", "));
+
+        let mut labels = Vec::from_iter((names.len() <= MAX_LISTED).then(|| names.join(", ")));
+        if all.iter().all(|bar| bar.msg.is_some() && bar.kind != BarKind::Alert) {
+            labels.push(format!("{} … {}", first.name(), last.name()));
+        } else {
+            let counts = (1..names.len().min(MAX_LISTED)).rev();
+            labels.extend(counts.map(|count| format!("{} …", names[..count].join(", "))));
         }
 
         let kind =
@@ -302,6 +312,33 @@ impl ChartSource<'_> {
                 bar.until_ms = visit.from_ms;
             }
         }
+
+        self.mark_broker_events(&mut row, msg);
         row
+    }
+
+    /// Adds what a broker does with a message within one of its states.
+    fn mark_broker_events(&self, row: &mut ChartRow, own: MsgId) {
+        let text = self.text();
+        let mut due = None;
+
+        for &FactRecord { at_ms, fact, .. } in self.facts() {
+            match fact {
+                Fact::MessageScheduled { msg, due_ms, .. } if msg == own => due = Some(due_ms),
+                Fact::MessagePutBack { msg, .. } if msg == own => {
+                    if let Some(due_ms) = due.filter(|due_ms| *due_ms < at_ms) {
+                        let bar = row.start(due_ms, BarKind::Plain, text.awaits_timer());
+                        bar.until_ms = at_ms;
+                        bar.add_duration();
+                    }
+                }
+                Fact::Pop(PopFact::Revived { msg, group, .. })
+                    if msg == own && Some(group) == self.group =>
+                {
+                    row.mark(at_ms, BarKind::Plain, text.copied_for_retry());
+                }
+                _ => {}
+            }
+        }
     }
 }

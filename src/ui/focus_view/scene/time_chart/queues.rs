@@ -153,6 +153,9 @@ pub(super) fn long_polls(source: &ChartSource<'_>, own: MessageQueue) -> ChartRo
         if ends {
             if let Some(bar) = row.end(at_ms, None) {
                 bar.add_duration();
+                if let Fact::Pop(PopFact::PollWoken { why, .. }) = fact {
+                    bar.add_detail(text.woken(why));
+                }
             }
         }
         if starts {

@@ -1,5 +1,7 @@
 //! The words of the time chart.
 
+use lockstep_sim::protocol::pop::Wake;
+
 use crate::i18n::Locale;
 
 #[derive(Clone, Copy)]
@@ -96,6 +98,91 @@ impl ChartText {
 
     pub(super) fn renewed_at(self, time: &str) -> String {
         self.0.pick(format!("renewed at {time}"), format!("{time} 时续期"))
+    }
+
+    pub(super) fn joins(self) -> &'static str {
+        self.0.pick("joins", "加入")
+    }
+
+    pub(super) fn unregisters(self) -> &'static str {
+        self.0.pick("unregisters", "注销")
+    }
+
+    pub(super) fn is_removed(self) -> &'static str {
+        self.0.pick("removed from the group", "被移出消费组")
+    }
+
+    pub(super) fn rebalances(self) -> &'static str {
+        self.0.pick("rebalances", "重平衡")
+    }
+
+    pub(super) fn takes(self) -> &'static str {
+        self.0.pick("takes", "接手")
+    }
+
+    pub(super) fn drops(self) -> &'static str {
+        self.0.pick("drops the cache of", "丢弃缓存")
+    }
+
+    pub(super) fn cannot_unlock(self) -> &'static str {
+        self.0.pick("cannot yet unlock", "暂不能解锁")
+    }
+
+    pub(super) fn unlocks(self) -> &'static str {
+        self.0.pick("unlocks", "解锁")
+    }
+
+    pub(super) fn own_lease_ends(self) -> &'static str {
+        self.0.pick("its own lease ends", "本地租约到期")
+    }
+
+    pub(super) fn renewal_fails(self) -> &'static str {
+        self.0.pick("lock request fails", "锁请求失败")
+    }
+
+    pub(super) fn pulls(self) -> &'static str {
+        self.0.pick("pulls from", "拉取")
+    }
+
+    pub(super) fn broker_filters(self) -> &'static str {
+        self.0.pick("broker skips by tag", "Broker 按标签跳过")
+    }
+
+    pub(super) fn client_filters(self) -> &'static str {
+        self.0.pick("client discards by tag", "客户端按标签丢弃")
+    }
+
+    pub(super) fn commit_ignored(self) -> &'static str {
+        self.0.pick("commit ignored", "提交被忽略")
+    }
+
+    pub(super) fn commits(self) -> &'static str {
+        self.0.pick("commits", "提交位点")
+    }
+
+    pub(super) fn awaits_timer(self) -> &'static str {
+        self.0.pick("due, awaits the timer", "已到期，等待定时检查")
+    }
+
+    pub(super) fn copied_for_retry(self) -> &'static str {
+        self.0.pick("copied to the retry topic", "写入重试主题")
+    }
+
+    pub(super) fn woken(self, why: Wake) -> &'static str {
+        match why {
+            Wake::Arrival | Wake::Chain => self.0.pick("woken by a message", "被消息唤醒"),
+            Wake::Acked => self.0.pick("woken by an ack", "被确认唤醒"),
+            Wake::LockFree => self.0.pick("woken by the timer", "定时器唤醒"),
+            Wake::Expiry => self.timed_out(),
+        }
+    }
+
+    pub(super) fn sends_back(self, label: &str) -> String {
+        self.0.pick(format!("sends {label} back"), format!("发回 {label}"))
+    }
+
+    pub(super) fn route_has(self, queues: u16) -> String {
+        self.0.pick(format!("queues in the route: {queues}"), format!("路由中有 {queues} 个队列"))
     }
 
     pub(super) fn committed_of(self, queue: u16) -> String {

@@ -1,0 +1,128 @@
+//! The row of what a classic consumer exchanges with the broker.
+
+use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, Party};
+use lockstep_sim::protocol::fact::{
+    DropReason, Fact, FactRecord, FilterSide, LeaveReason, LockMissing, RequestKind, RoundCause,
+};
+
+use super::{BarKind, ChartRow, ChartSource};
+
+/// One exchange, in words.
+struct Request {
+    at_ms: Ms,
+    action: String,
+    queue: Option<MessageQueue>,
+}
+
+pub(super) fn row(
+    source: &ChartSource<'_>,
+    id: ClientId,
+    only_queue: Option<MessageQueue>,
+    from_ms: Ms,
+) -> ChartRow {
+    let name = &source.furthest.shared.names.clients[id.index()];
+    let facts = source.facts().iter().filter(|record| record.at_ms >= from_ms);
+    let mut all: Vec<Request> = facts.filter_map(|record| request(source, id, record)).collect();
+    all.retain(|one| only_queue.zip(one.queue).is_none_or(|(only, own)| only == own));
+
+    let mut row = ChartRow::new(format!("{} ↔ broker", source.display_name(name)));
+    for series in all.chunk_by(|one, next| one.action == next.action) {
+        let first = &series[0];
+        let last = &series[series.len() - 1];
+        let mut queues: Vec<String> =
+            series.iter().filter_map(|one| Some(format!(" q{}", one.queue?.id))).collect();
+        queues.sort();
+        queues.dedup();
+
+        let mut label = format!("{}{}", first.action, queues.concat());
+        let times = series.len() / queues.len().max(1);
+        if times > 1 && last.at_ms > first.at_ms {
+            label += &format!(" ×{times}");
+        }
+        row.start(first.at_ms, BarKind::Plain, label).until_ms = last.at_ms;
+    }
+    row
+}
+
+fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Option<Request> {
+    let text = source.text();
+    let shared = &source.furthest.shared;
+    let own_group = source.furthest.clients[id.index()].group();
+
+    let (client, action, queue): (_, String, _) = match record.fact {
+        Fact::MemberJoined { client, .. } => (client, text.joins().into(), None),
+        Fact::MemberLeft { client, reason: LeaveReason::Unregistered, .. } => {
+            (client, text.unregisters().into(), None)
+        }
+        Fact::MemberLeft { client, .. } => (client, text.is_removed().into(), None),
+        Fact::RebalanceStarted { client, cause: RoundCause::Start | RoundCause::Notification } => {
+            (client, text.rebalances().into(), None)
+        }
+        Fact::QueueAdded { client, queue, .. } => (client, text.takes().into(), Some(queue)),
+        Fact::QueueDropped { client, queue, reason } if reason != DropReason::Shutdown => {
+            (client, text.drops().into(), Some(queue))
+        }
+        Fact::ReleasePostponed { client, queue } => {
+            (client, text.cannot_unlock().into(), Some(queue))
+        }
+        Fact::LockReleased { client, queue, .. } => (client, text.unlocks().into(), Some(queue)),
+        Fact::LockMissing { client, reason: LockMissing::Expired, .. }
+            if is_first_expiry(source, record) =>
+        {
+            (client, text.own_lease_ends().into(), None)
+        }
+        Fact::RequestTimedOut { party, request: RequestKind::Lock }
+        | Fact::RequestFailed { party, request: RequestKind::Lock } => {
+            let Party::Client(client) = party else { return None };
+            (client, text.renewal_fails().into(), None)
+        }
+        Fact::MessagesPulled { client, queue, .. } => (client, text.pulls().into(), Some(queue)),
+        Fact::MessagesFiltered { client, by: FilterSide::Broker, .. } => {
+            (client, text.broker_filters().into(), None)
+        }
+        Fact::MessagesFiltered { client, by: FilterSide::Client, .. } => {
+            (client, text.client_filters().into(), None)
+        }
+        Fact::OffsetCorrected { client, offset, corrected, .. } => {
+            (client, format!("{} → {corrected}", text.offset(offset)), None)
+        }
+        Fact::SentBack { client, msg, .. } => {
+            (client, text.sends_back(&shared.label(msg).to_string()), None)
+        }
+        // These facts name no consumer.
+        Fact::OffsetUpdateIgnored { group, .. } if group == own_group && is_alone(source, id) => {
+            (id, text.commit_ignored().into(), None)
+        }
+        Fact::OffsetCommitted { group, .. }
+            if group == own_group
+                && is_alone(source, id)
+                && is_leaving(source, id, record.at_ms) =>
+        {
+            (id, text.commits().into(), None)
+        }
+        _ => return None,
+    };
+
+    let is_own = shared.names.clients.get(client.index()) == shared.names.clients.get(id.index());
+    is_own.then_some(Request { at_ms: record.at_ms, action, queue })
+}
+
+/// Whether a consumer's group has had no other member so far.
+fn is_alone(source: &ChartSource<'_>, id: ClientId) -> bool {
+    let group = source.furthest.clients[id.index()].group();
+    source.run.world.clients.iter().all(|other| other.group() != group || other.id() == id)
+}
+
+/// A consume task finds the same expired lock each time that it runs.
+fn is_first_expiry(source: &ChartSource<'_>, record: &FactRecord) -> bool {
+    source.facts().iter().find(|other| other.fact == record.fact) == Some(record)
+}
+
+/// Whether a consumer unregisters at this instant. Its other commits are in the row of their queue.
+fn is_leaving(source: &ChartSource<'_>, id: ClientId, at_ms: Ms) -> bool {
+    let facts = source.facts();
+    let later = &facts[facts.partition_point(|record| record.at_ms < at_ms)..];
+    let mut simultaneous = later.iter().take_while(|record| record.at_ms == at_ms);
+    simultaneous
+        .any(|record| matches!(record.fact, Fact::MemberLeft { client, .. } if client == id))
+}
