@@ -64,6 +64,8 @@ crate::catalogue! {
         delay_not_applied(time: &str) = "Its delay of {time} was ignored: arbitrary delays require a 5.x broker.", "{time} 的延迟被忽略：定时消息需要 5.x Broker。";
         shutdown_did_not_wait(client: &str, wait: &str) = "{client} shut down while listener calls were still running: awaitTerminationMillisWhenShutdown, the time that shutdown waits for them, is {wait}. The committed consumer offset stayed at the oldest of those calls, so the messages from there on were delivered again.", "{client} 停止时监听器仍在运行，而停止过程最多只等待 {wait}（awaitTerminationMillisWhenShutdown）。已提交的消费位点停在其中最早的一条消息上，此后的消息因此被重新投递。";
         shutdown_cannot_wait(client: &str, release: &str) = "{client} shut down while listener calls were still running, and the client of RocketMQ {release} does not wait for them. The committed consumer offset stayed at the oldest of those calls, so the messages from there on were delivered again.", "{client} 停止时监听器仍在运行，而 RocketMQ {release} 的客户端不会等待调用结束。已提交的消费位点停在其中最早的一条消息上，此后的消息因此被重新投递。";
+        producer_backlog(producer: &str, wait: &str) = "{producer} gets messages faster than it can send them one after another, and one waited {wait} to be sent. To send in parallel and keep the order, give each thread its own message groups.", "{producer} 产生消息的速度超过了逐条发送的速度，有消息等待了 {wait} 才发出。如需并行发送并保持顺序，请让每个线程负责各自的消息组。";
+        rollback_acknowledged(client: &str) = "The listener of {client} returned ROLLBACK. With autoCommit, that counts as success, so the message is not retried. Return SUSPEND_CURRENT_QUEUE_A_MOMENT to retry it.", "{client} 的监听器返回了 ROLLBACK。开启 autoCommit 时，它被视为消费成功，消息不会重试。如需重试，请返回 SUSPEND_CURRENT_QUEUE_A_MOMENT。";
         stale_offset(client: &str, other: &str, why: &str) = "{why} {other} took the queue over, but {client} did not learn of that. It went on from its own old offset and repeated messages that {other} had processed.", "{why}{other} 接管了队列，但 {client} 并不知情，仍从自己的旧位点继续消费，重复处理了 {other} 已处理的消息。";
         not_reported(client: &str, why: &str) = "{why} The progress of {client} did not reach the broker, so the messages were delivered again.", "{why}{client} 的消费进度未能到达 Broker，消息因此被重新投递。";
         hung(client: &str) = "{client} was hung.", "{client} 进程假死。";
@@ -175,6 +177,12 @@ impl Speaker<'_> {
             Cause::ProgressNotReported { client, by } => {
                 let why = by.map_or_else(|| text.hung(self.client(client)), |by| self.held_by(by));
                 text.not_reported(self.client(client), &why)
+            }
+            Cause::ProducerBacklog { producer, waited_ms } => {
+                text.producer_backlog(self.producer(producer), &span(waited_ms))
+            }
+            Cause::RollbackAcknowledged { client } => {
+                text.rollback_acknowledged(self.client(client))
             }
             Cause::StaleOffset { client, other, by } => {
                 text.stale_offset(self.client(client), self.client(other), &self.held_by(by))

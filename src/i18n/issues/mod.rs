@@ -403,9 +403,14 @@ impl Speaker<'_> {
         let (text, figures) = (IssueText(self.locale), diagnosis.summary.total());
         let is_reordered = diagnosis.symptoms().any(|one| one.kind == SymptomKind::Reordered);
         let has_stall = diagnosis.symptoms().any(|one| one.kind == SymptomKind::Stalled);
-        let stall =
-            (figures.is_stalled && !has_stall && figures.longest_stall_ms < NORMAL_RECOVERY_MS)
-                .then(|| text.short_stall(&left(figures.longest_stall_ms)));
+        let stall = (figures.is_stalled && !has_stall).then(|| {
+            let time = left(figures.longest_stall_ms);
+            if figures.longest_stall_ms < NORMAL_RECOVERY_MS {
+                text.short_stall(&time)
+            } else {
+                text.longest_stall(&time)
+            }
+        });
         // If no message was stored late, the two are in different queues.
         let mut breaches =
             session.watch().breaches(Guarantee::OrderStored, None).filter(|_| !is_reordered);

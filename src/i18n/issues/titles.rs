@@ -101,6 +101,8 @@ const TITLES: &[(&str, &str, &str)] = &[
     ("skipped-by-reset", "An offset reset skips messages", "位点重置跳过消息"),
     ("slave-has-old-offsets", "A slave has old consumer offsets", "从节点上的消费位点已过时"),
     ("slow-listener", "A slow listener call blocks its queue", "耗时过长的调用导致队列阻塞"),
+    ("producer-backlog", "A producer cannot keep up", "生产者的发送速度不足"),
+    ("rollback-acknowledged", "ROLLBACK acknowledges a message", "ROLLBACK 使消息被确认"),
     ("stale-offset", "A partitioned consumer goes on from its old offset", "网络分区后消费者从旧位点继续消费"),
     ("stalled-queue", "A queue is stalled", "队列消费阻塞"),
     ("statements-rejected", "A statement is rejected", "语句被拒绝"),

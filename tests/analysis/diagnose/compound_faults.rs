@@ -87,13 +87,14 @@ fn a_change_that_starts_no_call_sooner_does_not_fix_a_stall() {
 
 #[test]
 fn a_plan_has_the_capacity_for_a_longer_load() {
-    let source = case("ordered-group-overloads");
-    let (diagnosis, report) = diagnosed(&source);
-    let planned = diagnosis.planned_source(&source).expect(&report);
+    for source in ["ordered-group-overloads", "ordered-group-at-capacity"].map(case) {
+        let (diagnosis, report) = diagnosed(&source);
+        let planned = diagnosis.planned_source(&source).expect(&report);
 
-    let (longer, report) = diagnosed(&planned.replace("600 messages", "2700 messages"));
-    let figures = longer.summary.total();
-    assert_eq!((figures.out_of_order, figures.is_lag_growing), (0, false), "{report}");
+        let (longer, report) = diagnosed(&planned.replace("600 messages", "2700 messages"));
+        let figures = longer.summary.total();
+        assert_eq!((figures.out_of_order, figures.is_lag_growing), (0, false), "{report}");
+    }
 }
 
 #[test]
@@ -110,4 +111,52 @@ fn a_hang_is_no_lack_of_threads() {
 
     let mut remedies = diagnosis.issues.iter().flat_map(|issue| &issue.remedies);
     assert!(remedies.any(|remedy| remedy.kind == InvisibleDuration), "{report}");
+}
+
+#[test]
+fn a_duplicate_is_blamed_on_the_consumer_whose_delivery_expired() {
+    let (_, report) = diagnosed(&case("long-call-and-proxy-outage"));
+    assert!(!report.contains("ack from c2"), "{report}");
+    assert!(report.contains("2 duplicates"), "{report}");
+}
+
+#[test]
+fn the_stalls_of_an_outage_are_not_blamed_on_a_poison_message() {
+    let (diagnosis, report) = diagnosed(&case("poison-and-outage"));
+    let stalls: Vec<_> = diagnosis.symptoms().map(|one| one.total).collect();
+    assert_eq!(stalls, [1, 3], "{report}");
+}
+
+#[test]
+fn no_cause_is_named_that_the_run_contradicts() {
+    for (name, wrong) in [
+        ("acknowledged-behind-a-gap", "No valid ack"),
+        ("no-quorum-and-shutdown", "waits for the next rebalance"),
+        ("outage-with-even-keys", "bottleneck is message group"),
+    ] {
+        let (_, report) = diagnosed(&case(name));
+        assert!(!report.contains(wrong), "{name}: {report}");
+    }
+}
+
+#[test]
+fn a_plan_neither_overloads_the_producer_nor_blocks_a_queue_for_good() {
+    for (name, harmful) in
+        [("async-over-slow-link", SyncSends), ("poison-sent-last", OrderlyListener)]
+    {
+        let (diagnosis, report) = diagnosed(&case(name));
+        assert!(diagnosis.plan.steps.iter().all(|step| step.kind != harmful), "{name}: {report}");
+    }
+}
+
+#[test]
+fn a_problem_without_an_error_is_still_reported() {
+    for (name, wanted) in [
+        ("slow-producer", "A producer cannot keep up"),
+        ("rollback-with-auto-commit", "ROLLBACK acknowledges a message\n  Total: 1 message lost"),
+        ("call-of-30-seconds", "The longest stall lasted 30"),
+    ] {
+        let (_, report) = diagnosed(&case(name));
+        assert!(report.contains(wanted), "{name}: {report}");
+    }
 }

@@ -152,6 +152,10 @@ pub enum Cause {
     TransactionMismatch { msg: MsgId, local: Decision },
     /// `client` kept a queue while `by` cut it off, and later repeated what `other` had processed.
     StaleOffset { client: ClientId, other: ClientId, by: Held },
+    /// `producer` gets messages faster than it can send them, and one waited for `waited_ms`.
+    ProducerBacklog { producer: ProducerId, waited_ms: Ms },
+    /// The listener of `client` returned `ROLLBACK`, which counts as success with `autoCommit`.
+    RollbackAcknowledged { client: ClientId },
 }
 
 impl Cause {
@@ -221,6 +225,8 @@ impl Cause {
             Self::KeepsFailing { .. } => "keeps-failing",
             Self::TransactionMismatch { .. } => "transaction-mismatch",
             Self::StaleOffset { .. } => "stale-offset",
+            Self::ProducerBacklog { .. } => "producer-backlog",
+            Self::RollbackAcknowledged { .. } => "rollback-acknowledged",
         })
     }
 

@@ -13,6 +13,8 @@ use super::rules::{self, Attribution, Context};
 use super::{queue_skew, run_problems, Cause, Observation, Problem, SymptomKind};
 use crate::measure::{Measurement, Occurrence};
 
+const POISON: &str = "poison-message";
+
 /// The occurrences that share a cause.
 pub(super) struct Bucket<'a> {
     pub key: Key,
@@ -106,6 +108,12 @@ impl<'a> Bucket<'a> {
     }
 }
 
+/// Whether a failing message was processed in the end. It has another cause than one that never is.
+fn has_succeeded(measurement: &Measurement<'_>, one: &Occurrence) -> bool {
+    let history = measurement.observer.history(one.msg, one.group);
+    history.calls.last().is_some_and(|call| call.end.is_some() && !call.has_failed())
+}
+
 /// Returns one bucket for each cause, worst first: by the worst kind of symptom, then by its count.
 /// A stall that goes on is worse than any that have ended.
 pub(super) fn by_cause<'a>(measurement: &'a Measurement<'_>) -> Vec<Bucket<'a>> {
@@ -120,8 +128,12 @@ pub(super) fn by_corrected_cause<'a>(
     let context = Context::new(&measurement.observer, Some(measurement.session));
     let mut buckets: Vec<Bucket<'a>> = Vec::new();
     let mut add = |attribution: Attribution, subject: Option<&'a Occurrence>| {
-        let key =
+        let mut key =
             Key::of(&attribution.cause, attribution.factor.as_ref(), measurement.session.world());
+        if key == Key::Code(POISON) && subject.is_some_and(|one| has_succeeded(measurement, one)) {
+            key = Key::Numbered(POISON, 0);
+        }
+
         let index = buckets.iter().position(|bucket| bucket.key == key).unwrap_or_else(|| {
             buckets.push(Bucket {
                 key,

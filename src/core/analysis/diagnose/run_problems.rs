@@ -1,8 +1,9 @@
 //! Problems that no symptom of a message shows: rejected statements, ineffective resets, rejected
-//! long polls, early acks, unconfirmed sends and transactions that were decided both ways.
+//! long polls, early acks, producers that fall behind, unconfirmed sends and transactions that were decided both ways.
 
 use std::collections::BTreeSet;
 
+use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Refusal;
 use lockstep_sim::protocol::detail::Detail;
 use lockstep_sim::protocol::fact::{Decision, Fact, ResetHow};
@@ -11,12 +12,14 @@ use lockstep_sim::protocol::pop::PopFact;
 use super::rules::Attribution;
 use super::{Cause, Problem, RootFactor, Symptom};
 use crate::limits::rejected_polls;
-use crate::measure::{mismatched_transactions, History, Measurement, Observer};
+use crate::measure::{mismatched_transactions, History, Measurement, Observer, MIN_STALL_MS};
 use crate::status::config_history;
 use crate::status::resets::{self, ResetOutcome};
 
 /// Maximum number of facts cited per kind of rejection.
 const SHOWN: usize = 3;
+/// The number of consecutive sends, each with a longer wait than the last, that shows a backlog.
+const MIN_LATE_SENDS: u32 = 20;
 
 pub(super) fn find(measurement: &Measurement<'_>) -> Vec<Attribution> {
     let observer = &measurement.observer;
@@ -24,6 +27,7 @@ pub(super) fn find(measurement: &Measurement<'_>) -> Vec<Attribution> {
     let mut found: Vec<Attribution> =
         polls.map(|polls| Attribution::of(Cause::RejectedPolls(polls), [])).collect();
     found.extend(rejected_statements(observer));
+    found.extend(producer_backlogs(measurement));
     found.extend(
         observer.incidents(0, u32::MAX).filter_map(|(index, _)| lost_reset(observer, index)),
     );
@@ -57,6 +61,53 @@ pub(super) fn find(measurement: &Measurement<'_>) -> Vec<Attribution> {
         }));
     }
     found
+}
+
+/// A steady load outruns a producer: its sends succeed, but each has waited longer than the last.
+fn producer_backlogs(measurement: &Measurement<'_>) -> Vec<Attribution> {
+    #[derive(Clone, Default)]
+    struct Trend {
+        built_ms: Ms,
+        waited_ms: Ms,
+        rises: u32,
+        found: Option<(u32, Ms)>,
+    }
+
+    let observer = &measurement.observer;
+    let world = observer.run.world;
+    let mut trends = vec![Trend::default(); world.producers.len()];
+
+    for (index, fact) in observer.facts(0, u32::MAX) {
+        match fact {
+            Fact::SendStarted { producer, msg, attempt: 1, .. } => {
+                let trend = &mut trends[producer.index()];
+                let built_ms = world.shared.message(msg).built_ms;
+                let waited_ms = observer.at_ms(index) - built_ms;
+
+                let is_rising = built_ms > trend.built_ms && waited_ms > trend.waited_ms;
+                *trend = Trend {
+                    built_ms,
+                    waited_ms,
+                    rises: if is_rising { trend.rises + 1 } else { 0 },
+                    ..*trend
+                };
+                if trend.rises >= MIN_LATE_SENDS && waited_ms >= MIN_STALL_MS {
+                    trend.found = Some((index, waited_ms));
+                }
+            }
+            Fact::SendFailed { producer, .. } => trends[producer.index()].rises = 0,
+            _ => {}
+        }
+    }
+
+    let backlogs = world.producers.iter().zip(trends).filter_map(|(producer, trend)| {
+        let (index, waited_ms) = trend.found?;
+        Some(
+            Attribution::of(Cause::ProducerBacklog { producer: producer.id, waited_ms }, [index])
+                .ranked(waited_ms),
+        )
+    });
+    backlogs.collect()
 }
 
 /// A broker stored the message, but the producer got an error or a status other than `SEND_OK`.

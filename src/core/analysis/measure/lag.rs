@@ -26,18 +26,20 @@ const PEAK_TO_START: usize = 50;
 
 /// What makes a lag count as growing.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Proof {
+pub(crate) enum Proof {
     /// It grew steadily, and messages waited long.
     Growth,
     /// The traffic exceeds the capacity, so it would do so in a longer run.
     Overload,
+    /// The traffic is so near the capacity that it may do so with other keys or call times.
+    NoHeadroom,
 }
 
 impl Proof {
     fn least_lag(self) -> usize {
         match self {
             Self::Growth => MANY,
-            Self::Overload => MANY / 4,
+            Self::Overload | Self::NoHeadroom => 1,
         }
     }
 }
@@ -129,7 +131,9 @@ pub(super) fn backlog(
             && !is_disturbed
             && period_ms >= LONG_MS
             && at_ms == observer.until_ms;
-        let limit = Throughput::of(measurement, tally.group).filter(Throughput::is_overloaded);
+        let limit = Throughput::of(measurement, tally.group).filter(|limit| {
+            limit.is_overloaded() || proof == Proof::NoHeadroom && limit.lacks_headroom()
+        });
         (is_evident || limit.is_some()).then_some((Lag { limit, ..lag }, at_ms))
     };
     let mut occurrences = Vec::new();
@@ -215,7 +219,7 @@ fn growth(
         backlog(at_ms).map(|one| one.left_ms.unwrap_or(until_ms) - one.stored_ms).max()?;
     let (waiting, processed) = (backlog(at_ms).count(), passages.len() - backlog(to_ms).count());
     let grows = lags.windows(2).all(|pair| pair[0] < pair[1]);
-    let is_proved = proof == Proof::Overload || grows && waited_ms >= WAIT_MS;
+    let is_proved = proof != Proof::Growth || grows && waited_ms >= WAIT_MS;
     if !is_proved || processed == 0 || period_ms < MIN_TRAFFIC_MS || waiting < proof.least_lag() {
         return None;
     }

@@ -29,6 +29,7 @@ pub(crate) use broker_lag::{broker_lags, BrokerLag};
 pub(crate) use history::{Call, History, Observer};
 pub(crate) use idle_queues::Stall;
 pub(crate) use lag::Lag;
+pub(crate) use lag::Proof;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::session::Session;
@@ -86,9 +87,8 @@ impl<'a> Measurement<'a> {
         let mut measurement =
             Self { session, observer, scan, tallies, occurrences: found, longest_stall_ms };
         let tallies = measurement.tallies.iter();
-        let backlogs: Vec<_> = tallies
-            .flat_map(|tally| lag::backlog(&measurement, tally, lag::Proof::Growth))
-            .collect();
+        let backlogs: Vec<_> =
+            tallies.flat_map(|tally| lag::backlog(&measurement, tally, Proof::Growth)).collect();
         let found = &mut measurement.occurrences;
         found.extend(backlogs);
         found.order_by_key(|one| (one.kind, one.from_ms, one.msg));
@@ -108,8 +108,8 @@ impl<'a> Measurement<'a> {
         measurement
     }
 
-    /// Adds a growing lag for each of these consumer groups that is overloaded and has none yet.
-    pub(crate) fn with_overloads(mut self, groups: &BTreeSet<GroupId>) -> Self {
+    /// Adds a growing lag for each of these consumer groups that has none yet, by a weaker proof.
+    pub(crate) fn with_overloads(mut self, groups: &BTreeSet<GroupId>, proof: Proof) -> Self {
         let lags = self.occurrences.iter().filter(|one| one.kind == SymptomKind::GrowingLag);
         let lagging: BTreeSet<GroupId> = lags.filter_map(|one| one.group).collect();
 
@@ -117,8 +117,7 @@ impl<'a> Measurement<'a> {
             .tallies
             .iter()
             .filter(|tally| groups.contains(&tally.group) && !lagging.contains(&tally.group));
-        let added: Vec<_> =
-            tallies.flat_map(|tally| lag::backlog(&self, tally, lag::Proof::Overload)).collect();
+        let added: Vec<_> = tallies.flat_map(|tally| lag::backlog(&self, tally, proof)).collect();
         self.occurrences.extend(added);
         self
     }

@@ -105,7 +105,8 @@ pub(super) fn blocking(observer: &Observer<'_>, history: &History) -> Option<Occ
         observer.duration_ms(&longest) >= LONG_STALL_MS && observer.is_slower_than_usual(&longest);
     let limit_ms = if is_slow_call { LONG_STALL_MS } else { BLOCKING_MS };
     let long = (time.1 - time.0 >= limit_ms).then(|| held_for(limit_ms)).flatten();
-    let (held, held_up) = long.or_else(|| (is_ordered && failures > 0).then(|| held_for(1))?)?;
+    let (held, held_up) =
+        long.or_else(|| (is_ordered && (failures > 0 || is_slow_call)).then(|| held_for(1))?)?;
     let evidence = [start, held_up].into_iter().chain(end);
     let detail = Detail::Blocking { longest, failures, is_ordered, held };
     let one = Occurrence::new(SymptomKind::Stalled, history, time, evidence, detail);

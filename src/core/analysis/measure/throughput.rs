@@ -27,6 +27,9 @@ const DOMINANT: f64 = 0.8;
 /// The same for a message group that is overloaded by itself. Below it, smaller groups gain little.
 const SUBSTANTIAL: f64 = 1.0 / 3.0;
 
+/// The share of the capacity that a plan should leave in use. One run only estimates the capacity.
+const MAX_LOAD: f64 = 0.75;
+
 /// The ratio to the mean call from which the calls in a queue are slower by more than chance.
 const SLOWER: f64 = 1.5;
 
@@ -80,6 +83,10 @@ impl Throughput {
     /// Whether the consumers are working, and get more than they can process.
     pub(crate) fn is_overloaded(&self) -> bool {
         self.capacity > 0.0 && self.rate > self.capacity
+    }
+
+    pub(crate) fn lacks_headroom(&self) -> bool {
+        self.capacity > 0.0 && self.rate > MAX_LOAD * self.capacity
     }
 
     pub(crate) fn of(measurement: &Measurement<'_>, group: GroupId) -> Option<Self> {
@@ -248,7 +255,9 @@ impl Throughput {
         let serial = match (by_queue, by_key) {
             (Some(queue), Some(key))
                 if key.share >= DOMINANT * queue.share
-                    || key.share >= SUBSTANTIAL * queue.share && key.rate > key.capacity =>
+                    || key.share >= SUBSTANTIAL * queue.share
+                        && key.rate > key.capacity
+                        && !key.is_limited_by_pauses() =>
             {
                 Some(Self { capacity: queue.capacity, ..key })
             }

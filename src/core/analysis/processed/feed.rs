@@ -58,6 +58,8 @@ pub(super) struct Feed {
     pulled: Vec<(ClientId, MessageQueue, u32)>,
     /// The consumer whose listener call ended last, and its event.
     last_call: Option<(ClientId, u32)>,
+    /// The consumer and the event of the latest call that returned `ROLLBACK`.
+    last_rollback: Option<(ClientId, u32)>,
     /// The last event that set a pending offset reset.
     pending_reset: Option<u32>,
     /// The last event with any other offset reset.
@@ -130,6 +132,7 @@ impl Feed {
             }
             Fact::HandlingEnded { client, msg, outcome, .. } => {
                 self.last_call = Some((client, event));
+                self.last_rollback = self.last_call.filter(|_| outcome == Outcome::Rollback);
                 let has_succeeded = matches!(outcome, Outcome::Success | Outcome::Commit);
                 if has_succeeded {
                     self.complete(world, record, client, msg);
@@ -142,6 +145,12 @@ impl Feed {
                 if !keeps_it {
                     self.end_holds(world, record, is_simple, |hold| hold.is_of(client, msg));
                 }
+            }
+            // With `autoCommit`, the client takes `ROLLBACK` for success.
+            Fact::MessageAcknowledged { client, msg, .. }
+                if self.last_rollback == Some((client, event)) =>
+            {
+                self.reader(reader_of(world, client)).miss(record, msg);
             }
             Fact::MessageAcknowledged { client, msg, .. } => {
                 self.on_ack_answered(world, record, client, msg);

@@ -7,7 +7,7 @@ use crate::diagnose::cause::Key;
 use crate::diagnose::grouping::{self, Bucket};
 use crate::diagnose::{Remedy, RemedyKind, SymptomKind};
 use crate::index::FactIndex;
-use crate::measure::Measurement;
+use crate::measure::{Measurement, Proof};
 
 /// The number of changes that one diagnosis tries on top of its plans.
 pub(super) const MAX_FOLLOW_UPS: usize = 20;
@@ -17,7 +17,7 @@ const MAX_CAPACITY_STEPS: usize = 3;
 const MAX_ISSUES: usize = 2;
 
 impl Verifier<'_> {
-    /// Adds capacity until the run with these steps has no growing lag, as far as that is possible.
+    /// Adds capacity until the run with these steps has no growing lag and some headroom, if possible.
     pub(super) fn with_capacity(&mut self, mut steps: Vec<Remedy>) -> Vec<Remedy> {
         let is_backlog = |bucket: &Bucket<'_>| {
             bucket.example().is_some_and(|one| one.kind == SymptomKind::GrowingLag)
@@ -26,14 +26,19 @@ impl Verifier<'_> {
         for _ in 0..MAX_CAPACITY_STEPS {
             let Some(mut best) = self.replay_steps(&steps) else { break };
             let mut chosen = None;
-            for (_, step) in self.next_steps(&steps, is_backlog).unwrap_or_default() {
+            for (_, step) in
+                self.next_steps(&steps, Proof::NoHeadroom, is_backlog).unwrap_or_default()
+            {
                 let Some(longer) = self.extended(&steps, step) else { break };
                 let Some(after) = self.replay_steps(&longer) else { continue };
                 let figures = after.summary.total();
-                if !figures.is_lag_growing && !self.before.is_harmed(&after, false) {
+                let is_harmless = !self.before.is_harmed(&after, false);
+                if !figures.is_lag_growing && is_harmless && !after.has_lost_headroom {
                     return longer;
                 }
-                if figures.peak_lag < best.summary.total().peak_lag {
+                if figures.peak_lag < best.summary.total().peak_lag
+                    && (is_harmless || self.before.is_harmed(&best, false))
+                {
                     best = after;
                     chosen = Some(longer);
                 }
@@ -52,7 +57,8 @@ impl Verifier<'_> {
         };
 
         let has_symptom = |bucket: &Bucket<'_>| bucket.example().is_some();
-        for (key, step) in self.next_steps(&steps, has_symptom).unwrap_or_default() {
+        for (key, step) in self.next_steps(&steps, Proof::Overload, has_symptom).unwrap_or_default()
+        {
             if outcome.issue(key).is_none() || steps.iter().any(|known| known.kind == step.kind) {
                 continue;
             }
@@ -93,13 +99,14 @@ impl Verifier<'_> {
     fn next_steps(
         &self,
         steps: &[Remedy],
+        proof: Proof,
         is_wanted: impl Fn(&Bucket<'_>) -> bool,
     ) -> Option<Vec<(Key, Remedy)>> {
         let changes = self.changes(steps).filter(|_| self.follow_ups_left > 0)?;
         let (session, until_ms) = self.play(&changes)?;
         let index = FactIndex::of(session.facts());
         let measurement =
-            Measurement::of(&session, &index, until_ms).with_overloads(&self.keeping_up);
+            Measurement::of(&session, &index, until_ms).with_overloads(&self.keeping_up, proof);
 
         let mut kept: Vec<u32> = (0..self.measurement.session.journal().len() as u32).collect();
         for change in &changes {

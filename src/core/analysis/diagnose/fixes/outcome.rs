@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
+use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::protocol::command::Label;
 use lockstep_sim::protocol::fact::Fact;
 
@@ -16,6 +17,8 @@ use crate::summary::Summary;
 
 /// The number of further unfinished messages, or of further hindered sends, that is a backlog.
 const BACKLOG: u32 = 20;
+/// The wait in its producer from which a send of a steady load is hindered.
+const SEND_WAIT_MS: Ms = 2_000;
 
 /// The example of an issue, in terms that are the same in a replay.
 pub(super) struct Example {
@@ -64,8 +67,12 @@ fn hindered_sends(measurement: &Measurement<'_>) -> u32 {
     for (index, fact) in observer.facts(0, u32::MAX) {
         match fact {
             Fact::SendStarted { msg, .. } | Fact::MessageStored { msg, .. } => {
-                let waited_ms = observer.at_ms(index) - shared.message(msg).built_ms;
-                is_hindered[msg.index()].get_or_insert(waited_ms >= LONG_STALL_MS);
+                // Unlike the wait within a burst, that of a steady load grows with the run.
+                let built_ms = shared.message(msg).built_ms;
+                let is_burst = msg.0 > 0 && shared.message(MsgId(msg.0 - 1)).built_ms == built_ms;
+                let limit_ms = if is_burst { LONG_STALL_MS } else { SEND_WAIT_MS };
+                is_hindered[msg.index()]
+                    .get_or_insert(observer.at_ms(index) - built_ms >= limit_ms);
             }
             Fact::SendFailed { msg, .. } => is_hindered[msg.index()] = Some(true),
             _ => {}
@@ -100,6 +107,8 @@ pub(super) struct Outcome {
     pub has_new_violation: bool,
     /// Whether the traffic still exceeds the capacity of a group whose lag grew in the original run.
     pub is_overloaded: bool,
+    /// Whether a group is near its capacity, unlike in the original run.
+    pub has_lost_headroom: bool,
 }
 
 fn add(totals: &mut Vec<(SymptomKind, i64)>, kind: SymptomKind, amount: i64) {
@@ -162,6 +171,7 @@ impl Outcome {
             summary,
             has_new_violation: false,
             is_overloaded: false,
+            has_lost_headroom: false,
         }
     }
 
@@ -206,6 +216,7 @@ impl Outcome {
             || self.has_more(after, &[SymptomKind::Reordered])
             || !is_longer
                 && (self.has_more(after, &[SymptomKind::Refused])
+                    || self.has_more(after, &[SymptomKind::Failing]) && !self.keeps_failing()
                     || self.falls_behind(after)
                     || self.added_hindered_sends(after).is_some())
     }

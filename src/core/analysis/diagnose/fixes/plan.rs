@@ -71,6 +71,7 @@ impl Verifier<'_> {
             !after.has_new_violation
                 && !before.is_harmed(after, false)
                 && whole.side_effects(after, false).is_empty()
+                && (whole.has_lost_headroom || !after.has_lost_headroom)
                 && !after.has_other_issue_than(&whole)
         };
         let mut steps = self.smallest(steps, is_as_good);
@@ -131,7 +132,10 @@ impl Verifier<'_> {
         for mut added in joint.into_iter().chain(singles) {
             added.retain(|new| steps.iter().all(|known| known.change != new.change));
             let mut longer = [steps, &added].concat();
-            if self.replay_steps(&longer).is_some_and(|after| self.before.falls_behind(&after)) {
+            if self
+                .replay_steps(&longer)
+                .is_some_and(|after| self.before.falls_behind(&after) || after.has_lost_headroom)
+            {
                 longer = self.with_capacity(longer);
             }
 

@@ -27,7 +27,7 @@ use crate::diagnose::grouping::{self, Bucket};
 use crate::diagnose::{Cause, Issue, Remedy, RemedyKind, RootFactor, SymptomKind};
 use crate::explain::{why, About};
 use crate::index::FactIndex;
-use crate::measure::{Detail, Measurement, Throughput};
+use crate::measure::{Detail, Measurement, Proof, Throughput};
 use crate::summary::Summary;
 
 /// Maximum number of ways to end an ongoing incident.
@@ -41,6 +41,8 @@ pub(in crate::diagnose) struct Verifier<'a> {
     suspects: Vec<Suspect>,
     /// The consumer groups that have enough capacity, which no change may take from them.
     pub(super) keeping_up: BTreeSet<GroupId>,
+    /// Those of them that also have some to spare.
+    with_headroom: Vec<GroupId>,
     /// The number of changes that may still be tried on top of a plan.
     pub(super) follow_ups_left: usize,
     /// The sets of changes replayed so far, each with its result if it could run.
@@ -66,6 +68,11 @@ impl<'a> Verifier<'a> {
         });
 
         Self {
+            with_headroom: keeping_up
+                .iter()
+                .copied()
+                .filter(|group| !lacks_headroom(measurement, *group))
+                .collect(),
             keeping_up,
             measurement,
             before,
@@ -99,8 +106,8 @@ impl<'a> Verifier<'a> {
     fn run(&self, changes: &[Change]) -> Option<Outcome> {
         let (after, until_ms) = self.play(changes)?;
         let index = FactIndex::of(after.facts());
-        let measurement =
-            Measurement::of(&after, &index, until_ms).with_overloads(&self.keeping_up);
+        let measurement = Measurement::of(&after, &index, until_ms)
+            .with_overloads(&self.keeping_up, Proof::Overload);
         let mut outcome = Outcome::of(
             &measurement,
             &grouping::by_cause(&measurement),
@@ -108,6 +115,8 @@ impl<'a> Verifier<'a> {
             Summary::measured(&measurement),
         );
         outcome.has_new_violation = introduces_violation(self.measurement.session, &after);
+        outcome.has_lost_headroom =
+            self.with_headroom.iter().any(|group| lacks_headroom(&measurement, *group));
         outcome.is_overloaded = self.remains_overloaded(&measurement);
         Some(outcome)
     }
@@ -420,6 +429,10 @@ impl<'a> Verifier<'a> {
         };
         Some([find(&labels[0])?, find(&labels[1])?])
     }
+}
+
+fn lacks_headroom(measurement: &Measurement<'_>, group: GroupId) -> bool {
+    Throughput::of(measurement, group).is_some_and(|limit| limit.lacks_headroom())
 }
 
 /// Removes the remedy that adds queues and consumers, unless it does more than the queues alone.

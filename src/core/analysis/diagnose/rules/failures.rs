@@ -324,3 +324,18 @@ pub(super) fn not_committed(case: &Case<'_>) -> Option<Attribution> {
     let problem = Problem::Uncommitted { client, group, msg: history.msg, waited_ms, again };
     Some(Attribution::problem(symptom, problem, [handled, next]).ranked(1))
 }
+
+/// With `autoCommit`, the client takes `ROLLBACK` for success. Source:
+/// `ConsumeMessageOrderlyService.processConsumeResult`.
+pub(super) fn rollback_acknowledged(case: &Case<'_>) -> Option<Attribution> {
+    let Detail::Unprocessed(_) = case.one.detail else { return None };
+    let end = case.history.calls.last()?.end?;
+    let Fact::HandlingEnded { client, outcome: Outcome::Rollback, .. } = case.observer.fact(end)
+    else {
+        return None;
+    };
+
+    let acknowledged =
+        case.history.find(|fact| matches!(fact, Fact::MessageAcknowledged { .. }))?;
+    Some(Attribution::of(Cause::RollbackAcknowledged { client }, [end, acknowledged]))
+}

@@ -153,6 +153,7 @@ type Rule = fn(&Case<'_>) -> Option<Attribution>;
 
 /// The rules, from the most specific to the most general. The first match wins.
 const RULES: &[Rule] = &[
+    failures::rollback_acknowledged,
     takeover::send_retried,
     takeover::committed_twice,
     takeover::offset_rewound,

@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
 use lockstep_sim::model::Version;
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::fact::Fact;
-use lockstep_sim::protocol::pop::{GrpcKind, PopFact};
+use lockstep_sim::protocol::pop::{AckResult, GrpcKind, PopFact};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
 use super::context::failed_ack;
@@ -51,12 +51,13 @@ impl Case<'_> {
                 let end = call.and_then(|call| call.end);
                 let is_in_time = end.is_some_and(|end| observer.at_ms(end) < visible_ms);
                 let time = (observer.at_ms(pop), visible_ms);
-                // Nothing renews a SimpleConsumer's handle, so an outage does not make its call late.
+                // Where nothing renews a handle, an outage does not make the call late.
                 let is_simple = observer
                     .process(client)
                     .grpc()
                     .is_some_and(|one| matches!(one.kind, GrpcKind::Simple(_)));
-                let is_too_long = is_simple && end.is_some() && !observer.is_scripted(client);
+                let is_fixed = is_simple || !observer.run.world.shared.model.proxy_renews();
+                let is_too_long = is_fixed && end.is_some() && !observer.is_scripted(client);
                 // A call that outlives a graceful shutdown still ends.
                 let is_disturbed = || {
                     end.is_none() && observer.stop_of(client, pop, index).is_some()
@@ -254,9 +255,26 @@ pub(super) fn ack_missed(case: &Case<'_>) -> Option<Attribution> {
     let again = pops
         .rfind(|index| *index < second.start)
         .filter(|again| pops.next().is_some_and(|pop| pop < *again))?;
-    let failed = case.history.find(|fact| matches!(*fact, Fact::Pop(PopFact::ActFailed { client, .. }) if client == first.client));
-    Some(Attribution::of(
-        Cause::AckMissed { client: first.client },
-        [again].into_iter().chain(failed),
-    ))
+
+    // An earlier message of its batch can bring back one that was acknowledged in time.
+    let accepted = case.history.find(|fact| {
+        matches!(
+            fact,
+            Fact::Pop(PopFact::Acked { result: AckResult::Next(_) | AckResult::Noted, .. })
+        )
+    });
+    if accepted.is_some_and(|index| index < again) {
+        return None;
+    }
+
+    // The consumer whose delivery expired may be the second to process the message.
+    let mut before = case.history.facts.iter().rev().skip_while(|(index, _)| *index > again);
+    let client = before.find_map(|(_, fact)| match *fact {
+        Fact::Pop(PopFact::Received { client, .. }) => Some(client),
+        _ => None,
+    })?;
+    let failed = case.history.find(
+        |fact| matches!(*fact, Fact::Pop(PopFact::ActFailed { client: of, .. }) if of == client),
+    );
+    Some(Attribution::of(Cause::AckMissed { client }, [again].into_iter().chain(failed)))
 }

@@ -493,7 +493,12 @@ pub(super) fn status(case: &Case<'_>) -> Option<Attribution> {
                 | Reason::Scheduled { .. }
                 | Reason::Wheel { .. }
         );
-        (!reason.is_over() && !is_routine).then_some(Cause::Status { msg, at_ms, reason })
+        let outlasts_rebalance = matches!(reason, Reason::Rebalancing { at_ms: Some(at_ms), .. } if one.until_ms > at_ms + RESPONSE_MS);
+        (!reason.is_over() && !is_routine && !outlasts_rebalance).then_some(Cause::Status {
+            msg,
+            at_ms,
+            reason,
+        })
     };
     let cause = match one.detail {
         Detail::Unprocessed(reason @ Reason::Passed { .. }) => {
