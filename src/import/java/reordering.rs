@@ -20,6 +20,8 @@ const REARRANGING: Words = Words(
 const UNORDERED: Words = Words(
     "Set HashSet TreeSet Map HashMap TreeMap PriorityQueue PriorityBlockingQueue DelayQueue Stack",
 );
+/// Calls that put an item aside.
+const KEEPING: Words = Words("add addLast offer push put");
 /// Calls that take the items of a collection in its own order.
 const ITERATING: Words = Words("forEach stream iterator poll take drainTo");
 
@@ -63,11 +65,20 @@ fn second_pass<'a>(body: Span<'a>, code: &Code<'a>) -> Option<Span<'a>> {
         .find(|items| code.variable_of(*items).is_some_and(|one| !seen.insert(one.id())))
 }
 
-/// Whether the method around a send has a loop whose items may be out of order.
+/// Whether the method around a send may take its messages out of order.
 pub(super) fn is_around<'a>(send: Span<'a>, code: &Code<'a>) -> bool {
     let Some(body) = code.method_around(send).and_then(|method| method.body()) else {
         return false;
     };
+
+    // A message that is kept under a condition is sent after those that are not.
+    let keeps = |site: Site<'a>| {
+        KEEPING.has(site.name) && site.head.is_conditional_for(send) && !site.arguments().is_empty()
+    };
+    if body.sites().any(keeps) {
+        return true;
+    }
+
     body.has_any(&["for", "while", "forEach"])
         && (find(body, code).is_some()
             || has_unordered_query(body, code)

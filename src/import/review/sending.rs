@@ -53,7 +53,11 @@ impl Reviewer<'_> {
                         || own.routing.value == send.routing.value && !has_other_key(own, send)
                 })
         };
-        let is_serial = |send: &Send| send.is_async.certain() == Some(false);
+        let is_serial = |send: &Send| {
+            send.is_async.certain() == Some(false)
+                && !send.context.may_be_reordered
+                && !send.context.ignores_failure
+        };
         for (condition, holds) in [
             (Condition::KeyedSends, &is_keyed as &dyn Fn(&Send) -> bool),
             (Condition::SerialSends, &is_serial),
