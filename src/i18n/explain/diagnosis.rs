@@ -51,7 +51,7 @@ crate::catalogue! {
         to_retry_topic(msg: &str, group: &str, release: &str) = "{msg} reached the retry limit of {group} (maxReconsumeTimes). In RocketMQ {release}, an ordered message then goes to the retry topic instead of the dead-letter queue: it is redelivered later, while consumption of its queue continues.", "{msg} 达到了 {group} 的重试上限（maxReconsumeTimes）。RocketMQ {release} 会把这类顺序消息转入重试主题而非死信队列。该消息稍后会重新投递；在此之前，消费者继续消费原队列的后续消息。";
         unordered(group: &str) = "{group} is not an ordered consumer group (consumeMessageOrderly is off), so the broker delivers messages before earlier ones are acknowledged, regardless of the topic type.", "{group} 不是顺序消费组（未开启 consumeMessageOrderly），前序消息尚未确认时 Broker 也会投递后续消息。无论主题是什么类型，都是如此。";
         came_back(group: &str) = "{group} is not an ordered consumer group: unacknowledged messages are redelivered through the retry topic, after later messages.", "{group} 不是顺序消费组：未确认的消息经重试主题重新投递，因此晚于后续消息到达。";
-        reset(group: &str) = "An offset reset for {group} skipped a message that had not been acknowledged. Such a message counts as unfinished, even after a successful call whose result was discarded.", "{group} 重置位点时跳过了一条尚未确认的消息。即使监听器处理成功，只要结果被丢弃，该消息仍算未完成。";
+        reset(group: &str) = "An offset reset for {group} skipped a message that had been started, but had not succeeded.", "{group} 重置位点时跳过了一条已开始处理但尚未成功的消息。";
         taken_over(by: &str, from: &str) = "{by} took over the queue while the listener on {from} was still running.", "{from} 的监听器仍在运行时，{by} 接管了队列。";
         application(client: &str) = "The application on {client} received several messages and did not process them sequentially.", "{client} 的应用同时接收了多条消息，但没有按顺序逐条处理。";
     }

@@ -131,6 +131,10 @@ fn the_stalls_of_an_outage_are_not_blamed_on_a_poison_message() {
 fn no_cause_is_named_that_the_run_contradicts() {
     for (name, wrong) in [
         ("acknowledged-behind-a-gap", "No valid ack"),
+        ("retry-before-lost-acks", "J5 was delivered to g more than once"),
+        ("skipped-after-lost-disk", "cannot keep up"),
+        ("failure-overlaps-success", "earlier message F4"),
+        ("reset-during-a-call", "earlier message Y11"),
         ("no-quorum-and-shutdown", "waits for the next rebalance"),
         ("outage-with-even-keys", "bottleneck is message group"),
     ] {

@@ -123,7 +123,11 @@ pub(super) fn backlog(
             });
         }
     }
-    let is_disturbed = stalls.iter().any(|one| !one.is_ongoing || !is_busy(one.msg));
+    // A skipped message seems to wait, although no consumer is behind.
+    let has_skips = found.iter().any(|one| {
+        one.group == group && !one.is_ongoing && matches!(one.detail, Detail::Unprocessed(_))
+    });
+    let is_disturbed = has_skips || stalls.iter().any(|one| !one.is_ongoing || !is_busy(one.msg));
     let sustained = |topic, passages: &[Passage]| {
         let (lag, period_ms, at_ms) = growth(topic, passages, observer.until_ms, proof)?;
         // Otherwise the backlog may be that of a stall or of a burst.

@@ -120,6 +120,8 @@ struct Track {
     seen: Vec<Seen>,
     /// Highest rank begun since the last reset.
     highest: Option<u32>,
+    /// The ranks whose calls were running at the last reset.
+    interrupted: Vec<u32>,
 }
 
 impl Track {
@@ -136,6 +138,11 @@ impl Track {
     fn apply_reset(&mut self, is_reset: impl Fn(u32) -> bool) {
         self.open
             .retain(|(rank, _)| !is_reset(*rank) || self.seen[*rank as usize] != Seen::Discarded);
+
+        let open = self.open.iter().map(|(rank, _)| *rank);
+        self.interrupted = open
+            .filter(|rank| is_reset(*rank) && self.seen[*rank as usize] == Seen::Begun)
+            .collect();
 
         let begun = |rank: &u32| self.seen[*rank as usize] != Seen::Never && !is_reset(*rank);
         self.highest = (0..self.seen.len() as u32).filter(begun).max();
@@ -178,6 +185,9 @@ impl Checks {
                 let ends_here = by_grpc || !world.shared.group(group).auto_commit;
                 let reader = reader(world, client);
                 self.last_broadcast_reader = reader.1;
+                if matches!(outcome, Outcome::Success | Outcome::Commit) {
+                    self.on_succeeded(world, reader, msg);
+                }
                 match outcome {
                     Outcome::Success if ends_here => self.on_handled(world, reader, msg, by_grpc),
                     Outcome::Later | Outcome::Null | Outcome::Exception => {
@@ -310,6 +320,7 @@ impl Checks {
             return;
         }
         let first_time = std::mem::replace(seen, Seen::Begun) == Seen::Never;
+        track.interrupted.retain(|other| *other != rank);
         let order = &self.stored[&(message.topic, of)];
         let before = track.open.iter().filter(|(r, event)| *r < rank && *event != record.event);
         let unfinished = before.map(|(r, _)| *r).min();
@@ -350,6 +361,14 @@ impl Checks {
         }
     }
 
+    /// Overrides the failure of a call that overlapped this one.
+    fn on_succeeded(&mut self, world: &World, reader: Reader, msg: MsgId) {
+        let Some((track, rank)) = self.track(world, reader, msg) else { return };
+        if *track.seen(rank) == Seen::Failed {
+            *track.seen(rank) = Seen::Begun;
+        }
+    }
+
     /// Records a failed listener call.
     fn on_failed(&mut self, world: &World, reader: Reader, msg: MsgId) {
         let Some((track, rank)) = self.track(world, reader, msg) else { return };
@@ -368,6 +387,9 @@ impl Checks {
         }
         if *track.seen(rank) == Seen::Begun {
             *track.seen(rank) = Seen::Discarded;
+            if track.interrupted.contains(&rank) {
+                track.open.retain(|(open, _)| *open != rank);
+            }
         }
     }
 

@@ -180,6 +180,15 @@ pub(super) fn acks_failed(case: &Case<'_>) -> Option<Attribution> {
         let again = history
             .all(|fact| matches!(fact, Fact::Pop(PopFact::Received { .. })))
             .find(|index| *index > first);
+        // A redelivery before the first failed ack has another cause.
+        let is_repeat = match case.one.detail {
+            Detail::Attempts { deliveries } => deliveries > 1,
+            _ => case.duplicate().is_some(),
+        };
+        if is_repeat && again.is_none() {
+            return None;
+        }
+
         let failures = case.context.ack_failures(client);
         let is_cause = match case.one.is_minor {
             true => failures >= MIN_REPEATS,
