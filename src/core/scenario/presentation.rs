@@ -207,6 +207,8 @@ pub enum Part {
     Requests,
     /// The position of each consumer in the member list.
     Members,
+    /// In a time chart: the scenario's faults and changes.
+    Changes,
 }
 
 /// A further position of an exercise's switch.

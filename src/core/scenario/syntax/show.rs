@@ -61,6 +61,7 @@ pub(crate) const PARTS: &[(&str, Part)] = &[
     ("lifecycle", Part::Lifecycle),
     ("requests", Part::Requests),
     ("members", Part::Members),
+    ("changes", Part::Changes),
 ];
 
 /// The content of a `show` line.

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use lockstep_sim::base::ids::Ms;
 
-use super::{Align, Area as _, Detail, Metrics, Picture, Shape, Style};
+use super::{truncated, Align, Area as _, Detail, Metrics, Picture, Shape, Style};
 use crate::i18n::span;
 use crate::ui::focus_view::scene::time_chart::{Bar, BarKind, ChartRow, TimeChart};
 use crate::ui::stage::layout::Rect;
@@ -132,7 +132,13 @@ impl<'a> Axis<'a> {
                     placed.label.as_ref().is_some_and(|(text, _)| text.starts_with(&bar.labels[0]));
                 (placed.label.is_none(), !is_whole)
             });
-            all.extend(best);
+            let Some(mut best) = best else { continue };
+            if best.label.is_none() {
+                best.line =
+                    all.iter().map(|other| other.line + 1).max().unwrap_or(0).min(MAX_LINES);
+                best.label = self.long_label(&best).filter(|_| best.line < MAX_LINES);
+            }
+            all.push(best);
         }
         all
     }
@@ -184,6 +190,20 @@ impl<'a> Axis<'a> {
         }
     }
 
+    /// Returns an event's label on a line of its own, cut to the room on the wider side.
+    fn long_label(&self, own: &Placed<'a>) -> Option<(String, Range<f64>)> {
+        let left = self.xs.start..own.xs.start - PADDING;
+        let right = own.xs.end + PADDING..self.metrics.width;
+        let xs = if left.end - left.start > right.end - right.start { left } else { right };
+
+        let text = truncated(
+            &own.bar.labels[0],
+            Style::Strong.measuring_px(self.metrics.px),
+            xs.end - xs.start,
+        );
+        (!text.is_empty()).then_some((text, xs))
+    }
+
     /// Marks the present, and as many starts and ends of bars as have room, those of long bars first.
     fn draw_times(&self, picture: &mut Picture, y: f64) {
         let TimeChart { from_ms, now_ms, .. } = *self.chart;
@@ -230,7 +250,7 @@ fn draw(picture: &mut Picture, chart: &TimeChart, placed: &Placed<'_>, y: f64) {
 
     let shape = match placed.bar.kind {
         BarKind::Message(hue) => Shape::Period(hue),
-        BarKind::Plain => Shape::Panel("period", MARK_W),
+        BarKind::Plain | BarKind::Change => Shape::Panel("period", MARK_W),
         BarKind::Waiting => Shape::Panel("period is-waiting", MARK_W),
         BarKind::Alert => Shape::Panel("period is-alert", MARK_W),
     };

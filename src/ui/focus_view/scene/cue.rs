@@ -62,6 +62,7 @@ pub(crate) struct Parts {
     pub lifecycle: bool,
     pub requests: bool,
     pub members: bool,
+    pub changes: bool,
 }
 
 impl Parts {
@@ -98,6 +99,7 @@ impl Parts {
             lifecycle: shows(Part::Lifecycle, false),
             requests: shows(Part::Requests, false),
             members: shows(Part::Members, false),
+            changes: shows(Part::Changes, false),
         }
     }
 

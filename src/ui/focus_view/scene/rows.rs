@@ -298,6 +298,14 @@ fn fill(
     };
     let pending = (!pending.is_empty()).then(|| Status::new(Tone::Waiting, pending));
     row.status = status(source, found, anomaly.or_else(first_anomaly), gap.or(pending));
+
+    // A small token has no room for its badge.
+    let badge = source.diagram_text().not_acknowledged();
+    let discarded = row.strip.chips.last().filter(|chip| chip.badge == Some(badge));
+    if let Some(chip) = discarded.filter(|_| source.cue.is_lesson && row.status.tone == Tone::Good)
+    {
+        row.status = Status::new(Tone::Waiting, [text.about(&chip.name.label, badge)]);
+    }
 }
 
 /// Names a broadcasting consumer. One that restarts with another client ID has rows of its own.
@@ -331,7 +339,10 @@ fn chip(source: &Source<'_>, entry: &Entry) -> Chip {
             _ if lacks_ack => Some(source.diagram_text().not_acknowledged()),
             _ => None,
         },
-        ..source.chip(&source.name(entry.msg), Face::Slot(state))
+        ..source.chip(
+            &source.name(entry.msg),
+            Face::Slot(if lacks_ack && source.cue.is_lesson { SlotState::Away } else { state }),
+        )
     }
 }
 

@@ -285,6 +285,16 @@ impl<'a> Reader<'a> {
             TopicUse::Transaction if !is_decision(record) && self.is_copy_for_check(id, record) => {
                 text.status_check().to_owned()
             }
+            TopicUse::Schedule
+                if shared.message(record.msg).delay_level > record.delay_level
+                    && record.reconsume_times == 0 =>
+            {
+                format!(
+                    "{} → {}",
+                    text.level(shared.message(record.msg).delay_level),
+                    record.delay_level
+                )
+            }
             TopicUse::Schedule => text.level(record.delay_level),
             TopicUse::Retry(_) | TopicUse::PopRetry(..) => text.retry(record.reconsume_times),
             _ if !self.is_released(record) => self.file(id).to_owned(),

@@ -1,6 +1,6 @@
 //! The rows of producers and consumers.
 
-use lockstep_sim::base::ids::{BrokerId, ClientId, MessageQueue, Ms, Party, ProducerId};
+use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, Party, ProducerId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Decision, Fact, FactRecord, SendFailure, StopKind};
@@ -14,9 +14,6 @@ pub(super) fn sends(source: &ChartSource<'_>, id: ProducerId) -> ChartRow {
     let name = source.display_name(&source.furthest.shared.names.producers[id.index()]);
     let mut row = ChartRow::new(name);
     let mut own = Vec::new();
-    let outage = |broker: BrokerId| {
-        format!("{} {}", source.run.world.shared.names.brokers[broker.index()], text.down())
-    };
 
     for &FactRecord { at_ms, fact, .. } in source.facts() {
         match fact {
@@ -50,10 +47,6 @@ pub(super) fn sends(source: &ChartSource<'_>, id: ProducerId) -> ChartRow {
             Fact::RouteChanged { party, queues, .. } if party == Party::Producer(id) => {
                 row.mark(at_ms, BarKind::Plain, text.route_has(queues));
             }
-            Fact::BrokerStopped { broker, .. } => {
-                row.start(at_ms, BarKind::Alert, outage(broker));
-            }
-            Fact::BrokerStarted { broker } => row.end_named(at_ms, &outage(broker)),
             Fact::TransactionChecked { msg, .. } if own.contains(&msg) => {
                 row.mark(at_ms, BarKind::Plain, text.status_check());
             }
@@ -130,6 +123,11 @@ pub(super) fn calls(
                         _ => {}
                     }
                 }
+            }
+            Fact::MessageAcknowledged { client, queue, .. }
+                if is_scripted && is_shown(client, queue) =>
+            {
+                row.mark(at_ms, BarKind::Plain, text.acks());
             }
             Fact::ResultDiscarded { client, queue, .. } if is_shown(client, queue) => {
                 row.mark(at_ms, BarKind::Alert, text.result_discarded());

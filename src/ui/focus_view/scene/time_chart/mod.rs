@@ -7,6 +7,7 @@ mod text;
 
 use lockstep_analysis::explain::Run;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::world::subject::Subject;
@@ -14,6 +15,7 @@ use lockstep_sim::world::World;
 use lockstep_view::lifecycle::{Lifecycle, State};
 
 use super::{named, Cue, Target};
+use crate::i18n::sentence::Speaker;
 use crate::i18n::{span, Locale};
 use crate::state::lesson::scenario::{lang, Scenario};
 use crate::ui::focus_view::text::state_name;
@@ -62,6 +64,8 @@ pub(crate) enum BarKind {
     Message(u8),
     Plain,
     Waiting,
+    /// An event whose sentence needs a line of its own.
+    Change,
     Alert,
 }
 
@@ -93,7 +97,7 @@ impl TimeChart {
             _ => None,
         });
 
-        let mut rows = Vec::new();
+        let mut rows = Vec::from_iter(cue.parts.changes.then(|| source.changes()));
         for target in &chart.rows {
             rows.extend(source.row(*target, only_queue));
             if let (Target::Entity(Subject::Client(id)), true) = (target, cue.parts.requests) {
@@ -162,7 +166,10 @@ impl ChartRow {
     /// Lists the events of one instant in one label, so that it keeps their order.
     fn join_events(&mut self) {
         let is_simultaneous = |one: &Bar, next: &Bar| {
-            one.is_event() && next.is_event() && one.from_ms == next.from_ms
+            one.is_event()
+                && next.is_event()
+                && one.from_ms == next.from_ms
+                && one.kind != BarKind::Change
         };
         self.bars = self.bars.chunk_by(is_simultaneous).map(Bar::joined).collect();
     }
@@ -273,6 +280,29 @@ impl ChartSource<'_> {
             Subject::Producer(id) => Some(clients::sends(self, id)),
             Subject::MessageGroup(_) | Subject::Level(_) => None,
         }
+    }
+
+    /// Returns the commands that act on the system, and not through one of its clients.
+    fn changes(&self) -> ChartRow {
+        let speaker = Speaker { world: self.run.world, locale: self.locale };
+        let mut row = ChartRow::new(self.text().changes().to_owned());
+
+        for record in self.facts().iter().filter(|record| record.at_ms > 0) {
+            let Fact::CommandApplied { index } = record.fact else { continue };
+            let (_, command) = &self.run.journal[index as usize];
+            let is_of_client = matches!(
+                command,
+                Command::Send { .. }
+                    | Command::SendTransaction { .. }
+                    | Command::StartConsumer { .. }
+                    | Command::StopConsumer { .. }
+                    | Command::Pop(_)
+            );
+            if !is_of_client {
+                row.mark(record.at_ms, BarKind::Change, speaker.command(command));
+            }
+        }
+        row
     }
 
     fn states(&self, msg: MsgId) -> ChartRow {

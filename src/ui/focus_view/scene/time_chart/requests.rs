@@ -58,6 +58,7 @@ fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Optio
         Fact::RebalanceStarted { client, cause: RoundCause::Start | RoundCause::Notification } => {
             (client, text.rebalances().into(), None)
         }
+        Fact::SubscriptionReplaced { client, .. } => (client, text.subscribes().into(), None),
         Fact::QueueAdded { client, queue, .. } => (client, text.takes().into(), Some(queue)),
         Fact::QueueDropped { client, queue, reason } if reason != DropReason::Shutdown => {
             (client, text.drops().into(), Some(queue))

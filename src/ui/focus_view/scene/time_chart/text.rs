@@ -101,7 +101,7 @@ impl ChartText {
     }
 
     pub(super) fn joins(self) -> &'static str {
-        self.0.pick("joins", "加入")
+        self.0.pick("joins by heartbeat", "心跳加入")
     }
 
     pub(super) fn unregisters(self) -> &'static str {
@@ -183,6 +183,18 @@ impl ChartText {
 
     pub(super) fn route_has(self, queues: u16) -> String {
         self.0.pick(format!("queues in the route: {queues}"), format!("路由中有 {queues} 个队列"))
+    }
+
+    pub(super) fn acks(self) -> &'static str {
+        self.0.pick("ack", "确认")
+    }
+
+    pub(super) fn changes(self) -> &'static str {
+        self.0.pick("Changes", "变更")
+    }
+
+    pub(super) fn subscribes(self) -> &'static str {
+        self.0.pick("replaces the subscription", "替换订阅")
     }
 
     pub(super) fn committed_of(self, queue: u16) -> String {

@@ -36,13 +36,7 @@ pub(super) fn grid(
     };
     let row_h = metrics.two_lines().max(metrics.token.1 + metrics.gap()) + metrics.gap();
 
-    // The first rows are nearest to the log, which is below the delay queues.
-    let mut lines: Vec<&[Index]> = indexes.chunks(per_line).collect();
-    if per_line > 1 && matches!(indexes[0].shelf, Some(ShelfKind::Delay(_))) {
-        lines.reverse();
-    }
-
-    for (number, line) in lines.into_iter().enumerate() {
+    for (number, line) in indexes.chunks(per_line).enumerate() {
         if number > 0 {
             area.take_top(if metrics.has_columns() { GUTTER } else { metrics.gap() });
         }
