@@ -47,8 +47,7 @@ pub(super) fn find<'a>(reached: &[Span<'a>], scope: &Scope<'_, 'a, '_>) -> Optio
                 if body.file.is_before(index, &["."]) { index.saturating_sub(2) } else { index };
             let name = body.file.span(start..index + 1);
             if code.variable_of(name).is_some_and(|field| {
-                is_long_lived(field)
-                    && (is_passed_on(field, body.skip(index + 1 - body.start)) || is_buffer(field))
+                is_long_lived(field) && (is_read_back(field, reached) || is_buffer(field))
             }) {
                 return Some((name.shown(), name.at()));
             }
@@ -83,14 +82,15 @@ fn keeps_message<'a>(store: Site<'a>, field: VariableRef<'a>, code: &Code<'a>) -
     field.is_field() && (is_message || is_per_thread)
 }
 
-/// Whether a field is an argument after its assignment. Another queue's thread may assign it between.
-fn is_passed_on(field: VariableRef<'_>, rest: Span<'_>) -> bool {
-    let is_argument = |word: Span<'_>| {
-        word.file.is_before(word.start, &["(", ","]) && word.file.is_at(word.end, &[")", ","])
-    };
+/// Whether a listener reads a field that it assigns. Another queue's thread may assign it between.
+fn is_read_back(field: VariableRef<'_>, reached: &[Span<'_>]) -> bool {
+    let name = field.file.tokens[field.item.index].text;
+    let mut uses = reached.iter().flat_map(|body| occurrences(*body, name));
+    let is_assigned = uses.clone().any(|word| word.file.is_at(word.end, &["="]));
+
     field.is_field()
-        && !COUNTERS.has(field.item.type_name)
-        && occurrences(rest, field.file.tokens[field.item.index].text).any(is_argument)
+        && is_assigned
+        && uses.any(|word| !word.file.is_at(word.end, &["=", "+=", "++"]))
 }
 
 /// Whether a field outlives a listener call, unlike that of a data object.

@@ -102,7 +102,10 @@ fn finally_blocks(body: Span<'_>) -> impl Iterator<Item = Span<'_>> {
     keywords.map(|word| word.file.span(word.file.inside(word.end)))
 }
 
-pub(super) fn occurrences<'a>(body: Span<'a>, word: &str) -> impl Iterator<Item = Span<'a>> {
+pub(super) fn occurrences<'a>(
+    body: Span<'a>,
+    word: &str,
+) -> impl Iterator<Item = Span<'a>> + Clone {
     let positions = body.file.positions(word, &body.range()).iter().take(MAX_USES);
     positions.map(move |index| body.file.span(*index..index + 1))
 }

@@ -20,6 +20,8 @@ const REARRANGING: Words = Words(
 const UNORDERED: Words = Words(
     "Set HashSet TreeSet Map HashMap TreeMap PriorityQueue PriorityBlockingQueue DelayQueue Stack",
 );
+/// Library calls whose result keeps the order of their input.
+const ORDERED_SOURCES: Words = Words("of asList listOf copyOf subList split lines readAllLines range rangeClosed stream map mapToObj filter toList collect values ArrayList LinkedList ArrayDeque LinkedBlockingQueue ArrayBlockingQueue ConcurrentLinkedQueue");
 /// Calls that put an item aside.
 const KEEPING: Words = Words("add addLast offer push put");
 /// Calls that take the items of a collection in its own order.
@@ -54,14 +56,8 @@ pub(super) fn find<'a>(body: Span<'a>, code: &Code<'a>) -> Option<Span<'a>> {
 
 /// Returns a second loop over one variable. Each of the two may work on a part of its items.
 fn second_pass<'a>(body: Span<'a>, code: &Code<'a>) -> Option<Span<'a>> {
-    let heads =
-        occurrences(body, "for").filter_map(|word| Some(Call::at(body.file, word.start)?.list));
-    let in_loops = heads.filter_map(|head| head.split(":").get(1).copied());
-    let in_calls = body.sites().filter(|site| ITERATING.has(site.name)).map(|site| site.receiver);
-
     let mut seen = BTreeSet::new();
-    in_loops
-        .chain(in_calls)
+    loop_sources(body)
         .find(|items| code.variable_of(*items).is_some_and(|one| !seen.insert(one.id())))
 }
 
@@ -82,8 +78,41 @@ pub(super) fn is_around<'a>(send: Span<'a>, code: &Code<'a>) -> bool {
     body.has_any(&["for", "while", "forEach"])
         && (find(body, code).is_some()
             || has_unordered_query(body, code)
+            || has_unknown_source(body, code)
             || repeats_list(send)
             || body.sites().any(takes_first))
+}
+
+/// Whether a loop takes its items from a library call that is not known to keep an order.
+fn has_unknown_source<'a>(body: Span<'a>, code: &Code<'a>) -> bool {
+    let is_known = |site: Site<'a>| {
+        let own = site.targets(code);
+        let is_query = Words("query find select").iter().any(|verb| site.name.starts_with(verb));
+        if own.is_empty() {
+            ORDERED_SOURCES.has(site.name)
+                || is_query
+                || site.name.starts_with("get")
+                || code.is_record_component(site.name)
+        } else {
+            own.iter()
+                .filter_map(|method| method.body())
+                .all(|body| find(body, code).is_none() && !has_unordered_query(body, code))
+        }
+    };
+
+    let mut origins = loop_sources(body).flat_map(|items| {
+        let last = Site::last_of(code.follow(items));
+        last.into_iter().flat_map(|site| site.lineage(code)).filter_map(Site::last_of).chain(last)
+    });
+    !origins.all(is_known)
+}
+
+/// Returns the expressions that the loops of some code go through.
+fn loop_sources(body: Span<'_>) -> impl Iterator<Item = Span<'_>> {
+    let heads = occurrences(body, "for")
+        .filter_map(move |word| Some(Call::at(body.file, word.start)?.list));
+    let in_loops = heads.filter_map(|head| head.split(":").get(1).copied());
+    in_loops.chain(body.sites().filter(|site| ITERATING.has(site.name)).map(|site| site.receiver))
 }
 
 /// Whether a send is in a loop within a `try` within another loop, which may start the list again.
