@@ -135,6 +135,9 @@ fn no_cause_is_named_that_the_run_contradicts() {
         ("skipped-after-lost-disk", "cannot keep up"),
         ("failure-overlaps-success", "earlier message F4"),
         ("reset-during-a-call", "earlier message Y11"),
+        ("handover-during-a-stall", "00:50.800.\n  Cause: A rebalance took"),
+        ("handover-during-a-stall", "about 4.8 messages"),
+        ("ack-among-mixed-clients", "but not acknowledged"),
         ("no-quorum-and-shutdown", "waits for the next rebalance"),
         ("outage-with-even-keys", "bottleneck is message group"),
     ] {

@@ -215,7 +215,8 @@ impl Throughput {
                         *load += own.filter_map(|queue| queues.get(queue)).sum::<f64>();
                     }
                 }
-                let busiest = loads.iter().copied().fold(1.0, f64::max);
+                // The messages of a queue that was removed since were work too.
+                let busiest = loads.iter().copied().fold(count / loads.len() as f64, f64::max);
                 Self {
                     idle_consumers: loads.len().saturating_sub(most_queues) as u32,
                     ..limit(Bottleneck::Threads, busiest, call_ms, threads / loads.len() as f64)

@@ -182,7 +182,23 @@ pub(super) fn longest_cause(case: &Case<'_>) -> Option<Attribution> {
     let found = STALL_RULES.iter().filter_map(|(rule, own_ms)| {
         rule(&stalled).filter(|found| found.rank >= least_ms(*own_ms))
     });
-    let found: Vec<Attribution> = found.filter(case.is_allowed).collect();
+    // A handover does not explain a queue that had stalled before it.
+    let is_late_handover = |found: &Attribution| {
+        let is_handover =
+            matches!(found.cause, Cause::UnlockDelayed { .. } | Cause::UnlockAbandoned { .. })
+                || matches!(
+                    found.cause.problem(),
+                    Some(Problem::Held { by: Held::HandOver { .. }, .. })
+                );
+        is_handover
+            && found
+                .evidence
+                .iter()
+                .all(|fact| observer.at_ms(*fact) - stall.from_ms >= MIN_STALL_MS)
+    };
+
+    let found: Vec<Attribution> =
+        found.filter(|found| (case.is_allowed)(found) && !is_late_handover(found)).collect();
     let longest_ms = found.iter().map(|found| found.rank).max()?;
     found.into_iter().find(|found| 2 * found.rank >= longest_ms)
 }
@@ -480,6 +496,15 @@ pub(super) fn backlog(case: &Case<'_>) -> Option<Attribution> {
 pub(super) fn status(case: &Case<'_>) -> Option<Attribution> {
     let (observer, one) = (case.observer, case.one);
     let (msg, group) = (one.msg, one.group);
+
+    // The status assumes that one type of client moves the offset.
+    let members = observer.run.world.clients.iter().filter(|client| Some(client.group()) == group);
+    let is_mixed = members.clone().any(|one| one.grpc().is_some())
+        && members.clone().any(|one| one.classic().is_some());
+    if is_mixed && one.is_stall() {
+        return None;
+    }
+
     let at = |run: &Run<'_>, at_ms| {
         let reason = message::reason(run, msg, group);
         if let Some(receive) = group.and_then(|group| parked_elsewhere(run, msg, group)) {
