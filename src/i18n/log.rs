@@ -102,7 +102,7 @@ crate::catalogue! {
     plain {
         selector_threw = "the queue selector returned an out-of-range index", "队列选择器返回的下标越界";
         send_timed_out = "the request timed out", "请求超时";
-        illegal_queue = "the broker rejected the queue ID", "Broker 判定队列 ID 非法";
+        illegal_queue = "the broker rejected the queue ID, because the topic has fewer queues", "Broker 判定队列 ID 非法，因为主题没有这么多队列";
         no_writable = "the topic has no writable queue", "主题没有可写队列";
         broker_unknown = "orderTopicConf lists a broker that does not appear in the route data", "orderTopicConf 中的 Broker 没有路由信息";
         connection_failed = "the broker or proxy is unreachable", "无法连接 Broker 或 Proxy";

@@ -123,7 +123,7 @@ crate::catalogue! {
         type_rejects(kind: &str) = "The topic's type is {kind}, so messages with a message group are rejected.", "主题类型为 {kind}，带消息组的消息会被拒绝。";
         make_orderly(code: &str) = "If this consumer needs the order, use `{code}`.", "如果该消费者需要顺序，请使用 `{code}`。";
         hands_off(call: &str) = "`{call}` passes work to another thread, so the next message's work can finish first.", "`{call}` 把工作交给了另一个线程，下一条消息的工作可能先完成。";
-        may_hand_off(call: &str) = "`{call}` may pass work to another thread. Check that the listener waits for it.", "`{call}` 可能把工作交给另一个线程。请确认监听器会等待它完成。";
+        may_hand_off(call: &str) = "`{call}` may pass work to another thread or a later call. Check that the work for each message always ends before the next begins.", "`{call}` 可能把工作交给另一个线程或之后的调用。请确认每条消息的工作总是在下一条开始之前完成。";
         not_followed(call: &str) = "The listener calls `{call}`, whose code was not read. Check that it works on the calling thread.", "监听器调用了 `{call}`，但没有读取到它的代码。请确认它在调用线程上执行。";
         has_limit(count: i64) = "A failing message is dead-lettered after {count} ‹retry|retries›, so it cannot block its queue for good. Later ones are then processed without it: the limit should outlast the usual outages.", "失败的消息重试 {count} 次后进入死信队列，因此不会永久阻塞队列。后续消息随即照常处理，所以上限应足以撑过常见的故障。";
         group_limit(count: i64) = "The consumer group's `retryMaxTimes` applies, which is {count} by default. Later messages then overtake the dead letter.", "适用消费组的 `retryMaxTimes`，默认为 {count}。之后，后续消息会先于死信被处理。";

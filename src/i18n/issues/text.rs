@@ -61,7 +61,7 @@ crate::catalogue! {
         in_groups(count: &str) = "in {count} consumer ‹group|groups›", "涉及 {count} 个消费组";
         split(earlier: &str, later: &str) = "{earlier} and {later} share a message group but were stored in different queues, so their order was not guaranteed. They were not processed out of order in this run.", "{earlier} 和 {later} 属于同一消息组，却存储在不同的队列中，顺序因此没有保证。本次运行中它们没有乱序消费。";
         with_peak_lags(totals: &str, before: &str, after: &str) = "{totals} (peak lag {before} → {after})", "{totals}（堆积峰值 {before} → {after}）";
-        longest_stall(time: &str) = "The longest stall lasted {time}.", "最长阻塞持续了 {time}。";
+        longest_stall(time: &str) = "Without any change, the longest stall lasts {time}.", "不做任何修改时，最长阻塞持续 {time}。";
         short_stall(time: &str) = "The longest stall lasted {time}; most stalls under 30 s count as normal recovery.", "最长阻塞持续了 {time}；不足 30 秒的阻塞通常视为正常的恢复过程。";
     }
 }

@@ -138,6 +138,12 @@ fn no_cause_is_named_that_the_run_contradicts() {
         ("handover-during-a-stall", "00:50.800.\n  Cause: A rebalance took"),
         ("handover-during-a-stall", "about 4.8 messages"),
         ("ack-among-mixed-clients", "but not acknowledged"),
+        ("restart-with-unequal-subscriptions", "never delivered, 1 stall"),
+        ("uncommitted-in-removed-queue", "Status of R1"),
+        ("slow-call-without-renewal", "1 stall, 1 duplicate"),
+        ("slow-call-without-renewal", "is too short"),
+        ("uncommitted-at-shutdown", "while listener calls were still running"),
+        ("failing-in-removed-queue", "L5 failed 22 times"),
         ("no-quorum-and-shutdown", "waits for the next rebalance"),
         ("outage-with-even-keys", "bottleneck is message group"),
     ] {
@@ -161,7 +167,7 @@ fn a_problem_without_an_error_is_still_reported() {
     for (name, wanted) in [
         ("slow-producer", "A producer cannot keep up"),
         ("rollback-with-auto-commit", "ROLLBACK acknowledges a message\n  Total: 1 message lost"),
-        ("call-of-30-seconds", "The longest stall lasted 30"),
+        ("call-of-30-seconds", "the longest stall lasts 30"),
     ] {
         let (_, report) = diagnosed(&case(name));
         assert!(report.contains(wanted), "{name}: {report}");

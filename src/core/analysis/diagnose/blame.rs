@@ -1,5 +1,5 @@
-//! Tests the blame that the rules put on a fault. An occurrence that remains in a replay without the
-//! fault, or was a stall before it, gets the next cause or none.
+//! Tests the blame that the rules put on a fault or a setting. An occurrence that remains in a replay
+//! without it, or was a stall before it, gets the next cause or none.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,7 +8,8 @@ use lockstep_sim::protocol::command::{Command, Label};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::world::World;
 
-use super::fixes::injected_faults;
+use super::cause::Key;
+use super::fixes::{injected_faults, right_setting};
 use super::grouping::Bucket;
 use super::rules::{self, Attribution, Context};
 use super::{Problem, SymptomKind};
@@ -33,6 +34,53 @@ type ByMessage = BTreeMap<(SymptomKind, Option<GroupId>, Label), Vec<usize>>;
 
 /// Returns the corrections of the causes in `buckets`.
 pub(super) fn corrections(measurement: &Measurement<'_>, buckets: &[Bucket<'_>]) -> Corrections {
+    of_faults(measurement, buckets, of_settings(measurement, buckets))
+}
+
+/// Corrects the waits that remain, with another cause, once the blamed setting is right.
+fn of_settings(measurement: &Measurement<'_>, buckets: &[Bucket<'_>]) -> Corrections {
+    let Measurement { session, observer, occurrences, .. } = measurement;
+    let context = Context::new(observer, Some(session));
+    let is_wait =
+        |one: &Occurrence| matches!(one.kind, SymptomKind::Stalled | SymptomKind::GrowingLag);
+
+    let with_waits =
+        buckets.iter().filter(|bucket| bucket.occurrences.iter().any(|one| is_wait(one)));
+    let tests =
+        with_waits.filter_map(|bucket| Some((bucket.key, right_setting(observer, bucket)?)));
+
+    let mut corrections = Corrections::new();
+    for (key, change) in tests.take(MAX_REPLAYS) {
+        let mut changed = with_change(session, &change, observer.until_ms);
+        changed.run_until(observer.until_ms);
+
+        let facts = FactIndex::of(changed.facts());
+        let replay = Measurement::of(&changed, &facts, observer.until_ms);
+        let replay_context = Context::new(&replay.observer, Some(&changed));
+        let is_other = |found: &Attribution| {
+            Key::of(&found.cause, found.factor.as_ref(), session.world()) != key
+        };
+        let is_blamed =
+            |context, one| rules::attribute(context, one).is_some_and(|found| !is_other(&found));
+
+        for (index, counterpart) in counterparts(measurement, &replay) {
+            let one = &occurrences[index];
+            let stays_blamed = rules::attribute(&replay_context, &replay.occurrences[counterpart])
+                .is_some_and(|found| !is_other(&found));
+            if is_wait(one) && is_blamed(&context, one) && !stays_blamed {
+                corrections.insert(index, rules::attribute_if(&context, one, &is_other));
+            }
+        }
+    }
+    corrections
+}
+
+/// Adds the corrections of the causes that blame a fault.
+fn of_faults(
+    measurement: &Measurement<'_>,
+    buckets: &[Bucket<'_>],
+    corrections: Corrections,
+) -> Corrections {
     let mut faults: BTreeMap<Ms, Vec<u32>> = BTreeMap::new();
     for (from_ms, commands) in injected_faults(&measurement.observer.run) {
         if !stops_script(&measurement.observer, commands[0]) {
@@ -40,7 +88,7 @@ pub(super) fn corrections(measurement: &Measurement<'_>, buckets: &[Bucket<'_>])
         }
     }
     if faults.is_empty() {
-        return Corrections::new();
+        return corrections;
     }
 
     let mut check = BlameCheck {
@@ -49,10 +97,11 @@ pub(super) fn corrections(measurement: &Measurement<'_>, buckets: &[Bucket<'_>])
         faults,
         blames: Vec::new(),
         remaining: BTreeMap::new(),
-        corrections: Corrections::new(),
+        corrections,
     };
     for (index, one) in measurement.occurrences.iter().enumerate() {
-        let cause = rules::attribute(&check.context, one);
+        let corrected = check.corrections.get(&index).cloned();
+        let cause = corrected.unwrap_or_else(|| rules::attribute(&check.context, one));
         check.blames.push(check.blame(&measurement.observer, cause.as_ref()));
         if check.is_refuted(index, &check.blames[index]) {
             check.correct(index, check.next_cause(index));

@@ -39,7 +39,8 @@ impl Proof {
     fn least_lag(self) -> usize {
         match self {
             Self::Growth => MANY,
-            Self::Overload | Self::NoHeadroom => 1,
+            Self::Overload => MANY / 4,
+            Self::NoHeadroom => 1,
         }
     }
 }

@@ -11,7 +11,9 @@ use lockstep_sim::protocol::property::Property;
 use super::Scope;
 use crate::counterfactual::edit::without;
 use crate::counterfactual::{self, Change};
-use crate::diagnose::{Cause, Problem};
+use crate::diagnose::grouping::Bucket;
+use crate::diagnose::{Cause, Held, Problem, RemedyKind};
+use crate::measure::Observer;
 use crate::problem::RootCause;
 use crate::status::{faults, Reason, Run};
 
@@ -113,6 +115,32 @@ impl Scope<'_> {
             .map(Change::Without)
             .collect()
     }
+}
+
+/// Returns the change that corrects the setting which a cause blames, and nothing else.
+pub(in crate::diagnose) fn right_setting(
+    observer: &Observer<'_>,
+    bucket: &Bucket<'_>,
+) -> Option<Change> {
+    let kind = match bucket.examples[0].cause {
+        Cause::NotRenewed { .. } => RemedyKind::ProxyInvisibleTime,
+        Cause::SameClientId { .. } => RemedyKind::UniqueClientId,
+        Cause::MixedStrategies { .. } => RemedyKind::SameStrategy,
+        Cause::UnlockDelayed { .. } => RemedyKind::HandoverDelays,
+        Cause::NotCommitted { .. } => RemedyKind::AutoCommit,
+        cause => match cause.problem()? {
+            Problem::Subscriptions { .. } => RemedyKind::SameSubscription,
+            Problem::MixedStacks { .. } => RemedyKind::OneClientType,
+            Problem::InvisibleTooShort { .. } => RemedyKind::InvisibleDuration,
+            Problem::BatchFails { .. } => RemedyKind::SingleMessageBatches,
+            Problem::Held { by: Held::Threads { .. }, .. } => RemedyKind::Threads,
+            _ => return None,
+        },
+    };
+
+    let candidates = Scope::new(observer, bucket).candidates(&bucket.examples);
+    let (_, change) = candidates.into_iter().find(|one| one.kind == kind)?.variants?.pop()?;
+    Some(change)
 }
 
 /// Returns the start of each fault of a run, with the commands that begin and end it.

@@ -237,6 +237,14 @@ pub(super) fn poison(case: &Case<'_>) -> Option<Attribution> {
     let (world, group) = (case.observer.run.world, case.one.group?);
     let mut failed = case.history.calls.iter().filter(|call| call.has_failed());
     let (first, last) = (failed.next()?, failed.next_back()?);
+
+    // Its failures ended when its queue was removed.
+    if case.one.is_ongoing
+        && !world.shared.names.read_queues(last.queue.topic).contains(&last.queue)
+    {
+        return None;
+    }
+
     let ((msg, _), limit) = (case.culprit(last, group), case.attempt_limit(group, last.start));
     // Only a new delivery explains failures beyond the limit.
     let mut deliveries = case.history.all(|fact| {

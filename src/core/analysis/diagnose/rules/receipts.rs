@@ -145,6 +145,11 @@ pub(super) fn not_renewed(case: &Case<'_>) -> Option<Attribution> {
 }
 
 pub(super) fn expired(case: &Case<'_>) -> Option<Attribution> {
+    // That rule names the same expiry, so a replay that refutes it refutes this one.
+    if not_renewed(case).is_some() {
+        return None;
+    }
+
     let (Expiry { evidence, .. }, msg) = case.first_expiry()?;
     let problem = Problem::InvisibleTooShort { group: case.one.group?, msg };
     Some(Attribution::problem(Symptom::DeliveredAgain, problem, evidence))

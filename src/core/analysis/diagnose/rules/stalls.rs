@@ -519,7 +519,12 @@ pub(super) fn status(case: &Case<'_>) -> Option<Attribution> {
                 | Reason::Wheel { .. }
         );
         let outlasts_rebalance = matches!(reason, Reason::Rebalancing { at_ms: Some(at_ms), .. } if one.until_ms > at_ms + RESPONSE_MS);
-        (!reason.is_over() && !is_routine && !outlasts_rebalance).then_some(Cause::Status {
+        // A message that was processed waits for its commit, wherever it lies.
+        let is_processed =
+            case.history.calls.iter().any(|call| call.end.is_some() && !call.has_failed());
+        let is_beside_the_point =
+            outlasts_rebalance || is_processed && matches!(reason, Reason::NotReadable { .. });
+        (!reason.is_over() && !is_routine && !is_beside_the_point).then_some(Cause::Status {
             msg,
             at_ms,
             reason,

@@ -225,6 +225,11 @@ pub(super) fn held_offset(case: &Case<'_>) -> Option<Attribution> {
 /// the offsets of the messages after it uncommitted.
 /// Source: `shutdown` of `ConsumeMessageConcurrentlyService` and `ConsumeMessageOrderlyService`.
 pub(super) fn shutdown_did_not_wait(case: &Case<'_>) -> Option<Attribution> {
+    // Waiting for a call that commits nothing would not have moved the offset.
+    if case.duplicate().is_some() && super::failures::not_committed(case).is_some() {
+        return None;
+    }
+
     let ((first, second), group, observer) = (case.calls?, case.one.group?, case.observer);
     observer.process(first.client).classic()?;
     let until = observer.first_at(observer.at_ms(second.start) + 1);
