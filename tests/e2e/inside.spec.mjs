@@ -155,3 +155,17 @@ for (const [screen, locale] of [['desktop', 'en-US'], ['slide', 'zh-CN'], ['phon
     });
   });
 }
+
+test('a time chart grows on the way to its step, and leaves a slide its height', { tag: '@journey' }, async ({ page }) => {
+  const chart = page.locator('.time-chart');
+  await openAt(page, '04-1-kill-minus-nine', 'b=3');
+  await expect(chart).toContainText('lock refused ×55');
+  await expect(chart).not.toHaveAccessibleName(/c2 · holds/);
+
+  await page.getByTestId('next').click();
+  await expect(chart).toHaveAccessibleName(/1 m 22 s c2 · holds/);
+  await settled(page);
+
+  await page.keyboard.press('p');
+  await expect(chart).toHaveCount(0);
+});

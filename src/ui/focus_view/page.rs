@@ -29,8 +29,17 @@ pub(crate) struct Props {
 pub(crate) fn FocusPage(Props { frame, calm, on }: &Props) -> Html {
     let view = use_focus_view();
     let heading = view.next_stop().filter(|next| view.is_moving && !next.is_closing());
+    let has_chart = match heading.unwrap_or(view.stop) {
+        Stop::Step(index) => {
+            let beat = calm.scenario.program.beats.get(index);
+            beat.is_some_and(|beat| calm.scenario.presentation().time_chart(beat.line).is_some())
+        }
+        _ => false,
+    };
+
     let class = classes!(
         "focus-view",
+        has_chart.then_some("with-chart"),
         calm.is_welcome().then_some("with-welcome"),
         calm.presenting.then_some("is-slide")
     );

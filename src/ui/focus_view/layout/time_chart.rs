@@ -123,7 +123,10 @@ impl<'a> Axis<'a> {
 
         // An event means nothing without its label, so it takes the first line with room for one.
         for bar in events {
-            let places = (0..MAX_LINES).map(|line| {
+            let simultaneous =
+                all.iter().filter(|other| other.bar.is_event() && other.bar.from_ms == bar.from_ms);
+            let first_line = simultaneous.map(|other| other.line + 1).max().unwrap_or(0);
+            let places = (first_line..MAX_LINES).map(|line| {
                 let bare = Placed { bar, line, xs: xs(bar), label: None };
                 Placed { label: self.label(&bare, &all), ..bare }
             });

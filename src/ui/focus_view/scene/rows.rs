@@ -13,7 +13,7 @@ use super::gaps::{self, Absent};
 use super::outline::Stream;
 use super::{
     by_group, group_of, Chip, Cue, Earlier, Face, Lane, Row, Source, Status, Strip, Tone, IN_USE,
-    TROUBLED, UNUSED,
+    LOOK_BACK, TROUBLED, UNUSED,
 };
 use crate::i18n::processed::ProcessedText;
 use crate::state::live::order_title;
@@ -350,7 +350,20 @@ fn chip(source: &Source<'_>, entry: &Entry) -> Chip {
 fn is_discarded(source: &Source<'_>, entry: &Entry) -> bool {
     let facts = source.session.facts();
     let since = &facts[facts.partition_point(|record| record.at_ms < entry.at_ms)..];
-    since.iter().take_while(|record| record.at_ms == entry.at_ms).any(|record| {
+
+    // An empty pull can still move the offset past it.
+    let shown =
+        since.iter().take_while(|record| record.event <= source.world.event()).take(LOOK_BACK);
+    let mut later = shown.filter_map(|record| match record.fact {
+        Fact::HandlingStarted { msg, .. } if msg == entry.msg => Some(false),
+        Fact::MessageAcknowledged { client, msg, .. }
+            if (Some(client), msg) == (entry.client, entry.msg) =>
+        {
+            Some(true)
+        }
+        _ => None,
+    });
+    later.next() != Some(true) && since.iter().take_while(|record| record.at_ms == entry.at_ms).any(|record| {
         matches!(record.fact, Fact::ResultDiscarded { client, msg, .. } if (Some(client), msg) == (entry.client, entry.msg))
     })
 }

@@ -1,6 +1,7 @@
 //! The settings that distinguish a consumer from the others, for its card.
 
 use lockstep_sim::base::ids::ClientId;
+use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::classic::Client;
 use lockstep_sim::protocol::command::FromWhere;
 use lockstep_sim::protocol::property::Strategy;
@@ -39,7 +40,12 @@ pub(super) fn notable(source: &Source<'_>, id: ClientId) -> Option<String> {
 
 /// Returns the retry limit of a consumer group, in a lesson in which some group reaches its own.
 pub(super) fn retry_limit(source: &Source<'_>, view: &StageView) -> Option<String> {
-    if !source.cue.is_lesson || !source.outline.has_dead_letters {
+    let is_orderly = view.group.as_ref().is_some_and(|group| {
+        source.world.shared.names.groups[group.index].listener == ListenerKind::Orderly
+    });
+    let is_reached = source.outline.has_dead_letters
+        || is_orderly && source.outline.has_failures && view.tray.limit.is_some();
+    if !source.cue.is_lesson || !is_reached {
         return None;
     }
 

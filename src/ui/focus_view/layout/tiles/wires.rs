@@ -359,6 +359,7 @@ impl Wires<'_> {
         let y = last.bottom() + self.picture.metrics.rail() - 3.0;
         let start = match self.picture.at(&Anchor::Slot(lane.queue, position)) {
             Some(slot) => Path::at(slot.centre().0, slot.bottom() + 2.0).v(y),
+            None if self.slot(lane, position).is_none() => Path::at(rect.x + HEAD, y),
             None => Path::at(last.centre().0, y),
         };
         let end = lock.map_or((rect.right(), y), |lock| (rect.right() - 3.0, lock.middle()));

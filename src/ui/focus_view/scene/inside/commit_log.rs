@@ -290,7 +290,7 @@ impl<'a> Reader<'a> {
                     && record.reconsume_times == 0 =>
             {
                 format!(
-                    "{} → {}",
+                    "{}→{}",
                     text.level(shared.message(record.msg).delay_level),
                     record.delay_level
                 )

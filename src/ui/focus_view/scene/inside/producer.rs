@@ -238,7 +238,11 @@ fn send(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Send {
         Vec::new()
     };
     if let Some((queue, attempt)) = recorded.attempt {
-        if producer.is_grpc(shared) && (size == 1 || shared.model.multi_message_keeps_group == 0) {
+        if producer.is_grpc(shared) && !source.cue.parts.hash {
+            steps.push(text.proxy_choice().to_owned());
+        } else if producer.is_grpc(shared)
+            && (size == 1 || shared.model.multi_message_keeps_group == 0)
+        {
             let is_hashed = size == 1 && shared.message_group(msg).is_some();
             steps.retain(|_| is_hashed);
             steps.push(text.by_proxy(if is_hashed {
@@ -282,6 +286,9 @@ fn send(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Send {
     };
 
     let mut details = Vec::from_iter(series.key.as_ref().map(|key| source.diagram_text().key(key)));
+    if details.is_empty() {
+        details.push(text.no_message_group().to_owned());
+    }
     if size > 1 {
         details.push(source.text().batch(size));
     } else if producer.threads.len() > 1 {

@@ -245,7 +245,7 @@ impl InsideText {
     }
 
     pub(crate) fn not_renewed(self) -> &'static str {
-        self.0.pick("not renewed", "不再续期")
+        self.0.pick("not renewed", "未续期")
     }
 
     pub(crate) fn no_tag(self) -> &'static str {
@@ -278,6 +278,14 @@ impl InsideText {
 
     pub(crate) fn by_proxy(self, rule: &str) -> String {
         self.0.pick(format!("proxy: {rule}"), format!("Proxy：{rule}"))
+    }
+
+    pub(crate) fn proxy_choice(self) -> &'static str {
+        self.0.pick("the proxy selects", "由 Proxy 选择")
+    }
+
+    pub(crate) fn no_message_group(self) -> &'static str {
+        self.0.pick("no message group", "无消息组")
     }
 
     pub(crate) fn lock(self) -> &'static str {

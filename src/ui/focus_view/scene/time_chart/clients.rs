@@ -1,12 +1,13 @@
 //! The rows of producers and consumers.
 
-use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, Party, ProducerId};
+use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, MsgId, Party, ProducerId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Decision, Fact, FactRecord, SendFailure, StopKind};
 use lockstep_sim::protocol::pop::{ActKind, GrpcKind, PopFact, SimpleMode};
 
 use super::{BarKind, ChartRow, ChartSource};
+use crate::i18n::span;
 
 /// Returns a producer's sends, each up to its response, and the decisions on its transactions.
 pub(super) fn sends(source: &ChartSource<'_>, id: ProducerId) -> ChartRow {
@@ -47,6 +48,13 @@ pub(super) fn sends(source: &ChartSource<'_>, id: ProducerId) -> ChartRow {
             Fact::RouteChanged { party, queues, .. } if party == Party::Producer(id) => {
                 row.mark(at_ms, BarKind::Plain, text.route_has(queues));
             }
+            Fact::TransactionPrepared { msg, .. } if own.contains(&msg) => {
+                if let Some(after_ms @ 1..) = transaction_ms(source, msg) {
+                    let bar = row.start(at_ms, BarKind::Waiting, text.local_transaction());
+                    bar.until_ms = at_ms + after_ms;
+                    bar.add_duration();
+                }
+            }
             Fact::TransactionChecked { msg, .. } if own.contains(&msg) => {
                 row.mark(at_ms, BarKind::Plain, text.status_check());
             }
@@ -64,6 +72,17 @@ pub(super) fn sends(source: &ChartSource<'_>, id: ProducerId) -> ChartRow {
         }
     }
     row
+}
+
+/// Returns the time that the local transaction of a message takes.
+fn transaction_ms(source: &ChartSource<'_>, msg: MsgId) -> Option<Ms> {
+    let label = source.run.world.shared.label(msg);
+    source.run.journal.iter().find_map(|(_, command)| match command {
+        Command::SendTransaction { message, script, .. } if message.label == label => {
+            Some(script.after_ms)
+        }
+        _ => None,
+    })
 }
 
 /// Returns the listener calls, waits, starts and stops of all processes with a consumer's name.
@@ -84,8 +103,8 @@ pub(super) fn calls(
 
     let mut row = ChartRow::new(source.display_name(name));
     let mut refusals = Vec::new();
-    let has_batches =
-        source.furthest.shared.group(source.furthest.clients[id.index()].group()).batch_max > 1;
+    let group = source.furthest.shared.group(source.furthest.clients[id.index()].group());
+    let has_batches = group.batch_max > 1;
     let mut last_start = None;
 
     for &FactRecord { at_ms, event, fact } in source.facts() {
@@ -114,7 +133,10 @@ pub(super) fn calls(
             Fact::HandlingEnded { client, msg, outcome, .. } if is_own(client) => {
                 let Some(bar) = row.end(at_ms, Some(msg)) else { continue };
                 if matches!(outcome, Outcome::Success | Outcome::Commit) {
-                    bar.add_duration();
+                    bar.add_detail(&span(at_ms - bar.from_ms));
+                    if outcome == Outcome::Success && !group.auto_commit {
+                        bar.add_detail(text.not_committed());
+                    }
                 } else {
                     bar.fail(text.failed());
                     match outcome {
@@ -146,6 +168,9 @@ pub(super) fn calls(
                 if until_ms <= source.now_ms {
                     bar.add_duration();
                 }
+            }
+            Fact::QueueDropped { client, queue, .. } if is_shown(client, queue) => {
+                row.end_named(at_ms, text.pause())
             }
             Fact::ResetReceived { client, until_ms, .. } if is_own(client) => {
                 row.end_named(at_ms, text.pause());

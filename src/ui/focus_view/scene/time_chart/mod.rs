@@ -101,6 +101,7 @@ impl TimeChart {
         for target in &chart.rows {
             rows.extend(source.row(*target, only_queue));
             if let (Target::Entity(Subject::Client(id)), true) = (target, cue.parts.requests) {
+                rows.pop_if(|calls| calls.bars.iter().all(|bar| bar.until_ms < chart.from_ms));
                 rows.push(requests::row(source, *id, only_queue, chart.from_ms));
             }
         }
@@ -288,7 +289,10 @@ impl ChartSource<'_> {
         let mut row = ChartRow::new(self.text().changes().to_owned());
 
         for record in self.facts().iter().filter(|record| record.at_ms > 0) {
-            let Fact::CommandApplied { index } = record.fact else { continue };
+            let (Fact::CommandApplied { index } | Fact::CommandRefused { index }) = record.fact
+            else {
+                continue;
+            };
             let (_, command) = &self.run.journal[index as usize];
             let is_of_client = matches!(
                 command,
@@ -299,7 +303,11 @@ impl ChartSource<'_> {
                     | Command::Pop(_)
             );
             if !is_of_client {
-                row.mark(record.at_ms, BarKind::Change, speaker.command(command));
+                let mut sentence = speaker.command(command).replace('`', "");
+                if matches!(record.fact, Fact::CommandRefused { .. }) {
+                    sentence = self.text().rejected(&sentence);
+                }
+                row.mark(record.at_ms, BarKind::Change, sentence);
             }
         }
         row

@@ -4,6 +4,7 @@ use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, Party};
 use lockstep_sim::protocol::fact::{
     DropReason, Fact, FactRecord, FilterSide, LeaveReason, LockMissing, RequestKind, RoundCause,
 };
+use lockstep_sim::runtime::names::TopicUse;
 
 use super::{BarKind, ChartRow, ChartSource};
 
@@ -24,6 +25,12 @@ pub(super) fn row(
     let facts = source.facts().iter().filter(|record| record.at_ms >= from_ms);
     let mut all: Vec<Request> = facts.filter_map(|record| request(source, id, record)).collect();
     all.retain(|one| only_queue.zip(one.queue).is_none_or(|(only, own)| only == own));
+
+    // The queue of a retry topic would pass for q0.
+    let topics = &source.run.world.shared.names.topics;
+    all.retain(|one| {
+        one.queue.is_none_or(|queue| topics[queue.topic.index()].usage == TopicUse::User)
+    });
 
     let mut row = ChartRow::new(format!("{} ↔ broker", source.display_name(name)));
     for series in all.chunk_by(|one, next| one.action == next.action) {
@@ -59,6 +66,14 @@ fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Optio
             (client, text.rebalances().into(), None)
         }
         Fact::SubscriptionReplaced { client, .. } => (client, text.subscribes().into(), None),
+        Fact::QueueAdded { client, queue, offset }
+            if source.furthest.shared.names.read_queues(queue.topic).len() == 1 =>
+        {
+            (client, text.takes_at(offset), Some(queue))
+        }
+        Fact::RouteChanged { party: Party::Client(client), .. } => {
+            (client, text.reads_route().into(), None)
+        }
         Fact::QueueAdded { client, queue, .. } => (client, text.takes().into(), Some(queue)),
         Fact::QueueDropped { client, queue, reason } if reason != DropReason::Shutdown => {
             (client, text.drops().into(), Some(queue))
@@ -86,6 +101,9 @@ fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Optio
         }
         Fact::OffsetCorrected { client, offset, corrected, .. } => {
             (client, format!("{} → {corrected}", text.offset(offset)), None)
+        }
+        Fact::MessageAcknowledged { client, queue, .. } if is_after_discard(source, record) => {
+            (client, text.empty_pull().into(), Some(queue))
         }
         Fact::SentBack { client, msg, .. } => {
             (client, text.sends_back(&shared.label(msg).to_string()), None)
@@ -126,4 +144,18 @@ fn is_leaving(source: &ChartSource<'_>, id: ClientId, at_ms: Ms) -> bool {
     let mut simultaneous = later.iter().take_while(|record| record.at_ms == at_ms);
     simultaneous
         .any(|record| matches!(record.fact, Fact::MemberLeft { client, .. } if client == id))
+}
+
+/// Whether a message is acknowledged after its result was discarded, which only an empty pull does.
+fn is_after_discard(source: &ChartSource<'_>, record: &FactRecord) -> bool {
+    let Fact::MessageAcknowledged { client, queue, offset, msg } = record.fact else {
+        return false;
+    };
+    let facts = source.facts();
+    let earlier = &facts[..facts.partition_point(|other| other.event <= record.event)];
+
+    let mut since_call = earlier.iter().rev().take_while(
+        |other| !matches!(other.fact, Fact::HandlingStarted { msg: own, .. } if own == msg),
+    );
+    since_call.any(|other| other.fact == Fact::ResultDiscarded { client, queue, offset, msg })
 }

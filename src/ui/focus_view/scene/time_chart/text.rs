@@ -197,6 +197,30 @@ impl ChartText {
         self.0.pick("replaces the subscription", "替换订阅")
     }
 
+    pub(super) fn not_committed(self) -> &'static str {
+        self.0.pick("SUCCESS, no commit", "SUCCESS，未提交")
+    }
+
+    pub(super) fn local_transaction(self) -> &'static str {
+        self.0.pick("local transaction", "本地事务")
+    }
+
+    pub(super) fn reads_route(self) -> &'static str {
+        self.0.pick("gets a new route", "获得新路由")
+    }
+
+    pub(super) fn takes_at(self, offset: u32) -> String {
+        self.0.pick(format!("starts at offset {offset} of"), format!("从位点 {offset} 接手"))
+    }
+
+    pub(super) fn rejected(self, change: &str) -> String {
+        self.0.pick(format!("Rejected: {change}"), format!("被拒绝：{change}"))
+    }
+
+    pub(super) fn empty_pull(self) -> &'static str {
+        self.0.pick("empty pull from", "空拉取")
+    }
+
     pub(super) fn committed_of(self, queue: u16) -> String {
         self.0.pick(format!("q{queue} commits"), format!("q{queue} 提交位点"))
     }
