@@ -141,7 +141,7 @@ fn no_cause_is_named_that_the_run_contradicts() {
         ("restart-with-unequal-subscriptions", "never delivered, 1 stall"),
         ("uncommitted-in-removed-queue", "Status of R1"),
         ("slow-call-without-renewal", "1 stall, 1 duplicate"),
-        ("slow-call-without-renewal", "is too short"),
+        ("slow-call-without-renewal", "invisible time is too short"),
         ("uncommitted-at-shutdown", "while listener calls were still running"),
         ("failing-in-removed-queue", "L5 failed 22 times"),
         ("no-quorum-and-shutdown", "waits for the next rebalance"),

@@ -246,8 +246,13 @@ run until 150s
 fn call_that_outlives_an_unrenewed_invisible_time_is_duplicated() {
     let found = issues(NO_RENEWAL);
     let code = "invisible-time-not-renewed";
-    let expected = [(code, SymptomKind::Duplicated, 2), (code, SymptomKind::Stalled, 2)];
-    assert_eq!((found.len(), summary(&found)), (1, expected.into()), "{found:#?}");
+    // The first stall is the call itself, which a renewal would not shorten.
+    let expected = [
+        (code, SymptomKind::Duplicated, 2),
+        (code, SymptomKind::Stalled, 1),
+        ("call-blocks-queue", SymptomKind::Stalled, 1),
+    ];
+    assert_eq!((found.len(), summary(&found)), (2, expected.into()), "{found:#?}");
     let shorter = fixed_sources(NO_RENEWAL, &found[0]).pop().unwrap();
     assert_mentions(&shorter, "A1 takes 30s");
     assert_eq!(issues(&shorter), []);
@@ -394,7 +399,9 @@ fn scenarios_of_the_corpus_are_traced_to_their_causes() {
 fn release_that_never_renews_is_fixed_by_a_newer_one_or_a_shorter_call() {
     let text = NO_RENEWAL.replace("set renewSchedulePeriodMillis 1h\n", "");
     let found = issues(&text);
-    assert!(matches!(found[..], [Issue { cause: Cause::NotRenewed { .. }, .. }]), "{found:#?}");
+    let codes: Vec<_> = found.iter().map(Issue::code).collect();
+    assert_eq!(codes, ["invisible-time-not-renewed", "call-blocks-queue"], "{found:#?}");
+
     let [newer, longer, shorter] = &fixed_sources(&text, &found[0])[..] else {
         panic!("{found:#?}")
     };

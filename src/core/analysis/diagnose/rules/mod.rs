@@ -191,6 +191,7 @@ const RULES: &[Rule] = &[
     receipts::acks_failed,
     receipts::never_acknowledged,
     receipts::expired,
+    receipts::long_call,
     failures::dead_letter,
     failures::rolled_back,
     failures::retry_loop,

@@ -155,6 +155,22 @@ pub(super) fn expired(case: &Case<'_>) -> Option<Attribution> {
     Some(Attribution::problem(Symptom::DeliveredAgain, problem, evidence))
 }
 
+/// A call outlived its invisible time, and would have held up its queue with a longer one too.
+pub(super) fn long_call(case: &Case<'_>) -> Option<Attribution> {
+    let Detail::Idle(stall) = case.one.detail else { return None };
+    let Expiry { client, evidence: [pop, _], .. } = case.expiry(&case.history)?;
+    let call = case.history.calls.iter().find(|call| call.client == client && call.start > pop)?;
+
+    let observer = case.observer;
+    let running_ms = stall.within((observer.at_ms(call.start), observer.end_ms(call.end)));
+    if 2 * running_ms < stall.until_ms - stall.from_ms {
+        return None;
+    }
+
+    let evidence = [call.start].into_iter().chain(call.end);
+    Some(Attribution::of(Cause::CallBlocksQueue { client }, evidence).ranked(running_ms))
+}
+
 /// Acks were rejected or went unanswered, without an outage that explains it.
 pub(super) fn acks_failed(case: &Case<'_>) -> Option<Attribution> {
     let histories = case.concerns_receipt().then(|| case.histories())?;
