@@ -192,7 +192,7 @@ crate::catalogue! {
         mixed_listeners(group: &str) = "{group} has orderly and concurrent listeners. The scenario gives all of them the type of the first.", "{group} 同时有顺序监听器和并发监听器，场景中统一使用第一个监听器的类型。";
         hand_off_as_concurrent(group: &str) = "The listener of {group} hands its work to other threads, which the scenario simulates as a concurrent listener.", "{group} 的监听器把工作交给了其他线程，场景中用并发监听器来模拟。";
 
-        ask_keyed(topic: &str) = "Do the sends to {topic} that could not be read choose their queue by a key?", "发往 {topic} 且未能读懂的发送是否按键选择队列？";
+        ask_keyed(topic: &str) = "In the sends to {topic} that could not be read, do all messages of one entity always get the same queue? That requires a key with no other part than its ID, a hash that depends only on the key's value, and no other queue on a retry.", "在发往 {topic} 且未能读懂的发送中，同一实体的消息是否总是进入同一队列？这要求键只包含实体 ID，哈希值只取决于键的值，且重试时不换队列。";
         ask_type(topic: &str) = "Which type does the topic {topic} have? Only FIFO accepts messages with a message group.", "主题 {topic} 是什么类型？只有 FIFO 类型才接受带消息组的消息。";
         ask_key_listener(group: &str) = "Does {group} have a listener? The `rocketmq.consumer` keys alone create none.", "{group} 是否有监听器？仅凭 `rocketmq.consumer` 配置项不会创建监听器。";
         ask_client(group: &str) = "Which client do the consumers of {group} use? `push` is the 4.x push consumer.", "{group} 的消费者使用哪种客户端？`push` 指 4.x Push 消费者。";

@@ -28,7 +28,7 @@ crate::catalogue! {
         // Sends
         has_key = "The sends that were read choose the queue by a key from the application's data. Whether it identifies the right entity is not checked.", "已读取的发送都按来自业务数据的键选择队列。该键是否对应正确的业务实体不在检查范围内。";
         fixed_queue = "Every message goes to the same queue.", "所有消息都发往同一个队列。";
-        has_no_key = "This send does not choose its queue by a key, so related messages can go to different queues.", "这次发送没有按键选择队列，相关消息可能进入不同的队列。";
+        has_no_key = "This send does not choose its queue by a key that related messages share, so they can go to different queues.", "这次发送没有按相关消息共用的键选择队列，它们可能进入不同的队列。";
         changing_key = "This key differs for every message, so related messages can go to different queues.", "这个键对每条消息都不同，相关消息可能进入不同的队列。";
         avoid_transaction = "A transactional send takes no key. Store the message with the local transaction, and send it afterwards by its key.", "事务消息无法指定键。请在本地事务中保存消息，之后再按键发送。";
         unknown_routing = "The inputs do not show that this send chooses its queue by a key that related messages share.", "从输入中看不出这次发送是否按相关消息共用的键选择队列。";
@@ -75,12 +75,12 @@ crate::catalogue! {
         broadcasting_limit = "The effect of a retry limit in broadcasting mode is not checked.", "没有检查重试上限在广播模式下的效果。";
         has_no_limit = "An orderly listener retries without limit. That keeps the order, but a message that keeps failing blocks its queue for good.", "顺序监听器会无限重试。这能保持顺序，但一条持续失败的消息会永久阻塞所在的队列。";
         restore_selector = "The template's selector ignores the key. Remove the call to `setMessageQueueSelector`, or pass it `new SelectMessageQueueByHash()`.", "该模板的队列选择器忽略了分区键。请删除对 `setMessageQueueSelector` 的调用，或改为传入 `new SelectMessageQueueByHash()`。";
-        stream_limit = "This binder passes no retry limit. Catch the failures that cannot succeed in the listener, or use a binder that passes one and set `consumer.push.maxReconsumeTimes`: its default of 0 skips a failing message, and 600 outlasts an outage of at least ten minutes. A 5.x broker must be 5.1.1 or later.", "该版本的 Binder 不会传递重试上限。请在监听器中捕获不可能成功的失败，或改用会传递上限的 Binder 并设置 `consumer.push.maxReconsumeTimes`：默认值 0 会跳过失败的消息，600 可撑过至少 10 分钟的故障。5.x 的 Broker 须为 5.1.1 及以上。";
+        stream_limit = "This binder passes no retry limit. Catch the failures that cannot succeed in the listener, or use a binder that passes one (2.2.9, 2.2.10, or 2023.0.3.2 and later) and set `consumer.push.maxReconsumeTimes`: its default of 0 skips a failing message, and 600 outlasts an outage of at least ten minutes. A 5.x broker must be 5.1.1 or later.", "该版本的 Binder 不会传递重试上限。请在监听器中捕获不可能成功的失败，或改用会传递上限的 Binder（2.2.9、2.2.10，或 2023.0.3.2 及以上）并设置 `consumer.push.maxReconsumeTimes`：默认值 0 会跳过失败的消息，600 可撑过至少 10 分钟的故障。5.x 的 Broker 须为 5.1.1 及以上。";
         unknown_subscription = "The inputs do not show what this consumer subscribes to.", "从输入中看不出该消费者订阅了什么。";
         unknown_group_name = "The name of this consumer's group is unknown, so it may share a group with others.", "该消费者所属消费组的名称未知，它可能与其他消费者同组。";
         subscribe_alike = "The consumers of the group that were read subscribe alike.", "已读取的该消费组的消费者订阅关系一致。";
         subscriptions_differ = "This consumer and another of its group subscribe differently. If both run, some messages are skipped or never read.", "该消费者与同组的另一个消费者订阅关系不同。两者同时运行时，部分消息会被跳过或无人读取。";
-        separate_groups = "Give each subscription its own consumer group.", "请为每种订阅关系使用单独的消费组。";
+        separate_groups = "Give all consumers of the group the same subscription, such as `A || B` for two tags. Use separate consumer groups only for work that needs no order between them, and choose where a new group starts, because it has no offsets.", "请让组内所有消费者的订阅关系一致，例如用 `A || B` 订阅两个 Tag。只有彼此无需保持顺序的业务才可拆分到不同的消费组；新的消费组没有位点，需要确定其起始位置。";
 
         // Failures
         retry_in_place = "Retry in place", "原地重试";

@@ -100,7 +100,7 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("Each consumer must handle all of those messages.", "每个消费者都必须能处理所有这些消息。")),
         Kind::GroupPerListener => (
             ("Give each listener its own consumer group. One `@RocketMQMessageListener` takes only one topic.", "为每个监听器使用单独的消费组。一个 `@RocketMQMessageListener` 只能订阅一个主题。"),
-            ("A new consumer group has no offsets, so choose where it starts.", "新的消费组没有位点，需要确定其起始位置。")),
+            ("A new consumer group has no offsets, so choose where it starts. There is no order between consumer groups.", "新的消费组没有位点，需要确定其起始位置。不同消费组之间没有顺序保证。")),
         Kind::UniqueClientId => (
             ("Give each consumer process its own `instanceName`.", "为每个消费者进程设置不同的 `instanceName`。"),
             ("A restarted consumer has a new ID, so after a crash it waits for its old locks.", "消费者重启后 ID 会变化，因此崩溃后须等待原有的锁过期。")),

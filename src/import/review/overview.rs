@@ -76,11 +76,13 @@ pub(crate) fn headline(reviews: &[Review], has_unread: bool, locale: Locale) -> 
         Some(reviews.iter().filter(|review| test(review)).count()).filter(|count| *count > 0)
     };
     let breaks = |review: &Review| review.verdict == Verdict::NotSafe && !review.only_blocks();
+    let is_unknown = |review: &Review| {
+        !breaks(review) && review.checks.iter().any(|check| check.verdict == Verdict::CannotTell)
+    };
     let sentences = [
         count(&breaks).map(|count| text.some_not_safe(count)),
         count(&Review::only_blocks).map(|count| text.some_block(count)),
-        count(&|review| review.verdict == Verdict::CannotTell)
-            .map(|count| text.some_unknown(count)),
+        count(&is_unknown).map(|count| text.some_unknown(count)),
         count(&|review| review.verdict == Verdict::Safe).map(|count| text.some_safe(count)),
     ];
     let mut sentences: Vec<String> = sentences.into_iter().flatten().collect();

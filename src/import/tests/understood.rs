@@ -92,3 +92,18 @@ fn a_simple_consumer_acknowledges_each_message_in_a_group_that_stays_ordered() {
     let script = format!("{GROUP}mqadmin updateSubGroup -g billing -r 20\n{topic}");
     assert_eq!(read(&[&script, CONSUMER]).verdict(Condition::OrderedGroup), Some(Verdict::NotSafe));
 }
+
+#[test]
+fn a_missing_retry_limit_does_not_hide_a_doubt_about_the_order() {
+    const CONSUMER: &str = r#"class Billing { void main() {
+        DefaultMQPushConsumer consumer = new DefaultMQPushConsumer("billing");
+        consumer.subscribe("orders", "*");
+        consumer.registerMessageListener((MessageListenerOrderly) (all, context) -> {
+            gateway.dispatch(all); return ConsumeOrderlyStatus.SUCCESS;
+        });
+        consumer.start();
+    } }"#;
+
+    let headline = crate::review::headline(&read(&[CONSUMER]).reviews, false, Locale::En);
+    assert!(headline.contains("block its queue for good. Cannot tell"), "{headline}");
+}
