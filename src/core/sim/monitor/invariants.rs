@@ -122,6 +122,9 @@ struct Track {
     highest: Option<u32>,
     /// The ranks whose calls were running at the last reset.
     interrupted: Vec<u32>,
+    /// The ranks that a proxy dead-lettered before their first call. A consumer may still hold an
+    /// earlier delivery.
+    withdrawn: Vec<u32>,
 }
 
 impl Track {
@@ -207,11 +210,12 @@ impl Checks {
             Fact::ResultDiscarded { client, msg, .. } => {
                 self.on_discarded(world, reader(world, client), msg);
             }
-            // These messages count as finished: one that the proxy dead-lettered on receive or that is
-            // scheduled for the dead-letter queue never reaches a listener again.
+            Fact::Pop(PopFact::DeadOnReceive { group, msg, .. }) => {
+                self.on_withdrawn(world, (group, None), msg);
+            }
+            // A dead letter counts as finished, also while it is only scheduled.
             Fact::DeadLettered { group, msg, .. }
-            | Fact::MessageScheduled { msg, dead_for: Some(group), .. }
-            | Fact::Pop(PopFact::DeadOnReceive { group, msg, .. }) => {
+            | Fact::MessageScheduled { msg, dead_for: Some(group), .. } => {
                 self.on_done(world, (group, None), msg);
             }
             // So does one that is stored nowhere, or that a broadcasting consumer drops.
@@ -315,7 +319,13 @@ impl Checks {
         }
         let Some((of, rank)) = self.rank(msg) else { return };
         let track = self.tracks.entry((reader(world, client), message.topic, of)).or_default();
+        let was_withdrawn = track.withdrawn.contains(&rank);
+        track.withdrawn.retain(|other| *other != rank);
+
         let seen = track.seen(rank);
+        if was_withdrawn {
+            *seen = Seen::Never;
+        }
         if matches!(*seen, Seen::Handled | Seen::Finished) {
             return;
         }
@@ -335,6 +345,12 @@ impl Checks {
             self.violations.push(Violation::of(record, group, broken));
         }
         track.highest = track.highest.max(Some(rank));
+
+        // It is not retried, so no later message waits for its result.
+        if was_withdrawn {
+            *track.seen(rank) = Seen::Finished;
+            return;
+        }
         match track.open.iter_mut().find(|(r, _)| *r == rank) {
             Some(open) => open.1 = record.event,
             None => track.open.push((rank, record.event)),
@@ -401,6 +417,18 @@ impl Checks {
         self.finish(world, reader, msg, |seen| {
             by_grpc || reader.1.is_some() || seen != Seen::Failed
         });
+    }
+
+    /// Records that a proxy dead-lettered a message instead of delivering it.
+    fn on_withdrawn(&mut self, world: &World, reader: Reader, msg: MsgId) {
+        let was_started = self
+            .track(world, reader, msg)
+            .is_some_and(|(track, rank)| *track.seen(rank) != Seen::Never);
+        self.on_done(world, reader, msg);
+
+        if let (false, Some((track, rank))) = (was_started, self.track(world, reader, msg)) {
+            track.withdrawn.push(rank);
+        }
     }
 
     fn on_done(&mut self, world: &World, reader: Reader, msg: MsgId) {
