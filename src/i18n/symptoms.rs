@@ -38,7 +38,7 @@ crate::catalogue! {
         early(msg: &str, time: &str) = "{msg} became available to consumers {time} before its delivery time.", "{msg} 比预定投递时间提前 {time} 对消费者可见。";
         late(msg: &str, time: &str) = "{msg} became available to consumers {time} after its delivery time.", "{msg} 比预定投递时间晚 {time} 才对消费者可见。";
         overdue(msg: &str, time: &str) = "{msg} is still unavailable {time} after its delivery time.", "{msg} 已超过预定投递时间 {time}，仍对消费者不可见。";
-        dead_lettered(group: &str, msg: &str, at: &str) = "{msg} was moved to the dead-letter queue of {group} at {at}.", "{msg} 在 {at} 进入了 {group} 的死信队列。";
+        dead_lettered(group: &str, msg: &str, at: &str) = "{msg} was sent to the dead-letter queue of {group} at {at}.", "{msg} 在 {at} 被发往 {group} 的死信队列。";
         two_owners(group: &str, queue: &str, at: &str) = "Two consumers of {group} were processing {queue} at {at}.", "{at}，{group} 的两个消费者同时在消费 {queue}。";
         failing(group: &str, msg: &str, at: &str) = "{msg} has been failing in {group} since {at}.", "{msg} 自 {at} 起在 {group} 中持续消费失败。";
         redelivered(group: &str, msg: &str) = "{msg} was delivered to {group} more than once.", "{msg} 被多次投递给 {group}。";

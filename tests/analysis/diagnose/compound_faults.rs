@@ -144,6 +144,9 @@ fn no_cause_is_named_that_the_run_contradicts() {
         ("slow-call-without-renewal", "invisible time is too short"),
         ("uncommitted-at-shutdown", "while listener calls were still running"),
         ("failing-in-removed-queue", "L5 failed 22 times"),
+        ("retries-in-removed-queue", "Retries block a queue"),
+        ("stall-at-capacity", "cannot keep up"),
+        ("dead-lettered-twice-in-a-backlog", "324 per minute"),
         ("no-quorum-and-shutdown", "waits for the next rebalance"),
         ("outage-with-even-keys", "bottleneck is message group"),
     ] {
@@ -167,6 +170,8 @@ fn a_problem_without_an_error_is_still_reported() {
     for (name, wanted) in [
         ("slow-producer", "A producer cannot keep up"),
         ("rollback-with-auto-commit", "ROLLBACK acknowledges a message\n  Total: 1 message lost"),
+        ("dead-letter-still-in-a-batch", "F6 before it had finished the earlier message F5"),
+        ("overtaken-after-discarded-result", "result for V19 was discarded"),
         ("call-of-30-seconds", "the longest stall lasts 30"),
     ] {
         let (_, report) = diagnosed(&case(name));

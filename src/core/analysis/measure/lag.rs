@@ -8,7 +8,7 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId, TopicId};
 
 use super::{Detail, Measurement, Occurrence, SymptomKind, Throughput, MIN_STALL_MS};
-use crate::processed::{Mark, Tally};
+use crate::processed::Tally;
 use crate::status::{message, Doing, Reason};
 
 /// Minimum duration of traffic for a rate to be meaningful.
@@ -23,6 +23,8 @@ const MANY: usize = 20;
 const PARTS: Ms = 3;
 /// The ratio of the peak lag to the lag at which the rise to that peak counts as beginning.
 const PEAK_TO_START: usize = 50;
+/// The share of a backlog that the traffic above the capacity must account for in a run with stalls.
+const MIN_EXCESS_SHARE: f64 = 0.2;
 
 /// What makes a lag count as growing.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -103,8 +105,7 @@ pub(super) fn backlog(
     let unreadable = unreadable.filter_map(|one| Some(scan.stored(one.msg)?.1));
     let stalled: BTreeSet<MessageQueue> =
         ongoing.filter_map(|one| one.queue()).chain(unreadable).collect();
-    let finished =
-        tally.entries.iter().filter(|e| !matches!(e.mark, Mark::Repeated | Mark::Deduplicated));
+    let finished = tally.first_entries().into_iter();
     let is_running =
         |msg| observer.history(msg, group).calls.last().is_some_and(|call| call.end.is_none());
     let waiting = tally.waiting.iter().map(|(msg, is_delivered)| {
@@ -139,6 +140,15 @@ pub(super) fn backlog(
         let limit = Throughput::of(measurement, tally.group).filter(|limit| {
             limit.is_overloaded() || proof == Proof::NoHeadroom && limit.lacks_headroom()
         });
+
+        // At the very limit of the capacity, a stall leaves a backlog that the traffic would not.
+        let is_of_stall = |limit: &Throughput| {
+            let excess = (limit.rate - limit.capacity) * period_ms as f64 / 1_000.0;
+            proof == Proof::Growth
+                && is_disturbed
+                && excess < MIN_EXCESS_SHARE * f64::from(lag.waiting)
+        };
+        let limit = limit.filter(|limit| !is_of_stall(limit));
         (is_evident || limit.is_some()).then_some((Lag { limit, ..lag }, at_ms))
     };
     let mut occurrences = Vec::new();

@@ -91,7 +91,7 @@ impl SymptomKind {
             Self::Early => "A delayed message became available before its delivery time, allowing for `timerPrecisionMs`.",
             Self::Late => "A delayed message became available more than 5 s after its delivery time, allowing for `timerPrecisionMs`.",
             Self::Refused => "A send failed and the message was never stored.",
-            Self::GrowingLag => "The lag grew throughout at least 20 s of traffic, to 20 messages or more, and one of them waited 10 s. Unless it grew for 60 s without a stall and still persists, the traffic must exceed the capacity. Failing that, the rise to the peak lag is tested in the same way, if no stall overlaps it by 10 s; the rates are then those of that period.",
+            Self::GrowingLag => "The lag grew throughout at least 20 s of traffic, to 20 messages or more, and one of them waited 10 s. Unless it grew for 60 s without a stall and still persists, the traffic must exceed the capacity, and after a stall by a fifth of the backlog. Failing that, the rise to the peak lag is tested in the same way, if no stall overlaps it by 10 s; the rates are then those of that period.",
             Self::DeadLettered => "A message was delivered and then moved to the dead-letter queue.",
             Self::TwoOwners => "Two consumers of a group processed one queue at the same time.",
             Self::Redelivered => "A message was delivered again for a reason other than an ordinary retry, and nothing worse came of it.",

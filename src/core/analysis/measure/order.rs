@@ -6,7 +6,7 @@ use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::monitor::tracker::Breach;
-use lockstep_sim::protocol::fact::FactRecord;
+use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 
 use super::{Detail, Observer, Occurrence, Scan, SymptomKind};
@@ -72,7 +72,14 @@ fn in_listener(observer: &Observer<'_>, violation: &Violation) -> Option<Occurre
     let count = observer.run.facts.partition_point(|record| record.event <= violation.event) as u32;
     let [own, other] = [earlier, later].map(|msg| observer.history(msg, Some(violation.group)));
     let calls = [&own, &other].map(|history| history.calls.iter().rfind(|call| call.start < count));
-    let evidence = calls[0].into_iter().chain(other.calls.first()).map(|call| call.start);
+    let starts = calls[0].into_iter().chain(other.calls.first()).map(|call| call.start);
+
+    // A call that has returned leaves its message unfinished if the result is discarded.
+    let discarded = own
+        .all(|fact| matches!(fact, Fact::ResultDiscarded { .. }))
+        .find(|index| calls[0].is_some_and(|call| (call.start..count).contains(index)));
+    let evidence = starts.chain(discarded);
+
     let detail = Detail::Overtaken { by: later, violation: Some(*violation) };
     let one = Occurrence::new(
         SymptomKind::Reordered,

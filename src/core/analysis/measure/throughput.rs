@@ -14,7 +14,7 @@ use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::rules::allocate::averagely;
 
 use super::{thread_count, Detail, Measurement, MIN_STALL_MS};
-use crate::processed::{Entry, Mark, Tally};
+use crate::processed::{Entry, Tally};
 use crate::status::config_history;
 
 /// The least traffic that has a meaningful rate.
@@ -135,8 +135,7 @@ impl Throughput {
         let Measurement { observer, scan, .. } = measurement;
         let (run, shared, group) = (&observer.run, &observer.run.world.shared, tally.group);
         let is_in_period = |at_ms: Ms| period.as_ref().is_none_or(|range| range.contains(&at_ms));
-        let finished =
-            tally.entries.iter().filter(|e| !matches!(e.mark, Mark::Repeated | Mark::Deduplicated));
+        let finished = tally.first_entries().into_iter();
         let messages =
             finished.clone().map(|e| e.msg).chain(tally.waiting.iter().map(|(msg, _)| *msg));
         let (mut queues, mut keys) = (BTreeMap::<_, f64>::new(), BTreeMap::<_, f64>::new());

@@ -1,5 +1,7 @@
 //! The outcomes of a whole run by reader, from which the summary and the diagnosis take their counts.
 
+use std::collections::BTreeSet;
+
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MsgId, TopicId};
 use lockstep_sim::protocol::event::Subscribed;
@@ -34,6 +36,15 @@ impl Tally {
         let groups = (0..world.shared.names.groups.len() as u16).map(GroupId);
         let readers = groups.flat_map(|group| processed.shown_readers(world, group));
         readers.map(Self::of).collect()
+    }
+
+    /// Returns the first entry of each message, without its repeats and further dead letters.
+    pub(crate) fn first_entries(&self) -> Vec<&Entry> {
+        let mut seen = BTreeSet::new();
+        let own = self.entries.iter();
+        own.filter(|entry| !matches!(entry.mark, Mark::Repeated | Mark::Deduplicated))
+            .filter(|entry| seen.insert(entry.msg))
+            .collect()
     }
 
     fn of(reader: &Reader) -> Self {

@@ -238,10 +238,7 @@ pub(super) fn poison(case: &Case<'_>) -> Option<Attribution> {
     let mut failed = case.history.calls.iter().filter(|call| call.has_failed());
     let (first, last) = (failed.next()?, failed.next_back()?);
 
-    // Its failures ended when its queue was removed.
-    if case.one.is_ongoing
-        && !world.shared.names.read_queues(last.queue.topic).contains(&last.queue)
-    {
+    if case.waits_in_removed_queue(last) {
         return None;
     }
 

@@ -124,6 +124,13 @@ impl<'a> Case<'a> {
         self.calls.filter(|_| matches!(self.one.detail, Detail::Repeated { .. }))
     }
 
+    /// Whether the message still waits in the queue of a call, which nobody may read any more. That
+    /// ended its retries.
+    fn waits_in_removed_queue(&self, call: &Call) -> bool {
+        let names = &self.observer.run.world.shared.names;
+        self.one.is_ongoing && !names.read_queues(call.queue.topic).contains(&call.queue)
+    }
+
     /// Whether a fact lies within the occurrence. One without a duration covers all facts.
     fn covers(&self, fact: u32) -> bool {
         self.one.duration_ms().is_none()

@@ -470,7 +470,7 @@ pub(super) fn blocking_call(case: &Case<'_>) -> Option<Attribution> {
             Cause::Problem { symptom: Symptom::StandsStill, problem }
         }
         (true, _) => Cause::CallBlocksQueue { client },
-        (false, true) if failures > 0 => {
+        (false, true) if failures > 0 && !case.waits_in_removed_queue(&longest) => {
             return Some(Attribution::of(Cause::RetriesBlockQueue { group }, []))
         }
         _ => return None,
