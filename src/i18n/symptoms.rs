@@ -38,7 +38,7 @@ crate::catalogue! {
         early(msg: &str, time: &str) = "{msg} became available to consumers {time} before its delivery time.", "{msg} 比预定投递时间提前 {time} 对消费者可见。";
         late(msg: &str, time: &str) = "{msg} became available to consumers {time} after its delivery time.", "{msg} 比预定投递时间晚 {time} 才对消费者可见。";
         overdue(msg: &str, time: &str) = "{msg} is still unavailable {time} after its delivery time.", "{msg} 已超过预定投递时间 {time}，仍对消费者不可见。";
-        dead_lettered(group: &str, msg: &str, at: &str) = "{msg} was sent to the dead-letter queue of {group} at {at}.", "{msg} 在 {at} 被发往 {group} 的死信队列。";
+        dead_lettered(group: &str, msg: &str, at: &str) = "{msg} was given up at {at}, and goes to the dead-letter queue of {group}.", "{msg} 在 {at} 被放弃，转入 {group} 的死信队列。";
         two_owners(group: &str, queue: &str, at: &str) = "Two consumers of {group} were processing {queue} at {at}.", "{at}，{group} 的两个消费者同时在消费 {queue}。";
         failing(group: &str, msg: &str, at: &str) = "{msg} has been failing in {group} since {at}.", "{msg} 自 {at} 起在 {group} 中持续消费失败。";
         redelivered(group: &str, msg: &str) = "{msg} was delivered to {group} more than once.", "{msg} 被多次投递给 {group}。";
@@ -79,7 +79,7 @@ crate::catalogue! {
         member_not_removed(client: &str) = "{client} terminated without closing its connection. Its queues remained assigned to it until the broker missed its heartbeats and removed it from the consumer group.", "{client} 退出时未关闭连接。Broker 因心跳超时将其移出消费组之前，队列一直分配给该消费者。";
         consumers_busy(group: &str) = "Every thread of the consumers in {group} was processing messages from other queues.", "{group} 中各消费者的所有线程都在处理其他队列的消息。";
         receive_on_other_broker(client: &str) = "The receive of {client} was held on another broker, or for another topic. A SimpleConsumer asks for one queue after another, and each empty receive lasts the whole await duration.", "{client} 的接收请求挂起在另一个 Broker 或另一个主题上。SimpleConsumer 依次轮询各个队列，每次没有消息的接收都会持续整个 awaitDuration。";
-        consumer_crashed(client: &str) = "{client} crashed before its consumer offset or ack reached the broker, so the messages were delivered again.", "{client} 崩溃时，消费位点或确认（ack）尚未到达 Broker，消息因此被重新投递。";
+        consumer_crashed(client: &str) = "{client} died before its consumer offset or ack reached the broker, so the messages were delivered again.", "{client} 崩溃时，消费位点或确认（ack）尚未到达 Broker，消息因此被重新投递。";
         queue_reassigned(from: &str, to: &str) = "A rebalance moved the queue from {from} to {to} before {from} had committed its progress, so {to} started from an older consumer offset.", "重平衡把队列从 {from} 分配给了 {to}，而 {from} 尚未提交消费进度，{to} 因此从较旧的位点开始消费。";
         queue_returned(client: &str) = "A rebalance took the queue from {client} before it had committed its progress. When {client} got the queue back, it started from an older consumer offset.", "重平衡收回了 {client} 的队列，而它尚未提交消费进度。{client} 再次分配到该队列时，从较旧的位点开始消费。";
         broker_crashed(broker: &str) = "{broker} crashed and restarted from the state that it had last saved to disk. Progress made after that was lost, so the messages were delivered again.", "{broker} 崩溃后从上次持久化的状态恢复，之后的进度已丢失，消息因此被重新投递。";

@@ -44,7 +44,7 @@ crate::catalogue! {
         without(lines: &str) = "Remove {lines}", "删除 {lines}";
         handled(msg: &str, group: &str, at: &str) = "{group} starts processing {msg} at {at}.", "{group} 将在 {at} 开始处理 {msg}。";
         received(msg: &str, group: &str, at: &str) = "{group} receives {msg} at {at}.", "{group} 将在 {at} 收到 {msg}。";
-        finished(msg: &str, group: &str, at: &str) = "{group} finishes processing {msg} at {at}.", "{group} 将在 {at} 处理完 {msg}。";
+        finished(msg: &str, group: &str, at: &str) = "{group} finishes or gives up {msg} at {at}.", "{group} 将在 {at} 处理完或放弃 {msg}。";
         sent_back(msg: &str, group: &str, at: &str) = "{group} sends {msg} back to the broker at {at}.", "{group} 将在 {at} 把 {msg} 发回 Broker。";
         stored(msg: &str, at: &str) = "{msg} is stored at {at}.", "{msg} 将在 {at} 写入 Broker。";
         applied(at: &str) = "The command is executed at {at}.", "该命令将在 {at} 执行。";

@@ -78,9 +78,9 @@ pub(super) fn title(factor: &RootFactor) -> Option<(&'static str, &'static str)>
             Bottleneck::Queues => ("The queues limit the throughput", "队列限制了吞吐量"),
             _ => ("The consumer threads limit the throughput", "消费线程限制了吞吐量"),
         },
-        RootFactor::SendPath { by: Held::Down { party: Party::Broker(_) }, .. } => ("Sends fail while the master is down", "主节点停机期间发送失败"),
-        RootFactor::SendPath { by: Held::Down { .. }, .. } => ("Sends fail while the proxy is down", "Proxy 停机期间发送失败"),
-        RootFactor::SendPath { .. } => ("Sends fail during a network partition", "网络分区期间发送失败"),
+        RootFactor::SendPath { by: Held::Down { party: Party::Broker(_) }, .. } => ("An outage of the master makes sends fail", "主节点停机导致发送失败"),
+        RootFactor::SendPath { by: Held::Down { .. }, .. } => ("An outage of the proxy makes sends fail", "Proxy 停机导致发送失败"),
+        RootFactor::SendPath { .. } => ("A network partition makes sends fail", "网络分区导致发送失败"),
         _ => return None,
     })
 }

@@ -31,6 +31,10 @@ use crate::{left, number, resolve_plurals, span};
 const NAMED_GROUPS: usize = 3;
 /// The time in `IssueText::short_stall`. A longer stall belongs to another symptom.
 const NORMAL_RECOVERY_MS: Ms = 30_000;
+/// The part of a stall beyond its cause that is worth stating.
+const UNEXPLAINED_MS: Ms = 10_000;
+/// The rise in the peak lag that a plan states.
+const HIGHER_PEAK: u32 = 20;
 
 /// The description of a [`Remedy`]. Backticks mark code in the prose.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -141,6 +145,7 @@ impl Speaker<'_> {
             (Problem::Poison { failures, limit: Some(limit), .. }, _) if failures > limit => {
                 text.counted_anew()
             }
+            _ if explains_part_of_stall(issue, problem) => text.part_of_stall(),
             _ => return cause,
         };
         self.two(cause, how.to_owned())
@@ -229,6 +234,15 @@ impl Speaker<'_> {
         } else {
             self.effects(&all)
         }
+    }
+
+    /// Returns a sentence if a plan lets far more messages wait at one time.
+    fn higher_peak(&self, diagnosis: &Diagnosis) -> Option<String> {
+        let before = diagnosis.summary.total().peak_lag;
+        let after = diagnosis.after.as_ref()?.total().peak_lag;
+        (after >= before + HIGHER_PEAK).then(|| {
+            IssueText(self.locale).higher_peak(&number(before.into()), &number(after.into()))
+        })
     }
 
     fn effects(&self, effects: &[RemedyEffect]) -> String {
@@ -484,6 +498,7 @@ impl Speaker<'_> {
             }
             let label = if plan.steps.len() > 1 { text.together() } else { text.measured() };
             lines.push(format!("  {}", page.labelled(label, &self.plan_effects(plan))));
+            lines.extend(self.higher_peak(diagnosis).map(|note| format!("  {note}")));
 
             let leaves_messages =
                 |after: &&Summary| after.total().lost > 0 || after.total().waiting > 0;
@@ -497,6 +512,19 @@ impl Speaker<'_> {
         }
         lines
     }
+}
+
+/// Whether a problem lasted for clearly less time than the stall in its example.
+fn explains_part_of_stall(issue: &Issue, problem: Problem) -> bool {
+    let (Problem::Held { waited_ms, .. }
+    | Problem::Hung { waited_ms, .. }
+    | Problem::DeadOwner { waited_ms, .. }) = problem
+    else {
+        return false;
+    };
+
+    let stall = issue.example.as_ref().filter(|one| one.kind == SymptomKind::Stalled);
+    stall.and_then(|one| one.duration_ms).is_some_and(|ms| ms - waited_ms >= UNEXPLAINED_MS)
 }
 
 /// Whether two remedies ask for the same change in production.

@@ -86,6 +86,9 @@ pub(super) fn code(world: &World, remedy: &Remedy) -> Option<(&'static str, Stri
     let (value, group) = (remedy.value, remedy.groups.first().copied());
     let consumer = world.clients.iter().rfind(|process| Some(process.group()) == group);
     let grpc = consumer.and_then(|process| process.grpc()).map(|client| client.kind);
+    let mut members = world.clients.iter().filter(|process| Some(process.group()) == group);
+    let is_mixed = members.any(|process| process.grpc().is_some() != grpc.is_some());
+
     let max = match grpc {
         Some(GrpcKind::Simple(SimpleMode::Loops { max, .. })) => max.to_string(),
         _ => "maxMessageNum".to_owned(),
@@ -104,6 +107,7 @@ pub(super) fn code(world: &World, remedy: &Remedy) -> Option<(&'static str, Stri
         )
     };
     match (remedy.kind, grpc) {
+        (Kind::GracefulShutdown, _) if is_mixed => java("// In a shutdown hook:\nconsumer.shutdown(); // DefaultMQPushConsumer\nconsumer.close(); // gRPC consumer"),
         (Kind::GracefulShutdown, None) => java("Runtime.getRuntime().addShutdownHook(new Thread(consumer::shutdown));"),
         (Kind::GracefulShutdown, Some(_)) => java("consumer.close(); // in a shutdown hook"),
         (Kind::AwaitTermination, _) => java(&format!("consumer.setAwaitTerminationMillisWhenShutdown({value});")),

@@ -37,7 +37,7 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("An unacknowledged message blocks its queue.", "未确认的消息会阻塞所在队列。")),
         Kind::RetryLimit => (
             ("Set the retry limit of {group} to {value}.", "把 {group} 的重试上限设为 {value}。"),
-            ("Later messages wait during the retries, and overtake a message that is dead-lettered.", "重试期间后续消息须等待；消息进入死信队列后，后续消息会先被处理。")),
+            ("In ordered consumption, later messages wait during the retries, and overtake a message that is dead-lettered.", "顺序消费时，重试期间后续消息须等待；消息进入死信队列后，后续消息会先被处理。")),
         Kind::BrokerRetries => (
             ("Leave `delayLevelWhenNextConsume` at 0 in {group}, so that the broker retries a failed message.", "在 {group} 中保持 `delayLevelWhenNextConsume` 为 0，让 Broker 重试失败的消息。"),
             ("A failed message is delivered again after later ones.", "失败的消息会晚于后续消息重新投递。")),

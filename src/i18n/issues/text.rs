@@ -21,6 +21,7 @@ crate::catalogue! {
         nothing_to_try = "Lockstep knows no setting to try for this cause.", "针对这一原因，Lockstep 没有可尝试的配置。";
         at_least_once = "RocketMQ delivers at least once, so the listener has to tolerate duplicates.", "RocketMQ 保证至少投递一次，因此监听器必须能容忍重复消息。";
         needs_slave = "With `inSyncReplicas=2`, sends can fail while no slave is in sync.", "设置 `inSyncReplicas=2` 后，没有保持同步的从节点时，发送可能失败。";
+        part_of_stall = "That accounts for only part of this stall.", "这只能解释本次阻塞的一部分。";
         harmful = "A trade-off, not a recommendation", "需要权衡，并非建议";
         failing_consumer = "The listener fails on one consumer", "某个消费者上的监听器消费失败";
         temporary_failures = "Temporary failures block a queue", "暂时的消费失败导致队列阻塞";
@@ -61,6 +62,7 @@ crate::catalogue! {
         in_groups(count: &str) = "in {count} consumer ‹group|groups›", "涉及 {count} 个消费组";
         split(earlier: &str, later: &str) = "{earlier} and {later} share a message group but were stored in different queues, so their order was not guaranteed. They were not processed out of order in this run.", "{earlier} 和 {later} 属于同一消息组，却存储在不同的队列中，顺序因此没有保证。本次运行中它们没有乱序消费。";
         with_peak_lags(totals: &str, before: &str, after: &str) = "{totals} (peak lag {before} → {after})", "{totals}（堆积峰值 {before} → {after}）";
+        higher_peak(before: &str, after: &str) = "The peak lag rises from {before} to {after}.", "堆积峰值从 {before} 升至 {after}。";
         longest_stall(time: &str) = "Without any change, the longest stall lasts {time}.", "不做任何修改时，最长阻塞持续 {time}。";
         short_stall(time: &str) = "The longest stall lasted {time}; most stalls under 30 s count as normal recovery.", "最长阻塞持续了 {time}；不足 30 秒的阻塞通常视为正常的恢复过程。";
     }

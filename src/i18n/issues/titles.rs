@@ -58,7 +58,7 @@ const TITLES: &[(&str, &str, &str)] = &[
     ("long-polls-rejected", "The broker rejects long polls", "Broker 拒绝长轮询"),
     ("master-has-old-offsets", "A master returns with old consumer offsets", "主节点带着旧的消费位点恢复"),
     ("member-not-removed", "A dead consumer keeps its queues", "已失联的消费者仍占用队列"),
-    ("message-status", "A message waited, as its status explains", "消息曾长时间等待，原因见其状态"),
+    ("message-status", "A message waited, and only its status is known", "消息出现等待，只能给出它当时的状态"),
     ("message-still-waiting", "A message is still waiting", "消息仍在等待"),
     ("message-type-mismatch", "The message type does not match the topic", "消息类型与主题不匹配"),
     ("messages-lost", "The broker loses or discards messages", "Broker 丢失或丢弃消息"),

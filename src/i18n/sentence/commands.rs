@@ -47,7 +47,8 @@ impl Speaker<'_> {
             Command::Handle(rule) => {
                 let what = rule.label.as_ref().map(Label::to_string);
                 let what = what.or_else(|| rule.client.clone()).or_else(|| rule.group.clone());
-                let what = what.unwrap_or_else(|| Reason(self.locale).anybody().to_owned());
+                let what =
+                    what.unwrap_or_else(|| self.locale.pick("every message", "所有消息").into());
                 match (rule.outcome, rule.handle_ms) {
                     (Some(Outcome::Success | Outcome::Commit), _) => action.succeeds(&what),
                     (Some(_), _) => action.fails(&what),

@@ -147,6 +147,11 @@ fn no_cause_is_named_that_the_run_contradicts() {
         ("retries-in-removed-queue", "Retries block a queue"),
         ("stall-at-capacity", "cannot keep up"),
         ("dead-lettered-twice-in-a-backlog", "324 per minute"),
+        ("shrink-with-one-client-id", "removed before they were drained"),
+        ("outage-behind-a-poison-message", "An outage stalls consumption"),
+        ("mixed-strategies-until-a-stop", "compute their shares inconsistently"),
+        ("lock-wait-between-retries", "Pauses after failures"),
+        ("dead-lettered-by-two-clients", "redelivered and dead-lettered again"),
         ("no-quorum-and-shutdown", "waits for the next rebalance"),
         ("outage-with-even-keys", "bottleneck is message group"),
     ] {
@@ -173,6 +178,20 @@ fn a_problem_without_an_error_is_still_reported() {
         ("dead-letter-still-in-a-batch", "F6 before it had finished the earlier message F5"),
         ("overtaken-after-discarded-result", "result for V19 was discarded"),
         ("call-of-30-seconds", "the longest stall lasts 30"),
+    ] {
+        let (_, report) = diagnosed(&case(name));
+        assert!(report.contains(wanted), "{name}: {report}");
+    }
+}
+
+#[test]
+fn a_report_states_the_limits_of_its_causes_and_changes() {
+    for (name, wanted) in [
+        ("dead-holder-and-busy-threads", "accounts for only part of this stall"),
+        ("plan-with-a-higher-peak", "The peak lag rises from 11 to 409."),
+        ("unordered-group-and-hang", "updateSubGroup"),
+        ("mixed-strategies-and-overlap", "Use the same `allocateMessageQueueStrategy`"),
+        ("crash-among-mixed-clients", "consumer.shutdown(); // DefaultMQPushConsumer"),
     ] {
         let (_, report) = diagnosed(&case(name));
         assert!(report.contains(wanted), "{name}: {report}");

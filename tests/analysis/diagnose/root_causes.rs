@@ -67,7 +67,9 @@ fn failed_sends_name_the_master_and_its_slave() {
 fn sends_that_fail_for_two_reasons_are_two_findings() {
     let faults = "at 10s proxy stops\nat 20s proxy starts\nat 60s broker crashes";
     let (_, report) = diagnosed(&case("master-down").replace("at 10s broker crashes", faults));
-    for title in ["Sends fail while the proxy is down", "Sends fail while the master is down"] {
+    for title in
+        ["An outage of the proxy makes sends fail", "An outage of the master makes sends fail"]
+    {
         assert!(report.contains(title), "{report}");
     }
 }

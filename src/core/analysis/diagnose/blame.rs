@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lockstep_sim::base::ids::{GroupId, Ms};
+use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms};
 use lockstep_sim::protocol::command::{Command, Label};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::world::World;
@@ -12,10 +12,11 @@ use super::cause::Key;
 use super::fixes::{injected_faults, right_setting};
 use super::grouping::Bucket;
 use super::rules::{self, Attribution, Context};
-use super::{Problem, SymptomKind};
+use super::{Cause, Problem, SymptomKind};
 use crate::counterfactual::{with_change, Change};
 use crate::index::FactIndex;
 use crate::measure::{Detail, Measurement, Observer, Occurrence, MIN_STALL_MS};
+use crate::status::Reason;
 
 /// The number of faults that are tested, starting with those of the worst issues.
 const MAX_REPLAYS: usize = 6;
@@ -44,8 +45,9 @@ fn of_settings(measurement: &Measurement<'_>, buckets: &[Bucket<'_>]) -> Correct
     let is_wait =
         |one: &Occurrence| matches!(one.kind, SymptomKind::Stalled | SymptomKind::GrowingLag);
 
-    let with_waits =
-        buckets.iter().filter(|bucket| bucket.occurrences.iter().any(|one| is_wait(one)));
+    let with_waits = buckets.iter().filter(|bucket| {
+        bucket.occurrences.iter().any(|one| is_wait(one) || unreadable_queue(one).is_some())
+    });
     let tests =
         with_waits.filter_map(|bucket| Some((bucket.key, right_setting(observer, bucket)?)));
 
@@ -71,8 +73,38 @@ fn of_settings(measurement: &Measurement<'_>, buckets: &[Bucket<'_>]) -> Correct
                 corrections.insert(index, rules::attribute_if(&context, one, &is_other));
             }
         }
+
+        let unread = queues_left_out(&replay_context, &replay);
+        for (index, one) in occurrences.iter().enumerate() {
+            let cause = unreadable_queue(one).and_then(|queue| unread.get(&(one.group, queue)));
+            if let Some(cause) = cause.filter(|_| is_blamed(&context, one)) {
+                corrections.insert(index, Some(Attribution::of(*cause, [])));
+            }
+        }
     }
     corrections
+}
+
+fn unreadable_queue(one: &Occurrence) -> Option<MessageQueue> {
+    match one.detail {
+        Detail::Unprocessed(Reason::NotReadable { queue, .. }) => Some(queue),
+        _ => None,
+    }
+}
+
+/// Returns the readable queues that no member of a consumer group takes, with the causes.
+fn queues_left_out(
+    context: &Context<'_>,
+    measurement: &Measurement<'_>,
+) -> BTreeMap<(Option<GroupId>, MessageQueue), Cause> {
+    let stalls = measurement.occurrences.iter().filter(|one| one.is_stall() && one.is_ongoing);
+    let with_cause = |one: &Occurrence| match rules::attribute(context, one)?.cause {
+        cause @ (Cause::SameClientId { .. } | Cause::MixedStrategies { .. }) => {
+            Some(((one.group, one.queue()?), cause))
+        }
+        _ => None,
+    };
+    stalls.filter_map(with_cause).collect()
 }
 
 /// Adds the corrections of the causes that blame a fault.

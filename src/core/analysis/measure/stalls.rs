@@ -2,7 +2,7 @@
 //! progress there: no listener call is running, or an earlier message is being retried in order, or
 //! one call has run for [`BLOCKING_MS`], or for [`LONG_STALL_MS`] if the listener is usually faster.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
 
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
@@ -53,7 +53,19 @@ pub(super) fn add_idle(observer: &Observer<'_>, stalls: &[Stall], found: &mut Ve
         Detail::Waiting(reason) => !ongoing.contains(&(one.group, discriminant(reason))),
         _ => true,
     });
-    found.extend(idle);
+
+    // A pause between the attempts of a message that never succeeds adds nothing to its stall.
+    let blocked: BTreeMap<_, Ms> = found
+        .iter()
+        .filter(|one| one.is_ongoing && !one.is_minor)
+        .filter(|one| matches!(one.detail, Detail::Blocking { failures: POISON.., .. }))
+        .map(|one| ((one.group, one.msg), one.from_ms))
+        .collect();
+    let is_within_block = |one: &Occurrence| {
+        let since_ms = blocked.get(&(one.group, one.msg));
+        !one.is_ongoing && since_ms.is_some_and(|ms| one.from_ms - ms >= MIN_STALL_MS)
+    };
+    found.extend(idle.into_iter().filter(|one| !is_within_block(one)));
 }
 
 fn idle(observer: &Observer<'_>, stall: &Stall) -> Occurrence {

@@ -11,6 +11,7 @@ use lockstep_sim::model::Blocking;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::fact::{Fact, StopKind};
+use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::rules::allocate::averagely;
 
 use super::{thread_count, Detail, Measurement, MIN_STALL_MS};
@@ -361,18 +362,29 @@ fn pauses_ms(
     let max_attempts =
         u32::from(observer.run.world.shared.names.listener_options(group).max_attempts);
     let (mut failed, mut waits_ms, mut back_off_ms) = (BTreeMap::new(), 0, 0);
+    // The end of the latest pause in each queue. A later attempt has waited for something else.
+    let mut resumes_ms = BTreeMap::new();
+
     for record in observer.run.facts {
         match record.fact {
+            Fact::QueueSuspended { client, queue, until_ms, .. }
+            | Fact::Pop(PopFact::AttemptFailed { client, queue, next_ms: until_ms, .. })
+                if observer.group_of(client) == group =>
+            {
+                resumes_ms.insert(queue, until_ms);
+            }
             Fact::HandlingEnded { client, msg, outcome, .. }
                 if !matches!(outcome, Outcome::Success | Outcome::Commit)
                     && counts(client, msg) =>
             {
                 failed.insert(msg, record.at_ms);
             }
-            Fact::HandlingStarted { client, msg, attempt, .. }
+            Fact::HandlingStarted { client, queue, msg, attempt, .. }
                 if failed.contains_key(&msg) && counts(client, msg) =>
             {
-                let pause_ms = failed.remove(&msg).map_or(0, |at_ms| record.at_ms - at_ms);
+                let failed_ms = failed.remove(&msg).unwrap_or(record.at_ms);
+                let end_ms = resumes_ms.get(&queue).copied().filter(|ms| *ms > failed_ms);
+                let pause_ms = end_ms.unwrap_or(Ms::MAX).min(record.at_ms) - failed_ms;
                 let is_own_retry = attempt.saturating_sub(1) % max_attempts != 0;
                 *if is_own_retry { &mut back_off_ms } else { &mut waits_ms } += pause_ms;
             }

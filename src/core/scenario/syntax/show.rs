@@ -64,6 +64,9 @@ pub(crate) const PARTS: &[(&str, Part)] = &[
     ("changes", Part::Changes),
 ];
 
+/// The period of a time chart, and its rows.
+pub(crate) type Chart = ((Ms, Ms), Vec<Spanned<Subject>>);
+
 /// The content of a `show` line.
 #[derive(Default)]
 pub(crate) struct Show {
@@ -73,7 +76,7 @@ pub(crate) struct Show {
     /// The node that the line opens.
     pub inside: Option<Spanned<String>>,
     /// The times and the rows of the time chart.
-    pub chart: Option<((Ms, Ms), Vec<Spanned<Subject>>)>,
+    pub chart: Option<Chart>,
 }
 
 /// Whether a line starts with the keyword.

@@ -131,6 +131,7 @@ pub(in crate::diagnose) fn right_setting(
         cause => match cause.problem()? {
             Problem::Subscriptions { .. } => RemedyKind::SameSubscription,
             Problem::MixedStacks { .. } => RemedyKind::OneClientType,
+            Problem::WriteAboveRead { .. } => RemedyKind::ReadQueues,
             Problem::InvisibleTooShort { .. } => RemedyKind::InvisibleDuration,
             Problem::BatchFails { .. } => RemedyKind::SingleMessageBatches,
             Problem::Held { by: Held::Threads { .. }, .. } => RemedyKind::Threads,

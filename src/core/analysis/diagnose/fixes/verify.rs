@@ -30,6 +30,16 @@ use crate::index::FactIndex;
 use crate::measure::{Detail, Measurement, Proof, Throughput};
 use crate::summary::Summary;
 
+/// The changes that correct a setup. They are listed even if a call then overlaps the next owner's.
+const CORRECTIONS: [RemedyKind; 6] = [
+    RemedyKind::GracefulShutdown,
+    RemedyKind::OrderedGroup,
+    RemedyKind::OrderlyListener,
+    RemedyKind::SameStrategy,
+    RemedyKind::SameSubscription,
+    RemedyKind::UniqueClientId,
+];
+
 /// Maximum number of ways to end an ongoing incident.
 const MAX_RECOVERIES: usize = 2;
 
@@ -159,10 +169,10 @@ impl<'a> Verifier<'a> {
         let mut best: Option<(i64, _)> = None;
         for (value, change) in variants {
             let Some(after) = self.replay(std::slice::from_ref(&change)) else { continue };
-            // A shutdown is better than a kill even if it lets a running call overlap the next owner,
-            // and a message that is out of order may be better than a lost one.
-            let is_worth_listing = kind == Some(RemedyKind::GracefulShutdown)
-                || kind.is_some() && self.before.trades_loss_for_disorder(&after);
+            // A message that is out of order may be better than a lost one.
+            let is_worth_listing = kind.is_some_and(|kind| {
+                CORRECTIONS.contains(&kind) || self.before.trades_loss_for_disorder(&after)
+            });
             if after.has_new_violation && !is_worth_listing {
                 continue;
             }

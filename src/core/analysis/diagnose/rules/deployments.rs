@@ -1,15 +1,16 @@
 //! Causes in the deployment of a consumer group: client IDs, allocation strategies, client types,
 //! subscriptions and broadcasting.
 
-use lockstep_sim::base::ids::{ClientId, GroupId};
+use lockstep_sim::base::ids::{ClientId, GroupId, MsgId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::fact::{Fact, PullPause};
+use lockstep_sim::runtime::names::Names;
 
 use super::{Attribution, Case, Cause, Problem, Symptom};
 use crate::guarantee::Missing;
 use crate::index::Category;
 use crate::measure::{Call, Detail};
-use crate::status::{config_history, message, ownership, skipped, Reason, SkippedBy};
+use crate::status::{config_history, message, ownership, skipped, Reason, Run, SkippedBy};
 
 impl Case<'_> {
     /// Returns the two calls if their consumers were running at the same time.
@@ -31,29 +32,46 @@ impl Case<'_> {
 /// Two members took the same queue, or none takes the message's queue.
 pub(super) fn members_disagree(case: &Case<'_>) -> Option<Attribution> {
     let (run, group) = (&case.observer.run, case.one.group?);
-    let (world, names) = (run.world, &run.world.shared.names);
+    let names = &run.world.shared.names;
     if names.has_default_deployment() {
         return None;
     }
     let (a, b) = match case.one.detail {
         Detail::Idle(_) | Detail::Backlog(_) | Detail::Waiting(_) => {
-            message::lies_in(run, case.one.msg, group)
-                .filter(|queue| ownership::is_left_out(world, group, *queue))?;
-            world.same_client_id(group).or_else(|| world.mixed_strategies(group))?
+            members_leaving_out(run, case.one.msg, group)?
         }
         _ => case.simultaneous().map(|(first, second)| (first.client, second.client))?,
     };
-    let (first, second) = (a.min(b), a.max(b));
-    let cause = if names.broadcasts(first) {
+
+    // An idle queue has no calls that would show the two members.
+    let starts = case.starts([a.min(b), a.max(b)]).filter(|_| case.calls.is_none());
+    Some(Attribution::of(disagreement(names, (a, b))?, starts))
+}
+
+/// Returns why no member takes a message's queue in a state of the run, if they disagree about it.
+pub(super) fn left_out(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<Cause> {
+    disagreement(&run.world.shared.names, members_leaving_out(run, msg, group)?)
+}
+
+fn members_leaving_out(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<(ClientId, ClientId)> {
+    let world = run.world;
+    message::lies_in(run, msg, group)
+        .filter(|queue| ownership::is_left_out(world, group, *queue))?;
+    world.same_client_id(group).or_else(|| world.mixed_strategies(group))
+}
+
+fn disagreement(names: &Names, (a, b): (ClientId, ClientId)) -> Option<Cause> {
+    let first = a.min(b);
+    let second = a.max(b);
+
+    if names.broadcasts(first) {
         None
     } else if names.identity(first) == names.identity(second) {
         Some(Cause::SameClientId { first, second })
     } else {
         (names.strategy(first) != names.strategy(second))
             .then_some(Cause::MixedStrategies { first, second })
-    };
-    // An idle queue has no calls that would show the two members.
-    Some(Attribution::of(cause?, case.starts([first, second]).filter(|_| case.calls.is_none())))
+    }
 }
 
 /// A classic and a gRPC consumer got the same queue. Queue locks bind only classic consumers, and

@@ -7,7 +7,9 @@ use lockstep_sim::protocol::pop::{PopCommand, PopFact};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
 use super::context::Period;
-use super::{handover, replication, Attribution, Case, Cause, Problem, RootFactor, Symptom};
+use super::{
+    deployments, handover, replication, Attribution, Case, Cause, Problem, RootFactor, Symptom,
+};
 use crate::explain::why;
 use crate::index::Category;
 use crate::measure::{
@@ -262,11 +264,25 @@ fn dead_holder(stalled: &Stalled<'_>) -> Option<Attribution> {
             .min_by_key(|(died, _)| since_pop_ms(*died).abs())?,
     };
     let from_ms = observer.at_ms(died.max(popped)).max(handover::others_since(stalled, client)?);
-    Some(stalled.held(
-        Held::Dead { client },
-        stalled.stall.within((from_ms, Ms::MAX)),
-        [popped, died],
-    ))
+    let waited_ms = stalled.stall.within((from_ms, visible_ms(observer, popped)?));
+    Some(stalled.held(Held::Dead { client }, waited_ms, [popped, died]))
+}
+
+/// Returns the time at which the message of a POP becomes visible again, after all renewals.
+fn visible_ms(observer: &Observer<'_>, popped: u32) -> Option<Ms> {
+    let Fact::Pop(PopFact::Popped { msg, group, mut until_ms, .. }) = observer.fact(popped) else {
+        return None;
+    };
+
+    let history = observer.history(msg, Some(group));
+    for (_, fact) in history.facts.iter().filter(|(index, _)| *index > popped) {
+        match *fact {
+            Fact::Pop(PopFact::Popped { .. }) => break,
+            Fact::Pop(PopFact::InvisibleChanged { until_ms: changed, .. }) => until_ms = changed,
+            _ => {}
+        }
+    }
+    Some(until_ms)
 }
 
 /// A POP response was lost, which left a message invisible with no holder.
@@ -510,6 +526,10 @@ pub(super) fn status(case: &Case<'_>) -> Option<Attribution> {
         if let Some(receive) = group.and_then(|group| parked_elsewhere(run, msg, group)) {
             return Some(Cause::ReceiveOnOtherBroker { client: receive.client });
         }
+        if let Some(cause) = group.and_then(|group| deployments::left_out(run, msg, group)) {
+            return Some(cause);
+        }
+
         let is_routine = matches!(
             reason,
             Reason::NotFetchedYet { .. }
