@@ -205,14 +205,22 @@ impl Link {
 
     /// Writes this link to the page's URL unless it is already there.
     pub fn keep(&self, entry: Entry) {
-        self.keep_for(entry, false);
+        self.keep_for(entry, false, "");
     }
 
-    /// Like [`Self::keep`], for a run that may be shown in the live playground.
-    pub(super) fn keep_for(&self, entry: Entry, is_live: bool) {
-        let was_live = Self::written().contains(LIVE_PARAMETER);
-        if Self::of_page() != Some(self.clone().stood()) || was_live != is_live {
-            write(entry, &(self.print() + if is_live { LIVE_PARAMETER } else { "" }));
+    /// Like [`Self::keep`], for a run that may be shown in the live playground. `inside` has the
+    /// parameters of an open node.
+    pub(super) fn keep_for(&self, entry: Entry, is_live: bool, inside: &str) {
+        let written = Self::written();
+        let was_live = written.contains(LIVE_PARAMETER);
+        let is_same_node = if inside.is_empty() {
+            !written.contains("&inside=")
+        } else {
+            written.ends_with(inside)
+        };
+
+        if Self::of_page() != Some(self.clone().stood()) || was_live != is_live || !is_same_node {
+            write(entry, &(self.print() + if is_live { LIVE_PARAMETER } else { "" } + inside));
         }
     }
 

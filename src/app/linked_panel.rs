@@ -33,12 +33,12 @@ impl Root {
     }
 
     /// Returns the parameter of the open node, which embeds have too.
-    pub(super) fn inside_parameter(&self) -> Option<String> {
-        let Opened::Node(name) = &self.focus.opened else { return None };
+    pub(super) fn inside_parameter(&self) -> String {
+        let Opened::Node(name) = &self.focus.opened else { return String::new() };
 
         // Without a screen, the parameter asks for the focus view.
         let screen = if self.shows_focus_view() { "" } else { "&view=workbench" };
-        Some(format!("{screen}&inside={}", js_sys::encode_uri_component(name)))
+        format!("{screen}&inside={}", js_sys::encode_uri_component(name))
     }
 
     /// Applies the parameters of the link that has just been opened.

@@ -57,7 +57,8 @@ impl SavedLesson {
 pub(super) struct Persistence {
     of: usize,
     saved: SavedLesson,
-    place: Option<(u32, u32, Ms)>,
+    /// The run, its generation, the time and the parameters of the open node, while paused.
+    place: Option<(u32, u32, Ms, String)>,
     follows: Option<Timeout>,
     _bookmarks: Rc<Watcher>,
 }
@@ -94,9 +95,9 @@ impl Root {
         (self.persistence.of, self.persistence.saved) = (of, saved);
         let generation = self.play.core.read().generation;
         let paused = !self.play.clock.playing() && !self.play.is_seeking();
-        let place = paused.then(|| (self.play.run, generation, self.play.now()));
+        let place =
+            paused.then(|| (self.play.run, generation, self.play.now(), self.inside_parameter()));
         if self.persistence.place != place {
-            self.persistence.place = place;
             let (on, address) = (self.on.clone(), Link::written());
             // The URL changes before `hashchange` fires; do not overwrite a link that is about to
             // open.
@@ -105,7 +106,8 @@ impl Root {
                     on.emit(Msg::Stood);
                 }
             };
-            self.persistence.follows = place.map(|_| Timeout::new(URL_DEBOUNCE_MS, stood));
+            self.persistence.follows = paused.then(|| Timeout::new(URL_DEBOUNCE_MS, stood));
+            self.persistence.place = place;
         }
     }
 
@@ -116,7 +118,7 @@ impl Root {
         let of_page = Link::of_page().filter(|page| page.is_nothing() || page.is_beside(&link));
         let is_shown = !self.course.is_open && self.state.offered.is_none();
         if of_page.is_some() && !self.is_welcoming() && is_shown {
-            link.keep_for(Entry::Same, self.play.is_live());
+            link.keep_for(Entry::Same, self.play.is_live(), &self.inside_parameter());
         }
     }
 

@@ -411,7 +411,7 @@ impl Root {
         if self.course.is_open {
             Link::show_course(entry);
         } else {
-            self.link(at).keep_for(entry, self.play.is_live());
+            self.link(at).keep_for(entry, self.play.is_live(), &self.inside_parameter());
         }
     }
 

@@ -203,6 +203,8 @@ test('a link that is shared from the workbench opens the node there, also after 
   await page.goto(link);
   await expect(page.locator(WORKBENCH)).toContainText('Inside c1');
 
+  // The page rewrites its address shortly after it has opened a link.
+  await expect.poll(() => page.url()).not.toBe(link);
   await page.reload();
   await expect(page.locator(WORKBENCH)).toContainText('Inside c1');
   await expect.poll(() => state(page)).toMatchObject({ time, hash });
