@@ -3,6 +3,7 @@
 use super::welcome::is_first_visit;
 use crate::platform::media::prefers_reduced_motion;
 use crate::state::lesson::scenario::lang;
+use crate::state::lesson::stops::Stop;
 use crate::state::lesson::welcome::WELCOME_TEXT;
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -400,6 +401,10 @@ impl Root {
 
     /// Switches to the consumer group that the lesson discusses when the beat or question changes.
     pub(super) fn follow_lesson(&mut self) {
+        if let Some(Stop::Step(step)) = self.destination().filter(|_| self.shows_focus_view()) {
+            return self.follow_destination(step);
+        }
+
         let (play, shown) = (&self.play, self.state.group);
         let place = (play.run, play.beat(), play.asked());
         // Like a group, a topic that the user chose stays until the next beat.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use lockstep_sim::world::subject::Subject;
 
-use super::lesson_focus::Place;
+use super::lesson_focus::{Follower, Place};
 use super::Root;
 use crate::platform::media::{is_narrow, is_phone};
 use crate::state::lesson::focus;
@@ -40,6 +40,23 @@ impl Root {
             self.close_step_view();
             self.open_step_view();
         }
+    }
+
+    /// Shows the consumer group and the topic of a step on the way to it, so that the diagram does
+    /// not change its subject on arrival.
+    pub(super) fn follow_destination(&mut self, step: usize) {
+        let place = (self.play.run, Some(step), None);
+        if !self.follower.moves(place) {
+            return;
+        }
+
+        let scenario = &self.play.scenario;
+        let session = &self.play.core.read().session;
+        let group = Follower::default().follow(place, scenario, session, self.state.group);
+        let declared = scenario.focus(Some(step), None);
+
+        self.state.group = group.unwrap_or(self.state.group);
+        self.state.topic = declared.and_then(|declared| focus::topic(declared, session.world()));
     }
 
     /// Keeps the panel as it is at the current position, as after a reload or while scrubbing.

@@ -89,6 +89,8 @@ pub(crate) struct FocusView {
     pub stops: Rc<[Stop]>,
     /// The stop whose events are drawn.
     pub stop: Stop,
+    /// The stop that Next or Replay is playing to.
+    pub destination: Option<Stop>,
     /// Whether the clock runs or tokens travel.
     pub is_moving: bool,
     /// Whether a lesson or an item of a track follows the last stop.
@@ -104,6 +106,11 @@ impl FocusView {
     /// Returns an event handler that sends `request`.
     pub(crate) fn on<E: 'static>(&self, request: Request) -> Callback<E> {
         self.send.reform(move |_| request)
+    }
+
+    /// Returns the step or question that playback is heading for, if it is on its way.
+    pub(crate) fn heading(&self) -> Option<Stop> {
+        self.destination.or(self.next_stop()).filter(|next| self.is_moving && !next.is_closing())
     }
 
     /// Returns the stop after the current one. The outcome of a changed run takes the place of the

@@ -94,6 +94,24 @@ test('a commit travels to the broker while the page says what to watch', async (
   expect(samples[0].hint).toBe('Watch q1');
 });
 
+test('Replay keeps the caption and the picture of its step, also past an unanswered question', async ({ page }) => {
+  await openAt(page, '11-1-master-dies', 'b=2');
+  await expect(picture(page)).toContainText('Inside c1');
+  await page.evaluate(() => {
+    window.shown = new Set();
+    const sample = () => {
+      window.shown.add(`${document.querySelector('.diagram').dataset.detail}: ${document.querySelector('.caption h2').textContent}`);
+      requestAnimationFrame(sample);
+    };
+    sample();
+  });
+
+  await button(page, 'Replay').click();
+  await until(page, (now) => now.playing);
+  await settled(page);
+  expect(await page.evaluate(() => [...window.shown])).toEqual([expect.stringMatching(/^inside: /)]);
+});
+
 test('closing the node of a step lasts until the next step', async ({ page }) => {
   await open(page, LESSON, 9_500);
   await button(page, 'Close').click();

@@ -104,8 +104,11 @@ impl Root {
     pub(super) fn update_focus_view(&mut self, has_new_step: bool) -> bool {
         let is_travelling = self.play.stage_ms().is_some();
         let last = &self.focus.shared;
-        // A caption appears when its events are drawn.
+        let destination = self.destination();
+
+        // A caption appears when its events are drawn, and stays while they are replayed.
         let stop = match (self.current_stop(), self.frame.beat) {
+            _ if destination == Some(last.stop) => last.stop,
             (stop, _) if !is_travelling || stop.is_closing() || stop == Stop::Outcome => stop,
             (_, Some(step)) if has_new_step => Stop::Step(step),
             _ => last.stop,
@@ -122,6 +125,7 @@ impl Root {
             is_live: self.shows_live(),
             stops: self.stops().into_iter().map(|(stop, _)| stop).collect(),
             stop,
+            destination,
             is_moving: is_travelling || self.play.clock.playing(),
             has_sequel: follows || self.is_in_track(),
             original: self.original(),

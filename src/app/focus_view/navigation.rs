@@ -38,6 +38,18 @@ impl Root {
         self.state.selection = None;
     }
 
+    /// Returns the stop that a passage leads to, until its last tokens have arrived.
+    pub(in crate::app) fn destination(&self) -> Option<Stop> {
+        let at_ms = self.passage_end_ms()?;
+        let stop = self.visited().filter(|stop| !stop.is_closing() && !self.has_diverged())?;
+        self.stops().contains(&(stop, at_ms)).then_some(stop)
+    }
+
+    fn passage_end_ms(&self) -> Option<Ms> {
+        let is_arriving = !self.play.clock.playing() && self.play.stage_ms().is_some();
+        self.play.destination_ms().or(is_arriving.then(|| self.play.now()))
+    }
+
     /// Whether the run has diverged from the lesson, so that its steps no longer describe it.
     fn has_diverged(&self) -> bool {
         let (play, now_ms) = (&self.play, self.play.now());
@@ -67,8 +79,7 @@ impl Root {
 
     pub(super) fn next_stop(&mut self) {
         // A press on the way to a stop completes that way, and skips no caption.
-        let is_arriving = !self.play.clock.playing() && self.play.stage_ms().is_some();
-        if let Some(at_ms) = self.play.destination_ms().or(is_arriving.then(|| self.play.now())) {
+        if let Some(at_ms) = self.passage_end_ms() {
             return self.jump_to(at_ms);
         }
         let (all, current, now_ms) = (self.stops(), self.current_stop(), self.play.now());

@@ -7,6 +7,8 @@ use yew::prelude::*;
 
 use super::navigation::Navigation;
 use super::prose::{chips, with_code};
+use super::scene::Callout;
+use super::text::DiagramText;
 use crate::i18n::focus_view::FocusText;
 use crate::state::focus_view::{use_focus_view, FocusView, Request};
 use crate::state::frame::Frame;
@@ -88,12 +90,17 @@ pub(crate) fn Caption(Props { frame, on }: &Props) -> Html {
     };
     // Events follow each other too fast to be read aloud.
     let live = if kind == "outcome" && frame.playing { "off" } else { "polite" };
+
+    let watched =
+        view.heading().and_then(|stop| Callout::subject_name(&frame.scenario, stop, frame.locale));
+    let hint = watched.map(|name| DiagramText(frame.locale).watch(&name));
     html! {
         <section class="caption" data-kind={kind} aria-label={FocusText(frame.locale).caption()}>
             <div class="caption-body" aria-live={live} aria-atomic="true" tabindex={(!frame.presenting).then_some("0")}>
                 <key={format!("{kind}{}", view.stops.iter().position(|stop| *stop == view.stop).unwrap_or(0))}>{ content }</>
             </div>
             <Navigation frame={frame.clone()} on={on.clone()} />
+            <p class="watch-hint" hidden={hint.is_none()}>{ hint }</p>
         </section>
     }
 }

@@ -221,7 +221,6 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
         scene,
         cue: &cue,
         outline: &outline,
-        is_heading: heading.is_some(),
         has_panel,
         picture: shown,
         scroller: &host,

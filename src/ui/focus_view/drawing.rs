@@ -3,18 +3,23 @@
 use std::ops::Range;
 use std::rc::Rc;
 
+use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::nodes::consumer::process::Process;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::World;
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::itinerary::{Leg, Station};
 use lockstep_view::stage::NO_HUE;
 use yew::prelude::*;
 
-use super::layout::{leg_path, Item, Metrics, Picture, Shape, Viewport};
+use super::layout::{leg_path, retry_path, Item, Metrics, Picture, Shape, Viewport};
 use super::scene::{named, Chip, Cue, Face, Outline, Scene, Source};
 use super::shapes;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
 use crate::state::run::RunData;
+use crate::ui::stage::route::Point;
 use crate::ui::stage::{travelling_state, Traveller};
 use crate::ui::token::Look;
 
@@ -50,7 +55,13 @@ impl Drawing {
         let mut travellers = Vec::new();
         for leg in &run.trail().moving_legs() {
             let world = if legs.contains(leg) { &travel.after } else { run.session.world() };
-            travellers.extend(traveller(frame, world, leg, before, &after));
+            let fact = run.session.facts().get(leg.fact as usize).map(|record| record.fact);
+            let path = retry_path(leg, before, &after)
+                .filter(|_| fact.is_some_and(|fact| stays_in_cache(world, fact)))
+                .unwrap_or_else(|| {
+                    leg_path(leg, &world.shared.label(leg.msg).series, before, &after)
+                });
+            travellers.extend(traveller(frame, world, leg, path, before.metrics));
         }
         Self { scene, picture, travellers }
     }
@@ -151,10 +162,9 @@ fn traveller(
     frame: &Frame,
     world: &World,
     leg: &Leg,
-    before: &Picture,
-    after: &Picture,
+    path: Vec<Point>,
+    metrics: Metrics,
 ) -> Option<Traveller> {
-    let path = leg_path(leg, &world.shared.label(leg.msg).series, before, after);
     let mut name = named(world, leg.msg);
     if let Station::LocalOffset { offset, .. } = leg.from {
         name.label = offset.to_string().into();
@@ -163,8 +173,8 @@ fn traveller(
     let event = frame.scenario.presentation().event(&name.label);
     let event = event.map(|text| text.get(lang(frame.locale)).to_owned());
     let face = Face::Token(lockstep_view::stage::TokenState::Ready);
-    let chip = Chip { name, face, event, is_alert: false, badge: None };
-    let (look, lettering) = shapes::appearance(&chip, before.metrics);
+    let chip = Chip { name, face, event, is_alert: false, is_offline: false, badge: None };
+    let (look, lettering) = shapes::appearance(&chip, metrics);
     let look = Look { state: travelling_state(leg), ..look };
     (!path.is_empty()).then_some(Traveller {
         leg: *leg,
@@ -173,6 +183,22 @@ fn traveller(
         lettering: Some(lettering),
         rest: if is_new_in_queue(world, leg) { QUEUE_REST } else { 0.0 },
     })
+}
+
+/// Whether the leg that a fact ends stays within its consumer. An orderly listener retries the copy
+/// in its cache, and a discarded result reaches no broker.
+fn stays_in_cache(world: &World, fact: Fact) -> bool {
+    match fact {
+        Fact::HandlingEnded { .. } | Fact::QueueSuspended { .. } | Fact::ResultDiscarded { .. } => {
+            true
+        }
+        Fact::HandlingStarted { client, queue, attempt: 2.., .. } => {
+            let consumer = world.clients.get(client.index()).and_then(Process::classic);
+            consumer.is_some_and(|own| own.listener == ListenerKind::Orderly)
+                && world.shared.names.topics[queue.topic.index()].usage == TopicUse::User
+        }
+        _ => false,
+    }
 }
 
 /// Whether a leg delivers the newest message of a queue.

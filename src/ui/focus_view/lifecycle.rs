@@ -93,7 +93,7 @@ pub(super) fn LifecycleStrip(Props { frame, msg, group, on }: &Props) -> Html {
         let mut token = Draw::new();
         shape_lettered(&mut token, &look, (2.0, 2.0), None);
 
-        let name = state_name(*state, frame.locale);
+        let name = state_name(*state, world.shared.message(*msg).transaction, frame.locale);
         let onclick = visit.map(|visit| {
             // A state that outlasts its millisecond is shown with everything that happened in it.
             let is_passing =

@@ -28,8 +28,6 @@ pub(crate) struct Overlay<'a> {
     pub scene: &'a Scene,
     pub cue: &'a Cue,
     pub outline: &'a Outline,
-    /// Whether playback is on its way to the cue's stop.
-    pub is_heading: bool,
     /// Whether a panel describes the selection. Only a broker or a proxy then has a card.
     pub has_panel: bool,
     pub picture: &'a Picture,
@@ -62,7 +60,6 @@ impl Overlay<'_> {
                     <span>if let Some(onclick) = self.collapse.clone() { <button {onclick}>{ text.show_fewer() }</button> }</span>
                     { self.out_of_view(self.visible.end..height, self.visible.end, text.more_below(), text) }
                 </div>
-                <div>{ self.watch_hint(frame) }</div>
             </div>
             <div>{ self.open_node(frame) }</div>
             <div>if has_chart { { time_chart::view(frame, self.outline, self.scene, self.cue) } }</div>
@@ -70,12 +67,6 @@ impl Overlay<'_> {
             { self.node_list(&nodes, text) }
             { self.processed_list(ProcessedText(frame.locale)) }
         </>}
-    }
-
-    /// Names the subject of the next step while the run moves under the caption of the last.
-    fn watch_hint(&self, frame: &Frame) -> Option<Html> {
-        let name = self.cue.watched.as_ref().filter(|_| self.is_heading)?;
-        Some(html! { <p class="watch-hint">{ InsideText(frame.locale).watch(name) }</p> })
     }
 
     /// Renders the text alternative of an open node, and its button, which stays in view.

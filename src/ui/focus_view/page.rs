@@ -28,7 +28,7 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn FocusPage(Props { frame, calm, on }: &Props) -> Html {
     let view = use_focus_view();
-    let heading = view.next_stop().filter(|next| view.is_moving && !next.is_closing());
+    let heading = view.heading();
     let has_chart = match heading.unwrap_or(view.stop) {
         Stop::Step(index) => {
             let beat = calm.scenario.program.beats.get(index);

@@ -160,6 +160,7 @@ const NOT_STARTED: (i64, i64) = (i64::MAX / 2, i64::MAX);
 /// Returns the look and the texts of a token.
 pub(crate) fn appearance(chip: &Chip, metrics: Metrics) -> (Look, Lettering) {
     let state = match chip.face {
+        _ if chip.is_offline => TokenState::Acknowledged,
         Face::Token(lockstep_view::stage::TokenState::Held) => {
             TokenState::InFlight(Some(NOT_STARTED))
         }
@@ -186,7 +187,7 @@ pub(crate) fn appearance(chip: &Chip, metrics: Metrics) -> (Look, Lettering) {
     };
     let look = Look {
         label: label.clone().into(),
-        hue: Hue(chip.name.hue),
+        hue: if chip.is_offline { Hue::NONE } else { Hue(chip.name.hue) },
         state,
         size: metrics.token,
         again: false,

@@ -22,6 +22,14 @@ impl DiagramText {
         self.0.pick("any consumer may receive from any queue", "任一消费者都可从任一队列接收消息")
     }
 
+    pub(crate) fn watch(self, name: &str) -> String {
+        self.0.pick(format!("Watch {name}"), format!("请观察 {name}"))
+    }
+
+    pub(crate) fn stored(self) -> &'static str {
+        self.0.pick("stored", "已存储")
+    }
+
     pub(crate) fn unassigned(self) -> &'static str {
         self.0.pick("no consumer", "无消费者")
     }
@@ -32,6 +40,10 @@ impl DiagramText {
 
     pub(crate) fn view_of(self, group: &str) -> String {
         self.0.pick(format!("seen by {group}"), format!("{group} 视角"))
+    }
+
+    pub(crate) fn awaits_commit(self, count: u32) -> String {
+        self.0.pick(format!("{count} uncommitted"), format!("{count} 条未提交"))
     }
 
     pub(crate) fn member(self, position: usize, count: usize) -> String {
@@ -239,9 +251,11 @@ impl DiagramText {
 }
 
 /// Returns the name of a lifecycle state.
-pub(crate) fn state_name(state: State, locale: Locale) -> &'static str {
+pub(crate) fn state_name(state: State, is_transactional: bool, locale: Locale) -> &'static str {
     let (stage, own) = (StageText(locale), LifecycleText(locale));
     match state {
+        // No timer releases a half message.
+        State::Scheduled if is_transactional => locale.pick("uncommitted", "等待提交"),
         State::Initialized => stage.initialised(),
         State::Scheduled => stage.scheduled(),
         State::Ready => stage.ready(),

@@ -1,6 +1,6 @@
 //! The lifecycle diagram of the selected message: a state machine with the path taken.
 
-use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_view::lifecycle::{Lifecycle, State, Visit};
 use yew::prelude::*;
 
@@ -52,7 +52,13 @@ const USUAL: [(State, State); 14] = [
 ];
 
 /// Renders the diagram. `event` is the number of the current event.
-pub fn diagram(life: &Lifecycle, event: u32, speaker: &Speaker<'_>, on: &Callback<Msg>) -> Html {
+pub(super) fn diagram(
+    life: &Lifecycle,
+    msg: MsgId,
+    event: u32,
+    speaker: &Speaker<'_>,
+    on: &Callback<Msg>,
+) -> Html {
     let text = LifecycleText(speaker.locale);
     let title = life.group.map_or(text.title().to_owned(), |g| text.title_for(speaker.group(g)));
     let taken = life.transitions();
@@ -60,7 +66,12 @@ pub fn diagram(life: &Lifecycle, event: u32, speaker: &Speaker<'_>, on: &Callbac
     let mut edges = Draw::new();
     edges.path("usual", "life-edge", untaken.map(arrow).collect::<String>());
     edges.path("taken", "life-edge is-taken", taken.iter().map(arrow).collect::<String>());
-    let nodes = GRID.iter().map(|cell| node(life, *cell, event, speaker.locale, on));
+
+    let is_transactional = speaker.world.shared.message(msg).transaction;
+    let nodes = GRID.iter().map(|cell| {
+        let name = state_name(cell.0, is_transactional, speaker.locale);
+        node(life, *cell, name, event, speaker.locale, on)
+    });
     html! {
         <section class="lifecycle">
             <h3 class="section-label">{ title }</h3>
@@ -77,11 +88,12 @@ pub fn diagram(life: &Lifecycle, event: u32, speaker: &Speaker<'_>, on: &Callbac
 fn node(
     life: &Lifecycle,
     (state, column, row): (State, i8, i8),
+    name: &'static str,
     event: u32,
     locale: Locale,
     on: &Callback<Msg>,
 ) -> Html {
-    let (name, count) = (state_name(state, locale), life.visits_to(state).count());
+    let count = life.visits_to(state).count();
     let time = span(life.time_in(state));
     let latest = life.visits_to(state).next_back().copied();
     let figure = match latest {

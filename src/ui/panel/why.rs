@@ -106,7 +106,7 @@ fn lifecycle(core: &RunData, speaker: &Speaker<'_>, about: About, on: &Callback<
     let About::Message { msg, group } = about else { return Html::default() };
     let ledger = core.ledger();
     let run = Run { world: speaker.world, ..Run::of(&core.session, &ledger) };
-    diagram(&Lifecycle::of(&run, msg, group), core.session.event(), speaker, on)
+    diagram(&Lifecycle::of(&run, msg, group), msg, core.session.event(), speaker, on)
 }
 
 /// Renders the button that opens the selected entity's action menu.

@@ -66,6 +66,23 @@ pub(crate) fn leg_path(leg: &Leg, series: &str, before: &Picture, after: &Pictur
     stops.windows(2).flat_map(|pair| curve(pair[0], pair[1], before.metrics.is_vertical)).collect()
 }
 
+/// Returns the path of a failed message to its consumer's cache, or of its retry from there. It is
+/// `None` for an open consumer, which draws that cache.
+pub(crate) fn retry_path(leg: &Leg, before: &Picture, after: &Picture) -> Option<Vec<Point>> {
+    let (client, queue, picture) = match (leg.from, leg.to) {
+        (Station::Consumer { client, queue, .. }, Station::Queue { .. }) => (client, queue, before),
+        (Station::Queue { .. }, Station::Consumer { client, queue, .. }) => (client, queue, after),
+        _ => return None,
+    };
+    if picture.at(&Anchor::PullsInto(client, queue)).is_some() {
+        return None;
+    }
+
+    let card = picture.at(&Anchor::Consumer(client));
+    let thread = picture.at(&Anchor::Held(client, leg.msg)).or(card);
+    Some(thread.map_or_else(Vec::new, |thread| vec![thread.centre(); 2]))
+}
+
 /// Returns a path along the wires of rows, which changes its height in a channel.
 fn through_channel(channels: &[f64], from: Point, to: Point) -> Vec<Point> {
     let between = from.0.min(to.0) - 1.0..=from.0.max(to.0) + 1.0;

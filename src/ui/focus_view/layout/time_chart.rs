@@ -154,7 +154,9 @@ impl<'a> Axis<'a> {
             let is_within = xs.start >= self.xs.start && xs.end <= self.metrics.width;
             is_within
                 && !others.clone().any(|other| {
-                    intersect(&other.xs, xs)
+                    let point_w =
+                        if other.bar.until_ms > self.chart.now_ms { POINT_W } else { 0.0 };
+                    intersect(&(other.xs.start..other.xs.end + point_w), xs)
                         || other.label.as_ref().is_some_and(|(_, taken)| intersect(taken, xs))
                 })
         };

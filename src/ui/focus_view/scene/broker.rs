@@ -11,7 +11,7 @@ use lockstep_view::stage::{
 
 use super::inside::InsideText;
 use super::{
-    group_of, slaves, Face, Lane, Lock, Source, Status, Strip, Target, Tone, Words, IN_USE,
+    group_of, slaves, Chip, Face, Lane, Lock, Source, Status, Strip, Target, Tone, Words, IN_USE,
     TROUBLED, UNUSED,
 };
 use crate::ui::stage::type_name;
@@ -186,7 +186,8 @@ fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
     let chip = |slot: &SlotView| {
         let has_failed = |group| source.history.has_failed(group, queue, slot.offset, event);
         let is_left_behind = slot.state == SlotState::Passed && group.is_some_and(has_failed);
-        source.chip(&slot.name, if is_left_behind { Face::Failed } else { face(slot) })
+        let chip = source.chip(&slot.name, if is_left_behind { Face::Failed } else { face(slot) });
+        Chip { is_offline: source.is_offline(queue.broker), ..chip }
     };
     let chips = slots.iter().map(chip).collect();
     let first = slots.first().map_or(lane.max, |slot| slot.offset) as usize;

@@ -90,6 +90,12 @@ impl Builder<'_> {
         let has_crashed = has_ended && status != Some(ProcessStatus::Ended(StopKind::Clean));
         tasks.retain(|task| !has_ended || matches!(task.sign, Sign::Message(..)));
         if let Some(id) = id {
+            for task in tasks.iter_mut().filter(|task| matches!(task.sign, Sign::Vacant)) {
+                if task.sources.iter().any(|queue| source.is_between_calls(id, *queue)) {
+                    task.note = Status::new(Tone::Quiet, [""]);
+                }
+            }
+
             tasks.extend(self.pool(id));
             let view = self.views[0].consumers.iter().find(|view| view.id == id && is_pop);
             if let Some(view) = view.filter(|_| !has_ended) {
@@ -170,11 +176,11 @@ impl Builder<'_> {
                 let mut words: Vec<String> = with_name.chain([kind]).collect();
                 let setting = id.and_then(|id| settings::notable(source, id));
                 if let Some(member) = id.and_then(|id| settings::membership(source, id)) {
-                    let long = setting.as_ref().map(|setting| stage.joined(&member, setting));
-                    return Status::new(
-                        Tone::Quiet,
-                        long.into_iter().chain(setting).chain([member]),
-                    );
+                    let mut long = Vec::new();
+                    if let Some(setting) = &setting {
+                        long.extend(member.iter().map(|one| stage.joined(one, setting)));
+                    }
+                    return Status::new(Tone::Quiet, long.into_iter().chain(setting).chain(member));
                 }
                 if let Some(setting) = setting.or_else(|| settings::retry_limit(source, view)) {
                     // The group's name matters more than the setting, and the listener's kind less.
@@ -347,8 +353,10 @@ impl Builder<'_> {
                     due_ms,
                 );
             }
-            Some(RowState::Suspended { from_ms, until_ms, .. }) => {
-                (task.title, task.link) = (text.paused(name), Link::Stopped);
+            Some(RowState::Suspended { name: failed, from_ms, until_ms }) => {
+                let series = self.source.world.shared.label(failed.msg).series;
+                let paused = if self.source.blocks_queue() { name } else { &series };
+                (task.title, task.link) = (text.paused(paused), Link::Stopped);
                 task.sign = Sign::Paused(*from_ms, *until_ms);
                 task.note = self.source.time_left(Tone::Waiting, *until_ms);
             }

@@ -139,8 +139,6 @@ pub(crate) struct Cue {
     pub targets: Vec<Target>,
     /// The text that points at the first target.
     pub callout: Option<Callout>,
-    /// The name of what the callout will point at.
-    pub watched: Option<String>,
     /// Whether the picture is at rest at this stop, so that its targets are marked.
     pub is_settled: bool,
     pub parts: Parts,
@@ -184,6 +182,16 @@ pub(crate) struct Callout {
 }
 
 impl Callout {
+    /// Returns the name of what the callout of a stop points at.
+    pub(crate) fn subject_name(scenario: &Scenario, stop: Stop, locale: Locale) -> Option<String> {
+        let line = match stop {
+            Stop::Step(index) => scenario.program.beats.get(index)?.line,
+            Stop::Question(index) => scenario.program.asks.get(index)?.line,
+            _ => return None,
+        };
+        Self::of(scenario.presentation().callout(line)?, scenario, locale).name
+    }
+
     fn of(declared: &lockstep_scenario::Callout, scenario: &Scenario, locale: Locale) -> Self {
         let text = declared.text.get(lang(locale)).to_owned();
         let name = match &declared.subject {
@@ -332,7 +340,6 @@ impl Cue {
             }
         }
         let callout = callout.map(|callout| Callout::of(callout, scenario, locale));
-        let watched = callout.as_ref().and_then(|callout| callout.name.clone());
         let callout = callout.filter(|_| pointed.is_some() && is_settled);
         let is_lesson = !program.beats.is_empty();
         let open = step.and_then(|(line, _)| scenario.presentation().open_node(line)).map(Rc::from);
@@ -345,7 +352,6 @@ impl Cue {
             chart,
             targets,
             callout,
-            watched,
             is_settled,
             parts,
             reserved,

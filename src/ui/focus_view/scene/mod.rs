@@ -13,6 +13,7 @@ pub(super) mod inside;
 mod model;
 mod nodes;
 mod outline;
+mod passing;
 mod producers;
 mod receives;
 mod rows;
@@ -26,7 +27,7 @@ pub(super) mod time_chart;
 mod views;
 
 use lockstep_analysis::processed::Processed;
-use lockstep_sim::base::ids::{Ms, MsgId, Party, TopicId};
+use lockstep_sim::base::ids::{BrokerId, Ms, MsgId, Party, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::Blocking;
 use lockstep_sim::protocol::fact::FactRecord;
@@ -206,7 +207,12 @@ impl Source<'_> {
 
     fn chip(&self, name: &Named, face: Face) -> Chip {
         let event = self.event(&name.label);
-        Chip { name: name.clone(), face, event, is_alert: false, badge: None }
+        Chip { name: name.clone(), face, event, is_alert: false, is_offline: false, badge: None }
+    }
+
+    /// Whether a broker's messages are drawn without their states. The workbench keeps those.
+    fn is_offline(&self, broker: BrokerId) -> bool {
+        !self.cue.is_detailed && !self.world.brokers[broker.index()].up
     }
 
     /// Returns the recent facts up to the shown state, newest first.

@@ -130,6 +130,8 @@ pub(crate) struct Chip {
     /// Its business event.
     pub event: Option<String>,
     pub is_alert: bool,
+    /// Whether it lies in a broker that is down, which learns of no change in its state.
+    pub is_offline: bool,
     pub badge: Option<&'static str>,
 }
 

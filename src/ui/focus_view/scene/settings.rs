@@ -1,10 +1,11 @@
 //! The settings that distinguish a consumer from the others, for its card.
 
-use lockstep_sim::base::ids::ClientId;
+use lockstep_sim::base::ids::{ClientId, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::classic::Client;
 use lockstep_sim::protocol::command::FromWhere;
 use lockstep_sim::protocol::property::Strategy;
+use lockstep_sim::runtime::names::TopicUse;
 use lockstep_view::stage::StageView;
 
 use super::inside::InsideText;
@@ -24,7 +25,7 @@ pub(super) fn notable(source: &Source<'_>, id: ClientId) -> Option<String> {
     }
     if source.world.mixed_strategies(client.group).is_some() {
         let is_circle = source.world.shared.names.strategy(id) == Strategy::Circle;
-        return Some(if is_circle { "BY_CIRCLE" } else { "AVG" }.to_owned());
+        return Some(if is_circle { "AVG_BY_CIRCLE" } else { "AVG" }.to_owned());
     }
     if let Some(filter) = client.subscriptions.iter().find(|own| !own.tags.is_empty()) {
         let names = &source.world.shared.names.tags;
@@ -89,8 +90,9 @@ fn start(source: &Source<'_>, client: &Client) -> Option<&'static str> {
     })
 }
 
-/// Returns the position at which a consumer finds its client ID in the sorted member list.
-pub(super) fn membership(source: &Source<'_>, id: ClientId) -> Option<String> {
+/// Returns the position at which a consumer finds its client ID in the sorted member list, and the
+/// queues that follow from it. The longest wording comes first.
+pub(super) fn membership(source: &Source<'_>, id: ClientId) -> Option<Vec<String>> {
     let names = &source.world.shared.names;
     let client = source.world.clients[id.index()].classic().filter(|_| source.cue.parts.members)?;
     let registered = source.world.masters().find_map(|broker| broker.members(client.group))?;
@@ -98,5 +100,22 @@ pub(super) fn membership(source: &Source<'_>, id: ClientId) -> Option<String> {
     names.sort_members(&mut members);
 
     let index = members.iter().position(|member| names.identity(*member) == names.identity(id))?;
-    Some(source.diagram_text().member(index + 1, members.len()))
+    let position = source.diagram_text().member(index + 1, members.len());
+    let Some(share) = share(source, id, &members) else { return Some(vec![position]) };
+    let short = format!("{}/{} → {share}", index + 1, members.len());
+    Some(vec![format!("{position} → {share}"), short, position])
+}
+
+/// Returns the queues that a member allocates to itself, if their numbers suffice to name them.
+fn share(source: &Source<'_>, id: ClientId, members: &[ClientId]) -> Option<String> {
+    let names = &source.world.shared.names;
+    let mut topics = (0..).zip(&names.topics).filter(|(_, topic)| topic.usage == TopicUse::User);
+    let (topic, _) = topics.next()?;
+    if topics.next().is_some() || source.world.masters().count() > 1 {
+        return None;
+    }
+
+    let share = names.share_of(id, members, &names.read_queues(TopicId(topic)));
+    let queues: Vec<String> = share.iter().map(|queue| format!("q{}", queue.id)).collect();
+    (!queues.is_empty()).then(|| queues.join(" "))
 }

@@ -177,7 +177,9 @@ fn shelf(
         source.cue.rank(|target| target.message().and_then(|m| strip.position(m)).is_some());
     let usual: Rank = if len > 0 { IN_USE } else { UNUSED };
     let status = if len == 0 { source.text().empty().to_owned() } else { len.to_string() };
-    let status = Status::new(Tone::Quiet, [status]);
+    let is_undecided = kind == ShelfKind::Half && len > 0;
+    let long_status = is_undecided.then(|| source.diagram_text().awaits_commit(count));
+    let status = Status::new(Tone::Quiet, long_status.into_iter().chain([status]));
     let mut senders = source.outline.shelf_senders.iter();
     Shelf {
         kind,

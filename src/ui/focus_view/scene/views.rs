@@ -63,7 +63,7 @@ impl Source<'_> {
                 opened: None,
                 history: self.history,
             };
-            project(self.world, &options).without_departures(self.legs)
+            self.without_passing_stalls(project(self.world, &options).without_departures(self.legs))
         };
         let count = if self.shows_all() { MAX_VIEWS } else { 1 };
         pairs.into_iter().take(count).map(view).collect()

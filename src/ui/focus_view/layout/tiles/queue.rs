@@ -52,6 +52,7 @@ impl Context<'_> {
                 _ if self.cue.parts.offsets && *position < lane.strip.len => {
                     vec![position.to_string().into()]
                 }
+                Some(Chip { is_offline: true, .. }) => vec![self.diagram.stored().into()],
                 Some(Chip { face: Face::Slot(SlotState::Done), .. }) => {
                     // Neighbouring words must not run together.
                     let px = Style::Note.measuring_px(metrics.px);

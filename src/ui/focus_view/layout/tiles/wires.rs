@@ -204,7 +204,7 @@ impl Wires<'_> {
                 let (x, middle) = self.exit(producer);
                 let beside_name = producer.y + self.picture.metrics.title();
                 let y = if self.context.cue.live.is_some() { beside_name } else { middle };
-                self.to_shelf((x, y), first.unwrap_or(rect), rect);
+                self.lead_to_shelf((x, y), first.unwrap_or(rect), rect);
             }
             let lane = scene.lanes.iter().find(|lane| Some(lane.queue) == shelf.destination);
             let Some((lane, to)) = lane.and_then(|lane| Some((lane, self.write_point(lane)?)))
@@ -229,7 +229,7 @@ impl Wires<'_> {
     }
 
     /// Draws a wire to a shelf. It passes below the first, unless that is its target.
-    fn to_shelf(&mut self, from: Point, first: Rect, shelf: Rect) {
+    fn lead_to_shelf(&mut self, from: Point, first: Rect, shelf: Rect) {
         if shelf.x <= first.x {
             return self.curve("wire", from, self.entry(shelf), End::Arrow);
         }

@@ -160,6 +160,7 @@ fn of_classic(source: &Source<'_>, client: &Client, lane: &Lane, is_cut: bool) -
             waiting(source.stage_text().no_free_thread())
         }
         _ if cache.is_some_and(|cache| !cache.held.is_empty()) => waiting(text.suspended()),
+        _ if source.is_between_calls(client.id, queue) => Status::default(),
         _ => quiet(text.idle()),
     };
 
@@ -276,7 +277,7 @@ fn of_grpc(
             Act::Change(_) => stage.changing(),
             Act::Dead => stage.giving_up(),
         }),
-        _ if ids.is_empty() => quiet(text.idle()),
+        _ if ids.is_empty() && !source.is_between_calls(client.id, queue) => quiet(text.idle()),
         // One receive call can return messages of several queues.
         None => {
             head.map(|msg| waiting(text.in_batch_of(&source.name(msg).label))).unwrap_or_default()

@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::{BrokerId, MessageQueue, Ms, MsgId, RecordId};
 use lockstep_sim::nodes::broker::Broker;
-use lockstep_sim::protocol::fact::{BrokerStop, Fact};
+use lockstep_sim::protocol::fact::{BrokerStop, Fact, FilterSide};
 use lockstep_sim::protocol::message::Record;
 use lockstep_sim::runtime::names::{TopicUse, HALF_TOPIC, SCHEDULE_TOPIC, WHEEL_TOPIC};
 use lockstep_view::actions::ActionTarget;
@@ -11,7 +11,7 @@ use lockstep_view::stage::{SlotState, TokenState};
 
 use super::{Excerpt, Index, TableRow, AWAY, READY, SCHEDULED};
 use crate::i18n::{clock, span};
-use crate::ui::focus_view::scene::{Chip, Face, Host, Scene, ShelfKind, Source, Words};
+use crate::ui::focus_view::scene::{Chip, Face, Host, Lane, Scene, ShelfKind, Source, Words};
 
 /// Number of the latest records in which a message is searched.
 const SEARCHED_RECORDS: usize = 2_000;
@@ -244,7 +244,7 @@ impl<'a> Reader<'a> {
         let start = store.segments().next().map_or(end, |segment| segment.first.0.into());
         let points: Vec<i64> = self.wanted.iter().map(|(id, _)| id.0.into()).chain([end]).collect();
 
-        let flushed = self.flushed().unwrap_or(u32::MAX);
+        let flushed = self.flushed();
 
         Excerpt::around(start..end, &points, |number| {
             let id = RecordId(number as u32);
@@ -255,15 +255,19 @@ impl<'a> Reader<'a> {
             if chip.face == Face::Slot(SlotState::Passed) {
                 chip.face = Face::Slot(SlotState::Done);
             }
+
+            let text = self.source.inside_text();
+            let note = self.note(id, record);
+            let note = match flushed {
+                Some(count) if id.0 >= count => text.not_flushed().to_owned(),
+                Some(_) if note.is_empty() => text.flushed().to_owned(),
+                _ => note,
+            };
             Some(LogRecord {
                 chip,
                 position: record.position,
                 address: self.source.queue_names(self.queue_of(record)),
-                note: if id.0 < flushed {
-                    self.note(id, record)
-                } else {
-                    self.source.inside_text().not_flushed().to_owned()
-                },
+                note,
             })
         })
     }
@@ -331,6 +335,7 @@ impl<'a> Reader<'a> {
             match source.stored_face(lane, record.offset, record.msg) {
                 // A record stays in the log while a consumer has its message.
                 AWAY => Face::Token(TokenState::Held),
+                Face::Slot(SlotState::Passed) if self.was_discarded_by_client(lane, record) => AWAY,
                 face => face,
             }
         } else if source.world.shared.names.dead_letters_of(record.topic).is_some() {
@@ -338,7 +343,23 @@ impl<'a> Reader<'a> {
         } else {
             READY
         };
-        source.token(record.msg, face)
+        Chip { is_offline: source.is_offline(self.broker.id), ..source.token(record.msg, face) }
+    }
+
+    /// Whether a record passed the broker's filter, and only that of its consumer discarded it.
+    fn was_discarded_by_client(&self, lane: &Lane, record: &Record) -> bool {
+        let tag = self.source.world.shared.message(record.msg).tag;
+        let subscription = lane.group.and_then(|group| self.broker.subscribed(group, lane.queue));
+        if !subscription.is_some_and(|entry| entry.tags.contains(&tag)) {
+            return false;
+        }
+
+        self.source.recent().any(|other| match other.fact {
+            Fact::MessagesFiltered { queue, offset, by: FilterSide::Client, .. } => {
+                queue == lane.queue && i64::from(offset) <= record.offset
+            }
+            _ => false,
+        })
     }
 
     fn is_waiting(&self, id: RecordId, record: &Record) -> bool {

@@ -179,7 +179,8 @@ fn stored(source: &Source<'_>, lane: &Lane, process: &Process, has_ended: bool) 
         };
         let would_repeat = restart.is_some_and(|restart| offset >= restart)
             && was_started(source, process.group(), queue, offset);
-        Some(Stored { chip: source.token(msg, face), would_repeat })
+        let chip = Chip { is_offline: source.is_offline(queue.broker), ..source.token(msg, face) };
+        Some(Stored { chip, would_repeat })
     })
 }
 

@@ -130,7 +130,7 @@ impl InsideText {
     }
 
     pub(crate) fn lease_expired(self) -> &'static str {
-        self.0.pick("Its own lease has expired", "本地租约已过期")
+        self.0.pick("The local lease has expired", "本地租约已过期")
     }
 
     pub(crate) fn over_limit(self) -> &'static str {
@@ -226,6 +226,10 @@ impl InsideText {
 
     pub(crate) fn decision(self) -> &'static str {
         self.0.pick("op record", "操作记录")
+    }
+
+    pub(crate) fn flushed(self) -> &'static str {
+        self.0.pick("on disk", "已刷盘")
     }
 
     pub(crate) fn not_flushed(self) -> &'static str {
@@ -354,10 +358,6 @@ impl InsideText {
 
     pub(crate) fn inside(self, name: &str) -> String {
         self.0.pick(format!("Inside {name}"), format!("{name} 的内部"))
-    }
-
-    pub(crate) fn watch(self, name: &str) -> String {
-        self.0.pick(format!("Watch {name}"), format!("请观察 {name}"))
     }
 
     pub(crate) fn cache_of(self, queue: &str) -> String {
@@ -496,7 +496,7 @@ impl InsideText {
     }
 
     pub(crate) fn own_lease(self) -> [&'static str; 2] {
-        self.0.pick(["Its own lease ends in ", ""], ["本地租约 ", " 后到期"])
+        self.0.pick(["The local lease ends in ", ""], ["本地租约 ", " 后到期"])
     }
 
     pub(crate) fn retry_in(self) -> [&'static str; 2] {
@@ -568,8 +568,10 @@ impl InsideText {
     }
 
     pub(crate) fn relock_in(self) -> [&'static str; 2] {
-        self.0
-            .pick(["Its own lease has expired; next try in ", ""], ["本地租约已过期，", " 后再试"])
+        self.0.pick(
+            ["The local lease has expired; next try in ", ""],
+            ["本地租约已过期，", " 后再试"],
+        )
     }
 
     pub(crate) fn resumes_in(self) -> [&'static str; 2] {

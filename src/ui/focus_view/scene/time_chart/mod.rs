@@ -102,7 +102,7 @@ impl TimeChart {
             rows.extend(source.row(*target, only_queue));
             if let (Target::Entity(Subject::Client(id)), true) = (target, cue.parts.requests) {
                 rows.pop_if(|calls| calls.bars.iter().all(|bar| bar.until_ms < chart.from_ms));
-                rows.push(requests::row(source, *id, only_queue, chart.from_ms));
+                rows.push(requests::row(source, *id, only_queue, chart.from_ms, cue.parts.members));
             }
         }
         if cue.parts.pulls || cue.parts.receives || cue.parts.pauses {
@@ -320,6 +320,9 @@ impl ChartSource<'_> {
             return row;
         }
 
+        let is_transactional = self.run.world.shared.message(msg).transaction;
+        let name_of = |state| state_name(state, is_transactional, self.locale);
+
         let visits = Lifecycle::of(self.run, msg, self.group).visits;
         for visit in
             visits.iter().take_while(|visit| visit.event.is_none_or(|event| event <= self.event))
@@ -345,7 +348,7 @@ impl ChartSource<'_> {
                 State::DeadLetter | State::Skipped | State::Discarded => BarKind::Alert,
                 _ => BarKind::Plain,
             };
-            let bar = row.start(visit.from_ms, kind, state_name(visit.state, self.locale));
+            let bar = row.start(visit.from_ms, kind, name_of(visit.state));
             if visit.state.is_final() {
                 bar.until_ms = visit.from_ms;
             }

@@ -8,6 +8,9 @@ use lockstep_sim::runtime::names::TopicUse;
 
 use super::{BarKind, ChartRow, ChartSource};
 
+/// Most repetitions of a request that get a mark each.
+const MAX_SEPARATE: usize = 3;
+
 /// One exchange, in words.
 struct Request {
     at_ms: Ms,
@@ -20,9 +23,14 @@ pub(super) fn row(
     id: ClientId,
     only_queue: Option<MessageQueue>,
     from_ms: Ms,
+    with_periodic_rebalances: bool,
 ) -> ChartRow {
     let name = &source.furthest.shared.names.clients[id.index()];
     let facts = source.facts().iter().filter(|record| record.at_ms >= from_ms);
+    let facts = facts.filter(|record| {
+        with_periodic_rebalances
+            || !matches!(record.fact, Fact::RebalanceStarted { cause: RoundCause::Period, .. })
+    });
     let mut all: Vec<Request> = facts.filter_map(|record| request(source, id, record)).collect();
     all.retain(|one| only_queue.zip(one.queue).is_none_or(|(only, own)| only == own));
 
@@ -33,7 +41,7 @@ pub(super) fn row(
     });
 
     let mut row = ChartRow::new(format!("{} ↔ broker", source.display_name(name)));
-    for series in all.chunk_by(|one, next| one.action == next.action) {
+    for series in all.chunk_by(|one, next| one.action == next.action).flat_map(instants) {
         let first = &series[0];
         let last = &series[series.len() - 1];
         let mut queues: Vec<String> =
@@ -51,6 +59,16 @@ pub(super) fn row(
     row
 }
 
+/// Divides a short series by its instants. Only a long one is drawn as one bar.
+fn instants(series: &[Request]) -> Vec<&[Request]> {
+    let instants: Vec<_> = series.chunk_by(|one, next| one.at_ms == next.at_ms).collect();
+    if instants.len() <= MAX_SEPARATE {
+        instants
+    } else {
+        vec![series]
+    }
+}
+
 fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Option<Request> {
     let text = source.text();
     let shared = &source.furthest.shared;
@@ -62,9 +80,10 @@ fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Optio
             (client, text.unregisters().into(), None)
         }
         Fact::MemberLeft { client, .. } => (client, text.is_removed().into(), None),
-        Fact::RebalanceStarted { client, cause: RoundCause::Start | RoundCause::Notification } => {
-            (client, text.rebalances().into(), None)
-        }
+        Fact::RebalanceStarted {
+            client,
+            cause: RoundCause::Start | RoundCause::Notification | RoundCause::Period,
+        } => (client, text.rebalances().into(), None),
         Fact::SubscriptionReplaced { client, .. } => (client, text.subscribes().into(), None),
         Fact::QueueAdded { client, queue, offset }
             if source.furthest.shared.names.read_queues(queue.topic).len() == 1 =>
@@ -92,12 +111,14 @@ fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Optio
             let Party::Client(client) = party else { return None };
             (client, text.renewal_fails().into(), None)
         }
-        Fact::MessagesPulled { client, queue, .. } => (client, text.pulls().into(), Some(queue)),
-        Fact::MessagesFiltered { client, by: FilterSide::Broker, .. } => {
-            (client, text.broker_filters().into(), None)
+        Fact::MessagesPulled { client, queue, count: 1.., .. } => {
+            (client, text.pulls().into(), Some(queue))
         }
-        Fact::MessagesFiltered { client, by: FilterSide::Client, .. } => {
-            (client, text.client_filters().into(), None)
+        Fact::MessagesFiltered { client, count, by: FilterSide::Broker, .. } => {
+            (client, text.broker_filters(count), None)
+        }
+        Fact::MessagesFiltered { client, count, by: FilterSide::Client, .. } => {
+            (client, text.client_filters(count), None)
         }
         Fact::OffsetCorrected { client, offset, corrected, .. } => {
             (client, format!("{} → {corrected}", text.offset(offset)), None)

@@ -121,7 +121,7 @@ impl ChartText {
     }
 
     pub(super) fn drops(self) -> &'static str {
-        self.0.pick("drops the cache of", "丢弃缓存")
+        self.0.pick("gives up", "放弃")
     }
 
     pub(super) fn cannot_unlock(self) -> &'static str {
@@ -133,7 +133,7 @@ impl ChartText {
     }
 
     pub(super) fn own_lease_ends(self) -> &'static str {
-        self.0.pick("its own lease ends", "本地租约到期")
+        self.0.pick("local lease ends", "本地租约到期")
     }
 
     pub(super) fn renewal_fails(self) -> &'static str {
@@ -144,12 +144,15 @@ impl ChartText {
         self.0.pick("pulls from", "拉取")
     }
 
-    pub(super) fn broker_filters(self) -> &'static str {
-        self.0.pick("broker skips by tag", "Broker 按标签跳过")
+    pub(super) fn broker_filters(self, count: u16) -> String {
+        self.0.pick(format!("broker skips {count} by tag"), format!("Broker 按标签跳过 {count} 条"))
     }
 
-    pub(super) fn client_filters(self) -> &'static str {
-        self.0.pick("client discards by tag", "客户端按标签丢弃")
+    pub(super) fn client_filters(self, count: u16) -> String {
+        self.0.pick(
+            format!("client receives and discards {count}"),
+            format!("客户端收到并丢弃 {count} 条"),
+        )
     }
 
     pub(super) fn commit_ignored(self) -> &'static str {
@@ -172,7 +175,9 @@ impl ChartText {
         match why {
             Wake::Arrival | Wake::Chain => self.0.pick("woken by a message", "被消息唤醒"),
             Wake::Acked => self.0.pick("woken by an ack", "被确认唤醒"),
-            Wake::LockFree => self.0.pick("woken by the timer", "定时器唤醒"),
+            Wake::LockFree => {
+                self.0.pick("queue free: woken by a timer", "队列解除阻塞，定时器唤醒")
+            }
             Wake::Expiry => self.timed_out(),
         }
     }

@@ -79,13 +79,15 @@ pub(super) fn place(
     }
 
     // The path would cross a heading above the queues.
+    let viewer = context.scene.queue_view.as_ref().map(|words| words.text.as_str());
     if !is_wide {
-        section(picture, &mut queues, text.real_queues(), "ConsumeQueue", "");
+        section(picture, &mut queues, text.real_queues(), "ConsumeQueue", viewer.unwrap_or(""));
     }
     index::grid(context, picture, &inside.queues, &mut queues);
     let has_room = metrics.height - queues.y > 2.0 * metrics.title() + metrics.px;
     if is_wide && has_room {
-        section(picture, &mut queues, text.real_queues(), "ConsumeQueue", text.queues_legend());
+        let legend = viewer.unwrap_or(text.queues_legend());
+        section(picture, &mut queues, text.real_queues(), "ConsumeQueue", legend);
     }
     if inside.hidden > 0 {
         picture.count(

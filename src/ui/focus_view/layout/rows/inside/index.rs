@@ -102,7 +102,7 @@ fn entry_width(metrics: Metrics, index: &Index, room: f64) -> f64 {
             text_w = text_w
                 .max(form(&entry.tag).map_or(0.0, |tag| metrics.measure(Style::Note, &tag.text)));
         }
-        metrics.token.0 + text_w.min(MAX_TEXT_EM * metrics.px).ceil() + 2.0 * metrics.gap()
+        metrics.token.0 + text_w.min(MAX_TEXT_EM * metrics.px).ceil() + 2.5 * metrics.gap()
     };
     let long = width(<[Words]>::first);
     let short = width(<[Words]>::last);

@@ -83,8 +83,9 @@ pub(super) fn draw(
     let name_w =
         picture.text(Rect { w: name_w, ..first_line }, Style::Strong, Align::Start, &lane.names);
     let maximum_w = metrics.measure(Style::Note, text.maximum()).ceil();
+    let deleted = Rect { w: name_w, ..band };
     if parts.offsets {
-        let deleted = band.take_left(name_w);
+        band.take_left(name_w);
         if range.start > 0 {
             picture.add(Shape::Panel("deleted", metrics.gap()), deleted);
         }
@@ -145,7 +146,8 @@ pub(super) fn draw(
     picture.label(label.take_top(metrics.line()), Style::Note, Align::Start, text.maximum());
     picture.label(label, Style::Note, Align::Start, &range.end.to_string());
 
-    let x = edge(lane.committed.map_or(range.start, |offset| offset as i64));
+    let offset = lane.committed.map_or(range.start, |offset| offset as i64);
+    let x = if offset < range.start { deleted.centre().0 } else { edge(offset) };
     committed(context, picture, lane, x, band.y, footer)
 }
 

@@ -1,0 +1,76 @@
+//! States that end within their millisecond. A travelling token stretches that millisecond, so a word
+//! such as "idle" or "stalled" would describe a wait that never takes place.
+
+use lockstep_sim::base::ids::{ClientId, MessageQueue};
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::pop::PopFact;
+use lockstep_view::itinerary::Station;
+use lockstep_view::stage::{StageView, StallCause};
+
+use super::{group_of, Source};
+
+/// The move of a message between a queue and a consumer.
+struct Handover {
+    client: ClientId,
+    queue: MessageQueue,
+    is_ack: bool,
+}
+
+impl Source<'_> {
+    /// Whether a consumer takes or finishes a message of a queue at the shown instant.
+    pub(super) fn is_between_calls(&self, client: ClientId, queue: MessageQueue) -> bool {
+        self.handovers().any(|one| one.client == client && one.queue == queue)
+    }
+
+    /// Removes the stalls that end at the shown instant.
+    pub(super) fn without_passing_stalls(&self, mut view: StageView) -> StageView {
+        let group = group_of(&view);
+        let is_member = |client: ClientId| {
+            self.session.world().clients.get(client.index()).map(|own| own.group()) == group
+        };
+
+        for lane in &mut view.lanes {
+            let mut handovers =
+                self.handovers().filter(|one| one.queue == lane.queue && is_member(one.client));
+            let has_ended = match lane.stands {
+                None | Some(StallCause::Suspended { .. } | StallCause::BackOff { .. }) => false,
+                // The attempts of a failing message belong to its stall.
+                Some(StallCause::Retrying { .. }) => {
+                    self.blocks_queue() && handovers.any(|one| one.is_ack)
+                }
+                Some(_) => handovers.next().is_some(),
+            };
+            if has_ended {
+                lane.stands = None;
+            }
+        }
+        view
+    }
+
+    /// Returns the handovers in the rest of this instant. The workbench has none, because it steps
+    /// through single events and shows each state.
+    fn handovers(&self) -> impl Iterator<Item = Handover> + '_ {
+        let facts = self.session.facts();
+        let later = &facts[facts.partition_point(|record| record.event <= self.world.event())..];
+        let simultaneous = later.iter().take_while(|record| record.at_ms == self.now_ms);
+        let upcoming = simultaneous.filter_map(|record| match record.fact {
+            Fact::HandlingStarted { client, queue, .. }
+            | Fact::Pop(PopFact::Received { client, queue, .. }) => {
+                Some(Handover { client, queue, is_ack: false })
+            }
+            Fact::MessageAcknowledged { client, queue, .. } => {
+                Some(Handover { client, queue, is_ack: true })
+            }
+            _ => None,
+        });
+
+        let travelling = self.legs.iter().filter_map(|leg| match (leg.from, leg.to) {
+            (Station::Consumer { client, queue, .. }, _)
+            | (_, Station::Consumer { client, queue, .. }) => {
+                Some(Handover { client, queue, is_ack: matches!(leg.to, Station::Acked { .. }) })
+            }
+            _ => None,
+        });
+        upcoming.chain(travelling).take_while(|_| !self.cue.is_detailed)
+    }
+}
