@@ -295,6 +295,7 @@ test('a telephone shows other topics, delay levels and dead letters', async ({ p
   await expect(topicTabs(page)).toContainText('loose');
   await expect(page.locator('.twin')).toContainText('loose');
   await openLesson(page, '07-1-unpaid-order-30m', 10_000);
+  await page.locator('.inside-close').click();
   await expect(page.locator('.level.is-used')).toHaveCount(1);
   await expect(page.locator('.twin')).toContainText('Delay levels');
   await openLesson(page, '05-2-max-reconsume', 10_000);

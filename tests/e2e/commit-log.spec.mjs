@@ -38,14 +38,13 @@ test('a delayed message has a scheduled record, an index entry and then a second
   await expect(page.locator('.panel-tab')).toContainText(/topic\s*SCHEDULE_TOPIC_XXXX.*queueId\s*2.*REAL_TOPIC\s*orders/);
 
   await openLesson(page, LEVELS, 13_100);
-  await openLog(page);
   await expect.poll(() => lastRecord(page)).toBe('A3, @1719, orders q0, level cleared');
   await expect(log(page)).toBeInViewport({ ratio: 1 });
   // The numbered path links the second record to the first.
   await token(page, 'A3').click();
   await expect(scene(page)).toContainText(/Stored at 3\ss.*Written again at 13\ss/);
 
-  await openLesson(page, '07-1-unpaid-order-30m', 70_000);
+  await openLesson(page, '07-1-unpaid-order-30m', 310_000);
   await openLog(page);
   await expect(log(page)).toBeInViewport({ ratio: 1 });
 });
