@@ -336,7 +336,8 @@ impl Checks {
         let unfinished = before.map(|(r, _)| *r).min();
         let overtaken_by = track.highest.filter(|h| *h > rank && first_time);
         // Report the first message that overtook it, not the last.
-        let begun = |r: &u32| track.seen[*r as usize] != Seen::Never;
+        let begun =
+            |r: &u32| track.seen[*r as usize] != Seen::Never && !track.withdrawn.contains(r);
         let overtaken_by = overtaken_by.and_then(|h| (rank + 1..=h).find(begun));
         let pair = unfinished.map(|open| (open, rank)).or(overtaken_by.map(|h| (rank, h)));
         if let Some((earlier, later)) = pair {

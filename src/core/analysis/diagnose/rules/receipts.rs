@@ -33,6 +33,13 @@ impl Case<'_> {
         !matches!(self.one.detail, Detail::Overtaken { .. }) || self.calls.is_some()
     }
 
+    /// Whether the first call for the message started after its redelivery had become a dead letter.
+    fn starts_as_dead_letter(&self) -> bool {
+        let dead =
+            self.history.find(|fact| matches!(fact, Fact::Pop(PopFact::DeadOnReceive { .. })));
+        dead.zip(self.history.calls.first()).is_some_and(|(dead, call)| dead < call.start)
+    }
+
     /// Returns the first delivery of a message that expired under a working consumer.
     pub(super) fn expiry(&self, history: &History) -> Option<Expiry> {
         let observer = self.observer;
@@ -124,8 +131,11 @@ impl Case<'_> {
     }
 
     fn first_expiry(&self) -> Option<(Expiry, MsgId)> {
-        let histories = self.concerns_receipt().then(|| self.histories())?;
-        histories.iter().find_map(|history| {
+        if !self.concerns_receipt() && !self.starts_as_dead_letter() {
+            return None;
+        }
+
+        self.histories().iter().find_map(|history| {
             let expiry = self.expiry(history)?;
             let is_related = self.one.duration_ms().is_none()
                 || self.observer.at_ms(expiry.evidence[0]) < self.one.until_ms;
