@@ -4,7 +4,7 @@
 use serde_json::Value;
 
 /// Recorded findings and symptoms that were wrong: the file, the code or kind, and the reason.
-const CORRECTIONS: [(&str, &str, &str); 11] = [
+const CORRECTIONS: [(&str, &str, &str); 13] = [
     ("consume-timeout.scn", "duplicated", "The second call had not succeeded when the run ended."),
     ("consume-timeout.scn", "consume-timeout", "It cited the calls of that duplicate."),
     ("handle-renewal.scn", "duplicated", "The second call had not succeeded when the run ended."),
@@ -13,6 +13,8 @@ const CORRECTIONS: [(&str, &str, &str); 11] = [
     ("lock-expiry.scn", "hung-consumer", "Without the hang, the calls of 100 s stall the queue."),
     ("lock-expiry.scn", "two-owners", "The overlap has a cause: a hung consumer resumed."),
     ("no-renewal.scn", "stalled", "A1's call stalls the queue even if the proxy renews."),
+    ("offset-correction.scn", "reordered", "A1 had succeeded before A2 started."),
+    ("offset-correction.scn", "order-violated", "An offset reset only discarded A1's result."),
     ("pop-revive.scn", "invisible-time-too-short", "It repeated `invisible-time-not-renewed`."),
     ("pop-revive.scn", "invisible-time-not-renewed", "It now cites the calls of its duplicate."),
     ("pop-revive.scn", "stalled-queue", "It repeated `invisible-time-not-renewed`."),
