@@ -39,12 +39,13 @@ crate::catalogue! {
         retention = "Increase fileReservedTime and provide enough disk space.", "调大 fileReservedTime，并预留足够的磁盘空间。";
     }
     with {
+        lost_outside(count: u32) = "this check does not cover the {count} lost or skipped ‹message|messages› in the findings", "此项检查不涵盖诊断结果中丢失或被跳过的 {count} 条消息";
         broken(count: u32) = "violated {count} ‹time|times›", "违反 {count} 次";
         #[deprecated = "unused by Lockstep"]
         not_promised(needs: &str) = "not guaranteed. Required change: {needs}", "无法保证。所需修改：{needs}";
         #[deprecated = "unused by Lockstep"]
         not_promised_broken(count: u32, needs: &str) = "not guaranteed; violated {count} ‹time|times›. Required change: {needs}", "无法保证，已违反 {count} 次。所需修改：{needs}";
-        duplicates(retries: u32, hand_overs: u32, resets: u32, expiries: u32) = "redeliveries: {retries} after failures, {hand_overs} after queue handovers or restarts, {resets} after offset resets, {expiries} after the invisible time expired", "重新投递次数（按原因）：失败重试 {retries} 次，队列移交或重启 {hand_overs} 次，位点重置 {resets} 次，不可见时间到期 {expiries} 次";
+        duplicates(retries: u32, hand_overs: u32, resets: u32, expiries: u32) = "redeliveries: {retries} after failures, {hand_overs} by another or a restarted queue owner, {resets} after offset resets, {expiries} of messages that were not acknowledged in time", "重新投递次数（按原因）：失败重试 {retries} 次，由另一个或重启后的队列持有者消费 {hand_overs} 次，位点重置 {resets} 次，未及时确认 {expiries} 次";
         #[deprecated = "unused by Lockstep"]
         longest(queue: &str, span: &str, from: &str) = "longest stall: {span} on {queue}, starting at {from}", "最长阻塞：{queue}，自 {from} 起持续 {span}";
         #[deprecated = "unused by Lockstep"]

@@ -84,3 +84,14 @@ fn an_inconclusive_run_fails_only_on_request() {
         folder.run(&format!("diagnose {file} --fail-on cannot-tell --json")).exits(1);
     }
 }
+
+#[test]
+fn a_guarantee_against_loss_names_the_losses_that_it_does_not_cover() {
+    let source = "model 4.9\ntopic t FIFO 1 queue\ngroup g reads t orderly\nproducer p1\n\
+                  consumer c1 in g\nat 3s p1 sends A1..A3\nat 20s broker loses its disk\n\
+                  at 25s broker starts\nat 25.1s p1 sends A4..A9\nrun until 120s\n";
+    let text = Folder::new(&[("a.scn", source)]).run("diagnose --guarantees a.scn").exits(1).out;
+
+    let verdict = text.lines().find(|line| line.contains("At-least-once")).unwrap();
+    assert!(verdict.contains("does not cover the 3 lost or skipped messages"), "{text}");
+}
