@@ -7,7 +7,7 @@ use lockstep_sim::base::ids::{
     BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party, ProducerId, TopicId,
 };
 use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::fact::{BrokerStop, Fact, FactRecord};
+use lockstep_sim::protocol::fact::{BrokerStop, Fact, FactRecord, StopKind};
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::protocol::pop::PopFact;
 
@@ -56,6 +56,8 @@ pub(crate) enum Category {
     Crash(BrokerId),
     /// A consumer process started.
     ConsumerStart(ClientId),
+    /// A consumer process crashed, or its host failed.
+    ConsumerDeath(ClientId),
     /// The read position in a queue was chosen, reset or corrected.
     Position(MessageQueue),
     /// A pull skipped messages of a queue because of their tags.
@@ -71,6 +73,9 @@ impl Category {
         Some(match *fact {
             Fact::BrokerStopped { broker, how } if how != BrokerStop::Clean => Self::Crash(broker),
             Fact::ConsumerStarted { client } => Self::ConsumerStart(client),
+            Fact::ConsumerStopped { client, how: StopKind::Crash | StopKind::Silent } => {
+                Self::ConsumerDeath(client)
+            }
             Fact::OffsetReset { queue, .. }
             | Fact::OffsetCorrected { queue, .. }
             | Fact::QueueAdded { queue, .. }

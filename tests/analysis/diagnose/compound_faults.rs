@@ -152,6 +152,10 @@ fn no_cause_is_named_that_the_run_contradicts() {
         ("mixed-strategies-until-a-stop", "compute their shares inconsistently"),
         ("lock-wait-between-retries", "Pauses after failures"),
         ("dead-lettered-by-two-clients", "redelivered and dead-lettered again"),
+        ("vanished-owner-and-lost-disk", "listener on c2 was still running"),
+        ("mixed-strategies-and-partition", "strategies\n  Total: 2 stalls, 1 duplicate"),
+        ("handover-before-failures", "at Z5 in q0 for 1 m 27 s"),
+        ("stopped-broker-behind-a-proxy", "orderTopicConf"),
         ("no-quorum-and-shutdown", "waits for the next rebalance"),
         ("outage-with-even-keys", "bottleneck is message group"),
     ] {
@@ -188,9 +192,10 @@ fn a_problem_without_an_error_is_still_reported() {
 fn a_report_states_the_limits_of_its_causes_and_changes() {
     for (name, wanted) in [
         ("dead-holder-and-busy-threads", "accounts for only part of this stall"),
-        ("plan-with-a-higher-peak", "The peak lag rises from 11 to 409."),
+        ("plan-with-a-higher-peak", "The peak lag rises from 11 to 335."),
         ("unordered-group-and-hang", "updateSubGroup"),
         ("mixed-strategies-and-overlap", "Use the same `allocateMessageQueueStrategy`"),
+        ("round-robin-and-restarts", "SelectMessageQueueByHash"),
         ("crash-among-mixed-clients", "consumer.shutdown(); // DefaultMQPushConsumer"),
     ] {
         let (_, report) = diagnosed(&case(name));

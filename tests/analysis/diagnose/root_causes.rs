@@ -56,7 +56,8 @@ fn too_few_threads_or_queues_are_named() {
 fn failed_sends_name_the_master_and_its_slave() {
     let (diagnosis, report) = diagnosed(&case("master-down"));
     assert!(
-        report.contains("The master broker was down. Its slave s1 accepts no sends"),
+        report.contains("The master broker was down;")
+            && report.contains("Its slave s1 accepts no sends"),
         "{report}"
     );
     assert_eq!(kinds(&diagnosis.issues[0]), [AutomaticFailover]);

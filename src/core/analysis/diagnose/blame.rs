@@ -38,7 +38,7 @@ pub(super) fn corrections(measurement: &Measurement<'_>, buckets: &[Bucket<'_>])
     of_faults(measurement, buckets, of_settings(measurement, buckets))
 }
 
-/// Corrects the waits that remain, with another cause, once the blamed setting is right.
+/// Corrects the waits and duplicates that remain, with another cause, once the blamed setting is right.
 fn of_settings(measurement: &Measurement<'_>, buckets: &[Bucket<'_>]) -> Corrections {
     let Measurement { session, observer, occurrences, .. } = measurement;
     let context = Context::new(observer, Some(session));
@@ -67,9 +67,14 @@ fn of_settings(measurement: &Measurement<'_>, buckets: &[Bucket<'_>]) -> Correct
 
         for (index, counterpart) in counterparts(measurement, &replay) {
             let one = &occurrences[index];
-            let stays_blamed = rules::attribute(&replay_context, &replay.occurrences[counterpart])
-                .is_some_and(|found| !is_other(&found));
-            if is_wait(one) && is_blamed(&context, one) && !stays_blamed {
+            let other = &replay.occurrences[counterpart];
+            let is_same_duplicate =
+                one.kind == SymptomKind::Duplicated && one.until_ms == other.until_ms;
+            let remains = is_wait(one) || is_same_duplicate;
+
+            let stays_blamed =
+                rules::attribute(&replay_context, other).is_some_and(|found| !is_other(&found));
+            if remains && is_blamed(&context, one) && !stays_blamed {
                 corrections.insert(index, rules::attribute_if(&context, one, &is_other));
             }
         }

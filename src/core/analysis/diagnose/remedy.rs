@@ -196,3 +196,21 @@ kinds! {
     FixListener "fix-listener" "Fix the listener, or the service that it depends on.",
     RepairConsumer "repair-consumer" "Repair or replace the consumer that fails or is slow.",
 }
+
+impl RemedyKind {
+    /// Whether a change corrects a mistake in the setup. It is listed even if a listener call then
+    /// overlaps that of the next owner.
+    pub(super) fn corrects_setup(self) -> bool {
+        matches!(
+            self,
+            Self::GracefulShutdown
+                | Self::HashSelector
+                | Self::MessageGroupSelector
+                | Self::OrderedGroup
+                | Self::OrderlyListener
+                | Self::SameStrategy
+                | Self::SameSubscription
+                | Self::UniqueClientId
+        )
+    }
+}

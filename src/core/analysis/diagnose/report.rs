@@ -103,7 +103,7 @@ impl Issue {
             RemedyKind::Acknowledge => true,
             RemedyKind::Recovery => matches!(problem, Problem::Stands { .. }),
             _ if remedy.side_effects.iter().any(|effect| effect.kind == SymptomKind::TwoOwners)
-                && remedy.kind == RemedyKind::GracefulShutdown =>
+                && remedy.kind.corrects_setup() =>
             {
                 false
             }

@@ -100,9 +100,17 @@ pub(super) fn blocking(observer: &Observer<'_>, history: &History) -> Option<Occ
     let longest = *calls().max_by_key(|call| observer.duration_ms(call))?;
     let is_ordered = config_history::is_ordered_at(run, group, first.start as usize);
     let is_open = finished.is_none() && !message::reason(run, msg, Some(group)).is_over();
+
+    // A wait between a short call and the first failed one is a stall with a cause of its own.
+    let first_failed = calls().find(|call| call.has_failed()).unwrap_or(first);
+    let has_waited = observer.at_ms(first_failed.start) - observer.at_ms(first.start)
+        >= LONG_STALL_MS
+        && observer.duration_ms(&longest) < LONG_STALL_MS;
+    let attempts_start = if has_waited { first_failed.start } else { first.start };
+
     let (start, end) = match is_ordered {
-        true if is_open => (first.start, None),
-        true => (first.start, finished.or(calls().filter_map(|call| call.end).max())),
+        true if is_open => (attempts_start, None),
+        true => (attempts_start, finished.or(calls().filter_map(|call| call.end).max())),
         false if longest.end.is_none() && !observer.is_running(&longest) => return None,
         false => (longest.start, longest.end.into_iter().chain(finished).min()),
     };

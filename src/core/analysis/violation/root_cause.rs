@@ -69,7 +69,8 @@ pub(super) fn find_root_cause(
     if let Some(back) = to_retry_topic(run, group, earlier, started) {
         return Some((RootCause::ToRetryTopic { group, msg: earlier }, back));
     }
-    let other_owner = running_call(run, &of_earlier, started, |of| mine(of) && of != client);
+    let is_other = |of| mine(of) && of != client && !has_died(run, of, started);
+    let other_owner = running_call(run, &of_earlier, started, is_other);
     if let Some(from) = other_owner {
         let added = added(run, client, queue, started);
         return Some((RootCause::TakenOver { from, by: client }, added.unwrap_or(started)));
@@ -96,6 +97,11 @@ fn running_call(
         }
     }
     open.pop()
+}
+
+/// Whether a process crashed or vanished before a fact, which ended its listener calls.
+fn has_died(run: &Run<'_>, client: ClientId, before: u32) -> bool {
+    run.ledger.newest_in(Category::ConsumerDeath(client), before as usize).next().is_some()
 }
 
 fn is_simple(run: &Run<'_>, client: ClientId) -> bool {

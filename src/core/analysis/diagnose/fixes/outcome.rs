@@ -286,9 +286,13 @@ impl Outcome {
     pub(super) fn remaining(&self, key: Key, after: &Self, is_remedy: bool) -> Option<i64> {
         let own = self.issue(key)?;
 
-        // A stall that only loses its cause can fall below the threshold for a finding.
+        // A symptom that only loses its cause is still there.
         let is_stall = matches!(own, [(SymptomKind::Stalled, _)]);
-        if is_remedy && is_stall && self.call_times_ms == after.call_times_ms {
+        let is_same_disorder = get(own, SymptomKind::Reordered) > 0
+            && self.amounts == after.amounts
+            && self.inversions == after.inversions;
+        let has_same_calls = self.call_times_ms == after.call_times_ms;
+        if is_remedy && has_same_calls && (is_stall || is_same_disorder) {
             return None;
         }
 

@@ -30,16 +30,6 @@ use crate::index::FactIndex;
 use crate::measure::{Detail, Measurement, Proof, Throughput};
 use crate::summary::Summary;
 
-/// The changes that correct a setup. They are listed even if a call then overlaps the next owner's.
-const CORRECTIONS: [RemedyKind; 6] = [
-    RemedyKind::GracefulShutdown,
-    RemedyKind::OrderedGroup,
-    RemedyKind::OrderlyListener,
-    RemedyKind::SameStrategy,
-    RemedyKind::SameSubscription,
-    RemedyKind::UniqueClientId,
-];
-
 /// Maximum number of ways to end an ongoing incident.
 const MAX_RECOVERIES: usize = 2;
 
@@ -171,7 +161,7 @@ impl<'a> Verifier<'a> {
             let Some(after) = self.replay(std::slice::from_ref(&change)) else { continue };
             // A message that is out of order may be better than a lost one.
             let is_worth_listing = kind.is_some_and(|kind| {
-                CORRECTIONS.contains(&kind) || self.before.trades_loss_for_disorder(&after)
+                kind.corrects_setup() || self.before.trades_loss_for_disorder(&after)
             });
             if after.has_new_violation && !is_worth_listing {
                 continue;
