@@ -3,17 +3,13 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use lockstep_sim::base::listener::ListenerKind;
-use lockstep_sim::nodes::consumer::process::Process;
-use lockstep_sim::protocol::fact::Fact;
-use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::World;
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::itinerary::{Leg, Station};
 use lockstep_view::stage::NO_HUE;
 use yew::prelude::*;
 
-use super::layout::{leg_path, retry_path, Item, Metrics, Picture, Shape, Viewport};
+use super::layout::{token_path, Item, Metrics, Picture, Shape, Viewport};
 use super::scene::{named, Chip, Cue, Face, Outline, Scene, Source};
 use super::shapes;
 use crate::state::frame::Frame;
@@ -55,12 +51,7 @@ impl Drawing {
         let mut travellers = Vec::new();
         for leg in &run.trail().moving_legs() {
             let world = if legs.contains(leg) { &travel.after } else { run.session.world() };
-            let fact = run.session.facts().get(leg.fact as usize).map(|record| record.fact);
-            let path = retry_path(leg, before, &after)
-                .filter(|_| fact.is_some_and(|fact| stays_in_cache(world, fact)))
-                .unwrap_or_else(|| {
-                    leg_path(leg, &world.shared.label(leg.msg).series, before, &after)
-                });
+            let path = token_path(leg, &run.session, before, &after);
             travellers.extend(traveller(frame, world, leg, path, before.metrics));
         }
         Self { scene, picture, travellers }
@@ -183,22 +174,6 @@ fn traveller(
         lettering: Some(lettering),
         rest: if is_new_in_queue(world, leg) { QUEUE_REST } else { 0.0 },
     })
-}
-
-/// Whether the leg that a fact ends stays within its consumer. An orderly listener retries the copy
-/// in its cache, and a discarded result reaches no broker.
-fn stays_in_cache(world: &World, fact: Fact) -> bool {
-    match fact {
-        Fact::HandlingEnded { .. } | Fact::QueueSuspended { .. } | Fact::ResultDiscarded { .. } => {
-            true
-        }
-        Fact::HandlingStarted { client, queue, attempt: 2.., .. } => {
-            let consumer = world.clients.get(client.index()).and_then(Process::classic);
-            consumer.is_some_and(|own| own.listener == ListenerKind::Orderly)
-                && world.shared.names.topics[queue.topic.index()].usage == TopicUse::User
-        }
-        _ => false,
-    }
 }
 
 /// Whether a leg delivers the newest message of a queue.

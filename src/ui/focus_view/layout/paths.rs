@@ -1,6 +1,12 @@
 //! The paths of travelling tokens.
 
 use lockstep_sim::base::ids::{MessageQueue, MsgId};
+use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::nodes::consumer::process::Process;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::runtime::names::TopicUse;
+use lockstep_sim::session::Session;
+use lockstep_sim::world::World;
 use lockstep_view::itinerary::{Leg, Station};
 
 use super::boxes::Area as _;
@@ -16,10 +22,42 @@ const SEGMENTS: u32 = 10;
 /// Returns the path of a leg inside an open node, with the arguments of [`leg_path`].
 pub(super) type InnerPath = fn(&Leg, &str, &Picture, &Picture) -> Option<Vec<Point>>;
 
-/// Returns the points of a leg of a message of `series`, from the picture `before` it to the
-/// picture `after` it. The path is empty if one of its stations is not drawn. An acknowledged
-/// message travels on to the Processed column.
-pub(crate) fn leg_path(leg: &Leg, series: &str, before: &Picture, after: &Picture) -> Vec<Point> {
+/// Returns the points of a leg of a run, from the picture `before` it to the picture `after` it.
+pub(crate) fn token_path(
+    leg: &Leg,
+    session: &Session,
+    before: &Picture,
+    after: &Picture,
+) -> Vec<Point> {
+    let world = session.world();
+    let record = session.facts().get(leg.fact as usize);
+    if record.is_some_and(|record| stays_in_cache(world, record.fact)) {
+        if let Some(path) = retry_path(leg, before, after) {
+            return path;
+        }
+    }
+    leg_path(leg, &world.shared.label(leg.msg).series, before, after)
+}
+
+/// Whether the leg that a fact ends stays within its consumer. An orderly listener retries the copy
+/// in its cache, and a discarded result reaches no broker.
+fn stays_in_cache(world: &World, fact: Fact) -> bool {
+    match fact {
+        Fact::HandlingEnded { .. } | Fact::QueueSuspended { .. } | Fact::ResultDiscarded { .. } => {
+            true
+        }
+        Fact::HandlingStarted { client, queue, attempt: 2.., .. } => {
+            let consumer = world.clients.get(client.index()).and_then(Process::classic);
+            consumer.is_some_and(|own| own.listener == ListenerKind::Orderly)
+                && world.shared.names.topics[queue.topic.index()].usage == TopicUse::User
+        }
+        _ => false,
+    }
+}
+
+/// Returns the points of a leg of a message of `series`. The path is empty if one of its stations is
+/// not drawn. An acknowledged message travels on to the Processed column.
+fn leg_path(leg: &Leg, series: &str, before: &Picture, after: &Picture) -> Vec<Point> {
     if let Some(path) = before.inner_path.and_then(|inner| inner(leg, series, before, after)) {
         return path;
     }
@@ -68,7 +106,7 @@ pub(crate) fn leg_path(leg: &Leg, series: &str, before: &Picture, after: &Pictur
 
 /// Returns the path of a failed message to its consumer's cache, or of its retry from there. It is
 /// `None` for an open consumer, which draws that cache.
-pub(crate) fn retry_path(leg: &Leg, before: &Picture, after: &Picture) -> Option<Vec<Point>> {
+fn retry_path(leg: &Leg, before: &Picture, after: &Picture) -> Option<Vec<Point>> {
     let (client, queue, picture) = match (leg.from, leg.to) {
         (Station::Consumer { client, queue, .. }, Station::Queue { .. }) => (client, queue, before),
         (Station::Queue { .. }, Station::Consumer { client, queue, .. }) => (client, queue, after),

@@ -81,8 +81,10 @@ impl Picture {
             y += 1.0;
         }
 
-        picture
-            .add(Shape::Panel("pole", 0.0), Rect { x: axis.x(chart.now_ms), y: 0.0, w: 1.0, h: y });
+        if !chart.is_past {
+            let present = Rect { x: axis.x(chart.now_ms), y: 0.0, w: 1.0, h: y };
+            picture.add(Shape::Panel("pole", 0.0), present);
+        }
         axis.draw_times(&mut picture, y);
         picture.metrics.height = y + metrics.line() + LINE_GAP;
         picture
@@ -233,7 +235,8 @@ impl<'a> Axis<'a> {
             }
             taken.push(start..start + w);
 
-            let style = if at_ms == now_ms { Style::Strong } else { Style::Note };
+            let is_present = at_ms == now_ms && !self.chart.is_past;
+            let style = if is_present { Style::Strong } else { Style::Note };
             picture.add(Shape::Panel("pole", 0.0), Rect { x, y: y - 1.0, w: 1.0, h: PADDING });
             picture.label(
                 Rect { x: start, y: y + LINE_GAP, w, h: self.metrics.line() },

@@ -41,7 +41,9 @@ pub(crate) fn rows(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> 
         matches!(token.place, Wire { .. } | Shelf { .. } | Half { .. })
     };
     let tokens = views.iter().flat_map(|view| &view.tokens);
-    let outside: Vec<&Named> = tokens.filter(is_outside).map(|token| &token.name).collect();
+    let travelling: Vec<Named> = source.legs.iter().map(|leg| source.name(leg.msg)).collect();
+    let outside: Vec<&Named> =
+        tokens.filter(is_outside).map(|token| &token.name).chain(&travelling).collect();
     let has_groups = by_group(source, views).count() > 1;
     for (group, _) in by_group(source, views) {
         // Its empty rows would seem to belong to the consumers of another group.

@@ -12,6 +12,7 @@ mod geometry;
 #[cfg(not(target_arch = "wasm32"))]
 mod inside;
 mod live;
+mod passing;
 mod rows;
 mod screens;
 mod states;

@@ -37,6 +37,8 @@ pub(crate) struct TimeChart {
     pub from_ms: Ms,
     pub until_ms: Ms,
     pub now_ms: Ms,
+    /// Whether the chart ends before the instant that the diagram shows.
+    pub is_past: bool,
     pub rows: Vec<ChartRow>,
 }
 
@@ -120,7 +122,9 @@ impl TimeChart {
             row.join_events();
             row.join_series(short_call_ms);
         }
-        Some(Self { from_ms: chart.from_ms, until_ms: chart.until_ms, now_ms, rows })
+
+        let is_past = source.now_ms > chart.until_ms;
+        Some(Self { from_ms: chart.from_ms, until_ms: chart.until_ms, now_ms, is_past, rows })
     }
 }
 

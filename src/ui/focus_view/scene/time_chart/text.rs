@@ -199,7 +199,7 @@ impl ChartText {
     }
 
     pub(super) fn subscribes(self) -> &'static str {
-        self.0.pick("replaces the subscription", "替换订阅")
+        self.0.pick("registers its subscription", "注册订阅")
     }
 
     pub(super) fn not_committed(self) -> &'static str {

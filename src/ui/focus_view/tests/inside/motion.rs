@@ -9,7 +9,7 @@ use lockstep_view::itinerary::{waves_inside, Leg, Station};
 use super::{opened, Player, VIEWPORTS};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
-use crate::ui::focus_view::layout::{leg_path, Anchor, Picture};
+use crate::ui::focus_view::layout::{token_path, Anchor, Picture};
 use crate::ui::stage::layout::Rect;
 use crate::ui::stage::route::Point;
 
@@ -56,7 +56,7 @@ fn drawn(commands: &str, node: Option<&str>) -> Vec<Drawn> {
         });
         for leg in wave.legs {
             all.push(Drawn {
-                path: leg_path(&leg, "A", &before, &after),
+                path: token_path(&leg, session, &before, &after),
                 leg,
                 after: after.clone(),
             });
@@ -120,6 +120,21 @@ fn no_token_leaves_a_broker_that_is_down_or_crosses_a_cut_wire() {
                     broker.or_else(|| drawn.after.find(|anchor| matches!(anchor, Anchor::Lane(_))));
                 assert!(!drawn.passes(broker.unwrap()), "{fault} {node:?} {:?}", drawn.leg);
             }
+        }
+    }
+}
+
+#[test]
+fn an_orderly_retry_stays_in_its_consumer() {
+    for node in [None, Some("c1"), Some("broker")] {
+        let mut all = drawn("at 1s A1 fails once\nat 3s p1 sends A1\n", node);
+        all.retain(|drawn| (5_000..=6_000).contains(&drawn.leg.at_ms));
+        all.retain(|drawn| !matches!(drawn.leg.to, Station::CommittedOffset { .. }));
+        assert_eq!(all.len(), 2, "{node:?}");
+
+        for drawn in all {
+            let queue = drawn.after.find(|anchor| matches!(anchor, Anchor::Lane(_)));
+            assert!(!drawn.passes(queue.unwrap()), "{node:?} {:?}", drawn.leg);
         }
     }
 }
