@@ -51,7 +51,7 @@ impl Drawing {
         let mut travellers = Vec::new();
         for leg in &run.trail().moving_legs() {
             let world = if legs.contains(leg) { &travel.after } else { run.session.world() };
-            let path = token_path(leg, &run.session, before, &after);
+            let path = token_path(leg, world, run.session.facts(), before, &after);
             travellers.extend(traveller(frame, world, leg, path, before.metrics));
         }
         Self { scene, picture, travellers }

@@ -3,9 +3,8 @@
 use lockstep_sim::base::ids::{MessageQueue, MsgId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::process::Process;
-use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::runtime::names::TopicUse;
-use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 use lockstep_view::itinerary::{Leg, Station};
 
@@ -23,14 +22,15 @@ const SEGMENTS: u32 = 10;
 pub(super) type InnerPath = fn(&Leg, &str, &Picture, &Picture) -> Option<Vec<Point>>;
 
 /// Returns the points of a leg of a run, from the picture `before` it to the picture `after` it.
+/// `world` must contain the message of the leg.
 pub(crate) fn token_path(
     leg: &Leg,
-    session: &Session,
+    world: &World,
+    facts: &[FactRecord],
     before: &Picture,
     after: &Picture,
 ) -> Vec<Point> {
-    let world = session.world();
-    let record = session.facts().get(leg.fact as usize);
+    let record = facts.get(leg.fact as usize);
     if record.is_some_and(|record| stays_in_cache(world, record.fact)) {
         if let Some(path) = retry_path(leg, before, after) {
             return path;

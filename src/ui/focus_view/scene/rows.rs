@@ -41,7 +41,12 @@ pub(crate) fn rows(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> 
         matches!(token.place, Wire { .. } | Shelf { .. } | Half { .. })
     };
     let tokens = views.iter().flat_map(|view| &view.tokens);
-    let travelling: Vec<Named> = source.legs.iter().map(|leg| source.name(leg.msg)).collect();
+
+    // The first leg of a message can start before the shown world contains it.
+    let known = source.world.shared.messages.len();
+    let legs = source.legs.iter().filter(|leg| leg.msg.index() < known);
+    let travelling: Vec<Named> = legs.map(|leg| super::named(source.world, leg.msg)).collect();
+
     let outside: Vec<&Named> =
         tokens.filter(is_outside).map(|token| &token.name).chain(&travelling).collect();
     let has_groups = by_group(source, views).count() > 1;

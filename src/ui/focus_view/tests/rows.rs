@@ -133,7 +133,7 @@ fn no_token_crosses_a_cut_wire() {
         let legs = itinerary(&Run::of(session, &FactIndex::of(session.facts())), MsgId(1));
         let delivery = legs.iter().find(|leg| matches!(leg.to, Station::Consumer { .. })).unwrap();
         let consumer = before.at(&Anchor::Cache(ClientId(0), BrokerId(0))).unwrap();
-        let path = token_path(delivery, session, &before, &after);
+        let path = token_path(delivery, session.world(), session.facts(), &before, &after);
 
         assert!(
             !path.is_empty() && path.iter().all(|(x, _)| *x >= consumer.x),

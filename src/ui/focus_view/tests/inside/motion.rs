@@ -56,7 +56,7 @@ fn drawn(commands: &str, node: Option<&str>) -> Vec<Drawn> {
         });
         for leg in wave.legs {
             all.push(Drawn {
-                path: token_path(&leg, session, &before, &after),
+                path: token_path(&leg, session.world(), session.facts(), &before, &after),
                 leg,
                 after: after.clone(),
             });
