@@ -16,6 +16,8 @@ const DELIVERED = ['queue', 'consumer'];
 /** An acknowledged message travels on to Processed. */
 const CONSUMED = [...SENT, ...DELIVERED, 'processed'];
 const DELAYED = [...SENT, 'delay', ...DELIVERED, 'processed'];
+/** An orderly consumer retries the copy in its cache, so the message does not return to its queue. */
+const RETRIED_IN_CONSUMER = [...SENT, ...DELIVERED, 'dead'];
 /** A message for a topic that is not shown travels to the topic's tab. */
 const TO_OTHER_TOPIC = [...SENT, 'tab'];
 /** Next shows the topic of the coming step on the way to it, and Play only on arrival. */
@@ -25,7 +27,7 @@ const all = (labels, stations) => Object.fromEntries(labels.split(' ').map((labe
 /** The stations of each message, and the time at which the last of them has been reached. */
 const LESSONS = {
   '01-1-orders-on-four-queues': [5600, all('A1 B1 C1 D1 A2 B2 C2 D2 A3 B3 C3 D3', CONSUMED)],
-  '05-2-max-reconsume': [6000, { ...all('A1 A3 A4 X1 X2 X3 X4', CONSUMED), A2: [...SENT, ...DELIVERED, ...DELIVERED, ...DELIVERED, ...DELIVERED, 'dead'] }],
+  '05-2-max-reconsume': [6000, { ...all('A1 A3 A4 X1 X2 X3 X4', CONSUMED), A2: RETRIED_IN_CONSUMER }],
   '06-1-receive-handle-answer': [24_000, { ...all('A1 A2 A3 A4 A5', CONSUMED), A6: [...SENT, ...DELIVERED] }],
   '07-1-unpaid-order-30m': [1_860_100, { A1: TO_OTHER_TOPIC, B1: ON_NEXT_TOPIC, A2: CONSUMED, ...all('T1 T2', [...SENT, 'delay', ...DELIVERED]) }],
   '07-3-what-level-3-means': [13_000, { A1: CONSUMED, ...all('A2 A4 A5', DELAYED), A3: DELAYED.slice(0, -1), A6: [...SENT, 'delay'] }],
@@ -122,6 +124,10 @@ async function expectJourneys(page, id, control, [endMs, journeys] = LESSONS[id]
   const expected = Object.entries(journeys).map(([label, stations]) => [label, stations[control] ?? stations]);
   const found = expected.map(([label, stations]) => [label, passed(visits[label], stations)]);
   expect(Object.fromEntries(found), JSON.stringify(visits)).toEqual(Object.fromEntries(expected));
+
+  for (const [label, stations] of expected) {
+    if (stations === RETRIED_IN_CONSUMER) expect(visits[label]).toEqual(stations);
+  }
 }
 
 for (const [position, control] of Object.keys(CONTROLS).entries()) {
