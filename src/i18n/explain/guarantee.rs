@@ -45,7 +45,7 @@ crate::catalogue! {
         not_promised(needs: &str) = "not guaranteed. Required change: {needs}", "无法保证。所需修改：{needs}";
         #[deprecated = "unused by Lockstep"]
         not_promised_broken(count: u32, needs: &str) = "not guaranteed; violated {count} ‹time|times›. Required change: {needs}", "无法保证，已违反 {count} 次。所需修改：{needs}";
-        duplicates(retries: u32, hand_overs: u32, resets: u32, expiries: u32) = "redeliveries: {retries} after failures, {hand_overs} by another or a restarted queue owner, {resets} after offset resets, {expiries} of messages that were not acknowledged in time", "重新投递次数（按原因）：失败重试 {retries} 次，由另一个或重启后的队列持有者消费 {hand_overs} 次，位点重置 {resets} 次，未及时确认 {expiries} 次";
+        duplicates(retries: u32, hand_overs: u32, resets: u32, expiries: u32) = "redeliveries: {retries} after failures, {hand_overs} by another or a restarted queue owner, {resets} after offset resets, {expiries} without an acknowledgement in time", "重新投递次数（按原因）：失败重试 {retries} 次，由另一个或重启后的队列持有者消费 {hand_overs} 次，位点重置 {resets} 次，未及时确认 {expiries} 次";
         #[deprecated = "unused by Lockstep"]
         longest(queue: &str, span: &str, from: &str) = "longest stall: {span} on {queue}, starting at {from}", "最长阻塞：{queue}，自 {from} 起持续 {span}";
         #[deprecated = "unused by Lockstep"]
