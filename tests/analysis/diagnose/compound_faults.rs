@@ -202,6 +202,7 @@ fn no_cause_is_named_that_the_run_contradicts() {
         ("two-calls-after-lost-locks", "stuck at LG2 in q3 for 19.5 s"),
         ("crash-before-an-outage", "L13 waited 45.5 s. broker was down"),
         ("hot-key-and-listener-outage", "One message group limits"),
+        ("failures-in-late-batches", "Pauses after failures limit"),
     ];
 
     let mut found = Vec::new();
@@ -314,6 +315,7 @@ fn an_occurrence_with_two_causes_gets_both() {
         ("concurrent-retry-and-new-route", "a failed message is sent back"),
         ("delayed-unlock-during-a-hang", "kept the broker lock"),
         ("uncommitted-and-last-calls", "c1 died before"),
+        ("hang-in-a-retried-call", "A1 failed 20 times"),
         ("round-robin-and-concurrent-listener", "app uses a concurrent listener"),
     ] {
         let (_, report) = diagnosed(&case(name));

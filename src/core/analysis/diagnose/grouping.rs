@@ -113,10 +113,23 @@ fn is_telling(one: &Occurrence) -> bool {
     }
 }
 
-/// Whether a failing message was processed in the end. It has another cause than one that never is.
-fn has_succeeded(measurement: &Measurement<'_>, one: &Occurrence) -> bool {
-    let history = measurement.observer.history(one.msg, one.group);
-    history.calls.last().is_some_and(|call| call.end.is_some() && !call.has_failed())
+/// Returns the key of the bucket for an occurrence with a cause. A failing message that is processed
+/// in the end has another cause than one that never is.
+pub(super) fn bucket_key(
+    measurement: &Measurement<'_>,
+    cause: Key,
+    subject: Option<&Occurrence>,
+) -> Key {
+    let has_succeeded = |one: &Occurrence| {
+        let history = measurement.observer.history(one.msg, one.group);
+        history.calls.last().is_some_and(|call| call.end.is_some() && !call.has_failed())
+    };
+
+    if cause == Key::Code(POISON) && subject.is_some_and(has_succeeded) {
+        Key::Numbered(POISON, 0)
+    } else {
+        cause
+    }
 }
 
 /// Returns one bucket for each cause, worst first: by the worst kind of symptom, then by its count.
@@ -133,12 +146,7 @@ pub(super) fn by_corrected_cause<'a>(
     let context = Context::new(&measurement.observer, Some(measurement.session));
     let mut buckets: Vec<Bucket<'a>> = Vec::new();
     let mut add = |attribution: Attribution, subject: Option<&'a Occurrence>| {
-        let mut key =
-            Key::of(&attribution.cause, attribution.factor.as_ref(), measurement.session.world());
-        if key == Key::Code(POISON) && subject.is_some_and(|one| has_succeeded(measurement, one)) {
-            key = Key::Numbered(POISON, 0);
-        }
-
+        let key = bucket_key(measurement, attribution.key(measurement.session.world()), subject);
         let index = buckets.iter().position(|bucket| bucket.key == key).unwrap_or_else(|| {
             buckets.push(Bucket {
                 key,

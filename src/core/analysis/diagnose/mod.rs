@@ -14,8 +14,8 @@ mod rules;
 mod run_problems;
 #[cfg(test)]
 mod scaling_tests;
-mod second_causes;
 
+pub use blame::SecondCause;
 pub(crate) use cause::Key;
 pub use cause::{BadConsumer, Cause, RootFactor};
 use lockstep_sim::base::ids::{Ms, MsgId};
@@ -23,7 +23,6 @@ use lockstep_sim::session::Session;
 pub use remedy::{Plan, Remedy, RemedyEffect, RemedyKind, RetryLimit, Unaddressed};
 pub use report::{Diagnosis, Issue};
 pub use rules::causes_for;
-pub use second_causes::SecondCause;
 
 use crate::counterfactual::Change;
 use crate::guarantee::Missing;

@@ -8,8 +8,8 @@ use super::fixes::Verifier;
 use super::grouping::{self, Bucket};
 use super::rules::Attribution;
 use super::{
-    BadConsumer, Cause, Finding, Key, Observation, Plan, Problem, Remedy, RemedyKind, RootFactor,
-    SecondCause, SymptomKind,
+    blame, BadConsumer, Cause, Finding, Key, Observation, Plan, Problem, Remedy, RemedyKind,
+    RootFactor, SecondCause, SymptomKind,
 };
 use crate::counterfactual::{source_with_change, Change};
 use crate::guarantee::Missing;
@@ -155,19 +155,13 @@ impl Issue {
 /// Replays the run without the causes of `buckets`. Returns the corrected buckets and their issues.
 fn test_causes<'a>(
     measurement: &'a Measurement<'_>,
-    mut buckets: Vec<Bucket<'a>>,
+    buckets: Vec<Bucket<'a>>,
 ) -> (Vec<Bucket<'a>>, Vec<Issue>) {
-    let (corrections, seconds) = super::blame::corrections(measurement, &buckets);
-    if !corrections.is_empty() {
-        buckets = grouping::by_corrected_cause(measurement, &corrections);
-    }
-
-    let issue = |bucket| Issue {
-        second_cause: seconds.of(measurement, &corrections, bucket),
-        ..Issue::new(bucket)
+    let with_issue = |(bucket, second_cause)| {
+        let issue = Issue { second_cause, ..Issue::new(&bucket) };
+        (bucket, issue)
     };
-    let issues = buckets.iter().map(issue).collect();
-    (buckets, issues)
+    blame::test_causes(measurement, buckets).into_iter().map(with_issue).unzip()
 }
 
 impl From<Finding> for Issue {
@@ -208,7 +202,7 @@ impl Diagnosis {
     ) -> Self {
         let measurement = Measurement::of(session, index, until_ms);
         let mut buckets = grouping::by_cause(&measurement);
-        let mut diagnosis = Self::new(&measurement, &buckets);
+        let mut diagnosis = Self::new(&measurement, buckets.iter().map(Issue::new).collect());
         if buckets.is_empty() {
             return diagnosis;
         }
@@ -217,7 +211,7 @@ impl Diagnosis {
         (buckets, diagnosis.issues) = test_causes(&measurement, buckets);
         // A short stall is an issue only as long as it has a cause.
         if buckets.is_empty() {
-            return Self::new(&measurement, &buckets);
+            return Self::new(&measurement, Vec::new());
         }
 
         let verified = &buckets[..buckets.len().min(MAX_VERIFIED)];
@@ -236,23 +230,22 @@ impl Diagnosis {
     /// Like [`Self::of`], with only the replays that test the causes.
     pub fn with_tested_causes(session: &Session, index: &FactIndex, until_ms: Ms) -> Self {
         let measurement = Measurement::of(session, index, until_ms);
-        let (buckets, issues) = test_causes(&measurement, grouping::by_cause(&measurement));
-        Self { issues, ..Self::new(&measurement, &buckets) }
+        let (_, issues) = test_causes(&measurement, grouping::by_cause(&measurement));
+        Self::new(&measurement, issues)
     }
 
     /// Like [`Self::of`], without any replay: there are no fixes or checks, and causes are untested.
     pub fn without_fixes(session: &Session, index: &FactIndex, until_ms: Ms) -> Self {
         let measurement = Measurement::of(session, index, until_ms);
-        Self::new(&measurement, &grouping::by_cause(&measurement))
+        Self::new(&measurement, grouping::by_cause(&measurement).iter().map(Issue::new).collect())
     }
 
-    fn new(measurement: &Measurement<'_>, buckets: &[Bucket<'_>]) -> Self {
-        let (issues, summary) =
-            (buckets.iter().map(Issue::new).collect(), Summary::measured(measurement));
+    fn new(measurement: &Measurement<'_>, issues: Vec<Issue>) -> Self {
+        let summary = Summary::measured(measurement);
 
         let mut overloads = Vec::new();
         for (tally, group) in measurement.tallies.iter().zip(&summary.groups) {
-            if buckets.is_empty() && group.figures.peak_lag >= MIN_OVERLOAD_LAG {
+            if issues.is_empty() && group.figures.peak_lag >= MIN_OVERLOAD_LAG {
                 let limit =
                     Throughput::of(measurement, tally.group).filter(Throughput::is_overloaded);
                 overloads.extend(limit.map(|limit| (tally.group, limit)));

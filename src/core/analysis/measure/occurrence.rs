@@ -279,6 +279,23 @@ impl Occurrence {
         }
     }
 
+    /// Returns the stall of an idle queue, or of a queue whose first message stayed unfinished.
+    pub(crate) fn stall(&self) -> Option<Stall> {
+        match self.detail {
+            Detail::Idle(stall) => Some(stall),
+            Detail::Blocking { longest, .. } => Some(Stall {
+                group: self.group?,
+                consumer: None,
+                queue: longest.queue,
+                msg: self.msg,
+                from_ms: self.from_ms,
+                until_ms: self.until_ms,
+                end: None,
+            }),
+            _ => None,
+        }
+    }
+
     /// Whether this is the stall of a queue.
     pub(crate) fn is_stall(&self) -> bool {
         self.kind == SymptomKind::Stalled && self.is_listed()

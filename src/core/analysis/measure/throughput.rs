@@ -80,7 +80,8 @@ impl Throughput {
     /// Whether the traffic exceeds the capacity only, or mostly, because of the pauses after failures.
     pub fn is_limited_by_pauses(&self) -> bool {
         let busy_share = 1.0 - self.pause_ms / self.service_ms;
-        let is_decisive = self.rate * busy_share <= self.capacity || busy_share < 0.5;
+        let is_mostly_paused = 2.0 * self.pause_ms > self.service_ms;
+        let is_decisive = self.rate * busy_share <= self.capacity || is_mostly_paused;
         self.pause_ms > 0.0 && self.rate > self.capacity && is_decisive
     }
 

@@ -17,11 +17,12 @@ use std::rc::Rc;
 
 pub(super) use context::Context;
 use lockstep_sim::base::ids::{GroupId, Ms};
+use lockstep_sim::world::World;
 pub(super) use order::violation;
 pub(super) use receipts::WITH_RENEWAL;
 pub(super) use takeover::lower_offset;
 
-use super::{Cause, Observation, Problem, RootFactor, Symptom, SymptomKind};
+use super::{Cause, Key, Observation, Problem, RootFactor, Symptom, SymptomKind};
 use crate::guarantee::Missing;
 use crate::measure::{self, Call, Detail, History, Observer, Occurrence};
 use crate::problem::{Held, RootCause};
@@ -61,6 +62,11 @@ impl Attribution {
         evidence: impl IntoIterator<Item = u32>,
     ) -> Self {
         Self::of(Cause::Problem { symptom, problem }, evidence)
+    }
+
+    /// Returns the key of the issue that has this cause.
+    pub(super) fn key(&self, world: &World) -> Key {
+        Key::of(&self.cause, self.factor.as_ref(), world)
     }
 
     pub(super) fn advising(self, advice: impl Into<Option<Missing>>) -> Self {

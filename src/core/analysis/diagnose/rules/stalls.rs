@@ -158,15 +158,7 @@ pub(super) fn longest_cause(case: &Case<'_>) -> Option<Attribution> {
                         .stop_of(longest.client, longest.start, longest.end.unwrap_or(u32::MAX))
                         .is_some()) =>
         {
-            Stall {
-                group: one.group?,
-                consumer: None,
-                queue: longest.queue,
-                msg: one.msg,
-                from_ms: one.from_ms,
-                until_ms: one.until_ms,
-                end: None,
-            }
+            one.stall()?
         }
         _ => return None,
     };

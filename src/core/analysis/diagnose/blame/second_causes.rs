@@ -1,0 +1,118 @@
+//! Notes the occurrences that a replay without their cause still has, wholly or in part, for another
+//! cause. Naming only one of two would promise too much of its remedy.
+
+use std::collections::BTreeSet;
+
+use lockstep_sim::world::World;
+
+use super::replay::Replay;
+use super::{BlameCheck, Corrections};
+use crate::diagnose::cause::Key;
+use crate::diagnose::grouping::{bucket_key, Bucket};
+use crate::diagnose::Cause;
+use crate::measure::Measurement;
+
+/// Another cause that brings about some occurrences of an issue on its own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct SecondCause {
+    /// The cause, as it appears in a replay without the first.
+    pub cause: Cause,
+    /// The number of these occurrences.
+    pub count: u32,
+    /// Whether the example of the issue is one of them.
+    pub has_example: bool,
+}
+
+/// The two causes of one occurrence.
+struct Pair {
+    /// The index of the occurrence.
+    index: usize,
+    first: Key,
+    second: Key,
+    cause: Cause,
+}
+
+/// The pairs of causes that the replays have found.
+#[derive(Default)]
+pub(super) struct SecondCauses(Vec<Pair>);
+
+impl BlameCheck<'_> {
+    /// Returns the second causes in a replay. `is_tested` tells whether the replay lacks the cause of
+    /// the occurrence with an index.
+    pub(super) fn second_causes(
+        &self,
+        replay: &Replay<'_>,
+        is_tested: impl Fn(usize, Key) -> bool,
+    ) -> SecondCauses {
+        let mut seconds = SecondCauses::default();
+        if !replay.has_same_ids() {
+            return seconds;
+        }
+
+        for (index, other) in replay.recurrences() {
+            let first = self.cause(index).map(|own| self.key(&own));
+            let Some(first) = first.filter(|first| is_tested(index, *first)) else { continue };
+            let Some(found) = replay.cause(other) else { continue };
+
+            let second = self.key(&found);
+            if first != second {
+                seconds.0.push(Pair { index, first, second, cause: found.cause });
+            }
+        }
+        seconds
+    }
+}
+
+impl SecondCauses {
+    pub(super) fn extend(&mut self, other: Self) {
+        self.0.extend(other.0);
+    }
+
+    pub(super) fn add(&mut self, index: usize, first: Key, cause: Cause, world: &World) {
+        self.0.push(Pair { index, first, second: Key::of(&cause, None, world), cause });
+    }
+
+    /// Returns the most frequent second cause of an issue.
+    pub(super) fn of(
+        &self,
+        run: &Measurement<'_>,
+        corrections: &Corrections,
+        bucket: &Bucket<'_>,
+    ) -> Option<SecondCause> {
+        let mut all: Vec<(Key, SecondCause)> = Vec::new();
+        let mut counted = BTreeSet::new();
+        for pair in &self.0 {
+            let one = &run.occurrences[pair.index];
+            if bucket_key(run, pair.first, Some(one)) != bucket.key {
+                continue;
+            }
+
+            let is_example = bucket.example().is_some_and(|example| std::ptr::eq(example, one));
+            let keeps_cause = corrections.get(&pair.index).is_none_or(|corrected| {
+                corrected.as_ref().is_some_and(|own| own.key(run.session.world()) == pair.first)
+            });
+            if !keeps_cause || !(one.is_listed() || is_example) {
+                continue;
+            }
+
+            let known = all.iter().position(|(key, _)| *key == pair.second);
+            let position = known.unwrap_or(all.len());
+            if known.is_none() {
+                let second = SecondCause { cause: pair.cause, count: 0, has_example: false };
+                all.push((pair.second, second));
+            }
+
+            // A message that several others overtake counts once, as in the issue's total.
+            let stall = one.is_stall().then_some(pair.index);
+            let is_new = counted.insert((position, one.kind, one.group, one.msg, stall));
+            let second = &mut all[position].1;
+            second.count += u32::from(is_new);
+            if is_example {
+                second.has_example = true;
+                second.cause = pair.cause;
+            }
+        }
+        all.into_iter().map(|(_, second)| second).max_by_key(|one| (one.has_example, one.count))
+    }
+}
