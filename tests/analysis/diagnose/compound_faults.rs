@@ -203,6 +203,8 @@ fn no_cause_is_named_that_the_run_contradicts() {
         ("crash-before-an-outage", "L13 waited 45.5 s. broker was down"),
         ("hot-key-and-listener-outage", "One message group limits"),
         ("failures-in-late-batches", "Pauses after failures limit"),
+        ("hang-during-a-retry", "stuck at U11 in q1"),
+        ("uncommitted-and-last-calls", "264 stalls"),
     ];
 
     let mut found = Vec::new();

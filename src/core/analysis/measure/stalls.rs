@@ -39,16 +39,26 @@ pub(super) fn add_idle(observer: &Observer<'_>, stalls: &[Stall], found: &mut Ve
     let stalls =
         stalls.iter().filter(|stall| !undelivered.contains(&(Some(stall.group), stall.msg)));
     let idle: Vec<Occurrence> = stalls.map(|stall| idle(observer, stall)).collect();
-    let waits = idle.iter().filter(|one| !one.is_minor);
-    let waits: BTreeSet<_> = waits.map(|one| (one.group, one.msg)).collect();
+    let waits = || idle.iter().filter(|one| !one.is_minor);
+    let waiting: BTreeSet<_> = waits().map(|one| (one.group, one.msg)).collect();
+
+    // A wait names only one of the messages of a batch, or of those that are not committed.
+    let starts: BTreeSet<_> = waits().map(|one| (one.group, one.queue(), one.from_ms)).collect();
+    let includes_wait = |one: &Occurrence| {
+        let at = |ms| (one.group, one.queue(), ms);
+        starts.range(at(one.from_ms)..at(one.until_ms)).next().is_some()
+    };
+
     let status =
         |one: &Occurrence| discriminant(&message::reason(&observer.run, one.msg, one.group));
     let ongoing: Vec<_> =
         idle.iter().filter(|one| one.is_ongoing).map(|one| (one.group, status(one))).collect();
     found.retain(|one| match &one.detail {
         // A message is not the obstacle while nothing is being processed.
-        Detail::Blocking { failures, .. } => {
-            *failures >= POISON || !waits.contains(&(one.group, one.msg))
+        Detail::Blocking { failures, is_ordered, .. } => {
+            let has_waited =
+                waiting.contains(&(one.group, one.msg)) || *is_ordered && includes_wait(one);
+            *failures >= POISON || !has_waited
         }
         Detail::Waiting(reason) => !ongoing.contains(&(one.group, discriminant(reason))),
         _ => true,
