@@ -92,7 +92,7 @@ pub struct RemedyEffect {
     pub kind: SymptomKind,
     pub before: i64,
     pub after: i64,
-    /// For a growing backlog, the peak lag of both runs. It includes what waits behind a stall.
+    /// For a growing backlog, its group's peak lag in both runs, with what waits behind a stall.
     pub peak_lags: Option<[u32; 2]>,
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{Ms, MsgId};
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::protocol::command::Label;
 use lockstep_sim::protocol::fact::Fact;
 
@@ -19,6 +19,8 @@ use crate::summary::Summary;
 const BACKLOG: u32 = 20;
 /// The wait in its producer from which a send of a steady load is hindered.
 const SEND_WAIT_MS: Ms = 2_000;
+/// The time by which the longest stall must grow to be a side effect. Reports round long stalls to it.
+const STALL_TOLERANCE_MS: Ms = 1_000;
 
 /// The example of an issue, in terms that are the same in a replay.
 pub(super) struct Example {
@@ -118,6 +120,8 @@ pub(super) struct Outcome {
     examples: Vec<(Key, i64)>,
     /// The number of dead letters that are not poison messages.
     good_dead_letters: usize,
+    /// The names of the consumer groups with a growing lag.
+    lagging: BTreeSet<String>,
     hindered_sends: u32,
     call_times_ms: i64,
     pub summary: Summary,
@@ -180,7 +184,11 @@ impl Outcome {
             .filter(|one| one.kind == SymptomKind::DeadLettered)
             .filter(|one| one.group.is_some_and(|group| !poison.contains(one.msg, group)))
             .count();
+
+        let lags = measurement.occurrences.iter().filter(|one| one.kind == SymptomKind::GrowingLag);
+        let lagging: BTreeSet<GroupId> = lags.filter_map(|one| one.group).collect();
         Self {
+            lagging: lagging.into_iter().map(|group| shared.group(group).name.clone()).collect(),
             issues,
             amounts,
             good_dead_letters,
@@ -208,8 +216,7 @@ impl Outcome {
 
     /// Compares the amount of one kind of symptom with that in `after`.
     pub(super) fn effect(&self, kind: SymptomKind, after: &Self) -> RemedyEffect {
-        let peak_lags = (kind == SymptomKind::GrowingLag)
-            .then(|| [self, after].map(|run| run.summary.total().peak_lag));
+        let peak_lags = (kind == SymptomKind::GrowingLag).then(|| self.peak_lags(after));
         RemedyEffect {
             kind,
             peak_lags,
@@ -218,11 +225,26 @@ impl Outcome {
         }
     }
 
+    /// Returns the peak lag of this run and of `after`, in the consumer groups that have a growing lag
+    /// in either, or else in all.
+    fn peak_lags(&self, after: &Self) -> [u32; 2] {
+        let lagging: BTreeSet<&String> = self.lagging.iter().chain(&after.lagging).collect();
+        let peak = |run: &Self| {
+            let groups = run.summary.groups.iter().filter(|one| lagging.contains(&one.group));
+            let of_lagging = groups.map(|one| one.figures.peak_lag).max();
+            of_lagging.unwrap_or_else(|| run.summary.total().peak_lag)
+        };
+        [peak(self), peak(after)]
+    }
+
     /// Returns the symptoms that are worse in `after`. A run that continues after an immediate change
     /// `is_longer`, and has had more time to stall.
     pub(super) fn side_effects(&self, after: &Self, is_longer: bool) -> Vec<RemedyEffect> {
         let counts = |effect: &RemedyEffect| match effect.kind {
-            SymptomKind::Stalled => !is_longer && after.total(effect.kind) > 0,
+            SymptomKind::Stalled => {
+                let is_noticeable = effect.after - effect.before >= STALL_TOLERANCE_MS;
+                !is_longer && after.total(effect.kind) > 0 && is_noticeable
+            }
             SymptomKind::Redelivered => false,
             _ => true,
         };
