@@ -1,6 +1,6 @@
 //! The words for the circumstance behind a cause.
 
-use lockstep_analysis::diagnose::{BadConsumer, Held, RootFactor, SecondCause};
+use lockstep_analysis::diagnose::{BadConsumer, Cause, Held, RootFactor, SecondCause};
 use lockstep_analysis::sweep::Bottleneck;
 use lockstep_sim::base::ids::Party;
 
@@ -34,6 +34,9 @@ impl Speaker<'_> {
             (true, count) => text.example_and_others_have_second_cause(count - 1),
             (false, count) => text.others_have_second_cause(count),
         };
+        if second.cause == Cause::Unknown {
+            return self.two(lead, text.second_cause_unknown().to_owned());
+        }
         self.two(lead, text.in_that_replay(&self.cause(&second.cause)))
     }
 

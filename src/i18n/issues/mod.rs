@@ -513,8 +513,13 @@ impl Speaker<'_> {
             for step in &plan.steps {
                 // The command above would undo another step.
                 let is_joint = remedy_code::joint_update(self.world, &plan.steps, step).is_some();
+                let has_finding = shown.iter().any(|known| is_same_change(known, step));
                 let shown = if is_joint { &mut Vec::new() } else { &mut shown };
-                let own = self.remedy_lines(self.step_of(plan, step), step, shown, describe);
+
+                let mut own = self.remedy_lines(self.step_of(plan, step), step, shown, describe);
+                if !has_finding && plan.steps.len() > 1 {
+                    own.push(format!("  {}", text.needed_by_plan()));
+                }
                 lines.extend(own.into_iter().map(|line| format!("  {line}")));
             }
             let label = if plan.steps.len() > 1 { text.together() } else { text.measured() };

@@ -21,6 +21,8 @@ crate::catalogue! {
         nothing_to_try = "Lockstep knows no setting to try for this cause.", "针对这一原因，Lockstep 没有可尝试的配置。";
         at_least_once = "RocketMQ delivers at least once, so the listener has to tolerate duplicates.", "RocketMQ 保证至少投递一次，因此监听器必须能容忍重复消息。";
         needs_slave = "With `inSyncReplicas=2`, sends can fail while no slave is in sync.", "设置 `inSyncReplicas=2` 后，没有保持同步的从节点时，发送可能失败。";
+        second_cause_unknown = "That cause was not identified.", "该原因未能确定。";
+        needed_by_plan = "The other changes alone give a worse run.", "只做其他更改时，运行结果更差。";
         example_has_second_cause = "The example also has a second cause, so it remains, wholly or in part, in a replay without the first.", "该示例还有第二个原因，去掉第一个原因后重放，它仍会全部或部分出现。";
         part_of_stall = "That accounts for only part of this stall.", "这只能解释本次阻塞的一部分。";
         harmful = "A trade-off, not a recommendation", "需要权衡，并非建议";
@@ -53,7 +55,7 @@ crate::catalogue! {
         during(from: &str, until: &str) = "The rates are those from {from} to {until}, when the lag grew.", "这些速率取自堆积增长的时段，即 {from} 至 {until}。";
         master_down(name: &str) = "The master {name} was down; after its restart, sends can fail until the routes are refreshed.", "主节点 {name} 曾停机；它重启后，路由刷新之前发送仍可能失败。";
         slave_takes_no_sends(slave: &str) = "Its slave {slave} accepts no sends, so its queues cannot be written until the master returns.", "从节点 {slave} 不接受写入，因此在主节点恢复之前无法向其队列发送消息。";
-        send_timeout(timeout: &str, wait: &str) = "The producer gives up after {timeout}, but the master waits for up to {wait}.", "生产者等待 {timeout} 后即放弃，而主节点最长会等待 {wait}。";
+        send_timeout(timeout: &str, wait: &str) = "The producer gives up after {timeout}, before the master answers: it waits for up to {wait} after it has stored the message.", "生产者等待 {timeout} 后即放弃，此时主节点尚未响应：它写入消息后最长会等待 {wait}。";
         with_end(change: &str, time: &str) = "{change}, with `run until {time}`", "{change}，并改为 `run until {time}`";
         side_effects(effects: &str) = "In this run: {effects}.", "本次运行中：{effects}。";
         hindered_sends(count: &str) = "In the replay, {count} more ‹send fails or waits|sends fail or wait› in the producer.", "重放中，失败或积压在生产者中的发送增加了 {count} 次。";

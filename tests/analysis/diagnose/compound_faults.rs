@@ -205,6 +205,8 @@ fn no_cause_is_named_that_the_run_contradicts() {
         ("failures-in-late-batches", "Pauses after failures limit"),
         ("hang-during-a-retry", "stuck at U11 in q1"),
         ("uncommitted-and-last-calls", "264 stalls"),
+        ("classic-crash-and-proxy-partition", "c1 crashed, so the messages"),
+        ("backlog-beside-a-larger-lag", "(peak lag 1\u{2009}053"),
     ];
 
     let mut found = Vec::new();
@@ -252,6 +254,7 @@ fn a_report_states_the_limits_of_its_causes_and_changes() {
         ("power-loss-and-slow-consumer", "SYNC_FLUSH"),
         ("no-retry-queue-and-crashes", "-t %RETRY%mail -r 1 -w 1"),
         ("hot-key", "A timeout does not achieve that"),
+        ("failures-in-late-batches", "The other changes alone give a worse run."),
         ("mixed-strategies-and-overlap", "Use the same `allocateMessageQueueStrategy`"),
         ("round-robin-and-restarts", "SelectMessageQueueByHash"),
         ("crash-among-mixed-clients", "consumer.shutdown(); // DefaultMQPushConsumer"),
@@ -317,6 +320,7 @@ fn an_occurrence_with_two_causes_gets_both() {
         ("concurrent-retry-and-new-route", "a failed message is sent back"),
         ("delayed-unlock-during-a-hang", "kept the broker lock"),
         ("uncommitted-and-last-calls", "c1 died before"),
+        ("delayed-unlock-during-a-partition", "partition"),
         ("hang-in-a-retried-call", "A1 failed 20 times"),
         ("round-robin-and-concurrent-listener", "app uses a concurrent listener"),
     ] {

@@ -78,7 +78,10 @@ fn sends_that_fail_for_two_reasons_are_two_findings() {
 #[test]
 fn a_short_send_timeout_is_named_and_raised() {
     let (diagnosis, report) = diagnosed(&case("short-send-timeout"));
-    assert!(report.contains("gives up after 3 s, but the master waits for up to 5 s"), "{report}");
+    assert!(
+        report.contains("after 3 s, before the master answers: it waits for up to 5 s"),
+        "{report}"
+    );
     let step = &diagnosis.plan.steps[0];
     assert_eq!((step.kind, step.value), (SendTimeout, 6_000));
 }

@@ -10,7 +10,7 @@ use lockstep_sim::session::Session;
 
 use crate::counterfactual::{with_change, Change};
 use crate::diagnose::rules::{self, Attribution, Context};
-use crate::diagnose::SymptomKind;
+use crate::diagnose::{Cause, SymptomKind};
 use crate::index::FactIndex;
 use crate::measure::{Detail, Measurement, Occurrence, Stall, MIN_STALL_MS};
 use crate::summary::Summary;
@@ -69,6 +69,19 @@ impl<'a> Replay<'a> {
     /// Returns the cause of an occurrence of the replay.
     pub(super) fn cause(&self, index: usize) -> Option<Attribution> {
         rules::attribute(&self.context, &self.measurement.occurrences[index])
+    }
+
+    /// Like [`Self::cause`], for what remains of an occurrence of the run. The rest of a stall has a
+    /// cause, if only an unknown one, even if it is too short to be a symptom.
+    pub(super) fn cause_of_rest(&self, index: usize) -> Option<Attribution> {
+        let one = &self.measurement.occurrences[index];
+        if !is_idle(&one.detail) {
+            return self.cause(index);
+        }
+
+        let listed = Occurrence { is_minor: false, ..one.clone() };
+        let cause = self.cause(index).or_else(|| rules::attribute(&self.context, &listed));
+        Some(cause.unwrap_or_else(|| Attribution::of(Cause::Unknown, [])))
     }
 
     /// Whether a cause, which refers to processes and messages by index, means the same in the run.

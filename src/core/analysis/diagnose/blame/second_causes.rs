@@ -53,7 +53,7 @@ impl BlameCheck<'_> {
         for (index, other) in replay.recurrences() {
             let first = self.cause(index).map(|own| self.key(&own));
             let Some(first) = first.filter(|first| is_tested(index, *first)) else { continue };
-            let Some(found) = replay.cause(other) else { continue };
+            let Some(found) = replay.cause_of_rest(other) else { continue };
 
             let second = self.key(&found);
             if first != second {

@@ -192,7 +192,15 @@ pub(super) fn longest_cause(case: &Case<'_>) -> Option<Attribution> {
 /// A partition or an outage on the queue's delivery path.
 fn outage(stalled: &Stalled<'_>) -> Option<Attribution> {
     let Stalled { case, stall, .. } = *stalled;
-    let consumers = stalled.consumers(stalled.from + 1).into_iter().map(Some).chain([None]);
+    let consumers = stalled.consumers(stalled.from + 1).into_iter();
+    let next_owner = stall.end.and_then(|end| match stalled.observer.fact(end) {
+        Fact::HandlingStarted { client, .. } => Some(client),
+        _ => None,
+    });
+    let next_owner =
+        next_owner.filter(|client| stalled.observer.process(*client).classic().is_some());
+
+    let consumers = consumers.chain(next_owner).map(Some).chain([None]);
     let outages = consumers.flat_map(|client| case.context.outages(stall.queue.broker, client));
     let found = outages.map(|(period, by)| {
         stalled.held(by, period.within((stall.from_ms, stall.until_ms)), [period.fact])
@@ -235,7 +243,8 @@ fn dead_holder(stalled: &Stalled<'_>) -> Option<Attribution> {
     let (observer, (popped, holder)) = (stalled.observer, stalled.in_flight()?);
     let mut deaths = observer.incidents(0, stalled.until).filter_map(|(index, fact)| match fact {
         Fact::ConsumerStopped { client, how: StopKind::Crash | StopKind::Silent } => {
-            stalled.is_member(client).then_some((index, client))
+            let is_grpc = observer.process(client).grpc().is_some();
+            (is_grpc && stalled.is_member(client)).then_some((index, client))
         }
         _ => None,
     });
