@@ -21,10 +21,11 @@ const LOCK_TO_START_MS: Ms = 10_000;
 const SHUTDOWN_MS: Ms = 3_000;
 
 impl Case<'_> {
-    /// Returns the fact with which the consumer of the second call took its queue, and the offset.
+    /// Returns the fact with which the consumer of the second call took its queue, and the offset. A
+    /// start beyond the message of that call does not explain it.
     pub(super) fn queue_added(&self) -> Option<(u32, u32)> {
         let (_, second) = self.calls?;
-        self.queue_added_for(&second)
+        self.queue_added_for(&second).filter(|(_, offset)| *offset <= second.offset)
     }
 
     /// Returns the fact with which the consumer of a call took its queue, and the offset.
