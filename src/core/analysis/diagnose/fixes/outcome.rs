@@ -19,7 +19,7 @@ use crate::summary::Summary;
 const BACKLOG: u32 = 20;
 /// The wait in its producer from which a send of a steady load is hindered.
 const SEND_WAIT_MS: Ms = 2_000;
-/// The time by which the longest stall must grow to be a side effect. Reports round long stalls to it.
+/// The least change of the longest stall that counts as an effect. Reports round long stalls to it.
 const STALL_TOLERANCE_MS: Ms = 1_000;
 
 /// The example of an issue, in terms that are the same in a replay.
@@ -222,6 +222,16 @@ impl Outcome {
             peak_lags,
             before: get(&self.amounts, kind),
             after: get(&after.amounts, kind),
+        }
+    }
+
+    /// Whether an effect that ends in this run is an improvement. A backlog is not gone while the
+    /// traffic exceeds the capacity.
+    pub(super) fn is_improved(&self, effect: &RemedyEffect) -> bool {
+        match effect.kind {
+            SymptomKind::GrowingLag if effect.after == 0 && self.is_overloaded => false,
+            SymptomKind::Stalled => effect.before - effect.after >= STALL_TOLERANCE_MS,
+            _ => effect.after < effect.before,
         }
     }
 

@@ -113,7 +113,7 @@ impl Verifier<'_> {
         diagnosis.plan = Plan {
             unaddressed: why_unaddressed(worst).filter(|_| !is_addressed),
             steps: steps.into_iter().map(|step| Remedy { is_recommended: true, ..step }).collect(),
-            effects: effects.filter(|effect| effect.after < effect.before).collect(),
+            effects: effects.filter(|effect| after.is_improved(effect)).collect(),
             side_effects: self.before.side_effects(&after, false),
         };
         (diagnosis.recommended, diagnosis.after) = (changes, Some(after.summary.clone()));
