@@ -205,6 +205,8 @@ fn no_cause_is_named_that_the_run_contradicts() {
         ("failures-in-late-batches", "Pauses after failures limit"),
         ("hang-during-a-retry", "stuck at U11 in q1"),
         ("uncommitted-and-last-calls", "264 stalls"),
+        ("restart-after-an-acting-master", "AM9 more than once.\n  Cause: c1 shut down"),
+        ("overload-behind-a-shrink", "growing backlog 370 → 0"),
         ("classic-crash-and-proxy-partition", "c1 crashed, so the messages"),
         ("backlog-beside-a-larger-lag", "(peak lag 1\u{2009}053"),
     ];
@@ -239,6 +241,7 @@ fn a_problem_without_an_error_is_still_reported() {
         ("call-of-30-seconds", "the longest stall lasts 30"),
         ("broadcasting-partition", "A network partition stalls consumption"),
         ("burst-and-listener-outage", "The lag reached 1"),
+        ("pause-during-a-cleanup", "Consumption is paused"),
     ] {
         let (_, report) = diagnosed(&case(name));
         assert!(report.contains(wanted), "{name}: {report}");
@@ -332,7 +335,11 @@ fn an_occurrence_with_two_causes_gets_both() {
 
 #[test]
 fn a_stall_counts_although_its_messages_are_skipped_or_lost() {
-    for (name, least_ms) in [("stall-until-a-reset", 69_000), ("stall-until-a-lost-disk", 34_000)] {
+    for (name, least_ms) in [
+        ("stall-until-a-reset", 69_000),
+        ("stall-until-a-lost-disk", 34_000),
+        ("pause-during-a-cleanup", 90_000),
+    ] {
         let (diagnosis, report) = diagnosed(&case(name));
         assert!(diagnosis.summary.total().longest_stall_ms >= least_ms, "{name}: {report}");
     }

@@ -120,6 +120,17 @@ impl Lane {
         since_ms.filter(|_| is_idle)
     }
 
+    /// Passes the wait of a deleted message on to the next one. Returns `false` if none is waiting.
+    fn pass_wait_on(&mut self, msg: MsgId) -> bool {
+        let is_ahead = self.last_begun.is_none_or(|begun| begun <= msg);
+        let Some(&since_ms) = self.open.get(&msg).filter(|_| is_ahead) else { return true };
+
+        let mut later = self.open.range_mut((Bound::Excluded(msg), Bound::Unbounded));
+        let Some((_, next_ms)) = later.next() else { return false };
+        *next_ms = since_ms.min(*next_ms);
+        true
+    }
+
     fn end(&mut self, at_ms: Ms, msg: MsgId, is_finished: bool) {
         let before = self.running.len();
         self.running.retain(|(_, of)| *of != msg);
@@ -240,6 +251,11 @@ impl Group {
             Fact::MessageLost { msg, queue, .. } => {
                 self.interrupt(group, (index, at_ms), queue, Some(msg))
             }
+            Fact::MessageDeleted { msg, queue, .. } => {
+                if self.lanes.get_mut(&queue).is_some_and(|lane| !lane.pass_wait_on(msg)) {
+                    self.interrupt(group, (index, at_ms), queue, Some(msg));
+                }
+            }
             Fact::QueueSuspended { queue, until_ms, .. }
             | Fact::Pop(PopFact::AttemptFailed { queue, next_ms: until_ms, .. }) => {
                 with_lane(queue, &|lane| lane.advance(until_ms));
@@ -351,7 +367,7 @@ pub(super) fn stalls(observer: &Observer<'_>) -> (Vec<Stall>, BTreeMap<Reader, M
                     }
                 }
             }
-            Fact::MessageLost { .. } => {
+            Fact::MessageLost { .. } | Fact::MessageDeleted { .. } => {
                 for (id, group) in ids().zip(&mut groups) {
                     group.observe(observer, id, index, fact);
                 }

@@ -557,7 +557,11 @@ pub(super) fn status(case: &Case<'_>) -> Option<Attribution> {
         }
         _ if one.is_ongoing => at(&observer.run, one.until_ms)?,
         _ => {
-            let middle_ms = one.from_ms + (one.until_ms - one.from_ms) / 2;
+            // The messages with which a stall began may have been deleted since.
+            let stored_ms = case.history.first_copy().map(|(stored, ..)| observer.at_ms(stored));
+            let middle_ms =
+                one.from_ms.midpoint(one.until_ms).max(stored_ms.unwrap_or(0).min(one.until_ms));
+
             // A fault that a replay has refuted, or a later stop, may hide the obstacle that was there
             // first.
             let is_allowed =
