@@ -294,17 +294,17 @@ pub(super) fn offset_beyond_end(case: &Case<'_>) -> Option<Attribution> {
     })
 }
 
+/// Whether the listener had not committed the message by its second call. Any takeover repeats it then.
+fn is_uncommitted(case: &Case<'_>, second: &Call) -> bool {
+    let commit = case.history.find(|fact| matches!(fact, Fact::MessageAcknowledged { .. }));
+    let is_committed = commit.is_some_and(|fact| fact < second.start);
+    !is_committed && super::failures::not_committed(case).is_some()
+}
+
 /// The consumer or the broker crashed between the two calls.
 pub(super) fn crash(case: &Case<'_>) -> Option<Attribution> {
     let (first, second) = case.duplicate()?;
-    if case.ends_after_expiry(&case.history, &first) {
-        return None;
-    }
-
-    // Without a commit by the listener, any takeover repeats the message.
-    let commit = case.history.find(|fact| matches!(fact, Fact::MessageAcknowledged { .. }));
-    let is_committed = commit.is_some_and(|fact| fact < second.start);
-    if !is_committed && super::failures::not_committed(case).is_some() {
+    if case.ends_after_expiry(&case.history, &first) || is_uncommitted(case, &second) {
         return None;
     }
 
@@ -333,7 +333,7 @@ pub(super) fn unreachable(case: &Case<'_>) -> Option<Attribution> {
     let mut outages = case.context.outages(first.queue.broker, Some(first.client));
     let (period, by) =
         outages.find(|(period, _)| period.within((from_ms, observer.at_ms(second.start))) >= 0)?;
-    if case.is_progress_void(period.fact) {
+    if case.is_progress_void(period.fact) || is_uncommitted(case, &second) {
         return None;
     }
     let crashed = |broker| {
