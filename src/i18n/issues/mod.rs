@@ -448,7 +448,8 @@ impl Speaker<'_> {
         });
 
         let has_backlog = diagnosis.symptoms().any(|one| one.kind == SymptomKind::GrowingLag);
-        let is_lag_told = has_stall || has_backlog || stall.is_some();
+        let is_lag_told =
+            has_stall || has_backlog || stall.is_some() || !diagnosis.overloads.is_empty();
         let long_wait = figures.latency.filter(|latency| {
             !is_lag_told && figures.peak_lag >= HIGHER_PEAK && latency.p95_ms >= NORMAL_RECOVERY_MS
         });

@@ -36,8 +36,8 @@ pub struct Diagnosis {
     pub recommended: Vec<Change>,
     /// The figures of the run with all recommended changes.
     pub after: Option<Summary>,
-    /// In a run without issues, the consumer groups whose traffic exceeds their capacity, though too
-    /// briefly for the lag to be a symptom.
+    /// The consumer groups whose traffic exceeds their capacity, though not steadily enough for the lag
+    /// to be a symptom.
     pub overloads: Vec<(GroupId, Throughput)>,
 }
 
@@ -245,9 +245,15 @@ impl Diagnosis {
 
         let mut overloads = Vec::new();
         for (tally, group) in measurement.tallies.iter().zip(&summary.groups) {
-            if issues.is_empty() && group.figures.peak_lag >= MIN_OVERLOAD_LAG {
-                let limit =
-                    Throughput::of(measurement, tally.group).filter(Throughput::is_overloaded);
+            let mut symptoms = issues.iter().flat_map(|issue| &issue.symptoms);
+            let has_backlog = symptoms
+                .any(|one| one.kind == SymptomKind::GrowingLag && one.group == Some(tally.group));
+            if !has_backlog && group.figures.peak_lag >= MIN_OVERLOAD_LAG {
+                // The failures of an issue need not go on with the traffic.
+                let is_lasting = |limit: &Throughput| {
+                    limit.is_overloaded() && (issues.is_empty() || !limit.is_limited_by_pauses())
+                };
+                let limit = Throughput::of(measurement, tally.group).filter(is_lasting);
                 overloads.extend(limit.map(|limit| (tally.group, limit)));
             }
         }
