@@ -34,10 +34,14 @@ impl Speaker<'_> {
             (true, count) => text.example_and_others_have_second_cause(count - 1),
             (false, count) => text.others_have_second_cause(count),
         };
-        if second.cause == Cause::Unknown {
-            return self.two(lead, text.second_cause_unknown().to_owned());
-        }
-        self.two(lead, text.in_that_replay(&self.cause(&second.cause)))
+        let cause = if second.cause == Cause::Unknown {
+            text.second_cause_unknown().to_owned()
+        } else if second.is_of_other_issue {
+            text.of_other_finding(&self.cause(&second.cause))
+        } else {
+            text.in_that_replay(&self.cause(&second.cause))
+        };
+        self.two(lead, cause)
     }
 
     pub(super) fn root_factor(&self, factor: &RootFactor) -> String {

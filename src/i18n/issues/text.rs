@@ -46,6 +46,7 @@ crate::catalogue! {
         overloaded(group: &str) = "{group} would fall behind if this traffic went on.", "如果流量持续下去，{group} 将无法跟上。";
         example_and_others_have_second_cause(count: u32) = "The example and {count} other ‹occurrence|occurrences› also have a second cause, so they remain, wholly or in part, in a replay without the first.", "该示例和另外 {count} 处还有第二个原因，去掉第一个原因后重放，它们仍会全部或部分出现。";
         others_have_second_cause(count: u32) = "In a replay without this cause, {count} other ‹occurrence remains|occurrences remain›, wholly or in part, for a second cause.", "去掉该原因后重放，另有 {count} 处因第二个原因仍会全部或部分出现。";
+        of_other_finding(cause: &str) = "It is the cause of another finding: {cause}", "它也是另一个问题的原因：{cause}";
         in_that_replay(cause: &str) = "In that replay: {cause}", "在该次重放中：{cause}";
         fails_on(client: &str, failures: &str, total: &str) = "{client} had {failures} of the group's {total} failed ‹call|calls›.", "消费组的 {total} 次失败调用中，有 {failures} 次发生在 {client}。";
         slow_on(client: &str, own: &str, others: &str) = "The mean call took {own} on {client}, and {others} on the other consumers.", "{client} 的调用平均耗时 {own}，其他消费者为 {others}。";
@@ -71,6 +72,6 @@ crate::catalogue! {
         higher_peak(before: &str, after: &str) = "The peak lag rises from {before} to {after}.", "堆积峰值从 {before} 升至 {after}。";
         backlog(peak: &str, time: &str) = "The lag reached {peak} messages, and the p95 latency is {time}. A backlog is a finding only where the traffic is shown to exceed the capacity.", "堆积最多达到 {peak} 条，p95 延迟为 {time}。只有能证明流量超过处理能力时，堆积才会列为问题。";
         longest_stall(time: &str) = "Without any change, the longest stall lasts {time}.", "不做任何修改时，最长阻塞持续 {time}。";
-        short_stall(time: &str) = "The longest stall lasted {time}; most stalls under 30 s count as normal recovery.", "最长阻塞持续了 {time}；不足 30 秒的阻塞通常视为正常的恢复过程。";
+        short_stall(time: &str) = "The longest stall lasted {time}; most stalls under 30 s are not diagnosed.", "最长阻塞持续了 {time}；不足 30 秒的阻塞通常不作诊断。";
     }
 }

@@ -14,7 +14,10 @@ fn a_duplicate_that_remains_without_an_outage_is_not_blamed_on_it() {
         .iter()
         .find(|issue| issue.symptoms.iter().any(|one| one.kind == SymptomKind::Duplicated));
     assert_eq!(issue.unwrap().code(), "invisible-time-not-renewed", "{report}");
-    assert!(!report.contains("was down"), "{report}");
+
+    // The outage would repeat the message only in a release that renews its invisible time.
+    let mut first_causes = report.lines().filter_map(|line| line.split("second cause").next());
+    assert!(first_causes.all(|text| !text.contains("was down")), "{report}");
 }
 
 #[test]

@@ -66,7 +66,7 @@ fn what_follows_the_return_of_a_master_is_not_blamed_on_its_absence() {
 #[test]
 fn an_unread_queue_is_no_normal_recovery() {
     let (_, report) = diagnosed(&case("unread-queues-and-full-disk"));
-    assert!(!report.contains("normal recovery"), "{report}");
+    assert!(!report.contains("under 30 s"), "{report}");
 }
 
 #[test]
@@ -205,6 +205,7 @@ fn no_cause_is_named_that_the_run_contradicts() {
         ("failures-in-late-batches", "Pauses after failures limit"),
         ("hang-during-a-retry", "stuck at U11 in q1"),
         ("uncommitted-and-last-calls", "264 stalls"),
+        ("uncommitted-at-a-power-loss", "A broker crash loses consumer progress"),
         ("restart-after-an-acting-master", "AM9 more than once.\n  Cause: c1 shut down"),
         ("overload-behind-a-shrink", "growing backlog 370 → 0"),
         ("classic-crash-and-proxy-partition", "c1 crashed, so the messages"),
@@ -242,6 +243,7 @@ fn a_problem_without_an_error_is_still_reported() {
         ("broadcasting-partition", "A network partition stalls consumption"),
         ("burst-and-listener-outage", "The lag reached 1"),
         ("pause-during-a-cleanup", "Consumption is paused"),
+        ("hot-key-between-failed-sends", "billing would fall behind"),
     ] {
         let (_, report) = diagnosed(&case(name));
         assert!(report.contains(wanted), "{name}: {report}");
@@ -323,6 +325,9 @@ fn an_occurrence_with_two_causes_gets_both() {
         ("concurrent-retry-and-new-route", "a failed message is sent back"),
         ("delayed-unlock-during-a-hang", "kept the broker lock"),
         ("uncommitted-and-last-calls", "c1 died before"),
+        ("poison-before-rolling-kills", "A7 failed"),
+        ("no-renewal-and-proxy-restart", "proxy"),
+        ("abandoned-unlock-and-one-thread", "1 thread"),
         ("delayed-unlock-during-a-partition", "partition"),
         ("hang-in-a-retried-call", "A1 failed 20 times"),
         ("round-robin-and-concurrent-listener", "app uses a concurrent listener"),

@@ -39,11 +39,9 @@ pub(super) fn test_causes<'a>(
         buckets = grouping::by_corrected_cause(measurement, &check.corrections);
     }
 
-    let with_second = |bucket| {
-        let second = check.seconds.of(measurement, &check.corrections, &bucket);
-        (bucket, second)
-    };
-    buckets.into_iter().map(with_second).collect()
+    let second = |bucket| check.seconds.of(measurement, &check.corrections, bucket, &buckets);
+    let seconds: Vec<_> = buckets.iter().map(second).collect();
+    buckets.into_iter().zip(seconds).collect()
 }
 
 /// The causes of a run's occurrences, and what the replays have shown about them.

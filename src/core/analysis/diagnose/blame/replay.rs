@@ -71,16 +71,16 @@ impl<'a> Replay<'a> {
         rules::attribute(&self.context, &self.measurement.occurrences[index])
     }
 
-    /// Like [`Self::cause`], for what remains of an occurrence of the run. The rest of a stall has a
-    /// cause, if only an unknown one, even if it is too short to be a symptom.
+    /// Like [`Self::cause`], for what remains of an occurrence of the run. It has a cause, if only an
+    /// unknown one, even if it is an idle period that is too short to be a symptom.
     pub(super) fn cause_of_rest(&self, index: usize) -> Option<Attribution> {
         let one = &self.measurement.occurrences[index];
-        if !is_idle(&one.detail) {
+        if one.is_minor && !is_idle(&one.detail) {
             return self.cause(index);
         }
 
-        let listed = Occurrence { is_minor: false, ..one.clone() };
-        let cause = self.cause(index).or_else(|| rules::attribute(&self.context, &listed));
+        let listed = || Occurrence { is_minor: false, ..one.clone() };
+        let cause = self.cause(index).or_else(|| rules::attribute(&self.context, &listed()));
         Some(cause.unwrap_or_else(|| Attribution::of(Cause::Unknown, [])))
     }
 

@@ -18,6 +18,8 @@ use crate::measure::Measurement;
 pub struct SecondCause {
     /// The cause, as it appears in a replay without the first.
     pub cause: Cause,
+    /// Whether `cause` is the example of another issue instead, because the replay has other processes.
+    pub is_of_other_issue: bool,
     /// The number of these occurrences.
     pub count: u32,
     /// Whether the example of the issue is one of them.
@@ -30,7 +32,8 @@ struct Pair {
     index: usize,
     first: Key,
     second: Key,
-    cause: Cause,
+    /// `None` if its indices of processes or messages mean others in the run.
+    cause: Option<Cause>,
 }
 
 /// The pairs of causes that the replays have found.
@@ -46,18 +49,17 @@ impl BlameCheck<'_> {
         is_tested: impl Fn(usize, Key) -> bool,
     ) -> SecondCauses {
         let mut seconds = SecondCauses::default();
-        if !replay.has_same_ids() {
-            return seconds;
-        }
+        let has_same_ids = replay.has_same_ids();
 
         for (index, other) in replay.recurrences() {
             let first = self.cause(index).map(|own| self.key(&own));
             let Some(first) = first.filter(|first| is_tested(index, *first)) else { continue };
             let Some(found) = replay.cause_of_rest(other) else { continue };
 
-            let second = self.key(&found);
+            let second = found.key(replay.measurement.session.world());
             if first != second {
-                seconds.0.push(Pair { index, first, second, cause: found.cause });
+                let cause = has_same_ids.then_some(found.cause);
+                seconds.0.push(Pair { index, first, second, cause });
             }
         }
         seconds
@@ -70,16 +72,31 @@ impl SecondCauses {
     }
 
     pub(super) fn add(&mut self, index: usize, first: Key, cause: Cause, world: &World) {
-        self.0.push(Pair { index, first, second: Key::of(&cause, None, world), cause });
+        self.0.push(Pair {
+            index,
+            first,
+            second: Key::of(&cause, None, world),
+            cause: Some(cause),
+        });
     }
 
-    /// Returns the most frequent second cause of an issue.
+    /// Returns the most frequent second cause of one of the `buckets`.
     pub(super) fn of(
         &self,
         run: &Measurement<'_>,
         corrections: &Corrections,
         bucket: &Bucket<'_>,
+        buckets: &[Bucket<'_>],
     ) -> Option<SecondCause> {
+        let world = run.session.world();
+        let described = |pair: &Pair| {
+            let examples = buckets.iter().map(|other| &other.examples[0]);
+            let of_issue = || examples.clone().find(|one| one.key(world) == pair.second);
+            let cause = pair.cause.or_else(|| Some(of_issue()?.cause)).unwrap_or(Cause::Unknown);
+            let is_of_other_issue = pair.cause.is_none();
+            SecondCause { cause, is_of_other_issue, count: 0, has_example: false }
+        };
+
         let mut all: Vec<(Key, SecondCause)> = Vec::new();
         let mut counted = BTreeSet::new();
         for pair in &self.0 {
@@ -90,7 +107,7 @@ impl SecondCauses {
 
             let is_example = bucket.example().is_some_and(|example| std::ptr::eq(example, one));
             let keeps_cause = corrections.get(&pair.index).is_none_or(|corrected| {
-                corrected.as_ref().is_some_and(|own| own.key(run.session.world()) == pair.first)
+                corrected.as_ref().is_some_and(|own| own.key(world) == pair.first)
             });
             if !keeps_cause || !(one.is_listed() || is_example) {
                 continue;
@@ -99,8 +116,7 @@ impl SecondCauses {
             let known = all.iter().position(|(key, _)| *key == pair.second);
             let position = known.unwrap_or(all.len());
             if known.is_none() {
-                let second = SecondCause { cause: pair.cause, count: 0, has_example: false };
-                all.push((pair.second, second));
+                all.push((pair.second, described(pair)));
             }
 
             // A message that several others overtake counts once, as in the issue's total.
@@ -109,8 +125,7 @@ impl SecondCauses {
             let second = &mut all[position].1;
             second.count += u32::from(is_new);
             if is_example {
-                second.has_example = true;
-                second.cause = pair.cause;
+                *second = SecondCause { count: second.count, has_example: true, ..described(pair) };
             }
         }
         all.into_iter().map(|(_, second)| second).max_by_key(|one| (one.has_example, one.count))

@@ -6,10 +6,11 @@ use lockstep_sim::base::ids::{GroupId, MessageQueue};
 
 use super::replay::{ChangedRun, Replay};
 use super::{BlameCheck, MAX_REPLAYS};
+use crate::counterfactual::Change;
 use crate::diagnose::cause::Key;
-use crate::diagnose::fixes::{is_limited_by_pauses, right_setting};
+use crate::diagnose::fixes::{is_limited_by_pauses, right_release, right_setting};
 use crate::diagnose::grouping::Bucket;
-use crate::diagnose::rules::Attribution;
+use crate::diagnose::rules::{self, Attribution};
 use crate::diagnose::{Cause, Problem, SymptomKind};
 use crate::measure::{Detail, Measurement, Occurrence};
 use crate::status::config_history::is_ordered_at;
@@ -58,23 +59,34 @@ impl BlameCheck<'_> {
         for bucket in buckets {
             let key = self.key(&bucket.examples[0]);
             let is_due = untested.contains(&key) && bucket.occurrences.iter().any(is_testable);
-            if !is_due || self.settings.replays == MAX_REPLAYS {
+            if !is_due || self.settings.replays >= MAX_REPLAYS {
                 continue;
             }
-            let Some(change) = right_setting(&measurement.observer, bucket) else { continue };
 
-            self.settings.replays += 1;
-            let changed = ChangedRun::play(measurement, &change);
-            let replayed = changed.measure();
-            let replay = Replay::new(measurement, &replayed);
-
-            let seconds = self.second_causes(&replay, |_, own| own == key);
-            self.seconds.extend(seconds);
-
-            self.correct_remaining(&replay, key);
-            self.correct_backlogs(&replay, key);
-            self.correct_unread(&replay, key);
+            if let Some(change) = right_release(bucket) {
+                self.replay_with(&change, key, |_, _| ());
+            }
+            if let Some(change) = right_setting(&measurement.observer, bucket) {
+                self.replay_with(&change, key, |check, replay| {
+                    check.correct_remaining(replay, key);
+                    check.correct_backlogs(replay, key);
+                    check.correct_unread(replay, key);
+                });
+            }
         }
+    }
+
+    /// Notes the second causes in a replay without a cause, and then lets `correct` use the replay.
+    fn replay_with(&mut self, change: &Change, key: Key, correct: impl Fn(&mut Self, &Replay<'_>)) {
+        self.settings.replays += 1;
+        let measurement = self.measurement;
+        let changed = ChangedRun::play(measurement, change);
+        let replayed = changed.measure();
+        let replay = Replay::new(measurement, &replayed);
+
+        let seconds = self.second_causes(&replay, |_, own| own == key);
+        self.seconds.extend(seconds);
+        correct(self, &replay);
     }
 
     /// Returns the present cause of an occurrence, if it has this key.
@@ -110,12 +122,21 @@ impl BlameCheck<'_> {
                 continue;
             }
 
-            self.settings.refute(index, key);
-            if remains {
-                self.correct(index, self.next_cause(index));
+            let is_other =
+                |cause: &Attribution| self.key(cause) != key && !self.is_refuted(index, cause);
+            let next = if remains {
+                rules::attribute_if(&self.context, one, &is_other)
             } else {
-                self.correct(index, replayed.filter(|cause| cause.evidence.is_empty()));
+                replayed.clone().filter(|cause| cause.evidence.is_empty())
+            };
+
+            // The run shows only one of two causes that each repeat a message. It keeps both.
+            if is_same_duplicate && next.is_none() && replayed.is_some() {
+                continue;
             }
+
+            self.settings.refute(index, key);
+            self.correct(index, next);
         }
     }
 

@@ -12,7 +12,7 @@ use super::Scope;
 use crate::counterfactual::edit::without;
 use crate::counterfactual::{self, Change};
 use crate::diagnose::grouping::Bucket;
-use crate::diagnose::rules::Attribution;
+use crate::diagnose::rules::{Attribution, WITH_RENEWAL};
 use crate::diagnose::{Cause, Held, Problem, RemedyKind, RootFactor};
 use crate::measure::Observer;
 use crate::problem::RootCause;
@@ -133,13 +133,18 @@ pub(in crate::diagnose) fn right_setting(
     }
 
     let kind = match bucket.examples[0].cause {
-        cause @ Cause::SkippedByReset { .. } => {
+        cause @ (Cause::SkippedByReset { .. }
+        | Cause::OffsetRewound { .. }
+        | Cause::RetriesBlockQueue { .. }
+        | Cause::Problem { problem: Problem::Poison { .. }, .. }) => {
             return Scope::new(observer, bucket).checks(cause).pop()
         }
         Cause::NotRenewed { .. } => RemedyKind::ProxyInvisibleTime,
+        Cause::ShutdownDidNotWait { .. } => RemedyKind::AwaitTermination,
+        Cause::ConsumeTimeout { .. } => RemedyKind::ConsumeTimeout,
         Cause::SameClientId { .. } => RemedyKind::UniqueClientId,
         Cause::MixedStrategies { .. } => RemedyKind::SameStrategy,
-        Cause::UnlockDelayed { .. } => RemedyKind::HandoverDelays,
+        Cause::UnlockDelayed { .. } | Cause::UnlockAbandoned { .. } => RemedyKind::HandoverDelays,
         Cause::NotCommitted { .. } => RemedyKind::AutoCommit,
         cause => match cause.problem()? {
             Problem::Broken { guilt: RootCause::QueuesChanged { .. }, .. } => {
@@ -171,6 +176,13 @@ pub(in crate::diagnose) fn right_setting(
     let variant =
         if kind == RemedyKind::HandoverDelays { variants.next() } else { variants.next_back() };
     variant.map(|(_, change)| change)
+}
+
+/// Returns the upgrade that removes a cause, if it lies in the release. It changes much else, so its
+/// replay cannot refute the cause.
+pub(in crate::diagnose) fn right_release(bucket: &Bucket<'_>) -> Option<Change> {
+    let is_of_release = matches!(bucket.examples[0].cause, Cause::NotRenewed { .. });
+    is_of_release.then_some(Change::Release(WITH_RENEWAL))
 }
 
 /// Removes the faults that stop a broker.

@@ -15,7 +15,7 @@ mod verify;
 
 use lockstep_sim::base::ids::{GroupId, MsgId, TopicId};
 
-pub(super) use checks::{injected_faults, is_limited_by_pauses, right_setting};
+pub(super) use checks::{injected_faults, is_limited_by_pauses, right_release, right_setting};
 pub(super) use verify::Verifier;
 
 use super::grouping::Bucket;
