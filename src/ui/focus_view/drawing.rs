@@ -9,7 +9,7 @@ use lockstep_view::itinerary::{Leg, Station};
 use lockstep_view::stage::NO_HUE;
 use yew::prelude::*;
 
-use super::layout::{token_path, Item, Metrics, Picture, Shape, Viewport};
+use super::layout::{passed_tokens, token_path, Item, Metrics, Picture, Shape, Viewport};
 use super::scene::{named, Chip, Cue, Face, Outline, Scene, Source};
 use super::shapes;
 use crate::state::frame::Frame;
@@ -49,28 +49,34 @@ impl Drawing {
         let before = before.as_ref().unwrap_or(&picture);
 
         let moving = run.trail().moving_legs();
-        let mut travellers: Vec<Traveller> = Vec::new();
+        let world_of =
+            |leg: &Leg| if legs.contains(leg) { &travel.after } else { run.session.world() };
+
+        // The first message stands for its batch. Separate tokens would overtake one another.
+        let mut batches: Vec<(&Leg, usize)> = Vec::new();
         for leg in &moving {
-            let world = if legs.contains(leg) { &travel.after } else { run.session.world() };
-
-            // The first message stands for its batch. Separate tokens would overtake one another.
-            let of_event = moving.iter().filter(|other| other.event == leg.event);
-            let mut batch = of_event.filter(|other| is_same_batch(world, leg, other));
-            if batch.next() != Some(leg) {
-                continue;
+            let is_same = |first: &Leg| {
+                first.event == leg.event && is_same_batch(world_of(first), first, leg)
+            };
+            match batches.iter_mut().rfind(|(first, _)| is_same(first)) {
+                Some((_, others)) => *others += 1,
+                None => batches.push((leg, 0)),
             }
+        }
 
+        let mut travellers: Vec<Traveller> = Vec::new();
+        for (leg, others) in batches {
+            let world = world_of(leg);
             let path = token_path(leg, world, run.session.facts(), before, &after);
             let Some(mut own) = traveller(frame, world, leg, path, before.metrics) else {
                 continue;
             };
-            match (batch.count(), &mut own.lettering) {
+            match (others, &mut own.lettering) {
                 (0, _) if is_new_in_queue(world, leg) => own.rest = QUEUE_REST,
-                (others @ 1.., Some(lettering)) => {
-                    lettering.badge = Some(format!("+{others}").into())
-                }
+                (1.., Some(lettering)) => lettering.badge = Some(format!("+{others}").into()),
                 _ => {}
             }
+            own.passed = passed_tokens(&own.path, &picture);
             travellers.push(own);
         }
         Self { scene, picture, travellers }
@@ -209,6 +215,7 @@ fn traveller(
         look,
         lettering: Some(lettering),
         rest: 0.0,
+        passed: Vec::new(),
     })
 }
 

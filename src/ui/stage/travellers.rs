@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::layout::Rect;
 use super::route::{along, Point};
-use super::svg::{subject_id, translate};
+use super::svg::{num, subject_id, translate};
 use crate::platform::media::prefers_reduced_motion;
 use crate::platform::paint::use_painter;
 use crate::state::frame::Frame;
@@ -18,6 +18,8 @@ use crate::ui::token::{radius, shape_lettered, Lettering, Look, TokenState};
 
 /// Space between a token and the ring that replaces its motion.
 const RING_GAP: f64 = 4.0;
+/// The scale of a token while it passes another.
+const PASSING_SCALE: f64 = 0.55;
 
 /// A token on its way.
 #[derive(Clone)]
@@ -29,6 +31,19 @@ pub(crate) struct Traveller {
     pub lettering: Option<Lettering>,
     /// The part of the wave for which it stays at its start.
     pub rest: f64,
+    /// The centres of the resting tokens that it passes.
+    pub passed: Vec<Point>,
+}
+
+/// Returns the scale of a token at a point. At its full size on top of another, it would seem to have
+/// taken that one's place.
+fn scale_at((x, y): Point, (w, h): (f64, f64), passed: &[Point]) -> f64 {
+    let distance =
+        |(other_x, other_y): &Point| ((x - other_x).abs() / w).max((y - other_y).abs() / h);
+    let nearest = passed.iter().map(distance).fold(1.0, f64::min);
+
+    // Two tokens touch at this scale.
+    (2.0 * nearest - 1.0).max(PASSING_SCALE)
 }
 
 /// Renders tokens and moves them along their paths as the trail advances.
@@ -41,7 +56,7 @@ pub(crate) fn use_travellers(frame: &Frame, travellers: Vec<Traveller>) -> Html 
     let mut moving = Vec::new();
     let tokens: Vec<Html> = travellers
         .into_iter()
-        .map(|Traveller { leg, path, look, lettering, rest }| {
+        .map(|Traveller { leg, path, look, lettering, rest, passed }| {
             let node = NodeRef::default();
             let (x, y) = path[0];
             let corner = (-look.size.0 / 2.0, -look.size.1 / 2.0);
@@ -55,7 +70,7 @@ pub(crate) fn use_travellers(frame: &Frame, travellers: Vec<Traveller>) -> Html 
             let key = u64::from(leg.fact) << 32 | u64::from(leg.msg.0);
             let written = known.iter().find(|(own, _)| *own == key);
             positions.borrow_mut().push(written.copied().unwrap_or((key, Written::at((x, y)))));
-            moving.push((leg, node.clone(), path, rest));
+            moving.push((leg, node.clone(), path, rest, look.size, passed));
             html! {
                 <g {key} ref={node} class="traveller" transform={translate(x, y)}
                     data-subject={subject_id(Subject::Message(leg.msg))}>{ draw.finish() }</g>
@@ -66,7 +81,7 @@ pub(crate) fn use_travellers(frame: &Frame, travellers: Vec<Traveller>) -> Html 
     use_effect(move || {
         let painting = (!moving.is_empty()).then(|| {
             painter.add(move |_| {
-                for ((leg, node, path, rest), (_, written)) in
+                for ((leg, node, path, rest, size, passed), (_, written)) in
                     moving.iter().zip(&mut *positions.borrow_mut())
                 {
                     let Some(progress) = handle.read().trail().progress_of(leg) else { break };
@@ -77,7 +92,8 @@ pub(crate) fn use_travellers(frame: &Frame, travellers: Vec<Traveller>) -> Html 
                         ease((progress - rest).max(0.0) / (1.0 - rest))
                     };
                     if let Some(element) = node.cast::<Element>() {
-                        written.update(&element, along(path, share).0);
+                        let (point, _) = along(path, share);
+                        written.update(&element, point, scale_at(point, *size, passed));
                     }
                 }
                 false
@@ -114,11 +130,29 @@ impl Written {
     }
 
     /// Moves the element, unless it is already there.
-    fn update(&mut self, element: &Element, to: Point) {
+    fn update(&mut self, element: &Element, to: Point, scale: f64) {
         if *self != Self::at(to) {
             *self = Self::at(to);
+            let mut transform = translate(to.0, to.1);
+            if scale < 1.0 {
+                transform += &format!(" scale({})", num(scale));
+            }
+
             // Fails only for an invalid attribute name.
-            let _ = element.set_attribute("transform", &translate(to.0, to.1));
+            let _ = element.set_attribute("transform", &transform);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_token_is_smaller_only_where_it_would_cover_another() {
+        let scale = |point| scale_at(point, (40.0, 32.0), &[(100.0, 100.0)]);
+
+        assert_eq!([scale((60.0, 100.0)), scale((100.0, 132.0))], [1.0, 1.0]);
+        assert_eq!([scale((65.0, 100.0)), scale((100.0, 81.0))], [0.75, PASSING_SCALE]);
     }
 }

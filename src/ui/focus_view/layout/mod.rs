@@ -23,7 +23,7 @@ mod wire;
 pub(crate) use boxes::Area;
 pub(crate) use controls::Slot;
 pub(crate) use metrics::{is_vertical, Detail, Metrics};
-pub(crate) use paths::token_path;
+pub(crate) use paths::{passed_tokens, token_path};
 pub(crate) use picture::{Align, Anchor, Glyph, Item, Picture, Shape, Style};
 pub(crate) use text::{truncated, width};
 

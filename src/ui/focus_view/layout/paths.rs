@@ -18,7 +18,7 @@ use crate::ui::stage::route::Point;
 /// Number of segments that approximate a curve.
 const SEGMENTS: u32 = 10;
 /// The distance at which a token passes the others of a row, in token heights.
-const ROW_CLEARANCE: f64 = 0.7;
+const ROW_CLEARANCE: f64 = 0.6;
 
 /// Returns the path of a leg inside an open node, with the arguments of [`leg_path`].
 pub(super) type InnerPath = fn(&Leg, &str, &Picture, &Picture) -> Option<Vec<Point>>;
@@ -66,6 +66,25 @@ pub(crate) fn token_path(
         path.reverse();
     }
     path
+}
+
+/// Returns the centres of the resting tokens that a token on a path may cover. The places at its ends
+/// are its own.
+pub(crate) fn passed_tokens(path: &[Point], picture: &Picture) -> Vec<Point> {
+    let (Some(start), Some(end)) = (path.first(), path.last()) else { return Vec::new() };
+    let (w, h) = picture.metrics.token;
+    let is_near = |(x, y): &Point| {
+        path.windows(2).any(|ends| {
+            let [(from_x, from_y), (to_x, to_y)] = [ends[0], ends[1]];
+            (from_x.min(to_x) - w..from_x.max(to_x) + w).contains(x)
+                && (from_y.min(to_y) - h..from_y.max(to_y) + h).contains(y)
+        })
+    };
+    let is_at = |(x, y): &Point, (own_x, own_y): &Point| (x - own_x).hypot(y - own_y) < w / 4.0;
+
+    let tokens = picture.items.iter().filter(|item| matches!(item.shape, Shape::Token(_)));
+    let centres = tokens.map(|item| item.rect.centre());
+    centres.filter(|one| !is_at(one, start) && !is_at(one, end) && is_near(one)).collect()
 }
 
 /// Shortens a path to begin where it leaves its queue, whose tokens show the states of another
@@ -227,7 +246,10 @@ fn retry_path(leg: &Leg, before: &Picture, after: &Picture) -> Option<Vec<Point>
 fn through_channel(channels: &[f64], from: Point, to: Point) -> Vec<Point> {
     let between = from.0.min(to.0) - 1.0..=from.0.max(to.0) + 1.0;
     let x = channels.iter().copied().find(|x| between.contains(x)).unwrap_or(to.0);
-    vec![from, (x, from.1), (x, to.1), to]
+
+    let mut path = vec![from, (x, from.1), (x, to.1), to];
+    path.dedup();
+    path
 }
 
 pub(super) fn station(
@@ -242,13 +264,13 @@ pub(super) fn station(
     };
     let slot = |queue: MessageQueue, offset: i64| {
         picture.at(&Anchor::Slot(queue, offset as usize)).or_else(|| {
-            // A hidden position lies beyond one end of the window.
+            // A hidden position lies at one end of the window.
             let lane = picture.at(&Anchor::Lane(queue))?;
             let before = picture.find(
                 |a| matches!(a, Anchor::Slot(own, at) if *own == queue && *at < offset as usize),
             );
             let w = picture.metrics.token.0;
-            let beyond = before.map(|last| Rect { x: last.right(), ..last });
+            let beyond = before.map(|last| Rect { x: last.right() - w / 2.0, ..last });
             Some(beyond.unwrap_or(Rect { x: lane.x - w / 2.0, w, ..lane }))
         })
     };
