@@ -45,10 +45,12 @@ fn a_full_disk_is_a_finding_only_once_the_broker_has_checked_it() {
 #[test]
 fn the_backlog_of_an_outage_is_not_blamed_on_a_key_or_said_to_vanish() {
     let (_, report) = diagnosed(&case("outage-before-kills"));
-    for wrong in ["bottleneck is message group", "finer sharding key", "Shorten the pause"] {
+    for wrong in
+        ["bottleneck is message group", "finer sharding key", "Shorten the pause", "550 → 0"]
+    {
         assert!(!report.contains(wrong), "{report}");
     }
-    assert!(report.contains("(peak lag 550 → 610)"), "{report}");
+    assert!(report.contains("The peak lag rises from 550 to 610."), "{report}");
 }
 
 #[test]
@@ -205,10 +207,11 @@ fn no_cause_is_named_that_the_run_contradicts() {
         ("failures-in-late-batches", "Pauses after failures limit"),
         ("hang-during-a-retry", "stuck at U11 in q1"),
         ("uncommitted-and-last-calls", "264 stalls"),
+        ("interrupted-batches", "5 messages redelivered"),
         ("uncommitted-at-a-power-loss", "A broker crash loses consumer progress"),
         ("restart-after-an-acting-master", "AM9 more than once.\n  Cause: c1 shut down"),
         ("overload-behind-a-shrink", "growing backlog 370 → 0"),
-        ("classic-crash-and-proxy-partition", "c1 crashed, so the messages"),
+        ("classic-crash-and-proxy-partition", "c1 died, so the messages"),
         ("backlog-beside-a-larger-lag", "(peak lag 1\u{2009}053"),
     ];
 

@@ -176,8 +176,8 @@ fn a_recovery_covers_every_written_queue_and_states_its_side_effects() {
 fn an_occurrence_that_remains_without_the_blamed_fault_gets_the_other_one() {
     let (_, report) = diagnosed(&case("host-fails-during-proxy-outage"));
     let (first, second) = report.split_once("second cause").expect(&report);
-    assert!(first.contains("proxy was down") && !first.contains("c2 crashed"), "{report}");
-    assert!(second.contains("c2 crashed"), "{report}");
+    assert!(first.contains("proxy was down") && !first.contains("c2 died"), "{report}");
+    assert!(second.contains("c2 died"), "{report}");
 }
 
 #[test]

@@ -184,6 +184,20 @@ impl<'a> Replay<'a> {
         pairs
     }
 
+    /// Iterates over the redeliveries of the run whose messages are redelivered in the replay too.
+    pub(super) fn redeliveries(&self) -> impl Iterator<Item = usize> + '_ {
+        let (of_run, replayed) = &self.by_message;
+        let is_repeated = |index: &usize| {
+            let detail = &self.measurement.occurrences[*index].detail;
+            matches!(detail, Detail::Attempts { deliveries: 2.. })
+        };
+
+        let remaining = of_run.iter().filter(move |(key, _)| {
+            replayed.get(key).is_some_and(|others| others.iter().any(is_repeated))
+        });
+        remaining.flat_map(|(_, own)| own.iter().copied())
+    }
+
     /// Returns the index in the run of a fact of the replay.
     pub(super) fn same_fact(&self, index: u32) -> Option<u32> {
         let (run, replay) = (&self.run.observer, &self.measurement.observer);

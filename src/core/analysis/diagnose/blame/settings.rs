@@ -58,7 +58,9 @@ impl BlameCheck<'_> {
 
         for bucket in buckets {
             let key = self.key(&bucket.examples[0]);
-            let is_due = untested.contains(&key) && bucket.occurrences.iter().any(is_testable);
+            let is_due = untested.contains(&key)
+                && (blames_batch(&bucket.examples[0])
+                    || bucket.occurrences.iter().any(is_testable));
             if !is_due || self.settings.replays >= MAX_REPLAYS {
                 continue;
             }
@@ -69,6 +71,7 @@ impl BlameCheck<'_> {
             if let Some(change) = right_setting(&measurement.observer, bucket) {
                 self.replay_with(&change, key, |check, replay| {
                     check.correct_remaining(replay, key);
+                    check.correct_batches(replay, key);
                     check.correct_backlogs(replay, key);
                     check.correct_unread(replay, key);
                 });
@@ -140,6 +143,16 @@ impl BlameCheck<'_> {
         }
     }
 
+    /// Corrects the messages that are retried without their batch too, because they fail themselves.
+    fn correct_batches(&mut self, replay: &Replay<'_>, key: Key) {
+        for index in replay.redeliveries() {
+            if self.cause_with(index, key).is_some_and(|cause| blames_batch(&cause)) {
+                self.settings.refute(index, key);
+                self.correct(index, self.next_cause(index));
+            }
+        }
+    }
+
     /// Corrects a backlog that is as large without the pauses after failures. In the replay, it can
     /// count as part of a stall.
     fn correct_backlogs(&mut self, replay: &Replay<'_>, key: Key) {
@@ -182,6 +195,10 @@ impl BlameCheck<'_> {
             }
         }
     }
+}
+
+fn blames_batch(cause: &Attribution) -> bool {
+    matches!(cause.cause.problem(), Some(Problem::BatchFails { .. }))
 }
 
 fn is_wait(one: &Occurrence) -> bool {

@@ -226,10 +226,13 @@ impl Outcome {
     }
 
     /// Whether an effect that ends in this run is an improvement. A backlog is not gone while the
-    /// traffic exceeds the capacity.
+    /// traffic exceeds the capacity, or if as many messages wait behind a stall instead.
     pub(super) fn is_improved(&self, effect: &RemedyEffect) -> bool {
         match effect.kind {
             SymptomKind::GrowingLag if effect.after == 0 && self.is_overloaded => false,
+            SymptomKind::GrowingLag if effect.peak_lags.is_some_and(|[old, new]| new > old) => {
+                false
+            }
             SymptomKind::Stalled => effect.before - effect.after >= STALL_TOLERANCE_MS,
             _ => effect.after < effect.before,
         }
