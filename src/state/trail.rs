@@ -249,6 +249,12 @@ impl Trail {
             wave.legs.extend(next.legs);
             wave.after_event = next.after_event;
         }
+
+        // An earlier event without facts, such as the response to a lock request, has happened too.
+        while session.event_at(wave.before_event + 1).is_some_and(|at_ms| at_ms < wave.at_ms) {
+            wave.before_event += 1;
+        }
+
         let before = session.world_at(wave.before_event, shown);
         let after = session.world_at(wave.after_event, Some(before.clone()));
         let wanted_ms = match self.target_ms {
