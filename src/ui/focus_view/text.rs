@@ -22,6 +22,25 @@ impl DiagramText {
         self.0.pick("any consumer may receive from any queue", "任一消费者都可从任一队列接收消息")
     }
 
+    pub(crate) fn proxy_sets(self, time: &str) -> String {
+        self.0
+            .pick(format!("sets the invisible time to {time}"), format!("将不可见时间设为 {time}"))
+    }
+
+    pub(crate) fn proxy_renews(self, time: &str) -> String {
+        self.0.pick(
+            format!("sets the invisible time to {time}, and renews it"),
+            format!("将不可见时间设为 {time}，并负责续期"),
+        )
+    }
+
+    pub(crate) fn silent(self, seconds: i64, limit: i64) -> String {
+        self.0.pick(
+            format!("no heartbeat for {seconds} of {limit} s"),
+            format!("已 {seconds} s 无心跳，上限 {limit} s"),
+        )
+    }
+
     pub(crate) fn watch(self, name: &str) -> String {
         self.0.pick(format!("Watch {name}"), format!("请观察 {name}"))
     }
@@ -67,7 +86,7 @@ impl DiagramText {
     }
 
     pub(crate) fn more_waiting(self, count: usize) -> String {
-        self.0.pick(format!("{count} more waiting"), format!("另有 {count} 条等待"))
+        self.0.pick(format!("{count} waiting"), format!("另有 {count} 条等待"))
     }
 
     pub(crate) fn all_brokers(self) -> &'static str {

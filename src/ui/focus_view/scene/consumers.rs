@@ -136,6 +136,7 @@ impl Builder<'_> {
             has_no_queue,
             unreachable: id
                 .map_or_else(Vec::new, |id| hosts::unreachable(source.world, Party::Client(id))),
+            cached: process.and_then(|own| own.classic()).filter(|_| !has_ended).map_or(0, cached),
             has_threads: by_thread && !is_pop,
             final_tasks: ids.iter().map(peak).chain([tasks.len(), 1]).max().unwrap_or(1),
             rank: tasks.iter().map(|task| task.rank).chain(named).fold(usual, u32::min),
@@ -605,4 +606,8 @@ fn add_size(task: &mut Task, size: String, is_repeated: bool) {
     } else {
         task.title = size;
     }
+}
+
+fn cached(client: &Client) -> usize {
+    client.queues.values().map(|cache| cache.count()).sum()
 }

@@ -2,6 +2,7 @@
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{BrokerId, Party, ProxyId};
+use lockstep_sim::protocol::pop::GrpcKind;
 use lockstep_sim::world::World;
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::stage::StageView;
@@ -52,6 +53,14 @@ fn role(source: &Source<'_>, views: &[StageView], id: BrokerId) -> Status {
         words.push(text.master().to_owned());
     }
 
+    // What a node does inside depends on the release.
+    if let Some(longest) =
+        words.first().filter(|_| source.cue.is_lesson && source.cue.open.is_some())
+    {
+        let release = source.world.shared.model.version.to_string();
+        words.insert(0, source.stage_text().joined(longest, &release));
+    }
+
     let broker = &source.world.brokers[id.index()];
     if broker.disk_used_percent == 0 {
         return Status::new(Tone::Quiet, words);
@@ -99,7 +108,7 @@ pub(super) fn proxies(source: &Source<'_>, views: &[StageView]) -> Vec<Host> {
         } else if let Some(status) = partition(source, Party::Proxy(proxy.id)) {
             status
         } else {
-            let mut words = Vec::new();
+            let mut words = invisible_time(source, proxy.id);
             if view.sends && view.receives {
                 words.push(stage.joined(text.proxy_sends(), text.proxy_receives()));
             }
@@ -116,6 +125,24 @@ pub(super) fn proxies(source: &Source<'_>, views: &[StageView]) -> Vec<Host> {
         });
     }
     hosts
+}
+
+/// Says what a proxy does for an open `PushConsumer`, in a step about its invisible time. The longest
+/// wording comes first.
+fn invisible_time(source: &Source<'_>, proxy: ProxyId) -> Vec<String> {
+    let Some(Party::Client(id)) = source.cue.open_node(source.world) else { return Vec::new() };
+    let is_push = source.world.clients[id.index()]
+        .grpc()
+        .is_some_and(|client| client.proxy == proxy && client.kind == GrpcKind::Push);
+    if !is_push || !source.cue.parts.locks {
+        return Vec::new();
+    }
+
+    let model = &source.world.shared.model;
+    let text = source.diagram_text();
+    let time = format!("{} s", model.default_invisible_time_ms / 1_000);
+    let renews = model.proxy_renews().then(|| text.proxy_renews(&time));
+    renews.into_iter().chain([text.proxy_sets(&time)]).collect()
 }
 
 /// Returns the proxy through which a client connects.

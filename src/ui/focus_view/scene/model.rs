@@ -326,6 +326,8 @@ pub(crate) struct Consumer {
     pub has_no_queue: bool,
     /// The masters from which an outage or a partition separates it.
     pub unreachable: Vec<BrokerId>,
+    /// The number of messages in the caches of a classic consumer.
+    pub cached: usize,
     /// Whether its tasks are threads.
     pub has_threads: bool,
     pub tasks: Vec<Task>,

@@ -1,6 +1,6 @@
 //! The settings that distinguish a consumer from the others, for its card.
 
-use lockstep_sim::base::ids::{ClientId, TopicId};
+use lockstep_sim::base::ids::{ClientId, Ms, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::classic::Client;
 use lockstep_sim::protocol::command::FromWhere;
@@ -107,9 +107,23 @@ pub(super) fn membership(source: &Source<'_>, id: ClientId) -> Option<Vec<String
 
     let index = members.iter().position(|member| names.identity(*member) == names.identity(id))?;
     let position = source.diagram_text().member(index + 1, members.len());
+    let own = registered.0.iter().find(|member| member.client == id);
+    if let Some(silence) = own.and_then(|member| silence(source, member.heartbeat_ms)) {
+        return Some(vec![source.stage_text().joined(&position, &silence), silence, position]);
+    }
+
     let Some(share) = share(source, id, &members) else { return Some(vec![position]) };
     let fraction = format!("{}/{}", index + 1, members.len());
     Some(vec![format!("{position} → {share}"), format!("{fraction} → {share}"), position, fraction])
+}
+
+/// Says how near a member is to its removal, if the broker has missed one of its heartbeats.
+fn silence(source: &Source<'_>, heartbeat_ms: Ms) -> Option<String> {
+    let model = &source.world.shared.model;
+    let silent_ms = source.now_ms - heartbeat_ms;
+    let (silent_s, limit_s) = (silent_ms / 1_000, model.channel_expired_timeout_ms / 1_000);
+    (silent_ms > model.heartbeat_broker_interval_ms)
+        .then(|| source.diagram_text().silent(silent_s, limit_s))
 }
 
 /// Returns the queues that a member allocates to itself, if their numbers suffice to name them.

@@ -156,6 +156,7 @@ fn of_classic(source: &Source<'_>, client: &Client, lane: &Lane, is_cut: bool) -
         _ if cache.is_none_or(|cache| cache.dropped) => quiet(text.idle()),
         Task::Suspended { until_ms } => source.countdown(Tone::Waiting, text.retry_in(), until_ms),
         Task::SendingBack => waiting(text.sending_back()),
+        Task::Relock { .. } if source.is_between_calls(client.id, queue) => Status::default(),
         Task::Relock { .. } => waiting(text.needs_lock()),
         _ if client.busy >= client.threads && client.works_on(queue) => {
             waiting(source.stage_text().no_free_thread())

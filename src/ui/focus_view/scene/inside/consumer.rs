@@ -1,6 +1,6 @@
 //! The inside of a consumer, with the broker's side of each of its queues.
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, ProxyId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::classic::Client;
 use lockstep_sim::nodes::consumer::process::Process;
@@ -32,6 +32,8 @@ pub(crate) struct ConsumerInside {
     pub pool: Option<Pool>,
     /// Whether it keeps its offsets in a file instead of committing them.
     pub broadcasts: bool,
+    /// The proxy through which it receives.
+    pub proxy: Option<ProxyId>,
 }
 
 /// A queue, on the broker and in the consumer.
@@ -108,6 +110,7 @@ impl ConsumerInside {
             hidden: total - lanes.len(),
             queues: lanes.into_iter().map(served).collect(),
             broadcasts: process.classic().is_some_and(Client::broadcasts),
+            proxy: process.grpc().map(|client| client.proxy),
             pool: pool(process, source.outline.peak_calls(id)).filter(|_| !consumer.has_ended),
         })
     }

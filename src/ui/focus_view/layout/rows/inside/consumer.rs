@@ -14,6 +14,8 @@ use crate::ui::stage::svg::Path;
 
 /// Width of the broker's lock with its texts.
 const LOCK_EM: f64 = 8.2;
+/// Width of the proxy's frame between the brokers and the consumer.
+const PROXY_SIDE_EM: f64 = 1.1;
 /// The consumer's part of the width that the lock leaves.
 const CONSUMER_FRACTION: f64 = 0.54;
 /// The part of the thread pool's card that its squares take.
@@ -87,7 +89,12 @@ pub(super) fn place(
             area.below(panel.bottom()),
             Some(inside.index),
         );
-        (panel, neighbours::rest_of_brokers(context, picture, area.below(bottom + SECTION_GAP)))
+
+        let mut rest = area.below(bottom + SECTION_GAP);
+        if proxy_between(context, inside).is_none() {
+            rest = neighbours::proxies(context, picture, rest);
+        }
+        (panel, neighbours::rest_of_brokers(context, picture, rest))
     };
 
     for id in &consumer.ids {
@@ -98,6 +105,12 @@ pub(super) fn place(
     }
     picture.anchor(Anchor::Open, panel);
     bottom
+}
+
+/// Returns the proxy through which the open consumer receives.
+fn proxy_between<'a>(context: &Context<'a>, inside: &ConsumerInside) -> Option<&'a Host> {
+    let id = ActionTarget::Proxy(inside.proxy?);
+    context.scene.proxies.iter().find(|host| host.id == id)
 }
 
 /// Returns the consumer's panel, and the lower edge of both sides.
@@ -118,8 +131,21 @@ fn side_by_side(
     let channel = left.take_right(CHANNEL);
     let panel = start_panel(context, picture, inside, right);
 
-    for of_broker in rows.chunk_by(|a, b| a.lane.queue.broker == b.lane.queue.broker) {
-        let mut zone = left.take_top(metrics.open_title() + of_broker.len() as f64 * pitch);
+    let by_broker = || rows.chunk_by(|a, b| a.lane.queue.broker == b.lane.queue.broker);
+    let zone_h = |rows: &[Row<'_>]| metrics.open_title() + rows.len() as f64 * pitch;
+
+    // The proxy frames the brokers below and on the consumer's side, so that every wire crosses it.
+    let proxy = proxy_between(context, inside);
+    let side_w = if proxy.is_some() { PROXY_SIDE_EM * metrics.px } else { 0.0 };
+    let brokers_h: f64 = by_broker().map(|rows| zone_h(rows) + SECTION_GAP).sum();
+    let line_h = context.host_height(metrics);
+    if let Some(proxy) = proxy {
+        context.host_panel(picture, proxy, Rect { h: brokers_h + line_h, ..left });
+    }
+
+    for of_broker in by_broker() {
+        let mut zone = left.take_top(zone_h(of_broker));
+        zone.take_right(side_w);
         left.take_top(SECTION_GAP);
         broker_zone(context, picture, &of_broker[0], &mut zone, metrics.open_title());
 
@@ -162,6 +188,13 @@ fn side_by_side(
     let top = (left.y - SECTION_GAP).max(right.y + metrics.open_title());
     let bottom = end_of_panel(context, picture, inside, right.below(top));
     let panel = panel.end_at(picture, bottom);
+
+    if let Some(proxy) = proxy {
+        context.host_line(picture, proxy, left.take_top(line_h));
+        left.take_top(SECTION_GAP);
+    } else {
+        left = neighbours::proxies(context, picture, left);
+    }
 
     let mut stored = rows.iter().flat_map(|row| &row.served.stored.items);
     if !context.cue.is_lesson && stored.any(|(_, stored)| stored.would_repeat) {
@@ -250,14 +283,14 @@ fn one_above_the_other(
         area.take_top(metrics.gap());
     }
 
-    let gap = area.take_top(CHANNEL - metrics.gap());
-    let wire_x = gap.right() - metrics.control();
-    if rows.iter().any(|row| row.is_cut) {
-        picture.cut((wire_x, gap.bottom() - CHANNEL / 2.0));
-    } else if rows.iter().any(|row| row.link() == Link::Idle) {
-        picture.path("wire", Path::at(wire_x, gap.bottom() - CHANNEL).v(gap.bottom() - 2.0));
-        picture.arrow(Link::Idle, (wire_x, gap.bottom()), true);
+    if let Some(proxy) = proxy_between(context, inside) {
+        wire_down(picture, rows, &mut area);
+        let line = area.take_top(context.host_height(metrics));
+        context.host_panel(picture, proxy, line);
+        context.host_line(picture, proxy, line);
+        area.take_top(metrics.gap());
     }
+    wire_down(picture, rows, &mut area);
 
     let panel = start_panel(context, picture, inside, area);
     area.take_top(metrics.open_title());
@@ -275,6 +308,20 @@ fn one_above_the_other(
     }
     let bottom = end_of_panel(context, picture, inside, area);
     panel.end_at(picture, bottom)
+}
+
+/// Draws the wire from the node above `area` to the next.
+fn wire_down(picture: &mut Picture, rows: &[Row<'_>], area: &mut Rect) {
+    let gap = area.take_top(CHANNEL - picture.metrics.gap());
+    let x = gap.right() - picture.metrics.control();
+
+    picture.start_decoration();
+    if rows.iter().any(|row| row.is_cut) {
+        picture.cut((x, gap.bottom() - CHANNEL / 2.0));
+    } else if rows.iter().any(|row| row.link() == Link::Idle) {
+        picture.path("wire", Path::at(x, gap.bottom() - CHANNEL).v(gap.bottom() - 2.0));
+        picture.arrow(Link::Idle, (x, gap.bottom()), true);
+    }
 }
 
 fn broker_zone(

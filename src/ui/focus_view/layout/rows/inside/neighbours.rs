@@ -89,7 +89,7 @@ fn in_brief<'a>(context: &Context<'_>, consumer: &'a Consumer) -> (Option<&'a Ta
     let calls = busy.clone().count();
     let queues: BTreeSet<_> = busy.flat_map(|task| &task.sources).collect();
 
-    let status = match task {
+    let mut status = match task {
         _ if consumer.status.tone == Tone::Alert => consumer.status.clone(),
         Some(task) if !task.is_routine() => {
             let note = task.note.words.first().filter(|note| note.countdown.is_none());
@@ -102,6 +102,18 @@ fn in_brief<'a>(context: &Context<'_>, consumer: &'a Consumer) -> (Option<&'a Ta
         _ if calls > 1 => Status::new(Tone::Quiet, [context.inside_text().calls(calls)]),
         _ => consumer.status.clone(),
     };
+
+    // Beside the caches of an open consumer, a neighbour would seem to have none.
+    let is_beside_caches = matches!(context.scene.inside, Some(Inside::Consumer(_)));
+    if is_beside_caches && consumer.cached > 1 {
+        let count = context.inside_text().cached(consumer.cached);
+        if let Some(mut longest) =
+            status.words.first().filter(|own| own.countdown.is_none()).cloned()
+        {
+            longest.text = context.stage.joined(&longest.text, &count);
+            status.words.insert(0, longest);
+        }
+    }
     (task, status)
 }
 
@@ -212,17 +224,21 @@ pub(super) fn consumers_below(
     area.y
 }
 
-/// Lists the proxies, the slaves and the messages that wait outside the queues. Returns the lower edge.
-pub(super) fn rest_of_brokers(context: &Context<'_>, picture: &mut Picture, mut area: Rect) -> f64 {
-    let scene = context.scene;
-    let metrics = picture.metrics;
-
-    for proxy in &scene.proxies {
-        let line = area.take_top(context.host_height(metrics));
+/// Lists the proxies, and returns the room below them.
+pub(super) fn proxies(context: &Context<'_>, picture: &mut Picture, mut area: Rect) -> Rect {
+    for proxy in &context.scene.proxies {
+        let line = area.take_top(context.host_height(picture.metrics));
         area.take_top(SECTION_GAP);
         context.host_panel(picture, proxy, line);
         context.host_line(picture, proxy, line);
     }
+    area
+}
+
+/// Lists the slaves and the messages that wait outside the queues. Returns the lower edge.
+pub(super) fn rest_of_brokers(context: &Context<'_>, picture: &mut Picture, mut area: Rect) -> f64 {
+    let scene = context.scene;
+    let metrics = picture.metrics;
 
     let delayed = scene.shelves.iter().filter(|_| context.cue.parts.delay_levels);
     let shelves: Vec<_> =
