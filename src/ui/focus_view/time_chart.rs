@@ -13,7 +13,7 @@ use crate::ui::stage::svg::num;
 /// A wider chart is drawn scaled up, like the diagram.
 const MAX_WIDTH: f64 = 1_440.0;
 
-/// Renders the chart of a step, up to the instant of the scene.
+/// Renders the chart of a step.
 pub(super) fn view(frame: &Frame, outline: &Outline, scene: &Scene, cue: &Cue) -> Option<Html> {
     cue.chart.as_ref()?;
 
@@ -30,7 +30,7 @@ pub(super) fn view(frame: &Frame, outline: &Outline, scene: &Scene, cue: &Cue) -
         locale: frame.locale,
         width: f64::from(frame.size.0).min(MAX_WIDTH),
     };
-    let chart = TimeChart::of(&source, cue)?;
+    let chart = TimeChart::looking_ahead(&source, cue, &core.session)?;
     let rows: Vec<String> = chart.rows.iter().map(|row| row.in_words()).collect();
 
     let picture = Picture::of_time_chart(&chart, source.width);

@@ -66,6 +66,13 @@ impl Picture {
         };
 
         let mut y = PADDING;
+        if let Some((at_ms, label)) = chart.ahead {
+            let w = metrics.measure(Style::Note, label).ceil();
+            let x = (axis.x(at_ms) + PADDING).min(width - w);
+            picture.label(Rect { x, y, w, h: metrics.line() }, Style::Note, Align::Start, label);
+            y += metrics.line();
+        }
+
         for row in &chart.rows {
             let title = Rect { x: metrics.pad(), y, w: title_w, h: metrics.line() };
             picture.label(title, Style::Strong, Align::Start, &row.title);
@@ -81,9 +88,11 @@ impl Picture {
             y += 1.0;
         }
 
-        if !chart.is_past {
-            let present = Rect { x: axis.x(chart.now_ms), y: 0.0, w: 1.0, h: y };
-            picture.add(Shape::Panel("pole", 0.0), present);
+        if let Some(x) = chart.present_ms().map(|at_ms| axis.x(at_ms)) {
+            if chart.ahead.is_some() {
+                picture.add(Shape::Panel("ahead", 0.0), Rect { x, y: 0.0, w: width - x, h: y });
+            }
+            picture.add(Shape::Panel("pole", 0.0), Rect { x, y: 0.0, w: 1.0, h: y });
         }
         axis.draw_times(&mut picture, y);
         picture.metrics.height = y + metrics.line() + LINE_GAP;
@@ -218,8 +227,9 @@ impl<'a> Axis<'a> {
         bars.sort_by_key(|bar| (!bar.is_event(), bar.from_ms - bar.until_ms.min(now_ms)));
 
         let edges = bars.iter().flat_map(|bar| [bar.from_ms, bar.until_ms]);
-        let present = (!self.chart.is_playing).then_some(now_ms);
-        let times = present.into_iter().chain(edges).chain([from_ms]);
+        let present = self.chart.present_ms();
+        let end = self.chart.is_past.then_some(now_ms);
+        let times = present.into_iter().chain(end).chain(edges).chain([from_ms]);
         let mut taken: Vec<Range<f64>> = Vec::new();
 
         for at_ms in times.filter(|at_ms| (from_ms..=now_ms).contains(at_ms)) {
@@ -236,8 +246,7 @@ impl<'a> Axis<'a> {
             }
             taken.push(start..start + w);
 
-            let is_present = at_ms == now_ms && !self.chart.is_past;
-            let style = if is_present { Style::Strong } else { Style::Note };
+            let style = if present == Some(at_ms) { Style::Strong } else { Style::Note };
             picture.add(Shape::Panel("pole", 0.0), Rect { x, y: y - 1.0, w: 1.0, h: PADDING });
             picture.label(
                 Rect { x: start, y: y + LINE_GAP, w, h: self.metrics.line() },

@@ -167,7 +167,7 @@ pub(crate) struct Cue {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct ChartCue {
     pub from_ms: Ms,
-    /// At most the time of the step.
+    /// Later than the step only if the chart declares it.
     pub until_ms: Ms,
     pub rows: Vec<Target>,
 }
@@ -346,7 +346,8 @@ impl Cue {
         let chart = step.and_then(|(line, _)| {
             let (period, rows) = scenario.presentation().time_chart(line)?;
             let rows = rows.iter().filter_map(|row| resolve(row, world, topic)).collect();
-            Some(ChartCue { from_ms: period.start, until_ms: period.end.min(at_ms?), rows })
+            let until_ms = if period.end == Ms::MAX { at_ms? } else { period.end };
+            Some(ChartCue { from_ms: period.start, until_ms: until_ms.min(program.until_ms), rows })
         });
         Self {
             chart,

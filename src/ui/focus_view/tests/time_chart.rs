@@ -23,7 +23,7 @@ fn chart(player: &mut Player, step: usize, now_ms: i64, locale: Locale) -> Optio
         locale,
         width: 1_440.0,
     };
-    TimeChart::of(&source, &cue)
+    TimeChart::looking_ahead(&source, &cue, &player.session)
 }
 
 /// Returns the rows of the first step's chart at a time.
@@ -79,8 +79,24 @@ fn on_the_way_to_its_step_a_chart_has_only_the_past() {
         "consumer c1 in g\nat 0 g handles in 1s\nat 0 A1 fails once\nat 3s p1 sends A1\n\
          beat 7s Retried.\nshow since 2s, consumer c1\n",
     );
-    assert_eq!(rows(&mut player, 7_000), ["c1: 3 s A1 · failed; 4 s pause · 1 s; 5 s A1 · 1 s"]);
+    assert_eq!(
+        rows(&mut player, 7_000),
+        ["c1: 3 s A1 · failed · SUSPEND; 4 s pause · 1 s; 5 s A1 · 1 s"]
+    );
     assert_eq!(rows(&mut player, 3_500), ["c1: 3 s A1"]);
+}
+
+#[test]
+fn a_range_beyond_its_step_shows_what_follows() {
+    let mut player = one_queue(
+        "consumer c1 in g\nat 0 g handles in 1s\nat 0 A1 fails once\nat 3s p1 sends A1\n\
+         beat 4.5s It will be retried.\nshow since 2s..7s, consumer c1\n",
+    );
+    assert_eq!(
+        rows(&mut player, 4_500),
+        ["c1: 3 s A1 · failed · SUSPEND; 4 s pause · 1 s; 5 s A1 · 1 s"]
+    );
+    assert_eq!(chart(&mut player, 0, 4_500, Locale::En).unwrap().present_ms(), Some(4_500));
 }
 
 #[test]

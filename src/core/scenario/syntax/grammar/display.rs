@@ -46,7 +46,7 @@ pub const PRESENTATION_SYNTAX: Section = Section {
         ),
         form(
             "show since <time> [message <label> | queue <queue> | lock <queue> | consumer <consumer> | producer <producer>]*",
-            "Adds a time chart below the diagram, from this time to that of the preceding step or question, or over a range such as `3s..4s`. It has up to four rows: a message's states, a queue's committed offset, a lock's holders, a consumer's calls or a producer's sends. It ends the step's `show` line.",
+            "Adds a time chart below the diagram, from this time to that of the preceding step or question, or over a range such as `3s..4s`, which may end after the step. It has up to four rows: a message's states, a queue's committed offset, a lock's holders, a consumer's calls or a producer's sends. It ends the step's `show` line.",
             "none",
             "show since 1s, lock q0, consumer c1",
             Make::Sentence,

@@ -1,7 +1,7 @@
 //! The rows of producers and consumers.
 
 use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, MsgId, Party, ProducerId};
-use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::base::listener::{ListenerKind, Outcome};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Decision, Fact, FactRecord, SendFailure, StopKind};
 use lockstep_sim::protocol::pop::{ActKind, GrpcKind, PopFact, SimpleMode};
@@ -141,6 +141,11 @@ pub(super) fn calls(
                     match outcome {
                         Outcome::Null => bar.add_detail("null"),
                         Outcome::Exception => bar.add_detail("Exception"),
+                        Outcome::Later
+                            if group.listener == ListenerKind::Orderly && grpc.is_none() =>
+                        {
+                            bar.add_detail("SUSPEND")
+                        }
                         _ => {}
                     }
                 }

@@ -1,4 +1,4 @@
-//! The time chart of a step: what a few entities did before it, read from the facts.
+//! The time chart of a step: what a few entities do around it, read from the facts.
 
 mod clients;
 mod queues;
@@ -6,10 +6,12 @@ mod requests;
 mod text;
 
 use lockstep_analysis::explain::Run;
+use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::protocol::command::{Command, HandlerRule};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::protocol::pop::PopFact;
+use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 use lockstep_view::lifecycle::{Lifecycle, State};
@@ -23,6 +25,8 @@ use text::ChartText;
 
 /// A longer run has no chart, because each row reads the facts from the start.
 const MAX_FACTS: usize = 20_000;
+/// A longer run has no chart of what follows a step, because that is played in one go.
+const MAX_EVENTS_AHEAD: u32 = 12_000;
 
 /// A call that gets fewer CSS px has no room for its label. A series of them becomes one bar.
 const SHORT_CALL_W: f64 = 40.0;
@@ -36,7 +40,10 @@ const OPEN_MS: Ms = Ms::MAX;
 pub(crate) struct TimeChart {
     pub from_ms: Ms,
     pub until_ms: Ms,
+    /// The time up to which the rows are filled.
     pub now_ms: Ms,
+    /// The instant of the diagram and the label of the time after it, if the rows go on beyond it.
+    pub ahead: Option<(Ms, &'static str)>,
     /// Whether the chart ends before the instant that the diagram shows.
     pub is_past: bool,
     /// Whether the clock runs. It is then ahead of the chart, which changes only with events.
@@ -131,10 +138,43 @@ impl TimeChart {
             from_ms: chart.from_ms,
             until_ms: chart.until_ms,
             now_ms,
+            ahead: None,
             is_past,
             is_playing,
             rows,
         })
+    }
+
+    /// Like [`Self::of`], but a step at rest also has what follows it, if its chart ends later.
+    pub(crate) fn looking_ahead(
+        source: &ChartSource<'_>,
+        cue: &Cue,
+        session: &Session,
+    ) -> Option<Self> {
+        let until_ms = cue.chart.as_ref()?.until_ms;
+        if !cue.is_settled || until_ms <= source.now_ms {
+            return Self::of(source, cue);
+        }
+
+        let (journal, injected) = (session.journal().to_vec(), session.injected().to_vec());
+        let later = Session::replay(session.seed(), session.model().clone(), journal, injected);
+        let mut later = later.unwatched().with_event_limit(MAX_EVENTS_AHEAD);
+        later.run_until(until_ms);
+        if later.is_cut_short(until_ms) {
+            return Self::of(source, cue);
+        }
+
+        let index = FactIndex::of(later.facts());
+        let run = &Run::of(&later, &index);
+        let whole = ChartSource { run, event: later.event(), now_ms: until_ms, ..*source };
+        let ahead = Some((source.now_ms, source.text().what_follows()));
+        Self::of(&whole, cue).map(|chart| Self { ahead, ..chart })
+    }
+
+    /// Returns the instant that the diagram shows, if the chart marks it.
+    pub(crate) fn present_ms(&self) -> Option<Ms> {
+        let present_ms = self.ahead.map_or(self.now_ms, |(at_ms, _)| at_ms);
+        (!self.is_past && !self.is_playing).then_some(present_ms)
     }
 }
 

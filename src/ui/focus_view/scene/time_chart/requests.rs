@@ -9,7 +9,7 @@ use lockstep_sim::runtime::names::TopicUse;
 use super::{BarKind, ChartRow, ChartSource};
 
 /// Most repetitions of a request that get a mark each.
-const MAX_SEPARATE: usize = 3;
+const MAX_SEPARATE: usize = 4;
 
 /// One exchange, in words.
 struct Request {

@@ -12,6 +12,10 @@ impl ChartText {
         self.0.pick("failed", "失败")
     }
 
+    pub(super) fn what_follows(self) -> &'static str {
+        self.0.pick("now · what follows →", "现在 · 之后 →")
+    }
+
     pub(super) fn lost(self) -> &'static str {
         self.0.pick("lost", "丢失")
     }
