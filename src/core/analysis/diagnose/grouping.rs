@@ -145,7 +145,12 @@ pub(super) fn by_corrected_cause<'a>(
 ) -> Vec<Bucket<'a>> {
     let context = Context::new(&measurement.observer, Some(measurement.session));
     let mut buckets: Vec<Bucket<'a>> = Vec::new();
-    let mut add = |attribution: Attribution, subject: Option<&'a Occurrence>| {
+    let mut add = |mut attribution: Attribution, subject: Option<&'a Occurrence>| {
+        // A stall that goes on is a better example than a shorter one that has ended.
+        if let Some(stall) = subject.filter(|one| one.is_stall() && one.is_ongoing) {
+            attribution.rank = attribution.rank.max(stall.until_ms - stall.from_ms);
+        }
+
         let key = bucket_key(measurement, attribution.key(measurement.session.world()), subject);
         let index = buckets.iter().position(|bucket| bucket.key == key).unwrap_or_else(|| {
             buckets.push(Bucket {
