@@ -246,6 +246,7 @@ fn a_problem_without_an_error_is_still_reported() {
         ("broadcasting-partition", "A network partition stalls consumption"),
         ("burst-and-listener-outage", "The lag reached 1"),
         ("pause-during-a-cleanup", "Consumption is paused"),
+        ("mixed-strategies-and-restarts", "has been stuck at"),
         ("hot-key-between-failed-sends", "billing would fall behind"),
     ] {
         let (_, report) = diagnosed(&case(name));
@@ -328,6 +329,7 @@ fn an_occurrence_with_two_causes_gets_both() {
         ("concurrent-retry-and-new-route", "a failed message is sent back"),
         ("delayed-unlock-during-a-hang", "kept the broker lock"),
         ("uncommitted-and-last-calls", "c1 died before"),
+        ("delayed-unlock-and-partitioned-successor", "unlockDelayTimeMills"),
         ("poison-before-rolling-kills", "A7 failed"),
         ("no-renewal-and-proxy-restart", "proxy"),
         ("abandoned-unlock-and-one-thread", "1 thread"),

@@ -22,18 +22,24 @@ pub(super) struct Tests {
     untested: Vec<Key>,
     /// The causes that a replay has refuted, by the index of the occurrence.
     refuted: BTreeMap<usize, Vec<Key>>,
-    replays: usize,
+    /// The cause of each replay so far.
+    tested: Vec<Key>,
 }
 
 impl Tests {
     pub(super) fn new(causes: impl Iterator<Item = Key>) -> Self {
-        Self { untested: causes.collect(), refuted: BTreeMap::new(), replays: 0 }
+        Self { untested: causes.collect(), refuted: BTreeMap::new(), tested: Vec::new() }
     }
 
     pub(super) fn add_untested(&mut self, cause: Key) {
         if !self.untested.contains(&cause) {
             self.untested.push(cause);
         }
+    }
+
+    /// Whether a replay has corrected the setting that a cause blames.
+    pub(super) fn has_tested(&self, cause: Key) -> bool {
+        self.tested.contains(&cause)
     }
 
     pub(super) fn refutes(&self, index: usize, cause: Key) -> bool {
@@ -61,7 +67,7 @@ impl BlameCheck<'_> {
             let is_due = untested.contains(&key)
                 && (blames_batch(&bucket.examples[0])
                     || bucket.occurrences.iter().any(is_testable));
-            if !is_due || self.settings.replays >= MAX_REPLAYS {
+            if !is_due || self.settings.tested.len() >= MAX_REPLAYS {
                 continue;
             }
 
@@ -81,7 +87,7 @@ impl BlameCheck<'_> {
 
     /// Notes the second causes in a replay without a cause, and then lets `correct` use the replay.
     fn replay_with(&mut self, change: &Change, key: Key, correct: impl Fn(&mut Self, &Replay<'_>)) {
-        self.settings.replays += 1;
+        self.settings.tested.push(key);
         let measurement = self.measurement;
         let changed = ChangedRun::play(measurement, change);
         let replayed = changed.measure();

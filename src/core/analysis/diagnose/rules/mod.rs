@@ -265,7 +265,9 @@ fn is_late(context: &Context<'_>, one: &Occurrence, found: &Attribution) -> bool
 /// Returns the facts that set the scene for the example of a problem, such as the stop of a broker.
 pub(super) fn background(observer: &Observer<'_>, problem: &Problem, one: &Occurrence) -> Vec<u32> {
     match (*problem, &one.detail) {
-        (Problem::Stands { msg, group, .. }, _) => stalls::obstacle_facts(observer, msg, group),
+        (Problem::Stands { msg, group, .. }, _) => {
+            stalls::obstacle_facts(&observer.run, msg, group)
+        }
         (Problem::Broken { .. }, Detail::Overtaken { violation: Some(violation), .. }) => {
             let explanation = crate::violation::explain(&observer.run, violation);
             explanation

@@ -426,20 +426,23 @@ pub(super) fn obstacle(case: &Case<'_>) -> Option<Attribution> {
         waited_ms: observer.until_ms - observer.at_ms(since),
     };
     is_obstacle(observer, &reason).then(|| {
-        Attribution::problem(Symptom::StandsStill, problem, [since])
+        // A stall cites its faults, so that a replay tests them.
+        let faults = case.one.stall().map(|_| obstacle_facts(&observer.run, msg, group));
+        let evidence = [since].into_iter().chain(faults.into_iter().flatten());
+        Attribution::problem(Symptom::StandsStill, problem, evidence)
             .ranked(case.one.until_ms - case.one.from_ms)
     })
 }
 
 /// Returns the stops, hangs, partitions and blocking changes among the causes of a message's status.
-pub(super) fn obstacle_facts(observer: &Observer<'_>, msg: MsgId, group: GroupId) -> Vec<u32> {
-    let causes = why(&observer.run, About::Message { msg, group: Some(group) })
+pub(super) fn obstacle_facts(run: &Run<'_>, msg: MsgId, group: GroupId) -> Vec<u32> {
+    let causes = why(run, About::Message { msg, group: Some(group) })
         .map(|one| one.causes)
         .unwrap_or_default();
-    let blocks = |index: &u32| match observer.fact(*index) {
+    let blocks = |index: &u32| match run.facts[*index as usize].fact {
         Fact::ConsumerStopped { .. } | Fact::BrokerStopped { .. } => true,
         Fact::CommandApplied { index } => matches!(
-            observer.run.journal[index as usize].1,
+            run.journal[index as usize].1,
             Command::Cut { .. }
                 | Command::Pop(PopCommand::RunProxy { up: false, .. })
                 | Command::SetGroup {
@@ -542,6 +545,8 @@ pub(super) fn status(case: &Case<'_>) -> Option<Attribution> {
             reason,
         })
     };
+
+    let mut evidence = Vec::new();
     let cause = match one.detail {
         Detail::Unprocessed(reason @ Reason::Passed { .. }) => {
             Cause::Status { msg, at_ms: one.until_ms, reason }
@@ -586,7 +591,13 @@ pub(super) fn status(case: &Case<'_>) -> Option<Attribution> {
             world.shared.messages.get(msg.index())?;
             group
                 .map_or(Some(()), |group| world.shared.names.groups.get(group.index()).map(drop))?;
-            at(&Run { world: &world, facts, ..observer.run }, at_ms)?
+
+            let run = Run { world: &world, facts, ..observer.run };
+            let cause = at(&run, at_ms)?;
+            if let (Cause::Status { .. }, Some(group)) = (cause, group) {
+                evidence = obstacle_facts(&run, msg, group);
+            }
+            cause
         }
     };
 
@@ -594,7 +605,7 @@ pub(super) fn status(case: &Case<'_>) -> Option<Attribution> {
         Cause::Status { at_ms, reason: Reason::BrokerDown { .. }, .. } => outages_at(case, at_ms),
         _ => Vec::new(),
     };
-    let evidence = outages.into_iter().map(|period| period.fact);
+    evidence.extend(outages.into_iter().map(|period| period.fact));
     Some(Attribution::of(cause, evidence).ranked(one.duration_ms().unwrap_or(0) / 2))
 }
 
