@@ -340,7 +340,6 @@ impl Key {
             Cause::CallBlocksQueue { .. } => "slow-listener",
             Cause::RetriesBlockQueue { .. } => "poison-message",
             Cause::NotCommitted { .. } => "uncommitted-message",
-            Cause::LockExpired { .. } => "queue-reassigned",
             Cause::InjectedFault => "unknown",
             _ => cause.name(),
         })
