@@ -289,6 +289,7 @@ impl Speaker<'_> {
         let mut step = step.clone();
         step.side_effects.clear();
         step.hindered_sends = None;
+        step.overtaking_calls = None;
         RemedyText { measured: None, ..self.remedy_leaving(&step, None) }
     }
 
@@ -345,6 +346,9 @@ impl Speaker<'_> {
         }
         if !remedy.side_effects.is_empty() {
             trade_off = self.two(trade_off, text.side_effects(&self.effects(&remedy.side_effects)));
+        }
+        if let Some(count) = remedy.overtaking_calls {
+            trade_off = self.two(trade_off, text.overtaking_calls(&number(count.into())));
         }
         if let Some(count) = remedy.hindered_sends {
             trade_off = self.two(trade_off, text.hindered_sends(&number(count.into())));

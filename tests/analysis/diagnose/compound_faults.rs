@@ -207,6 +207,11 @@ fn no_cause_is_named_that_the_run_contradicts() {
         ("failures-in-late-batches", "Pauses after failures limit"),
         ("hang-during-a-retry", "stuck at U11 in q1"),
         ("uncommitted-and-last-calls", "264 stalls"),
+        ("rebalance-before-a-clock-jump", "during a listener call\n  Total: 6 duplicates"),
+        (
+            "slow-consumer-and-kills",
+            "The mean call took 290 ms on c3, and 59 ms on the other consumers. Status",
+        ),
         ("interrupted-batches", "5 messages redelivered"),
         ("uncommitted-at-a-power-loss", "A broker crash loses consumer progress"),
         ("restart-after-an-acting-master", "AM9 more than once.\n  Cause: c1 shut down"),
@@ -226,10 +231,12 @@ fn no_cause_is_named_that_the_run_contradicts() {
 }
 
 #[test]
-fn a_plan_neither_overloads_the_producer_nor_blocks_a_queue_for_good() {
-    for (name, harmful) in
-        [("async-over-slow-link", SyncSends), ("poison-sent-last", OrderlyListener)]
-    {
+fn a_plan_adds_no_waiting_sends_no_blocked_queue_and_no_overtaking() {
+    for (name, harmful) in [
+        ("async-over-slow-link", SyncSends),
+        ("poison-sent-last", OrderlyListener),
+        ("concurrent-retries-in-an-outage", RetryLimit),
+    ] {
         let (diagnosis, report) = diagnosed(&case(name));
         assert!(diagnosis.plan.steps.iter().all(|step| step.kind != harmful), "{name}: {report}");
     }

@@ -39,6 +39,9 @@ pub struct Remedy {
     pub is_harmful: bool,
     /// The number of further sends that fail or wait in their producer, if that makes it harmful.
     pub hindered_sends: Option<u32>,
+    /// How many more listener calls overtake an earlier message, although no more messages are out of
+    /// order.
+    pub overtaking_calls: Option<u32>,
 }
 
 /// A retry limit, with the outage of the listener that it outlasts.

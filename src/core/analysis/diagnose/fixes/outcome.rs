@@ -123,6 +123,8 @@ pub(super) struct Outcome {
     /// The names of the consumer groups with a growing lag.
     lagging: BTreeSet<String>,
     hindered_sends: u32,
+    /// The number of times that a message overtakes another.
+    overtakings: u32,
     call_times_ms: i64,
     pub summary: Summary,
     /// Whether a guarantee is violated that held in the original run.
@@ -185,6 +187,8 @@ impl Outcome {
             .filter(|one| one.group.is_some_and(|group| !poison.contains(one.msg, group)))
             .count();
 
+        let overtakings =
+            measurement.occurrences.iter().filter(|one| one.kind == SymptomKind::Reordered);
         let lags = measurement.occurrences.iter().filter(|one| one.kind == SymptomKind::GrowingLag);
         let lagging: BTreeSet<GroupId> = lags.filter_map(|one| one.group).collect();
         Self {
@@ -193,6 +197,7 @@ impl Outcome {
             amounts,
             good_dead_letters,
             hindered_sends: hindered_sends(measurement),
+            overtakings: overtakings.count() as u32,
             call_times_ms: call_times_ms(measurement),
             inversions,
             examples,
@@ -272,6 +277,7 @@ impl Outcome {
         self.loses_more(after)
             || after.has_other_release && after.keeps_failing()
             || self.has_more(after, &[SymptomKind::Reordered])
+            || self.added_overtakings(after).is_some()
             || !is_longer
                 && (self.has_more(after, &[SymptomKind::Refused])
                     || self.has_more(after, &[SymptomKind::Failing]) && !self.keeps_failing()
@@ -282,6 +288,13 @@ impl Outcome {
     /// Returns how many more sends fail or wait in their producer in `after`, if they are a backlog.
     pub(super) fn added_hindered_sends(&self, after: &Self) -> Option<u32> {
         after.hindered_sends.checked_sub(self.hindered_sends).filter(|added| *added >= BACKLOG)
+    }
+
+    /// Returns how many more times a message overtakes another in `after`, if they are many and the
+    /// count of overtaken messages hides them.
+    pub(super) fn added_overtakings(&self, after: &Self) -> Option<u32> {
+        let added = after.overtakings.checked_sub(self.overtakings)?;
+        (added >= BACKLOG && !self.has_more(after, &[SymptomKind::Reordered])).then_some(added)
     }
 
     /// Whether `after` delivers more messages, but has more out of order.

@@ -32,6 +32,9 @@ use crate::index::FactIndex;
 use crate::measure::{Detail, Measurement, Proof, Throughput};
 use crate::summary::Summary;
 
+/// The part of a finding's stalls that may remain without the consumer that it names, in percent.
+const MAX_REMAINING_STALLS: i64 = 10;
+
 /// Maximum number of ways to end an ongoing incident.
 const MAX_RECOVERIES: usize = 2;
 
@@ -312,9 +315,15 @@ impl<'a> Verifier<'a> {
 
             // A backlog that merely counts as a stall in the replay is not the consumer's.
             let is_backlog = issue.symptoms.iter().all(|one| one.kind == SymptomKind::GrowingLag);
+            let are_stalls = issue.symptoms.iter().all(|one| one.kind == SymptomKind::Stalled);
             let is_cause = check.is_some_and(|(.., after)| {
                 let peaks = self.before.effect(SymptomKind::GrowingLag, &after).peak_lags;
-                !is_backlog || peaks.is_none_or(|[before, after]| 4 * after <= 3 * before)
+                let remaining = self.before.remaining(issue.key, &after, false);
+                if are_stalls {
+                    remaining.is_some_and(|percent| percent <= MAX_REMAINING_STALLS)
+                } else {
+                    !is_backlog || peaks.is_none_or(|[before, after]| 4 * after <= 3 * before)
+                }
             });
             if is_cause {
                 let (remedy, _) =
@@ -360,6 +369,7 @@ impl<'a> Verifier<'a> {
                 is_complete,
                 is_harmful,
                 hindered_sends,
+                overtaking_calls: self.before.added_overtakings(&after),
                 ..scope.variant(kind, value, change)
             },
             pair,
@@ -497,6 +507,7 @@ impl Scope<'_> {
             consumer: None,
             is_harmful: false,
             hindered_sends: None,
+            overtaking_calls: None,
         }
     }
 }
