@@ -381,6 +381,23 @@ mod tests {
     }
 
     #[test]
+    fn a_wave_starts_after_the_events_that_record_no_fact() {
+        // The response that renews the lock of c1 arrives 10 ms before its next call.
+        let source = include_str!("../../www/lessons/04-3-cut-off-45-s.scn");
+        let program = lockstep_scenario::load(source).unwrap();
+        let mut session = Session::new(program.seed, program.model.clone(), program.journal());
+        session.run_until(70_000);
+
+        let mut trail = Trail::default();
+        trail.jump(&session);
+        session.run_until(70_320);
+        follow(&mut trail, &session, Pace::Fixed(1.0));
+
+        let shown = &trail.travel().unwrap().before;
+        assert_eq!(session.event_at(shown.event() + 1), Some(70_320));
+    }
+
+    #[test]
     fn a_manual_send_sets_out_while_earlier_tokens_travel_on() {
         let (mut session, mut trail) = before_sends(2, "A1");
         session.run_until(5_016);
