@@ -53,10 +53,9 @@ fn role(source: &Source<'_>, views: &[StageView], id: BrokerId) -> Status {
         words.push(text.master().to_owned());
     }
 
-    // What a node does inside depends on the release.
-    if let Some(longest) =
-        words.first().filter(|_| source.cue.is_lesson && source.cue.open.is_some())
-    {
+    // What a node does inside depends on the release. No release blocks only a message group.
+    let has_release = source.cue.is_lesson && source.cue.open.is_some() && source.blocks_queue();
+    if let Some(longest) = words.first().filter(|_| has_release) {
         let release = source.world.shared.model.version.to_string();
         words.insert(0, source.stage_text().joined(longest, &release));
     }

@@ -14,7 +14,7 @@ use super::live::covering_controls;
 use super::{assert_texts, one_queue, texts, Player, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::{stops, Stop};
-use crate::ui::focus_view::layout::Picture;
+use crate::ui::focus_view::layout::{Anchor, Picture};
 use crate::ui::focus_view::scene::{Cue, Scene};
 
 const SYSTEMS: u64 = 60;
@@ -111,6 +111,23 @@ fn the_local_and_the_committed_offset_are_drawn_apart() {
         &["Minimum 0", "Committed 1", "Local offset 2", "Pull position 2", "would repeat"],
         &[],
     );
+}
+
+#[test]
+fn the_proxy_of_an_open_consumer_lies_on_the_way_from_the_broker() {
+    let mut player = Player::lesson("06-9-no-renewal");
+    let (scene, cue) = player.scene((Stop::Step(0), 3_000), Locale::En);
+
+    for viewport in VIEWPORTS {
+        let picture = Picture::of(&scene, &cue, viewport, Locale::En);
+        let broker = picture.at(&Anchor::Zone(scene.brokers[0].id)).unwrap();
+        let proxy = picture.at(&Anchor::Zone(scene.proxies[0].id)).unwrap();
+        let consumer = picture.at(&Anchor::Open).unwrap();
+
+        let is_beside = (broker.right() + 1.0..consumer.x).contains(&proxy.right());
+        let is_below = broker.bottom() < proxy.y && proxy.bottom() < consumer.y;
+        assert!(is_beside || is_below, "{:?}", viewport.size);
+    }
 }
 
 #[test]

@@ -284,7 +284,10 @@ fn one_above_the_other(
     }
 
     if let Some(proxy) = proxy_between(context, inside) {
-        wire_down(picture, rows, &mut area);
+        // One mark shows a cut, on whichever side of the proxy it is.
+        let is_cut = rows.iter().any(|row| row.is_cut);
+        wire_down(picture, if is_cut { &[] } else { rows }, &mut area);
+
         let line = area.take_top(context.host_height(metrics));
         context.host_panel(picture, proxy, line);
         context.host_line(picture, proxy, line);
