@@ -441,15 +441,19 @@ fn invisible_time(source: &Source<'_>, lane: &LaneView) -> Option<Status> {
     ))
 }
 
-/// Returns the committed offset if it is behind the one in the consumer, and a step's chart can show
+/// Describes the committed offset if it is behind the one in the consumer, and a step's chart can show
 /// that.
-fn older_committed(source: &Source<'_>, group: GroupId, lane: &LaneView) -> Option<i64> {
+fn older_committed(source: &Source<'_>, group: GroupId, lane: &LaneView) -> Option<String> {
     let broker = &source.world.brokers[lane.queue.broker.index()];
-    let committed = broker.offsets.get(&(group, lane.queue)).copied().unwrap_or(lane.min);
+    let committed = broker.offsets.get(&(group, lane.queue)).copied();
     let is_classic =
         source.world.clients.iter().any(|one| one.group() == group && one.classic().is_some());
 
-    (source.cue.chart.is_some() && is_classic && committed < lane.next).then_some(committed)
+    let is_behind = committed.unwrap_or(lane.min) < lane.next;
+    (source.cue.chart.is_some() && is_classic && is_behind).then(|| match committed {
+        Some(offset) => source.diagram_text().committed(offset),
+        None => InsideText(source.locale).nothing_committed().to_owned(),
+    })
 }
 
 /// Returns the consumer offset with the pull position or the lag, longest form first.
@@ -475,10 +479,7 @@ fn offsets(source: &Source<'_>, group: GroupId, lane: &LaneView, pull: Option<i6
     let stalled = is_stopped(source, lane).then(|| stage.joined(&lag, text.stalled_briefly()));
     let notes = match pull {
         Some(offset) => vec![text.next_pull(offset), text.next_pull_briefly(offset)],
-        None if has_offset => {
-            let committed = committed.map(|offset| source.diagram_text().committed(offset));
-            stalled.into_iter().chain(committed).chain([lag]).collect()
-        }
+        None if has_offset => stalled.into_iter().chain(committed).chain([lag]).collect(),
         None => Vec::new(),
     };
     let joined = notes.iter().flat_map(|note| names.clone().map(|name| stage.joined(&name, note)));

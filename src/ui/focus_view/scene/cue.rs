@@ -167,8 +167,9 @@ pub(crate) struct Cue {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct ChartCue {
     pub from_ms: Ms,
-    /// Later than the step only if the chart declares it.
     pub until_ms: Ms,
+    /// The time of the step. The chart ends later only if it declares that.
+    pub step_ms: Ms,
     pub rows: Vec<Target>,
 }
 
@@ -346,8 +347,10 @@ impl Cue {
         let chart = step.and_then(|(line, _)| {
             let (period, rows) = scenario.presentation().time_chart(line)?;
             let rows = rows.iter().filter_map(|row| resolve(row, world, topic)).collect();
-            let until_ms = if period.end == Ms::MAX { at_ms? } else { period.end };
-            Some(ChartCue { from_ms: period.start, until_ms: until_ms.min(program.until_ms), rows })
+            let step_ms = at_ms?;
+            let end_ms = if period.end == Ms::MAX { step_ms } else { period.end };
+            let until_ms = end_ms.min(program.until_ms);
+            Some(ChartCue { from_ms: period.start, until_ms, step_ms, rows })
         });
         Self {
             chart,

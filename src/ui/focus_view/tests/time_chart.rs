@@ -4,7 +4,7 @@ use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
 
 use super::geometry::faults;
-use super::{one_queue, simple_consumer, Player, LESSONS};
+use super::{assert_texts, one_queue, simple_consumer, texts, Player, LESSONS, VIEWPORTS};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 use crate::ui::focus_view::layout::Picture;
@@ -106,4 +106,15 @@ fn a_script_works_from_its_receive_call_to_its_ack() {
          beat 16s Too late.\nshow since 0s, consumer c1\n",
     );
     assert_eq!(rows(&mut player, 16_000), ["c1: 1 s A1 · 14 s; 15 s ack rejected"]);
+}
+
+#[test]
+fn beside_a_chart_a_queue_has_no_committed_offset_before_the_first_commit() {
+    let mut player = one_queue(
+        "consumer c1 in g\nat 3s p1 sends A1\nbeat 4s Processed.\n\
+         show offsets, since 2s, consumer c1\n",
+    );
+    let (scene, cue) = player.scene((Stop::Step(0), 4_000), Locale::En);
+    let picture = Picture::of(&scene, &cue, VIEWPORTS[0], Locale::En);
+    assert_texts(&texts(&picture), &["local offset 1 · No committed offset"], &[]);
 }

@@ -16,6 +16,7 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 use lockstep_view::lifecycle::{Lifecycle, State};
 
+use super::cue::ChartCue;
 use super::{named, Cue, Target};
 use crate::i18n::sentence::Speaker;
 use crate::i18n::{span, Locale};
@@ -151,8 +152,8 @@ impl TimeChart {
         cue: &Cue,
         session: &Session,
     ) -> Option<Self> {
-        let until_ms = cue.chart.as_ref()?.until_ms;
-        if !cue.is_settled || until_ms <= source.now_ms {
+        let ChartCue { step_ms, until_ms, .. } = *cue.chart.as_ref()?;
+        if !cue.is_settled || !(step_ms..until_ms).contains(&source.now_ms) {
             return Self::of(source, cue);
         }
 
