@@ -16,8 +16,8 @@ fn members_that_disagree_cause_both_the_duplicate_and_the_stall() {
         assert_eq!(
             summary(&found),
             [
-                (code, Stalled, 1),
                 (code, Duplicated, 1),
+                (code, Stalled, 1),
                 (code, lockstep_analysis::diagnose::SymptomKind::TwoOwners, 1)
             ]
         );

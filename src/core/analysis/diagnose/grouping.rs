@@ -50,9 +50,10 @@ impl<'a> Bucket<'a> {
             .iter()
             .position(|known| variant(&known.cause) == variant(&attribution.cause));
         if let Some(index) = same {
-            if (self.examples[index].rank, self.subjects[index].is_none_or(is_telling))
-                >= (attribution.rank, subject.is_none_or(is_telling))
-            {
+            let known = self.subjects[index];
+            let is_better = (attribution.rank, subject.is_none_or(is_telling))
+                > (self.examples[index].rank, known.is_none_or(is_telling));
+            if !is_better && !subject.zip(known).is_some_and(|(one, known)| outlasts(one, known)) {
                 return;
             }
             self.examples.remove(index);
@@ -113,6 +114,12 @@ fn is_telling(one: &Occurrence) -> bool {
     }
 }
 
+/// Whether a stall goes on, and is longer than another that has ended.
+fn outlasts(one: &Occurrence, other: &Occurrence) -> bool {
+    let are_stalls = one.is_stall() && other.is_stall();
+    are_stalls && one.is_ongoing && !other.is_ongoing && one.duration_ms() > other.duration_ms()
+}
+
 /// Returns the key of the bucket for an occurrence with a cause. A failing message that is processed
 /// in the end has another cause than one that never is.
 pub(super) fn bucket_key(
@@ -145,12 +152,7 @@ pub(super) fn by_corrected_cause<'a>(
 ) -> Vec<Bucket<'a>> {
     let context = Context::new(&measurement.observer, Some(measurement.session));
     let mut buckets: Vec<Bucket<'a>> = Vec::new();
-    let mut add = |mut attribution: Attribution, subject: Option<&'a Occurrence>| {
-        // A stall that goes on is a better example than a shorter one that has ended.
-        if let Some(stall) = subject.filter(|one| one.is_stall() && one.is_ongoing) {
-            attribution.rank = attribution.rank.max(stall.until_ms - stall.from_ms);
-        }
-
+    let mut add = |attribution: Attribution, subject: Option<&'a Occurrence>| {
         let key = bucket_key(measurement, attribution.key(measurement.session.world()), subject);
         let index = buckets.iter().position(|bucket| bucket.key == key).unwrap_or_else(|| {
             buckets.push(Bucket {
