@@ -252,7 +252,9 @@ impl Group {
                 self.interrupt(group, (index, at_ms), queue, Some(msg))
             }
             Fact::MessageDeleted { msg, queue, .. } => {
-                if self.lanes.get_mut(&queue).is_some_and(|lane| !lane.pass_wait_on(msg)) {
+                let is_last =
+                    self.lanes.get_mut(&queue).is_some_and(|lane| !lane.pass_wait_on(msg));
+                if is_last {
                     self.interrupt(group, (index, at_ms), queue, Some(msg));
                 }
             }
