@@ -58,11 +58,25 @@ pub(super) fn add_legs(run: &Run<'_>, client: ClientId, index: usize, legs: &mut
                 );
             }
         }
-        Fact::OffsetCommitted { queue, offset, .. } => {
+        Fact::OffsetCommitted { queue, offset, .. } if !is_undone(run, index) => {
             let offset = i64::from(offset);
             let from = Station::LocalOffset { client, queue, offset };
             add(queue, offset - 1, from, Station::CommittedOffset { queue });
         }
         _ => {}
     }
+}
+
+/// Whether a lower offset replaces a commit in the same instant, so that nobody can see it.
+fn is_undone(run: &Run<'_>, index: usize) -> bool {
+    let commit = run.facts[index];
+    let Fact::OffsetCommitted { group, queue, offset } = commit.fact else { return false };
+
+    let mut later = run.facts[index..].iter().take_while(|record| record.at_ms == commit.at_ms);
+    later.any(|record| match record.fact {
+        Fact::OffsetCommitted { group: of, queue: own, offset: lower } => {
+            (of, own) == (group, queue) && lower < offset
+        }
+        _ => false,
+    })
 }
