@@ -1,10 +1,11 @@
 //! Texts of the diagram that are not part of the public catalogues.
 
+use lockstep_sim::base::ids::Ms;
 use lockstep_view::lifecycle::State;
 
 use crate::i18n::lifecycle::LifecycleText;
 use crate::i18n::stage::StageText;
-use crate::i18n::{resolve_plurals, Locale};
+use crate::i18n::{resolve_plurals, span, Locale};
 
 #[derive(Clone, Copy)]
 pub(crate) struct DiagramText(pub Locale);
@@ -12,6 +13,14 @@ pub(crate) struct DiagramText(pub Locale);
 impl DiagramText {
     pub(crate) fn master(self) -> &'static str {
         self.0.pick("master", "主节点")
+    }
+
+    pub(crate) fn sync_master(self) -> &'static str {
+        self.0.pick("master, responds once a slave has the message", "主节点，从节点收到后才响应")
+    }
+
+    pub(crate) fn work_lost(self) -> &'static str {
+        self.0.pick("Counts as processed; work lost", "算作已处理，工作已丢失")
     }
 
     pub(crate) fn proxy_sends(self) -> &'static str {
@@ -224,6 +233,14 @@ impl DiagramText {
         self.0.pick(format!("local offset {offset}"), format!("本地位点 {offset}"))
     }
 
+    pub(crate) fn offset_in(self, consumer: &str, offset: i64) -> String {
+        self.0.pick(format!("{consumer} is at {offset}"), format!("{consumer} 已到 {offset}"))
+    }
+
+    pub(crate) fn no_own_offset(self) -> &'static str {
+        self.0.pick("own offset: none yet", "自己的位点：尚无")
+    }
+
     pub(crate) fn committed(self, offset: i64) -> String {
         self.0.pick(format!("committed {offset}"), format!("已提交 {offset}"))
     }
@@ -302,5 +319,14 @@ pub(crate) fn state_name(state: State, is_transactional: bool, locale: Locale) -
         State::Skipped => own.skipped(),
         State::Deleted => own.deleted(),
         _ => own.discarded(),
+    }
+}
+
+/// Returns a duration as the lessons write it: in milliseconds if it is less than a second.
+pub(crate) fn duration(ms: Ms) -> String {
+    if ms < 1_000 {
+        format!("{ms} ms")
+    } else {
+        span(ms)
     }
 }

@@ -1,7 +1,7 @@
 //! The broker's side of a scene: queues and their locks.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{GroupId, MessageQueue, MsgId, Party, ProducerId};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party, ProducerId};
 use lockstep_sim::protocol::fact::SendFailure;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::subject::Subject;
@@ -47,6 +47,7 @@ pub(crate) fn lanes(source: &Source<'_>, views: &[StageView]) -> Vec<Lane> {
                     false => format!("{} {}", topic.name, lane.title),
                 };
             }
+            lane.other_owners = lock_owners(&views[index + 1..], lane.queue);
             lanes.push(lane);
         }
     }
@@ -65,6 +66,15 @@ pub(crate) fn lanes(source: &Source<'_>, views: &[StageView]) -> Vec<Lane> {
         }
     }
     lanes
+}
+
+fn lock_owners(views: &[StageView], queue: MessageQueue) -> Vec<ClientId> {
+    let lanes = views.iter().flat_map(|view| &view.lanes).filter(|lane| lane.queue == queue);
+    let owner = |lane: &LaneView| match lane.lock {
+        LockView::Held { owner, .. } => Some(owner),
+        _ => None,
+    };
+    lanes.filter_map(owner).collect()
 }
 
 /// Says at its queue that a message of the step did not get there.
@@ -264,6 +274,7 @@ fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
         } else {
             None
         },
+        other_owners: Vec::new(),
         rank: rank.unwrap_or(if is_stalled { TROUBLED } else { usual }),
     }
 }
@@ -469,7 +480,14 @@ fn offsets(source: &Source<'_>, group: GroupId, lane: &LaneView, pull: Option<i6
     let has_offset = has_offset(source, group, lane);
     let committed = older_committed(source, group, lane).filter(|_| has_offset);
     let names = if committed.is_some() {
-        [source.diagram_text().local_offset(lane.next), text.offset(&next)]
+        let local = match &lane.rows[..] {
+            [only] => {
+                let name = &source.world.shared.names.clients[only.client.index()];
+                source.diagram_text().offset_in(&source.display_name(name), lane.next)
+            }
+            _ => source.diagram_text().local_offset(lane.next),
+        };
+        [local.clone(), local]
     } else if has_offset {
         [text.consumer_offset(&next), text.offset(&next)]
     } else {

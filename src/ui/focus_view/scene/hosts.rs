@@ -51,6 +51,11 @@ fn role(source: &Source<'_>, views: &[StageView], id: BrokerId) -> Status {
         words =
             words.iter().map(|topic| source.stage_text().joined(text.master(), topic)).collect();
         words.push(text.master().to_owned());
+
+        let config = source.world.brokers[id.index()].replica_config(&source.world.shared);
+        if source.cue.is_lesson && config.required_slaves > 0 {
+            return Status::new(Tone::Quiet, [text.sync_master(), "SYNC_MASTER"]);
+        }
     }
 
     // What a node does inside depends on the release. No release blocks only a message group.

@@ -293,6 +293,8 @@ pub(crate) struct Lane {
     /// The producers that write to it without a route.
     pub producers: Vec<ProducerId>,
     pub lock: Option<Lock>,
+    /// The owners of the locks that other consumer groups have on it.
+    pub other_owners: Vec<ClientId>,
     pub rank: Rank,
 }
 

@@ -473,8 +473,16 @@ pub(super) fn mark_unfinished(source: &Source<'_>, groups: &[GroupId], rows: &mu
                 chip.is_alert |= work.stopped_ms.is_some();
             }
             if row.status.tone == Tone::Good {
-                let tone = if work.stopped_ms.is_some() { Tone::Alert } else { Tone::Waiting };
-                row.status = Status::new(tone, source.diagram_text().unfinished());
+                // An alert has the mark of a violated guarantee, which this is not.
+                let text = source.diagram_text();
+                row.status = if work.stopped_ms.is_some() {
+                    Status::new(
+                        Tone::Quiet,
+                        [text.work_lost()].into_iter().chain(text.unfinished()),
+                    )
+                } else {
+                    Status::new(Tone::Waiting, text.unfinished())
+                };
             }
         }
     }

@@ -44,12 +44,14 @@ pub(super) fn notable(source: &Source<'_>, id: ClientId) -> Option<String> {
     start(source, client).filter(|_| source.cue.parts.offsets).map(str::to_owned)
 }
 
-/// Returns the retry limit of a consumer group, in a lesson in which some group reaches its own.
+/// Returns the retry limit of a consumer group, in a lesson that shows dead letters or in which some
+/// group reaches its own.
 pub(super) fn retry_limit(source: &Source<'_>, view: &StageView) -> Option<String> {
     let is_orderly = view.group.as_ref().is_some_and(|group| {
         source.world.shared.names.groups[group.index].listener == ListenerKind::Orderly
     });
     let is_reached = source.outline.has_dead_letters
+        || source.cue.parts.dead_letters
         || is_orderly && source.outline.has_failures && view.tray.limit.is_some();
     if !source.cue.is_lesson || !is_reached {
         return None;
@@ -64,9 +66,16 @@ pub(super) fn retry_limit(source: &Source<'_>, view: &StageView) -> Option<Strin
 
 /// Returns the offset of a broadcasting consumer with one queue.
 fn own_offset(source: &Source<'_>, client: &Client) -> Option<String> {
-    let offset = client.offsets.values().next().filter(|offset| **offset >= 0)?;
-    (client.broadcasts() && client.offsets.len() == 1)
-        .then(|| source.text().offset(&offset.to_string()))
+    if !client.broadcasts() || client.queues.len() != 1 {
+        return None;
+    }
+
+    match client.offsets.values().next() {
+        Some(offset @ 0..) => Some(source.text().offset(&offset.to_string())),
+        // A client ID of its own explains why it has none.
+        _ if source.world.shared.names.fixed_client_id(client.id).is_some() => None,
+        _ => Some(source.diagram_text().no_own_offset().to_owned()),
+    }
 }
 
 /// Returns the offset that a broadcasting consumer with one queue has saved on its host.

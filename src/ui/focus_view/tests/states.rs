@@ -152,5 +152,5 @@ fn a_long_run_of_missing_messages_is_drawn_without_a_hole() {
 #[test]
 fn work_that_a_crash_interrupted_is_not_called_in_order() {
     let texts = Player::lesson("03-5-answers-early").texts(5_000);
-    assert_texts(&texts, &["Acknowledged, not finished"], &["2 in order"]);
+    assert_texts(&texts, &["Counts as processed; work lost"], &["2 in order"]);
 }

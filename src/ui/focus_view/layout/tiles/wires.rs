@@ -4,7 +4,8 @@ use lockstep_sim::base::ids::ClientId;
 use lockstep_view::stage::SlotState;
 
 use crate::ui::focus_view::layout::boxes::Area as _;
-use crate::ui::focus_view::layout::picture::{Anchor, Picture};
+use crate::ui::focus_view::layout::panel::ringed;
+use crate::ui::focus_view::layout::picture::{Anchor, Glyph, Picture};
 use crate::ui::focus_view::layout::wire::{class, HEAD};
 use crate::ui::focus_view::layout::Context;
 use crate::ui::focus_view::scene::{Chip, Consumer, Face, Lane, Link};
@@ -322,8 +323,15 @@ impl Wires<'_> {
                     ((rect.right() - HEAD / 2.0, y), (lock.right() + lock.x - rect.right(), y))
                 }
             };
+            let has_own_lock = foreign.iter().any(|end| lane.other_owners.contains(&end.2));
             self.curve("wire", start, beyond, End::Plain);
             self.fan_out(lane, beyond, foreign);
+
+            if has_own_lock && !self.is_vertical() {
+                let side = self.picture.metrics.line();
+                let ring = Rect { x: beyond.0 - side, y: beyond.1 - side / 2.0, w: side, h: side };
+                ringed(self.picture, ring, None, Glyph::Locked);
+            }
         } else {
             self.fan_out(lane, self.exit(rect), foreign);
         }
