@@ -209,6 +209,10 @@ pub enum Part {
     Members,
     /// In a time chart: the scenario's faults and changes.
     Changes,
+    /// In a time chart: the runs of a periodic task, and each consumer's own lease.
+    Timers,
+    /// In a time chart: the broker's answers to each consumer's queries.
+    Queries,
 }
 
 /// A further position of an exercise's switch.

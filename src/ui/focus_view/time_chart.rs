@@ -23,14 +23,15 @@ pub(super) fn view(frame: &Frame, outline: &Outline, scene: &Scene, cue: &Cue) -
     let source = ChartSource {
         scenario: &frame.scenario,
         run: &Run { world: &world, ..Run::of(&core.session, &index) },
-        furthest: &outline.world,
+        outline,
+        replay: None,
         event: core.shown_world().event(),
         now_ms: scene.now_ms,
         group: scene.group,
         locale: frame.locale,
         width: f64::from(frame.size.0).min(MAX_WIDTH),
     };
-    let chart = TimeChart::looking_ahead(&source, cue, &core.session)?;
+    let chart = TimeChart::of(&source, cue, &core.session)?;
     let rows: Vec<String> = chart.rows.iter().map(|row| row.in_words()).collect();
 
     let picture = Picture::of_time_chart(&chart, source.width);

@@ -62,6 +62,8 @@ pub(crate) const PARTS: &[(&str, Part)] = &[
     ("requests", Part::Requests),
     ("members", Part::Members),
     ("changes", Part::Changes),
+    ("timers", Part::Timers),
+    ("queries", Part::Queries),
 ];
 
 /// The period of a time chart, and its rows.

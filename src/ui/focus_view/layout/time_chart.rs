@@ -13,7 +13,7 @@ use crate::ui::stage::svg::Path;
 /// A narrower chart has the text size of a phone.
 const WIDE: f64 = 700.0;
 /// Most lines of a row. Further bars overlap in the last.
-const MAX_LINES: usize = 6;
+const MAX_LINES: usize = 7;
 /// Width of an event, and the space around a label.
 const MARK_W: f64 = 3.0;
 const PADDING: f64 = 4.0;
@@ -132,6 +132,9 @@ impl<'a> Axis<'a> {
             all[index].label = self.label(&all[index], &all);
         }
 
+        let (ticks, events): (Vec<&Bar>, Vec<&Bar>) =
+            events.into_iter().partition(|bar| bar.kind == BarKind::Tick);
+
         // An event means nothing without its label, so it takes the first line with room for one.
         for bar in events {
             let simultaneous =
@@ -153,6 +156,13 @@ impl<'a> Axis<'a> {
                 best.label = self.long_label(&best).filter(|_| best.line < MAX_LINES);
             }
             all.push(best);
+        }
+
+        let line = all.iter().map(|other| other.line + 1).max().unwrap_or(0);
+        let first_tick = all.len();
+        all.extend(ticks.into_iter().map(|bar| Placed { bar, line, xs: xs(bar), label: None }));
+        for index in first_tick..all.len() {
+            all[index].label = self.label(&all[index], &all);
         }
         all
     }
@@ -195,12 +205,19 @@ impl<'a> Axis<'a> {
 
         let after = own.xs.end + PADDING + if is_running { POINT_W } else { 0.0 };
         let right = fitting("", &|w| (is_present || after + w <= now_x).then_some(after));
+        if own.bar.kind == BarKind::Tick {
+            return fitting("", &|_| Some(after));
+        }
         let left = fitting(" →", &|w| Some(own.xs.start - PADDING - w));
 
-        let is_cut_short = own.bar.is_event()
+        let is_cut_short = (own.bar.is_event() || own.bar.from_ms == self.chart.now_ms)
             && right.as_ref().is_some_and(|(text, _)| *text != own.bar.labels[0]);
-        if is_cut_short {
-            left.or(right)
+        let is_longer = left
+            .as_ref()
+            .zip(right.as_ref())
+            .is_some_and(|(left, right)| left.0.trim_end_matches(" →").len() > right.0.len());
+        if is_cut_short && is_longer {
+            left
         } else {
             right.or(left)
         }
@@ -268,7 +285,7 @@ fn draw(picture: &mut Picture, chart: &TimeChart, placed: &Placed<'_>, y: f64) {
 
     let shape = match placed.bar.kind {
         BarKind::Message(hue) => Shape::Period(hue),
-        BarKind::Plain | BarKind::Change => Shape::Panel("period", MARK_W),
+        BarKind::Plain | BarKind::Change | BarKind::Tick => Shape::Panel("period", MARK_W),
         BarKind::Waiting => Shape::Panel("period is-waiting", MARK_W),
         BarKind::Alert => Shape::Panel("period is-alert", MARK_W),
     };

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{parse_label, Focus, Lang, Part, Subject as Declared, Text};
+use lockstep_scenario::{parse_label, Focus, Lang, Part, StepView, Subject as Declared, Text};
 use lockstep_sim::base::ids::{
     BrokerId, MessageGroupId, MessageQueue, Ms, MsgId, Party, ProducerId, TopicId,
 };
@@ -63,6 +63,8 @@ pub(crate) struct Parts {
     pub requests: bool,
     pub members: bool,
     pub changes: bool,
+    pub timers: bool,
+    pub queries: bool,
 }
 
 impl Parts {
@@ -100,6 +102,8 @@ impl Parts {
             requests: shows(Part::Requests, false),
             members: shows(Part::Members, false),
             changes: shows(Part::Changes, false),
+            timers: shows(Part::Timers, false),
+            queries: shows(Part::Queries, false),
         }
     }
 
@@ -171,6 +175,8 @@ pub(crate) struct ChartCue {
     /// The time of the step. The chart ends later only if it declares that.
     pub step_ms: Ms,
     pub rows: Vec<Target>,
+    /// Whether the step's view is the client log.
+    pub has_client_log: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -350,7 +356,10 @@ impl Cue {
             let step_ms = at_ms?;
             let end_ms = if period.end == Ms::MAX { step_ms } else { period.end };
             let until_ms = end_ms.min(program.until_ms);
-            Some(ChartCue { from_ms: period.start, until_ms, step_ms, rows })
+            let view = declared.and_then(|declared| declared.view.as_ref());
+            let has_client_log =
+                view.is_some_and(|view| matches!(view.value, StepView::ClientLog(_)));
+            Some(ChartCue { from_ms: period.start, until_ms, step_ms, rows, has_client_log })
         });
         Self {
             chart,

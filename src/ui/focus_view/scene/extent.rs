@@ -18,8 +18,8 @@ pub(crate) struct Extent {
     /// The most delay levels, including half messages, that are in use at the same time.
     pub shelves: usize,
     pub consumers: usize,
-    /// Whether a broker or a proxy stops.
-    pub has_outage: bool,
+    /// Whether a broker or a proxy stops, or a disk fills up.
+    pub has_host_fault: bool,
 }
 
 impl Extent {
@@ -59,7 +59,9 @@ impl Extent {
             empty_queues: queues.len().max(lanes.len()) - used_queues,
             shelves: peak.max(occupied).min(shelves.len()),
             consumers: consumers.len(),
-            has_outage: outline.has_broker_outage || outline.has_proxy_outage,
+            has_host_fault: outline.has_broker_outage
+                || outline.has_proxy_outage
+                || outline.has_disk_use,
         }
     }
 }

@@ -1,5 +1,8 @@
 //! The outline of a run: everything that it will need room for, found by running a copy ahead.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use lockstep_sim::base::ids::{
     ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, ProducerId, TopicId,
 };
@@ -12,6 +15,7 @@ use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
 use super::sends::Sends;
+use super::time_chart::Replay;
 use super::{SendState, ShelfKind};
 
 /// Most events that the copy runs ahead, and most past facts that are read. Whatever a longer run
@@ -34,6 +38,7 @@ pub(crate) struct Outline {
     due_ms: Vec<Ms>,
     pub has_broker_outage: bool,
     pub has_proxy_outage: bool,
+    pub has_disk_use: bool,
     /// Whether the list of queues from which producers select can change during the run.
     pub has_route_change: bool,
     pub has_half_messages: bool,
@@ -57,6 +62,8 @@ pub(crate) struct Outline {
     calls: Vec<(Ms, ClientId, MsgId, usize)>,
     /// By consumer.
     consumers: Vec<Usage>,
+    /// The end of the latest time chart, and its replay.
+    replay: RefCell<(Ms, Option<Rc<Replay>>)>,
 }
 
 /// The messages of one message group in one topic: a row of the Processed column.
@@ -88,6 +95,7 @@ impl Outline {
             due_ms: Vec::new(),
             has_broker_outage: false,
             has_proxy_outage: false,
+            has_disk_use: false,
             has_route_change: false,
             has_half_messages: false,
             has_dead_letters: false,
@@ -101,6 +109,7 @@ impl Outline {
             streams: Vec::new(),
             calls: Vec::new(),
             consumers: Vec::new(),
+            replay: RefCell::new((Ms::MIN, None)),
         };
         for (at_ms, command) in session.journal() {
             outline.read_command(command, *at_ms);
@@ -175,6 +184,7 @@ impl Outline {
                 self.has_route_change = true;
             }
             Command::Pop(PopCommand::RunProxy { up: false, .. }) => self.has_proxy_outage = true,
+            Command::SetDisk { .. } => self.has_disk_use = true,
             Command::UpdateTopic { .. } | Command::AddBroker { .. } => {
                 self.has_route_change |= at_ms > 0
             }
@@ -241,6 +251,19 @@ impl Outline {
         if !queues.contains(&queue) {
             queues.push(queue);
         }
+    }
+
+    /// Returns the replay for a time chart. It is kept until a chart ends at another time.
+    pub(super) fn replay(
+        &self,
+        until_ms: Ms,
+        make: impl FnOnce() -> Option<Replay>,
+    ) -> Option<Rc<Replay>> {
+        let mut kept = self.replay.borrow_mut();
+        if kept.0 != until_ms {
+            *kept = (until_ms, make().map(Rc::new));
+        }
+        kept.1.clone()
     }
 
     /// Returns the number of messages for which a queue needs room.

@@ -25,6 +25,7 @@ struct Instant {
 struct SendLog {
     /// The first attempt.
     start: Option<Instant>,
+    is_repeated: bool,
     /// The queue that the producer chose, unless a proxy chooses it.
     queue: Option<MessageQueue>,
     /// Its arrival in the broker's store.
@@ -71,7 +72,7 @@ impl Sends {
                 send.start.get_or_insert(now);
                 send.failure = None;
                 if let Fact::SendStarted { queue, .. } = fact {
-                    send.queue = Some(queue);
+                    send.is_repeated |= send.queue.replace(queue).is_some();
                 }
             }
             Fact::SendCompleted { msg, .. } => self.log(msg).response_ms = Some(at_ms),
@@ -102,6 +103,12 @@ impl Sends {
         self.0.get(msg.index())?.queue
     }
 
+    /// Returns the time that a message takes to reach the broker, unless that is no time.
+    pub(crate) fn transit_ms(&self, msg: MsgId) -> Option<Ms> {
+        let send = self.0.get(msg.index()).filter(|send| !send.is_repeated)?;
+        Some(send.arrival?.at_ms - send.start?.at_ms).filter(|transit_ms| *transit_ms > 0)
+    }
+
     /// Returns the state of a message's send in a state of the run.
     pub(crate) fn state(&self, msg: MsgId, world: &World) -> SendState {
         let Some(send) = self.0.get(msg.index()) else { return SendState::Unsent };
@@ -129,6 +136,12 @@ impl Sends {
         self.0.get(msg.index())?.failure?;
         let later = (msg.0 + 1..world.shared.messages.len() as u32).take(RESEND_SEARCH);
         later.map(MsgId).find(|other| has_same_label(world, msg, *other))
+    }
+
+    /// Whether the application sends a message again after its send has failed.
+    pub(crate) fn is_resend(&self, world: &World, msg: MsgId) -> bool {
+        let earlier = (0..msg.0).rev().take(RESEND_SEARCH);
+        earlier.map(MsgId).any(|other| self.resend(world, other) == Some(msg))
     }
 
     /// Returns the messages whose sends have failed, unless a message with that label is stored.

@@ -56,7 +56,7 @@ fn a_dropped_request_differs_from_a_slow_one() {
         assert_eq!(token.unwrap().is_alert, is_lost, "{fault}");
         assert_texts(
             &texts(&picture),
-            &[if is_lost { "request lost" } else { "no response yet" }],
+            &[if is_lost { "request lost" } else { "transit: 2 s" }],
             &[],
         );
     }

@@ -2,13 +2,15 @@
 
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::pop::{PopFact, Wake};
 
 use super::geometry::faults;
 use super::{assert_texts, one_queue, simple_consumer, texts, Player, LESSONS, VIEWPORTS};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 use crate::ui::focus_view::layout::Picture;
-use crate::ui::focus_view::scene::time_chart::{ChartSource, TimeChart};
+use crate::ui::focus_view::scene::time_chart::{BarKind, ChartSource, TimeChart};
 
 fn chart(player: &mut Player, step: usize, now_ms: i64, locale: Locale) -> Option<TimeChart> {
     let (scene, cue) = player.scene((Stop::Step(step), now_ms), locale);
@@ -16,14 +18,15 @@ fn chart(player: &mut Player, step: usize, now_ms: i64, locale: Locale) -> Optio
     let source = ChartSource {
         scenario: &player.scenario,
         run: &Run::of(&player.session, &index),
-        furthest: &player.outline.world,
+        outline: &player.outline,
+        replay: None,
         event: player.session.world().event(),
         now_ms,
         group: scene.group,
         locale,
         width: 1_440.0,
     };
-    TimeChart::looking_ahead(&source, &cue, &player.session)
+    TimeChart::of(&source, &cue, &player.session)
 }
 
 /// Returns the rows of the first step's chart at a time.
@@ -116,5 +119,111 @@ fn beside_a_chart_a_queue_has_no_committed_offset_before_the_first_commit() {
     );
     let (scene, cue) = player.scene((Stop::Step(0), 4_000), Locale::En);
     let picture = Picture::of(&scene, &cue, VIEWPORTS[0], Locale::En);
-    assert_texts(&texts(&picture), &["local offset 1 · No committed offset"], &[]);
+    assert_texts(&texts(&picture), &["c1 is at 1 · No committed offset"], &[]);
+}
+
+/// Returns the rows of a lesson's chart at rest. Steps count from 1.
+fn lesson_rows(id: &str, step: usize) -> Vec<String> {
+    let mut player = Player::lesson(id);
+    let at_ms = player.scenario.program.beats[step - 1].at_ms;
+    let chart = chart(&mut player, step - 1, at_ms, Locale::En).unwrap();
+    chart.rows.iter().map(|row| row.in_words()).collect()
+}
+
+#[test]
+fn what_a_periodic_task_does_happens_at_one_of_its_ticks() {
+    let steps = [
+        ("06-2-invisible-time-repaired", 2),
+        ("06-8-pause-after-batch-repaired", 1),
+        ("06-9-no-renewal-repaired", 1),
+        ("07-1-unpaid-order-30m", 4),
+        ("07-3-what-level-3-means", 4),
+        ("11-6-check-and-commit", 1),
+    ];
+
+    for (id, step) in steps {
+        let mut player = Player::lesson(id);
+        let at_ms = player.scenario.program.beats[step - 1].at_ms;
+        let chart = chart(&mut player, step - 1, at_ms, Locale::En).unwrap();
+        let bars = chart.rows.iter().flat_map(|row| &row.bars);
+        let ticks: Vec<i64> =
+            bars.filter(|bar| bar.kind == BarKind::Tick).map(|bar| bar.from_ms).collect();
+
+        player.session.run_until(chart.until_ms);
+        let effects = player.session.facts().iter().filter(|record| {
+            record.at_ms >= chart.from_ms
+                && matches!(
+                    record.fact,
+                    Fact::MessagePutBack { .. }
+                        | Fact::TransactionChecked { .. }
+                        | Fact::Pop(
+                            PopFact::Renewed { .. }
+                                | PopFact::PollWoken { why: Wake::LockFree, .. }
+                        )
+                )
+        });
+        let times: Vec<i64> = effects.map(|record| record.at_ms).collect();
+        assert!(!times.is_empty(), "{id}");
+        assert!(times.iter().all(|at_ms| ticks.contains(at_ms)), "{id}: {times:?} {ticks:?}");
+    }
+}
+
+#[test]
+fn a_lone_message_reaches_the_disk_at_the_tick_of_the_forced_flush() {
+    let mut player =
+        one_queue("at 2s p1 sends A1\nbeat 12s Flushed.\nshow timers, since 1s, message A1\n");
+    assert_eq!(
+        rows(&mut player, 12_000)[1],
+        "Timer: 1 s every 10 s · the broker forces a flush to disk; 10.5 s runs"
+    );
+
+    for (at_ms, flushed) in [(10_499, 0), (10_500, 1)] {
+        player.session.seek_time(at_ms);
+        let mut world = player.session.world().clone();
+        world.wait_until(at_ms);
+        assert_eq!(world.brokers[0].flushed_records(&world.shared), flushed);
+    }
+}
+
+#[test]
+fn a_partitioned_consumer_has_its_own_lease_and_requests_that_time_out() {
+    let mut player = one_queue(
+        "consumer c1 in g\nat 25s cut c1 from broker\nrun until 60s\n\
+         beat 55s Expired.\nshow timers, requests, since 22s, lock q0, consumer c1\n",
+    );
+    let rows = rows(&mut player, 55_000);
+    assert_eq!(rows[1], "c1's lease: 21 s valid · 30 s from 21 s; 51 s expired");
+    assert_eq!(rows[3], "c1 ↔ broker: 41 s lock request times out");
+
+    let chart = chart(&mut player, 0, 55_000, Locale::En).unwrap();
+    assert_eq!(chart.rows[3].bars[0].until_ms, 44_000);
+}
+
+#[test]
+fn the_answers_to_offset_queries_explain_where_a_consumer_starts() {
+    assert_eq!(
+        lesson_rows("08-1-where-a-group-begins", 4),
+        ["late1 asks: 1 m 11 s Offset of q0? Broker: none; 1 m 11 s End of q0? Broker: 10"]
+    );
+}
+
+#[test]
+fn a_master_and_its_slave_each_have_their_offsets() {
+    assert_eq!(
+        lesson_rows("11-2-old-offsets", 3)[1],
+        "q0 · s1: 35 s offset 5; 1 m 1 s offset 2 · from the master"
+    );
+}
+
+#[test]
+fn a_failed_batch_names_the_message_that_failed() {
+    let calls = &lesson_rows("05-7-batch-of-ten", 3)[0];
+    assert!(calls.contains("B5 · fails at B2"), "{calls}");
+}
+
+#[test]
+fn a_repeated_line_of_the_client_log_is_written_once() {
+    let log = &lesson_rows("06-4-push-runs-out", 4)[1];
+    assert_eq!(log.matches("raised an exception").count(), 1, "{log}");
+    assert!(log.ends_with("run out of attempt times"), "{log}");
 }

@@ -42,7 +42,8 @@ pub(super) fn fits(context: &Context<'_>, metrics: Metrics) -> bool {
         !context.cue.is_detailed && vertical::fits(context)
     } else {
         let is_player = context.cue.is_lesson && metrics.height < PLAYER_HEIGHT;
-        let has_only_queues = scene.shelves.is_empty() && extent.slaves == 0 && !extent.has_outage;
+        let has_only_queues =
+            scene.shelves.is_empty() && extent.slaves == 0 && !extent.has_host_fault;
         is_player && has_only_queues || horizontal::fits(context, metrics)
     }
 }
@@ -51,7 +52,7 @@ pub(super) fn fits(context: &Context<'_>, metrics: Metrics) -> bool {
 /// the two fails.
 fn hosts_height(context: &Context<'_>, metrics: Metrics) -> f64 {
     let extent = context.scene.extent;
-    if context.cue.is_lesson && !extent.has_outage {
+    if context.cue.is_lesson && !extent.has_host_fault {
         return 0.0;
     }
     (1 + extent.proxies) as f64 * context.host_height(metrics)

@@ -9,7 +9,8 @@ use lockstep_view::itinerary::Station;
 use lockstep_view::stage::TokenState;
 
 use super::{quiet, waiting, Excerpt, Timer, AWAY};
-use crate::ui::focus_view::scene::{Chip, Face, Source, Status, Tone, Words};
+use crate::ui::focus_view::scene::{Chip, Face, SendState, Source, Status, Tone, Words};
+use crate::ui::focus_view::text::duration;
 use crate::ui::stage::type_name;
 
 /// The number of sends that are listed, and the most if a followed one is older.
@@ -268,7 +269,11 @@ fn send(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Send {
 
     match recorded.failure {
         Some(SendFailure::TypeConflict { expected: Some(expected), actual, .. }) => {
-            steps = vec![format!("{} ≠ {}", type_name(actual), type_name(expected))];
+            let topic = &shared.names.topics[shared.message(msg).topic.index()].name;
+            let conflict = text.type_conflict(type_name(actual), type_name(expected), topic);
+            // The queue that a selector chose does not change the type.
+            steps.retain(|_| !producer.is_grpc(shared));
+            steps.push(conflict);
         }
         Some(SendFailure::GroupWithDelay) => {
             steps = vec![source.diagram_text().group_with_delay().to_owned()]
@@ -280,7 +285,7 @@ fn send(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Send {
         if source.is_request_lost(msg) {
             (AWAY, Status::new(Tone::Alert, [source.diagram_text().request_lost()]))
         } else {
-            (AWAY, waiting(text.unanswered()))
+            (AWAY, waiting(pending(source, msg)))
         }
     } else if let Some(failure) = recorded.failure {
         let word = match failure {
@@ -304,6 +309,15 @@ fn send(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Send {
     if details.is_empty() {
         details.push(text.no_message_group().to_owned());
     }
+    let message = shared.message(msg);
+    if message.timer_delay_ms > 0 {
+        details.push(text.delayed_by(&duration(message.timer_delay_ms)));
+    } else if message.delay_level > 0 {
+        details.push(text.with_delay_level(message.delay_level));
+    }
+    if source.outline.sends.is_resend(&source.outline.world, msg) {
+        details.push(text.resent().to_owned());
+    }
     if size > 1 {
         details.push(source.text().batch(size));
     } else if producer.threads.len() > 1 {
@@ -316,6 +330,19 @@ fn send(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Send {
         details: (0..details.len()).map(|first| details[first..].join(" · ").into()).collect(),
         selection: (0..steps.len()).map(|first| steps[first..].join(" → ").into()).collect(),
         status,
+    }
+}
+
+/// Says why a send has no response yet.
+fn pending(source: &Source<'_>, msg: MsgId) -> String {
+    let text = source.inside_text();
+    let sends = &source.outline.sends;
+    let is_in_transit = sends.state(msg, source.world) == SendState::InTransit;
+
+    match sends.transit_ms(msg) {
+        _ if source.world.awaits_slaves(msg) => text.awaits_slave().to_owned(),
+        Some(transit_ms) if is_in_transit => text.in_transit(&duration(transit_ms)),
+        _ => text.unanswered().to_owned(),
     }
 }
 

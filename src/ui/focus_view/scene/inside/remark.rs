@@ -31,6 +31,10 @@ pub(super) fn of_classic(
             .unwrap_or_else(|| handover(source, client, queue));
     }
 
+    if source.cue.parts.pulls && client.locks_queues() && !cache.offset_confirmed {
+        return waiting(text.first_pull_pending());
+    }
+
     if client.locks_queues() && cache.locked {
         let lease_ms = source.world.shared.model.client_lock_max_live_time_ms;
         let has_expired = cache.is_lock_expired(source.now_ms, lease_ms);

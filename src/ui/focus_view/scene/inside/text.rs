@@ -10,6 +10,37 @@ impl InsideText {
         self.0.pick("Look inside", "查看内部")
     }
 
+    pub(crate) fn awaits_slave(self) -> &'static str {
+        self.0.pick("awaits a slave", "等待从节点")
+    }
+
+    pub(crate) fn in_transit(self, time: &str) -> String {
+        self.0.pick(format!("transit: {time}"), format!("在途需 {time}"))
+    }
+
+    pub(crate) fn delayed_by(self, time: &str) -> String {
+        self.0.pick(format!("delay {time}"), format!("延迟 {time}"))
+    }
+
+    pub(crate) fn with_delay_level(self, level: u8) -> String {
+        self.0.pick(format!("delay level {level}"), format!("延迟级别 {level}"))
+    }
+
+    pub(crate) fn type_conflict(self, actual: &str, expected: &str, topic: &str) -> String {
+        self.0.pick(
+            format!("{actual} ≠ {expected} ({topic})"),
+            format!("{actual} ≠ {expected}（{topic}）"),
+        )
+    }
+
+    pub(crate) fn first_pull_pending(self) -> &'static str {
+        self.0.pick("The first pull will compute the offset again", "首次拉取时将重新计算位点")
+    }
+
+    pub(crate) fn resent(self) -> &'static str {
+        self.0.pick("resent by the application", "由应用重发")
+    }
+
     pub(crate) fn details(self) -> &'static str {
         self.0.pick("Details", "详情")
     }

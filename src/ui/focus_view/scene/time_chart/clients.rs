@@ -3,19 +3,21 @@
 use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, MsgId, Party, ProducerId};
 use lockstep_sim::base::listener::{ListenerKind, Outcome};
 use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::detail::Detail;
 use lockstep_sim::protocol::fact::{Decision, Fact, FactRecord, SendFailure, StopKind};
 use lockstep_sim::protocol::pop::{ActKind, GrpcKind, PopFact, SimpleMode};
 
+use super::replay::Observed;
 use super::{BarKind, ChartRow, ChartSource};
 
 /// Returns a producer's sends, each up to its response, and the decisions on its transactions.
 pub(super) fn sends(source: &ChartSource<'_>, id: ProducerId) -> ChartRow {
     let text = source.text();
-    let name = source.display_name(&source.furthest.shared.names.producers[id.index()]);
+    let name = source.display_name(&source.furthest().shared.names.producers[id.index()]);
     let mut row = ChartRow::new(name);
     let mut own = Vec::new();
 
-    for &FactRecord { at_ms, fact, .. } in source.facts() {
+    for &FactRecord { at_ms, event, fact } in source.facts() {
         match fact {
             Fact::SendStarted { producer, msg, attempt, .. } if producer == id => {
                 if let Some(earlier) = row.end(at_ms, Some(msg)) {
@@ -25,11 +27,24 @@ pub(super) fn sends(source: &ChartSource<'_>, id: ProducerId) -> ChartRow {
                 if attempt > 1 {
                     bar.add_detail(text.retry());
                 }
+                let is_on_its_way = |transit_ms: &Ms| at_ms + transit_ms > source.now_ms;
+                if let Some(transit_ms) = source.outline.sends.transit_ms(msg).filter(is_on_its_way)
+                {
+                    bar.add_detail(&text.takes(transit_ms));
+                }
                 own.push(msg);
             }
+            Fact::MessageStored { msg, .. } if own.contains(&msg) && awaits_slaves(source, msg) => {
+                row.mark(at_ms, BarKind::Change, text.awaits_slave());
+            }
             Fact::SendCompleted { msg, .. } => {
-                if let Some(bar) = row.end(at_ms, Some(msg)) {
-                    bar.add_duration();
+                let Some(bar) = row.end(at_ms, Some(msg)) else { continue };
+                bar.add_duration();
+
+                if let Some(Detail::SendStatus(status)) = source.run.world.detail(event) {
+                    row.mark(at_ms, BarKind::Alert, status.name());
+                } else if awaits_slaves(source, msg) {
+                    row.mark(at_ms, BarKind::Change, text.slave_confirms());
                 }
             }
             Fact::SendFailed { producer, msg, reason } if producer == id => {
@@ -73,6 +88,25 @@ pub(super) fn sends(source: &ChartSource<'_>, id: ProducerId) -> ChartRow {
     row
 }
 
+/// Whether the master of a message responds only when a slave has it.
+fn awaits_slaves(source: &ChartSource<'_>, msg: MsgId) -> bool {
+    let world = source.run.world;
+    let master = source.outline.sends.queue(msg).map(|queue| &world.brokers[queue.broker.index()]);
+    master.is_some_and(|master| master.replica_config(&world.shared).required_slaves > 0)
+}
+
+/// Returns the message because of which the batch that started at a time fails.
+fn failing_message(source: &ChartSource<'_>, id: ClientId, from_ms: Ms) -> Option<MsgId> {
+    source.observations().iter().find_map(|observation| match observation.what {
+        Observed::FailingMessage { client, msg }
+            if (client, observation.at_ms) == (id, from_ms) =>
+        {
+            Some(msg)
+        }
+        _ => None,
+    })
+}
+
 /// Returns the time that the local transaction of a message takes.
 fn transaction_ms(source: &ChartSource<'_>, msg: MsgId) -> Option<Ms> {
     let label = source.run.world.shared.label(msg);
@@ -91,18 +125,18 @@ pub(super) fn calls(
     only_queue: Option<MessageQueue>,
 ) -> ChartRow {
     let text = source.text();
-    let name = &source.furthest.shared.names.clients[id.index()];
+    let name = &source.furthest().shared.names.clients[id.index()];
     let is_own = |client: ClientId| source.run.world.shared.names.clients[client.index()] == *name;
     let is_shown = |client, queue| is_own(client) && only_queue.is_none_or(|only| only == queue);
 
     // A script has no listener, so its work lasts from the receive call to the acknowledgement.
-    let grpc = source.furthest.clients[id.index()].grpc();
+    let grpc = source.furthest().clients[id.index()].grpc();
     let is_scripted =
         grpc.is_some_and(|client| client.kind == GrpcKind::Simple(SimpleMode::Scripted));
 
     let mut row = ChartRow::new(source.display_name(name));
     let mut refusals = Vec::new();
-    let group = source.furthest.shared.group(source.furthest.clients[id.index()].group());
+    let group = source.furthest().shared.group(source.furthest().clients[id.index()].group());
     let has_batches = group.batch_max > 1;
     let mut last_start = None;
 
@@ -137,7 +171,15 @@ pub(super) fn calls(
                         bar.add_detail(text.not_committed());
                     }
                 } else {
-                    bar.fail(text.failed());
+                    match failing_message(source, client, bar.from_ms) {
+                        Some(msg) => {
+                            let label = source.run.world.shared.label(msg).to_string();
+                            let short = text.fails_at(&label);
+                            bar.fail(&short);
+                            bar.labels.insert(1, short);
+                        }
+                        None => bar.fail(text.failed()),
+                    }
                     match outcome {
                         Outcome::Null => bar.add_detail("null"),
                         Outcome::Exception => bar.add_detail("Exception"),
@@ -180,7 +222,7 @@ pub(super) fn calls(
                 row.end_named(at_ms, text.pause());
                 row.start(at_ms, BarKind::Waiting, text.awaits_reset()).until_ms = until_ms;
             }
-            Fact::CommandApplied { index } => add_command(source, &mut row, name, index),
+            Fact::CommandApplied { index } => add_command(source, &mut row, id, index),
             Fact::LockRefused { client, queue, .. }
                 if is_own(client) && only_queue == Some(queue) =>
             {
@@ -209,13 +251,19 @@ pub(super) fn calls(
 }
 
 /// Starts a consumer's shutdown, or starts or ends its partition. Only the journal records those.
-fn add_command(source: &ChartSource<'_>, row: &mut ChartRow, own: &str, index: u32) {
+fn add_command(source: &ChartSource<'_>, row: &mut ChartRow, id: ClientId, index: u32) {
     let text = source.text();
+    let shared = &source.furthest().shared;
+    let own = &shared.names.clients[id.index()];
+    let wait_ms = shared.group(source.furthest().clients[id.index()].group()).await_termination_ms;
     let (at_ms, command) = &source.run.journal[index as usize];
 
     match command {
         Command::StopConsumer { name, how: StopKind::Clean } if name == own => {
-            row.start(*at_ms, BarKind::Plain, text.shuts_down());
+            let bar = row.start(*at_ms, BarKind::Plain, text.shuts_down());
+            if wait_ms > 0 {
+                bar.add_detail(&text.waits_up_to(wait_ms));
+            }
         }
         Command::Cut { a, b } if a == own || b == own => {
             row.start(*at_ms, BarKind::Alert, text.partitioned());

@@ -1,33 +1,34 @@
 //! The time chart of a step: what a few entities do around it, read from the facts.
 
 mod clients;
+mod log;
+mod messages;
+mod queries;
 mod queues;
+mod replay;
 mod requests;
 mod text;
+mod timers;
 
 use lockstep_analysis::explain::Run;
-use lockstep_analysis::index::FactIndex;
-use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::protocol::command::{Command, HandlerRule};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
-use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
-use lockstep_view::lifecycle::{Lifecycle, State};
 
-use super::cue::ChartCue;
-use super::{named, Cue, Target};
+use super::cue::{ChartCue, Parts};
+use super::{named, Cue, Outline, Target};
 use crate::i18n::sentence::Speaker;
 use crate::i18n::{span, Locale};
 use crate::state::lesson::scenario::{lang, Scenario};
-use crate::ui::focus_view::text::state_name;
+use replay::Observation;
+pub(crate) use replay::Replay;
 use text::ChartText;
 
 /// A longer run has no chart, because each row reads the facts from the start.
 const MAX_FACTS: usize = 20_000;
-/// A longer run has no chart of what follows a step, because that is played in one go.
-const MAX_EVENTS_AHEAD: u32 = 12_000;
 
 /// A call that gets fewer CSS px has no room for its label. A series of them becomes one bar.
 const SHORT_CALL_W: f64 = 40.0;
@@ -78,6 +79,8 @@ pub(crate) enum BarKind {
     Waiting,
     /// An event whose sentence needs a line of its own.
     Change,
+    /// One of a series of events, which has a label only if there is room beside it.
+    Tick,
     Alert,
 }
 
@@ -85,8 +88,9 @@ pub(crate) enum BarKind {
 pub(crate) struct ChartSource<'a> {
     pub scenario: &'a Scenario,
     pub run: &'a Run<'a>,
-    /// A state that has the names of the whole run.
-    pub furthest: &'a World,
+    pub outline: &'a Outline,
+    /// The run up to the end of the chart, unless it is too long.
+    pub replay: Option<&'a Replay>,
     /// The last event and the time that the diagram shows.
     pub event: u32,
     pub now_ms: Ms,
@@ -97,30 +101,30 @@ pub(crate) struct ChartSource<'a> {
 }
 
 impl TimeChart {
-    pub(crate) fn of(source: &ChartSource<'_>, cue: &Cue) -> Option<Self> {
+    /// Returns the chart of a step. At rest, it includes what follows the step, if it ends later.
+    pub(crate) fn of(source: &ChartSource<'_>, cue: &Cue, session: &Session) -> Option<Self> {
+        let ChartCue { step_ms, until_ms, .. } = *cue.chart.as_ref()?;
+        let replay = source.outline.replay(until_ms, || Replay::of(session, until_ms));
+        let source = &ChartSource { replay: replay.as_deref(), ..*source };
+
+        let looks_ahead = cue.is_settled && (step_ms..until_ms).contains(&source.now_ms);
+        let Some(replay) = source.replay.filter(|_| looks_ahead) else {
+            return Self::up_to_now(source, cue);
+        };
+
+        let run = &Run::of(&replay.session, &replay.index);
+        let whole = ChartSource { run, event: replay.session.event(), now_ms: until_ms, ..*source };
+        let ahead = Some((source.now_ms, source.text().what_follows()));
+        Self::up_to_now(&whole, cue).map(|chart| Self { ahead, ..chart })
+    }
+
+    fn up_to_now(source: &ChartSource<'_>, cue: &Cue) -> Option<Self> {
         let chart = cue.chart.as_ref()?;
         if chart.from_ms >= chart.until_ms || source.facts().len() > MAX_FACTS {
             return None;
         }
 
-        // Beside a queue or a lock, a consumer's row has only the work on that queue.
-        let only_queue = chart.rows.iter().find_map(|row| match row {
-            Target::Entity(Subject::Queue(queue) | Subject::Lock(queue)) => Some(*queue),
-            _ => None,
-        });
-
-        let mut rows = Vec::from_iter(cue.parts.changes.then(|| source.changes()));
-        for target in &chart.rows {
-            rows.extend(source.row(*target, only_queue));
-            if let (Target::Entity(Subject::Client(id)), true) = (target, cue.parts.requests) {
-                rows.pop_if(|calls| calls.bars.iter().all(|bar| bar.until_ms < chart.from_ms));
-                rows.push(requests::row(source, *id, only_queue, chart.from_ms, cue.parts.members));
-            }
-        }
-        if cue.parts.pulls || cue.parts.receives || cue.parts.pauses {
-            rows.extend(only_queue.map(|queue| queues::long_polls(source, queue)));
-        }
-
+        let mut rows = source.rows(chart, cue.parts);
         let now_ms = source.now_ms.min(chart.until_ms);
         let short_call_ms =
             ((chart.until_ms - chart.from_ms) as f64 * SHORT_CALL_W / source.width) as Ms;
@@ -144,32 +148,6 @@ impl TimeChart {
             is_playing,
             rows,
         })
-    }
-
-    /// Like [`Self::of`], but a step at rest also has what follows it, if its chart ends later.
-    pub(crate) fn looking_ahead(
-        source: &ChartSource<'_>,
-        cue: &Cue,
-        session: &Session,
-    ) -> Option<Self> {
-        let ChartCue { step_ms, until_ms, .. } = *cue.chart.as_ref()?;
-        if !cue.is_settled || !(step_ms..until_ms).contains(&source.now_ms) {
-            return Self::of(source, cue);
-        }
-
-        let (journal, injected) = (session.journal().to_vec(), session.injected().to_vec());
-        let later = Session::replay(session.seed(), session.model().clone(), journal, injected);
-        let mut later = later.unwatched().with_event_limit(MAX_EVENTS_AHEAD);
-        later.run_until(until_ms);
-        if later.is_cut_short(until_ms) {
-            return Self::of(source, cue);
-        }
-
-        let index = FactIndex::of(later.facts());
-        let run = &Run::of(&later, &index);
-        let whole = ChartSource { run, event: later.event(), now_ms: until_ms, ..*source };
-        let ahead = Some((source.now_ms, source.text().what_follows()));
-        Self::of(&whole, cue).map(|chart| Self { ahead, ..chart })
     }
 
     /// Returns the instant that the diagram shows, if the chart marks it.
@@ -213,6 +191,10 @@ impl ChartRow {
         }
     }
 
+    fn is_empty_in(&self, chart: &ChartCue) -> bool {
+        self.bars.iter().all(|bar| bar.until_ms < chart.from_ms || bar.from_ms > chart.until_ms)
+    }
+
     fn end_all(&mut self, at_ms: Ms) {
         for bar in &mut self.bars {
             bar.until_ms = bar.until_ms.min(at_ms);
@@ -226,6 +208,7 @@ impl ChartRow {
                 && next.is_event()
                 && one.from_ms == next.from_ms
                 && one.kind != BarKind::Change
+                && next.kind != BarKind::Change
         };
         self.bars = self.bars.chunk_by(is_simultaneous).map(Bar::joined).collect();
     }
@@ -318,6 +301,21 @@ impl ChartSource<'_> {
         &all[..all.partition_point(|record| record.event <= self.event)]
     }
 
+    /// Returns the facts up to the end of the chart, as far as they are known.
+    fn whole_facts(&self) -> &[FactRecord] {
+        self.replay.map_or(self.run.facts, |replay| replay.session.facts())
+    }
+
+    fn observations(&self) -> &[Observation] {
+        let all = self.replay.map_or(&[][..], |replay| &replay.observations);
+        &all[..all.partition_point(|observation| observation.event <= self.event)]
+    }
+
+    /// Returns a state that has the names of the whole run.
+    fn furthest(&self) -> &World {
+        &self.outline.world
+    }
+
     fn text(&self) -> ChartText {
         ChartText(self.locale)
     }
@@ -335,16 +333,63 @@ impl ChartSource<'_> {
         bar
     }
 
-    fn row(&self, target: Target, only_queue: Option<MessageQueue>) -> Option<ChartRow> {
-        let Target::Entity(subject) = target else { return None };
-        match subject {
-            Subject::Message(msg) => Some(self.states(msg)),
-            Subject::Queue(queue) => Some(queues::offsets(self, queue)),
-            Subject::Lock(queue) => Some(queues::holders(self, queue)),
-            Subject::Client(id) => Some(clients::calls(self, id, only_queue)),
-            Subject::Producer(id) => Some(clients::sends(self, id)),
-            Subject::MessageGroup(_) | Subject::Level(_) => None,
+    fn rows(&self, chart: &ChartCue, parts: Parts) -> Vec<ChartRow> {
+        // Beside a queue or a lock, a consumer's row has only the work on that queue.
+        let only_queue = chart.rows.iter().find_map(|row| match row {
+            Target::Entity(Subject::Queue(queue) | Subject::Lock(queue)) => Some(*queue),
+            _ => None,
+        });
+
+        let mut rows = Vec::from_iter(parts.changes.then(|| self.changes()));
+        for target in &chart.rows {
+            let Target::Entity(subject) = *target else { continue };
+            match subject {
+                Subject::Message(msg) => rows.push(messages::states(self, msg)),
+                Subject::Queue(queue) => rows.extend(queues::offsets(self, queue)),
+                Subject::Lock(queue) => rows.push(queues::holders(self, queue)),
+                Subject::Client(id) => rows.extend(self.consumer(id, only_queue, chart, parts)),
+                Subject::Producer(id) => rows.push(clients::sends(self, id)),
+                Subject::MessageGroup(_) | Subject::Level(_) => {}
+            }
         }
+
+        if parts.pulls || parts.receives || parts.pauses {
+            let polls = only_queue.map(|queue| queues::long_polls(self, queue));
+            rows.extend(polls.filter(|row| !row.is_empty_in(chart)));
+        }
+        if parts.timers {
+            rows.extend(timers::ticks(self, chart));
+        }
+        rows
+    }
+
+    fn consumer(
+        &self,
+        id: ClientId,
+        only_queue: Option<MessageQueue>,
+        chart: &ChartCue,
+        parts: Parts,
+    ) -> Vec<ChartRow> {
+        let mut rows = Vec::new();
+        if let Some(queue) = only_queue.filter(|_| parts.timers) {
+            rows.extend(timers::own_leases(self, id, queue));
+        }
+
+        let calls = clients::calls(self, id, only_queue);
+        if !calls.is_empty_in(chart) || !parts.requests && !parts.queries {
+            rows.push(calls);
+        }
+
+        if parts.queries {
+            rows.push(queries::row(self, id, only_queue, !parts.offsets));
+        }
+        if parts.requests {
+            rows.push(requests::row(self, id, only_queue, chart, parts));
+        }
+        if chart.has_client_log {
+            rows.push(log::row(self, id));
+        }
+        rows
     }
 
     /// Returns the commands that act on the system, and not through one of its clients.
@@ -376,6 +421,9 @@ impl ChartSource<'_> {
                         .locale
                         .pick(format!("{group}: {sentence}"), format!("{group}：{sentence}"));
                 }
+                if let Command::ResetOffset { force, .. } = command {
+                    sentence = format!("force={force}: {sentence}");
+                }
                 if matches!(record.fact, Fact::CommandRefused { .. }) {
                     sentence = self.text().rejected(&sentence);
                 }
@@ -383,88 +431,5 @@ impl ChartSource<'_> {
             }
         }
         row
-    }
-
-    fn states(&self, msg: MsgId) -> ChartRow {
-        let name = named(self.furthest, msg);
-        let mut row = ChartRow::new(name.label.to_string());
-        if !Subject::Message(msg).is_in(self.run.world) {
-            return row;
-        }
-
-        let is_transactional = self.run.world.shared.message(msg).transaction;
-        let name_of = |state| state_name(state, is_transactional, self.locale);
-
-        let visits = Lifecycle::of(self.run, msg, self.group).visits;
-        for visit in
-            visits.iter().take_while(|visit| visit.event.is_none_or(|event| event <= self.event))
-        {
-            if let Some(bar) = row.end(visit.from_ms, None) {
-                bar.add_duration();
-
-                let is_attempt = matches!(bar.kind, BarKind::Message(_));
-                let is_withheld = |fact| matches!(fact, Fact::Pop(PopFact::DeadOnReceive { msg: own, .. }) if own == msg);
-                let has_failed = is_attempt
-                    && matches!(visit.state, State::WaitingForRetry | State::DeadLetter)
-                    && !(visit.state.is_final() && self.has_fact(visit.from_ms, is_withheld));
-                if has_failed {
-                    let has_expired = visit.event.is_none();
-                    let text = self.text();
-                    let label = if has_expired { text.timed_out() } else { text.failed() };
-                    bar.kind = BarKind::Alert;
-                    bar.labels = vec![format!("{} → {label}", bar.name()), label.to_owned()];
-                }
-                row.bars.pop_if(|bar| bar.is_event() && !has_failed);
-            }
-
-            let kind = match visit.state {
-                State::InFlight => BarKind::Message(name.hue),
-                State::Scheduled | State::Blocked | State::WaitingForRetry => BarKind::Waiting,
-                State::DeadLetter | State::Skipped | State::Discarded => BarKind::Alert,
-                _ => BarKind::Plain,
-            };
-            let is_lost = visit.state == State::Discarded
-                && self.has_fact(
-                    visit.from_ms,
-                    |fact| matches!(fact, Fact::MessageLost { msg: own, .. } if own == msg),
-                );
-            let label = if is_lost { self.text().lost() } else { name_of(visit.state) };
-            let bar = row.start(visit.from_ms, kind, label);
-            if visit.state.is_final() {
-                bar.until_ms = visit.from_ms;
-            }
-        }
-
-        self.mark_broker_events(&mut row, msg);
-        row
-    }
-
-    fn has_fact(&self, at_ms: Ms, is_wanted: impl Fn(Fact) -> bool) -> bool {
-        self.facts().iter().any(|record| record.at_ms == at_ms && is_wanted(record.fact))
-    }
-
-    /// Adds what a broker does with a message within one of its states.
-    fn mark_broker_events(&self, row: &mut ChartRow, own: MsgId) {
-        let text = self.text();
-        let mut due = None;
-
-        for &FactRecord { at_ms, fact, .. } in self.facts() {
-            match fact {
-                Fact::MessageScheduled { msg, due_ms, .. } if msg == own => due = Some(due_ms),
-                Fact::MessagePutBack { msg, .. } if msg == own => {
-                    if let Some(due_ms) = due.filter(|due_ms| *due_ms < at_ms) {
-                        let bar = row.start(due_ms, BarKind::Plain, text.awaits_timer());
-                        bar.until_ms = at_ms;
-                        bar.add_duration();
-                    }
-                }
-                Fact::Pop(PopFact::Revived { msg, group, .. })
-                    if msg == own && Some(group) == self.group =>
-                {
-                    row.mark(at_ms, BarKind::Plain, text.copied_for_retry());
-                }
-                _ => {}
-            }
-        }
     }
 }

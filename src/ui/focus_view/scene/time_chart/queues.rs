@@ -1,14 +1,61 @@
 //! The rows of what a broker keeps for one queue and consumer group.
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue};
+use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms};
 use lockstep_sim::protocol::fact::{Fact, FactRecord, GrantKind};
 use lockstep_sim::protocol::pop::PopFact;
 
-use super::{BarKind, ChartRow, ChartSource};
+use super::replay::Observed;
+use super::{Bar, BarKind, ChartRow, ChartSource};
 use crate::i18n::span;
 
-/// Returns the committed offsets of a queue, with its resets and deletions.
-pub(super) fn offsets(source: &ChartSource<'_>, own: MessageQueue) -> ChartRow {
+/// Returns the committed offsets of a queue. With slaves, each replica has a row.
+pub(super) fn offsets(source: &ChartSource<'_>, own: MessageQueue) -> Vec<ChartRow> {
+    let replicas: Vec<_> = source.furthest().shared.names.replicas_of(own.broker).collect();
+    if replicas.len() == 1 || source.replay.is_none() {
+        return vec![commits(source, own)];
+    }
+    replicas.into_iter().map(|replica| stored_offsets(source, replica, own)).collect()
+}
+
+fn stored_offsets(source: &ChartSource<'_>, replica: BrokerId, own: MessageQueue) -> ChartRow {
+    let name = source.display_name(&source.furthest().shared.names.brokers[replica.index()]);
+    let mut row = ChartRow::new(format!("q{} · {name}", own.id));
+
+    for observation in source.observations() {
+        let Observed::StoredOffset { broker, group, queue, offset } = observation.what else {
+            continue;
+        };
+        if (broker, Some(group), queue) != (replica, source.group, own) {
+            continue;
+        }
+
+        let bar = start_offset(source, &mut row, observation.at_ms, offset);
+        let is_committed = source.facts().iter().any(|record| {
+            record.event == observation.event && matches!(record.fact, Fact::OffsetCommitted { .. })
+        });
+        if replica != own.broker && !is_committed {
+            bar.add_detail(source.text().copied_from_master());
+        }
+    }
+    row
+}
+
+fn start_offset<'a>(
+    source: &ChartSource<'_>,
+    row: &'a mut ChartRow,
+    at_ms: Ms,
+    offset: i64,
+) -> &'a mut Bar {
+    row.end(at_ms, None);
+    row.bars.pop_if(|bar| bar.from_ms == at_ms && bar.kind == BarKind::Plain);
+
+    let bar = row.start(at_ms, BarKind::Plain, source.text().offset(offset));
+    bar.labels.push(offset.to_string());
+    bar
+}
+
+/// Returns the offsets that were committed for a queue, with its resets and deletions.
+fn commits(source: &ChartSource<'_>, own: MessageQueue) -> ChartRow {
     let text = source.text();
     let is_own = |group: GroupId, queue| Some(group) == source.group && queue == own;
     let mut row = ChartRow::new(text.committed_of(own.id));
@@ -20,11 +67,7 @@ pub(super) fn offsets(source: &ChartSource<'_>, own: MessageQueue) -> ChartRow {
                 if is_own(group, queue) && committed != Some(offset) =>
             {
                 committed = Some(offset);
-                row.end(at_ms, None);
-                row.bars.pop_if(|bar| bar.from_ms == at_ms && bar.kind == BarKind::Plain);
-                row.start(at_ms, BarKind::Plain, text.offset(offset))
-                    .labels
-                    .push(offset.to_string());
+                start_offset(source, &mut row, at_ms, offset.into());
             }
             Fact::OffsetReset { group, queue, offset, .. } if is_own(group, queue) => {
                 row.mark(at_ms, BarKind::Alert, text.reset_to(offset));
@@ -45,7 +88,7 @@ pub(super) fn holders(source: &ChartSource<'_>, own: MessageQueue) -> ChartRow {
     let is_own = |group: GroupId, queue| Some(group) == source.group && queue == own;
 
     let mut members =
-        source.furthest.clients.iter().filter(|client| Some(client.group()) == source.group);
+        source.furthest().clients.iter().filter(|client| Some(client.group()) == source.group);
     let is_pop = members.any(|client| client.grpc().is_some());
     let mut row =
         ChartRow::new(if is_pop { text.invisible_in(own.id) } else { text.lock_of(own.id) });
@@ -66,6 +109,9 @@ pub(super) fn holders(source: &ChartSource<'_>, own: MessageQueue) -> ChartRow {
                 }
             }
             Fact::LockReleased { group, queue, .. } if is_own(group, queue) => {
+                if let Some(lease) = row.end(at_ms, None).filter(|bar| bar.kind == BarKind::Plain) {
+                    lease.add_duration();
+                }
                 row.end_all(at_ms);
                 row.start(at_ms, BarKind::Waiting, text.free());
             }
@@ -109,7 +155,9 @@ pub(super) fn holders(source: &ChartSource<'_>, own: MessageQueue) -> ChartRow {
             Fact::MessageAcknowledged { client, queue, msg, .. }
                 if is_own(group_of(source, client), queue) =>
             {
-                row.end(at_ms, Some(msg));
+                if let Some(bar) = row.end(at_ms, Some(msg)).filter(|bar| !bar.is_event()) {
+                    bar.add_detail(text.until_ack());
+                }
             }
             _ => {}
         }

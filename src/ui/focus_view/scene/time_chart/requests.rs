@@ -1,37 +1,58 @@
 //! The row of what a classic consumer exchanges with the broker.
 
-use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, Party};
+use lockstep_sim::base::compact_sort::CompactSort as _;
+use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, MsgId, Party};
 use lockstep_sim::protocol::fact::{
     DropReason, Fact, FactRecord, FilterSide, LeaveReason, LockMissing, RequestKind, RoundCause,
 };
 use lockstep_sim::runtime::names::TopicUse;
 
-use super::{BarKind, ChartRow, ChartSource};
+use super::replay::{Observation, Observed};
+use super::{BarKind, ChartRow, ChartSource, MAX_LISTED};
+use crate::ui::focus_view::scene::cue::{ChartCue, Parts};
 
 /// Most repetitions of a request that get a mark each.
 const MAX_SEPARATE: usize = 4;
+/// A wait is left out if it fits into the chart more often than this.
+const MAX_WAITS: Ms = 10;
 
 /// One exchange, in words.
 struct Request {
-    at_ms: Ms,
+    event: u32,
+    from_ms: Ms,
+    until_ms: Ms,
+    kind: BarKind,
     action: String,
     queue: Option<MessageQueue>,
+    messages: Vec<MsgId>,
 }
 
 pub(super) fn row(
     source: &ChartSource<'_>,
     id: ClientId,
     only_queue: Option<MessageQueue>,
-    from_ms: Ms,
-    with_periodic_rebalances: bool,
+    chart: &ChartCue,
+    parts: Parts,
 ) -> ChartRow {
-    let name = &source.furthest.shared.names.clients[id.index()];
+    let from_ms = chart.from_ms;
+    let shortest_wait_ms = (chart.until_ms - from_ms) / MAX_WAITS;
+    let name = &source.furthest().shared.names.clients[id.index()];
     let facts = source.facts().iter().filter(|record| record.at_ms >= from_ms);
-    let facts = facts.filter(|record| {
-        with_periodic_rebalances
-            || !matches!(record.fact, Fact::RebalanceStarted { cause: RoundCause::Period, .. })
+    let facts = facts.filter(|record| match record.fact {
+        Fact::RebalanceStarted { cause: RoundCause::Period, .. } => parts.members,
+        Fact::RelockScheduled { at_ms, .. } => {
+            parts.timers && at_ms - record.at_ms >= shortest_wait_ms
+        }
+        Fact::RequestFailed { request: RequestKind::Pull, .. }
+        | Fact::RequestTimedOut { request: RequestKind::Pull, .. } => parts.pulls,
+        _ => true,
     });
-    let mut all: Vec<Request> = facts.filter_map(|record| request(source, id, record)).collect();
+    let observations = source.observations().iter().filter(|one| one.at_ms >= from_ms);
+
+    let mut all: Vec<Request> =
+        observations.filter_map(|one| observed(source, id, one, parts)).collect();
+    all.extend(facts.filter_map(|record| request(source, id, record)));
+    all.order_by_key(|one| one.event);
     all.retain(|one| only_queue.zip(one.queue).is_none_or(|(only, own)| only == own));
 
     // The queue of a retry topic would pass for q0.
@@ -40,28 +61,110 @@ pub(super) fn row(
         one.queue.is_none_or(|queue| topics[queue.topic.index()].usage == TopicUse::User)
     });
 
-    let mut row = ChartRow::new(format!("{} ↔ broker", source.display_name(name)));
-    for series in all.chunk_by(|one, next| one.action == next.action).flat_map(instants) {
-        let first = &series[0];
-        let last = &series[series.len() - 1];
-        let mut queues: Vec<String> =
-            series.iter().filter_map(|one| Some(format!(" q{}", one.queue?.id))).collect();
-        queues.sort();
-        queues.dedup();
+    // Failures that recur interleave, and would hide everything else.
+    let mut series: Vec<Vec<Request>> = Vec::new();
+    while let Some(action) = recurring_failure(&all) {
+        series.push(all.extract_if(.., |one| one.action == action).collect());
+    }
 
-        let mut label = format!("{}{}", first.action, queues.concat());
-        let times = series.len() / queues.len().max(1);
-        if times > 1 && last.at_ms > first.at_ms {
-            label += &format!(" ×{times}");
-        }
-        row.start(first.at_ms, BarKind::Plain, label).until_ms = last.at_ms;
+    let mut row = ChartRow::new(format!("{} ↔ broker", source.display_name(name)));
+    let others = all.chunk_by(|one, next| one.action == next.action).flat_map(instants);
+    for requests in series.iter().map(Vec::as_slice).chain(others) {
+        add_series(source, &mut row, requests);
     }
     row
 }
 
+/// Returns a failure that occurs too often for a mark each.
+fn recurring_failure(all: &[Request]) -> Option<String> {
+    let count = |action: &str| all.iter().filter(|one| one.action == action).count();
+    let found =
+        all.iter().find(|one| one.kind == BarKind::Alert && count(&one.action) > MAX_SEPARATE);
+    found.map(|one| one.action.clone())
+}
+
+/// Adds one bar for requests with the same action.
+fn add_series(source: &ChartSource<'_>, row: &mut ChartRow, series: &[Request]) {
+    let first = &series[0];
+    let last = &series[series.len() - 1];
+    let mut queues: Vec<String> =
+        series.iter().filter_map(|one| Some(format!(" q{}", one.queue?.id))).collect();
+    queues.sort();
+    queues.dedup();
+
+    let shared = &source.run.world.shared;
+    let messages = series.iter().flat_map(|one| &one.messages);
+    let mut labels: Vec<String> = messages.map(|msg| format!(" {}", shared.label(*msg))).collect();
+    labels.sort();
+    if labels.len() > MAX_LISTED {
+        labels.splice(MAX_LISTED.., [" …".to_owned()]);
+    }
+
+    let mut label = format!("{}{}{}", first.action, queues.concat(), labels.concat());
+    let times = series.len() / queues.len().max(1);
+    if times > 1 && last.from_ms > first.from_ms {
+        label += &format!(" ×{times}");
+    }
+
+    let bar = row.start(first.from_ms, first.kind, label);
+    bar.until_ms = last.until_ms;
+    if first.action == source.text().renewal_times_out() {
+        bar.labels.push(source.text().lock_timeout().to_owned());
+    }
+}
+
+/// Describes an exchange that leaves no fact.
+fn observed(
+    source: &ChartSource<'_>,
+    id: ClientId,
+    observation: &Observation,
+    parts: Parts,
+) -> Option<Request> {
+    let text = source.text();
+    let names = &source.furthest().shared.names;
+
+    let (client, kind, action) = match observation.what {
+        Observed::RouteRefresh { client } if parts.timers && source.outline.has_route_change => {
+            (client, BarKind::Plain, text.refreshes_route().to_owned())
+        }
+        Observed::Commit { client, is_lost: true, .. } if parts.offsets => {
+            (client, BarKind::Alert, text.commit_fails().to_owned())
+        }
+        Observed::Commit { client, broker, .. } if parts.offsets && names.is_slave(broker) => {
+            let slave = source.display_name(&names.brokers[broker.index()]);
+            (client, BarKind::Plain, text.commits_to(&slave))
+        }
+        _ => return None,
+    };
+
+    let Observation { event, at_ms, .. } = *observation;
+    let request = Request {
+        event,
+        from_ms: at_ms,
+        until_ms: at_ms,
+        kind,
+        action,
+        queue: None,
+        messages: Vec::new(),
+    };
+    (names.clients[client.index()] == names.clients[id.index()]).then_some(request)
+}
+
+/// Returns the time at which the request that a fact gives up was sent.
+fn sent_ms(source: &ChartSource<'_>, record: &FactRecord) -> Option<Ms> {
+    let mut of_event = source.observations().iter().filter(|one| one.event == record.event);
+    of_event.find_map(|observation| match observation.what {
+        Observed::TimedOut { client, request, sent_ms } => {
+            let fact = Fact::RequestTimedOut { party: Party::Client(client), request };
+            (record.fact == fact).then_some(sent_ms)
+        }
+        _ => None,
+    })
+}
+
 /// Divides a short series by its instants. Only a long one is drawn as one bar.
 fn instants(series: &[Request]) -> Vec<&[Request]> {
-    let instants: Vec<_> = series.chunk_by(|one, next| one.at_ms == next.at_ms).collect();
+    let instants: Vec<_> = series.chunk_by(|one, next| one.from_ms == next.from_ms).collect();
     if instants.len() <= MAX_SEPARATE {
         instants
     } else {
@@ -71,8 +174,13 @@ fn instants(series: &[Request]) -> Vec<&[Request]> {
 
 fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Option<Request> {
     let text = source.text();
-    let shared = &source.furthest.shared;
-    let own_group = source.furthest.clients[id.index()].group();
+    let shared = &source.furthest().shared;
+    let own_group = source.furthest().clients[id.index()].group();
+
+    let mut from_ms = record.at_ms;
+    let mut until_ms = record.at_ms;
+    let mut kind = BarKind::Plain;
+    let mut messages = Vec::new();
 
     let (client, action, queue): (_, String, _) = match record.fact {
         Fact::MemberJoined { client, .. } => (client, text.joins().into(), None),
@@ -86,14 +194,14 @@ fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Optio
         } => (client, text.rebalances().into(), None),
         Fact::SubscriptionReplaced { client, .. } => (client, text.subscribes().into(), None),
         Fact::QueueAdded { client, queue, offset }
-            if source.furthest.shared.names.read_queues(queue.topic).len() == 1 =>
+            if source.furthest().shared.names.read_queues(queue.topic).len() == 1 =>
         {
             (client, text.takes_at(offset), Some(queue))
         }
         Fact::RouteChanged { party: Party::Client(client), .. } => {
             (client, text.reads_route().into(), None)
         }
-        Fact::QueueAdded { client, queue, .. } => (client, text.takes().into(), Some(queue)),
+        Fact::QueueAdded { client, queue, .. } => (client, text.takes_queue().into(), Some(queue)),
         Fact::QueueDropped { client, queue, reason } if reason != DropReason::Shutdown => {
             (client, text.drops().into(), Some(queue))
         }
@@ -106,11 +214,26 @@ fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Optio
         {
             (client, text.own_lease_ends().into(), None)
         }
-        Fact::RequestTimedOut { party: Party::Client(client), request: RequestKind::Lock } => {
-            (client, text.renewal_times_out().into(), None)
+        Fact::RequestTimedOut { party: Party::Client(client), request: RequestKind::Lock }
+        | Fact::RequestFailed { party: Party::Client(client), request: RequestKind::Lock } => {
+            // A refused connection ends a request in the same way, but at once.
+            from_ms = sent_ms(source, record).unwrap_or(from_ms);
+            kind = BarKind::Alert;
+            let has_waited = from_ms < until_ms;
+            let action = if has_waited { text.renewal_times_out() } else { text.renewal_fails() };
+            (client, action.into(), None)
         }
-        Fact::RequestFailed { party: Party::Client(client), request: RequestKind::Lock } => {
-            (client, text.renewal_fails().into(), None)
+        Fact::RequestTimedOut { party: Party::Client(client), request: RequestKind::Pull }
+        | Fact::RequestFailed { party: Party::Client(client), request: RequestKind::Pull } => {
+            kind = BarKind::Alert;
+            (client, text.pull_fails().into(), None)
+        }
+        Fact::RelockScheduled { client, at_ms, .. } => {
+            until_ms = at_ms;
+            (client, text.waits_to_lock(at_ms - from_ms), None)
+        }
+        Fact::QueueRemoved { client, forced: true, .. } => {
+            (client, text.stops_waiting().into(), None)
         }
         Fact::PullHeld { client, queue, offset } if is_first_pull(source, record) => {
             (client, text.first_pull(offset), Some(queue))
@@ -118,14 +241,20 @@ fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Optio
         Fact::MessagesPulled { client, queue, count: 1.., .. } => {
             (client, text.pulls().into(), Some(queue))
         }
-        Fact::MessagesFiltered { client, by: FilterSide::Broker, .. } => {
-            (client, text.broker_filters().into(), None)
-        }
-        Fact::MessagesFiltered { client, by: FilterSide::Client, .. } => {
-            (client, text.client_filters().into(), None)
+        Fact::MessagesFiltered { client, queue, offset, count, by } => {
+            let store = &source.run.world.brokers[queue.broker.index()].store;
+            let offsets = (i64::from(offset)..).take(count.into());
+            messages.extend(offsets.filter_map(|offset| Some(store.at(queue, offset)?.msg)));
+            kind = BarKind::Change;
+
+            let action = match by {
+                FilterSide::Broker => text.broker_filters(),
+                FilterSide::Client => text.client_filters(),
+            };
+            (client, action.into(), None)
         }
         Fact::OffsetCorrected { client, offset, corrected, .. } => {
-            (client, format!("{} → {corrected}", text.offset(offset)), None)
+            (client, format!("{} → {corrected}", text.offset(offset.into())), None)
         }
         Fact::MessageAcknowledged { client, queue, .. } if is_after_discard(source, record) => {
             (client, text.empty_pull().into(), Some(queue))
@@ -148,12 +277,20 @@ fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Optio
     };
 
     let is_own = shared.names.clients.get(client.index()) == shared.names.clients.get(id.index());
-    is_own.then_some(Request { at_ms: record.at_ms, action, queue })
+    is_own.then_some(Request {
+        event: record.event,
+        from_ms,
+        until_ms,
+        kind,
+        action,
+        queue,
+        messages,
+    })
 }
 
 /// Whether a consumer's group has had no other member so far.
 fn is_alone(source: &ChartSource<'_>, id: ClientId) -> bool {
-    let group = source.furthest.clients[id.index()].group();
+    let group = source.furthest().clients[id.index()].group();
     source.run.world.clients.iter().all(|other| other.group() != group || other.id() == id)
 }
 

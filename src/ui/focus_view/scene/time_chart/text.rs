@@ -1,8 +1,10 @@
 //! The words of the time chart.
 
+use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::pop::Wake;
 
-use crate::i18n::Locale;
+use crate::i18n::{span, Locale};
+use crate::ui::focus_view::text::duration;
 
 #[derive(Clone, Copy)]
 pub(super) struct ChartText(pub Locale);
@@ -124,7 +126,7 @@ impl ChartText {
         self.0.pick("rebalances", "重平衡")
     }
 
-    pub(super) fn takes(self) -> &'static str {
+    pub(super) fn takes_queue(self) -> &'static str {
         self.0.pick("takes", "接手")
     }
 
@@ -161,11 +163,11 @@ impl ChartText {
     }
 
     pub(super) fn broker_filters(self) -> &'static str {
-        self.0.pick("broker skips by tag", "Broker 按标签跳过")
+        self.0.pick("by tag, the broker skips", "Broker 按标签跳过")
     }
 
     pub(super) fn client_filters(self) -> &'static str {
-        self.0.pick("client receives and discards", "客户端收到并丢弃")
+        self.0.pick("the client receives and discards", "客户端收到并丢弃")
     }
 
     pub(super) fn commit_ignored(self) -> &'static str {
@@ -186,7 +188,8 @@ impl ChartText {
 
     pub(super) fn woken(self, why: Wake) -> &'static str {
         match why {
-            Wake::Arrival | Wake::Chain => self.0.pick("woken by a message", "被消息唤醒"),
+            Wake::Arrival => self.0.pick("woken by a message", "被消息唤醒"),
+            Wake::Chain => self.0.pick("woken by another receive", "被另一次接收唤醒"),
             Wake::Acked => self.0.pick("woken by an ack", "被确认唤醒"),
             Wake::LockFree => {
                 self.0.pick("until a timer finds the queue free", "直到定时器发现队列解除阻塞")
@@ -205,6 +208,10 @@ impl ChartText {
 
     pub(super) fn acks(self) -> &'static str {
         self.0.pick("ack", "确认")
+    }
+
+    pub(super) fn until_ack(self) -> &'static str {
+        self.0.pick("until its ack", "直到被确认")
     }
 
     pub(super) fn changes(self) -> &'static str {
@@ -251,7 +258,7 @@ impl ChartText {
         self.0.pick(format!("q{queue} invisible"), format!("q{queue} 不可见"))
     }
 
-    pub(super) fn offset(self, offset: u32) -> String {
+    pub(super) fn offset(self, offset: i64) -> String {
         self.0.pick(format!("offset {offset}"), format!("位点 {offset}"))
     }
 
@@ -265,5 +272,151 @@ impl ChartText {
 
     pub(super) fn delivery(self, attempt: u16) -> String {
         self.0.pick(format!("delivery {attempt}"), format!("第 {attempt} 次投递"))
+    }
+
+    pub(super) fn timer(self) -> &'static str {
+        self.0.pick("Timer", "定时任务")
+    }
+
+    pub(super) fn tick(self) -> &'static str {
+        self.0.pick("runs", "执行")
+    }
+
+    pub(super) fn again(self) -> &'static str {
+        self.0.pick("again", "再次")
+    }
+
+    pub(super) fn flushes(self) -> &'static str {
+        self.0.pick("the broker forces a flush to disk", "Broker 强制刷盘")
+    }
+
+    pub(super) fn wakes_receives(self) -> &'static str {
+        self.0.pick("wakes receive calls on unblocked queues", "唤醒已解除阻塞的队列上的接收调用")
+    }
+
+    pub(super) fn valid(self) -> &'static str {
+        self.0.pick("valid", "有效")
+    }
+
+    pub(super) fn expired(self) -> &'static str {
+        self.0.pick("expired", "已过期")
+    }
+
+    pub(super) fn refreshes_route(self) -> &'static str {
+        self.0.pick("refreshes the route", "刷新路由")
+    }
+
+    pub(super) fn commit_fails(self) -> &'static str {
+        self.0.pick("commit fails", "提交失败")
+    }
+
+    pub(super) fn pull_fails(self) -> &'static str {
+        self.0.pick("pull fails", "拉取失败")
+    }
+
+    pub(super) fn stops_waiting(self) -> &'static str {
+        self.0.pick("stops waiting for the listener", "不再等待监听器")
+    }
+
+    pub(super) fn awaits_slave(self) -> &'static str {
+        self.0.pick("stored; the response awaits a slave", "已存储；响应等待从节点")
+    }
+
+    pub(super) fn every(self, ms: Ms) -> String {
+        let time = duration(ms);
+        self.0.pick(format!("every {time}"), format!("每 {time}"))
+    }
+
+    pub(super) fn checks_level(self, level: u8) -> String {
+        self.0.pick(format!("the broker checks level {level}"), format!("Broker 检查级别 {level}"))
+    }
+
+    pub(super) fn checks_half_messages(self, ms: Ms) -> String {
+        let time = duration(ms);
+        self.0.pick(
+            format!("the broker checks half messages older than {time}"),
+            format!("Broker 回查超过 {time} 的半消息"),
+        )
+    }
+
+    pub(super) fn renews_handles(self, ms: Ms) -> String {
+        let time = duration(ms);
+        self.0.pick(
+            format!("the proxy renews messages with at most {time} left"),
+            format!("为剩余 ≤ {time} 的消息续期"),
+        )
+    }
+
+    pub(super) fn own_lease_of(self, name: &str) -> String {
+        self.0.pick(format!("{name}'s lease"), format!("{name} 本地租约"))
+    }
+
+    pub(super) fn valid_for(self, ms: Ms, from_ms: Ms) -> String {
+        let time = duration(ms);
+        let start = span(from_ms);
+        self.0.pick(format!("{time} from {start}"), format!("自 {start} 起 {time}"))
+    }
+
+    pub(super) fn log_of(self, name: &str) -> String {
+        self.0.pick(format!("{name} logs"), format!("{name} 日志"))
+    }
+
+    pub(super) fn queries_of(self, name: &str) -> String {
+        self.0.pick(format!("{name} asks"), format!("{name} 问 Broker"))
+    }
+
+    pub(super) fn max_offset_answer(self, queue: u16, offset: i64) -> String {
+        self.0.pick(
+            format!("End of q{queue}? Broker: {offset}"),
+            format!("q{queue} 末尾？答：{offset}"),
+        )
+    }
+
+    pub(super) fn members_answer(self, members: &str) -> String {
+        self.0.pick(format!("Members? Broker: {members}"), format!("成员：{members}"))
+    }
+
+    pub(super) fn commits_to(self, slave: &str) -> String {
+        self.0.pick(format!("commits to {slave}"), format!("提交到 {slave}"))
+    }
+
+    pub(super) fn waits_to_lock(self, ms: Ms) -> String {
+        let time = duration(ms);
+        self.0.pick(format!("waits {time} before it locks"), format!("等待 {time} 再加锁"))
+    }
+
+    pub(super) fn takes(self, ms: Ms) -> String {
+        let time = duration(ms);
+        self.0.pick(format!("takes {time} to arrive"), format!("在途需 {time}"))
+    }
+
+    pub(super) fn fails_at(self, label: &str) -> String {
+        self.0.pick(format!("fails at {label}"), format!("在 {label} 处失败"))
+    }
+
+    pub(super) fn offset_answer(self, queue: u16, offset: Option<i64>) -> String {
+        let none = self.0.pick("none", "没有");
+        let offset = offset.map_or(none.to_owned(), |offset| offset.to_string());
+        self.0.pick(
+            format!("Offset of q{queue}? Broker: {offset}"),
+            format!("q{queue} 位点？答：{offset}"),
+        )
+    }
+
+    pub(super) fn lock_timeout(self) -> &'static str {
+        self.0.pick("lock timeout", "加锁超时")
+    }
+
+    pub(super) fn slave_confirms(self) -> &'static str {
+        self.0.pick("a slave has it: SEND_OK", "从节点已收到：SEND_OK")
+    }
+
+    pub(super) fn copied_from_master(self) -> &'static str {
+        self.0.pick("from the master", "来自主节点")
+    }
+
+    pub(super) fn waits_up_to(self, ms: Ms) -> String {
+        let time = duration(ms);
+        self.0.pick(format!("waits up to {time}"), format!("最多等待 {time}"))
     }
 }
