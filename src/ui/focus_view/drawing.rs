@@ -3,6 +3,7 @@
 use std::ops::Range;
 use std::rc::Rc;
 
+use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::world::World;
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::itinerary::{Leg, Station};
@@ -53,14 +54,14 @@ impl Drawing {
             |leg: &Leg| if legs.contains(leg) { &travel.after } else { run.session.world() };
 
         // The first message stands for its batch. Separate tokens would overtake one another.
-        let mut batches: Vec<(&Leg, usize)> = Vec::new();
+        let mut batches: Vec<(&Leg, Vec<MsgId>)> = Vec::new();
         for leg in &moving {
             let is_same = |first: &Leg| {
                 first.event == leg.event && is_same_batch(world_of(first), first, leg)
             };
             match batches.iter_mut().rfind(|(first, _)| is_same(first)) {
-                Some((_, others)) => *others += 1,
-                None => batches.push((leg, 0)),
+                Some((_, others)) => others.push(leg.msg),
+                None => batches.push((leg, Vec::new())),
             }
         }
 
@@ -71,9 +72,15 @@ impl Drawing {
             let Some(mut own) = traveller(frame, world, leg, path, before.metrics) else {
                 continue;
             };
-            match (others, &mut own.lettering) {
-                (0, _) if is_new_in_queue(world, leg) => own.rest = QUEUE_REST,
-                (1.., Some(lettering)) => lettering.badge = Some(format!("+{others}").into()),
+            match (&others[..], &mut own.lettering) {
+                ([], _) if is_new_in_queue(world, leg) => own.rest = QUEUE_REST,
+                // "+1" would read like a count of attempts.
+                ([second], Some(lettering)) => {
+                    lettering.badge = Some(format!("+{}", world.shared.label(*second)).into());
+                }
+                ([_, ..], Some(lettering)) => {
+                    lettering.badge = Some(format!("+{}", others.len()).into())
+                }
                 _ => {}
             }
             own.passed = passed_tokens(&own.path, &picture);

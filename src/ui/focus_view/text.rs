@@ -11,6 +11,34 @@ use crate::i18n::{resolve_plurals, span, Locale};
 pub(crate) struct DiagramText(pub Locale);
 
 impl DiagramText {
+    pub(crate) fn own_offset(self, offset: i64) -> String {
+        self.0.pick(format!("own offset {offset}"), format!("自己的位点 {offset}"))
+    }
+
+    pub(crate) fn time_is_over(self) -> &'static str {
+        self.0.pick("time is over", "时间已到")
+    }
+
+    pub(crate) fn not_committed(self) -> &'static str {
+        self.0.pick("not committed", "尚未提交")
+    }
+
+    pub(crate) fn locked_by(self, consumer: &str) -> String {
+        self.0.pick(format!("locked by {consumer}"), format!("仍被 {consumer} 锁定"))
+    }
+
+    pub(crate) fn ordered(self, kind: &str) -> String {
+        self.0.pick(format!("ordered {kind}"), format!("顺序 {kind}"))
+    }
+
+    pub(crate) fn still_running(self) -> &'static str {
+        self.0.pick("Still running", "仍在处理")
+    }
+
+    pub(crate) fn visible_again(self) -> &'static str {
+        self.0.pick("visible again", "已重新可见")
+    }
+
     pub(crate) fn master(self) -> &'static str {
         self.0.pick("master", "主节点")
     }
@@ -235,10 +263,6 @@ impl DiagramText {
 
     pub(crate) fn offset_in(self, consumer: &str, offset: i64) -> String {
         self.0.pick(format!("{consumer} is at {offset}"), format!("{consumer} 已到 {offset}"))
-    }
-
-    pub(crate) fn no_own_offset(self) -> &'static str {
-        self.0.pick("own offset: none yet", "自己的位点：尚无")
     }
 
     pub(crate) fn committed(self, offset: i64) -> String {

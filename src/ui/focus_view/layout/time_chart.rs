@@ -204,7 +204,13 @@ impl<'a> Axis<'a> {
         }
 
         let after = own.xs.end + PADDING + if is_running { POINT_W } else { 0.0 };
-        let right = fitting("", &|w| (is_present || after + w <= now_x).then_some(after));
+        // The label of a past bar stays out of what follows.
+        let past_end = self
+            .chart
+            .ahead
+            .filter(|(at_ms, _)| own.bar.from_ms < *at_ms && own.bar.until_ms <= *at_ms);
+        let limit_x = past_end.map_or(now_x, |(at_ms, _)| self.x(at_ms));
+        let right = fitting("", &|w| (is_present || after + w <= limit_x).then_some(after));
         if own.bar.kind == BarKind::Tick {
             return fitting("", &|_| Some(after));
         }
@@ -227,21 +233,26 @@ impl<'a> Axis<'a> {
     fn long_label(&self, own: &Placed<'a>) -> Option<(String, Range<f64>)> {
         let left = self.xs.start..own.xs.start - PADDING;
         let right = own.xs.end + PADDING..self.metrics.width;
-        let xs = if left.end - left.start > right.end - right.start { left } else { right };
+        let px = Style::Strong.measuring_px(self.metrics.px);
+        if left.end - left.start <= right.end - right.start {
+            let text = truncated(&own.bar.labels[0], px, right.end - right.start);
+            return (!text.is_empty()).then_some((text, right));
+        }
 
-        let text = truncated(
-            &own.bar.labels[0],
-            Style::Strong.measuring_px(self.metrics.px),
-            xs.end - xs.start,
-        );
-        (!text.is_empty()).then_some((text, xs))
+        let room = left.end - left.start - self.metrics.measure(Style::Strong, " →").ceil() - 1.0;
+        let text = format!("{} →", truncated(&own.bar.labels[0], px, room));
+        let w = self.metrics.measure(Style::Strong, &text).ceil();
+        Some((text, left.end - w..left.end))
     }
 
-    /// Marks the present, and as many starts and ends of bars as have room, those of long bars first.
+    /// Marks the present, and as many starts and ends of bars as have room, those of faults,
+    /// events and long bars first.
     fn draw_times(&self, picture: &mut Picture, y: f64) {
         let TimeChart { from_ms, now_ms, .. } = *self.chart;
         let mut bars: Vec<&Bar> = self.chart.rows.iter().flat_map(|row| &row.bars).collect();
-        bars.sort_by_key(|bar| (!bar.is_event(), bar.from_ms - bar.until_ms.min(now_ms)));
+        bars.sort_by_key(|bar| {
+            (bar.kind != BarKind::Alert, !bar.is_event(), bar.from_ms - bar.until_ms.min(now_ms))
+        });
 
         let edges = bars.iter().flat_map(|bar| [bar.from_ms, bar.until_ms]);
         let present = self.chart.present_ms();

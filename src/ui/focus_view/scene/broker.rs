@@ -463,7 +463,7 @@ fn older_committed(source: &Source<'_>, group: GroupId, lane: &LaneView) -> Opti
     let is_behind = committed.unwrap_or(lane.min) < lane.next;
     (source.cue.chart.is_some() && is_classic && is_behind).then(|| match committed {
         Some(offset) => source.diagram_text().committed(offset),
-        None => InsideText(source.locale).nothing_committed().to_owned(),
+        None => source.diagram_text().not_committed().to_owned(),
     })
 }
 
@@ -479,7 +479,9 @@ fn offsets(source: &Source<'_>, group: GroupId, lane: &LaneView, pull: Option<i6
 
     let has_offset = has_offset(source, group, lane);
     let committed = older_committed(source, group, lane).filter(|_| has_offset);
-    let names = if committed.is_some() {
+    let is_stored =
+        source.world.brokers[lane.queue.broker.index()].offsets.contains_key(&(group, lane.queue));
+    let names = if committed.is_some() && is_stored {
         let local = match &lane.rows[..] {
             [only] => {
                 let name = &source.world.shared.names.clients[only.client.index()];
@@ -543,7 +545,7 @@ fn lock(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Option<Lock> 
             let label = name.label.to_string();
             let has_expired = *until_ms < source.now_ms;
             let long = if has_expired { label.clone() } else { text.invisible(&label) };
-            ((*from_ms, *until_ms), None, [long, label])
+            ((source.invisible_since(name.msg, *from_ms), *until_ms), None, [long, label])
         }
     };
     let left = match lease.1 < source.now_ms {

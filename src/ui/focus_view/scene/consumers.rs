@@ -175,6 +175,8 @@ impl Builder<'_> {
                 let with_name = [stage.joined(&name, &kind), name];
                 let with_name =
                     with_name.into_iter().filter(|_| view.groups.len() > 1 && source.shows_all());
+                let is_ordered_pop = group.pop && group.pop_orderly && source.cue.is_lesson;
+                let ordered = is_ordered_pop.then(|| source.diagram_text().ordered(&kind));
                 let mut words: Vec<String> = with_name.chain([kind]).collect();
                 let setting = id.and_then(|id| settings::notable(source, id));
                 if let Some(member) = id.and_then(|id| settings::membership(source, id)) {
@@ -194,6 +196,8 @@ impl Builder<'_> {
                         .collect();
                     words.insert(plain, setting);
                     words.splice(..0, joined);
+                } else if let Some(ordered) = ordered {
+                    words.insert(words.len() - 1, ordered);
                 }
                 return Status::new(Tone::Quiet, words);
             }
@@ -297,6 +301,10 @@ impl Builder<'_> {
             if let Some(index) = planned.into_iter().chain(0..tasks.len()).find(is_free) {
                 self.occupy(&mut tasks[index], token, queue);
                 self.name_call(&mut tasks[index], id, token);
+                if !client.queues.contains_key(&queue) {
+                    tasks[index].title = source.text().gave_up(&format!("q{}", queue.id));
+                    tasks[index].link = Link::Stopped;
+                }
             }
         }
         tasks
@@ -477,6 +485,11 @@ impl Builder<'_> {
         task.note = Status::new(Tone::Quiet, [stage.doing(hold.state)]);
         self.occupy(&mut task, token, held.queue);
         match hold.state {
+            HoldState::Handling { .. } if nth == 0 && held.until_ms <= source.now_ms => {
+                task.title = source.diagram_text().still_running().to_owned();
+                task.note = Status::new(Tone::Alert, [source.diagram_text().time_is_over()]);
+                return Some(task);
+            }
             _ if held.until_ms <= source.now_ms => {
                 task.title = text.invisible_time().to_owned();
                 task.note = Status::new(Tone::Alert, [text.is_over()]);

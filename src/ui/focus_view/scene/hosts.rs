@@ -7,7 +7,7 @@ use lockstep_sim::world::World;
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::stage::StageView;
 
-use super::{slaves, Lane, Source, Status, Tone};
+use super::{broker, slaves, Lane, Source, Status, Tone};
 use crate::ui::stage::type_name;
 
 /// A master or a proxy.
@@ -63,6 +63,18 @@ fn role(source: &Source<'_>, views: &[StageView], id: BrokerId) -> Status {
     if let Some(longest) = words.first().filter(|_| has_release) {
         let release = source.world.shared.model.version.to_string();
         words.insert(0, source.stage_text().joined(longest, &release));
+    }
+
+    // A phone and an open consumer have no heading that says whose states the queues show.
+    let viewers = broker::viewers(source, views).filter(|_| source.cue.is_lesson);
+    let viewers = viewers.and_then(|all| match source.cue.open_node(source.world) {
+        Some(Party::Broker(_)) => None,
+        Some(Party::Client(_)) => Some(source.display_name(&views[0].group.as_ref()?.name)),
+        _ => Some(all),
+    });
+    if let Some(view) = viewers.map(|groups| text.view_of(&groups)) {
+        words = words.iter().map(|role| source.stage_text().joined(role, &view)).collect();
+        words.push(view);
     }
 
     let broker = &source.world.brokers[id.index()];
@@ -146,7 +158,9 @@ fn invisible_time(source: &Source<'_>, proxy: ProxyId) -> Vec<String> {
     let text = source.diagram_text();
     let time = format!("{} s", model.default_invisible_time_ms / 1_000);
     let renews = model.proxy_renews().then(|| text.proxy_renews(&time));
-    renews.into_iter().chain([text.proxy_sets(&time)]).collect()
+    let mut words: Vec<String> = renews.into_iter().chain([text.proxy_sets(&time)]).collect();
+    words.insert(0, source.stage_text().joined(&model.version.to_string(), &words[0]));
+    words
 }
 
 /// Returns the proxy through which a client connects.

@@ -30,7 +30,8 @@ use lockstep_analysis::processed::Processed;
 use lockstep_sim::base::ids::{BrokerId, Ms, MsgId, Party, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::Blocking;
-use lockstep_sim::protocol::fact::FactRecord;
+use lockstep_sim::protocol::fact::{Fact, FactRecord};
+use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 use lockstep_view::history::History;
@@ -229,6 +230,15 @@ impl Source<'_> {
         } else {
             Vec::new()
         }
+    }
+
+    /// Returns the start of a message's invisible time, which a renewal restarts.
+    fn invisible_since(&self, own: MsgId, popped_ms: Ms) -> Ms {
+        let mut since = self.recent().take_while(|record| record.at_ms > popped_ms);
+        let renewal = since.find(|record| {
+            matches!(record.fact, Fact::Pop(PopFact::InvisibleChanged { msg, .. }) if msg == own)
+        });
+        renewal.map_or(popped_ms, |record| record.at_ms)
     }
 
     fn name(&self, msg: MsgId) -> Named {

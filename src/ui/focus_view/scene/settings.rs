@@ -70,12 +70,16 @@ fn own_offset(source: &Source<'_>, client: &Client) -> Option<String> {
         return None;
     }
 
-    match client.offsets.values().next() {
-        Some(offset @ 0..) => Some(source.text().offset(&offset.to_string())),
+    let offset = match client.offsets.values().next() {
+        Some(offset @ 0..) => *offset,
         // A client ID of its own explains why it has none.
-        _ if source.world.shared.names.fixed_client_id(client.id).is_some() => None,
-        _ => Some(source.diagram_text().no_own_offset().to_owned()),
-    }
+        _ if source.world.shared.names.fixed_client_id(client.id).is_some() => return None,
+        _ => {
+            let cache = client.queues.values().next()?;
+            cache.waiting().next().map_or(cache.next_offset, |first| first.offset)
+        }
+    };
+    Some(source.diagram_text().own_offset(offset))
 }
 
 /// Returns the offset that a broadcasting consumer with one queue has saved on its host.
@@ -89,11 +93,12 @@ pub(super) fn saved_offset(source: &Source<'_>, id: ClientId) -> Option<String> 
 }
 
 /// Says where a consumer starts without an offset, if the consumer groups differ in that or the step
-/// is about its pulls.
+/// is about its pulls or queries.
 fn start(source: &Source<'_>, client: &Client) -> Option<&'static str> {
     let shared = &source.world.shared;
     let own = shared.group(client.group).from_where;
-    if !source.cue.parts.pulls && shared.names.groups.iter().all(|other| other.from_where == own) {
+    let is_about_start = source.cue.parts.pulls || source.cue.parts.queries;
+    if !is_about_start && shared.names.groups.iter().all(|other| other.from_where == own) {
         return None;
     }
 

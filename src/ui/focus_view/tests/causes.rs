@@ -22,7 +22,7 @@ fn lesson_steps_name_the_cause_in_their_caption() {
         ("04-4-two-readers", 2, "owned by c1, c2"),
         ("04-5-hand-over", 4, "Waits for q2"),
         ("05-2-max-reconsume", 3, "A2 after attempt 4"),
-        ("06-5-slow-lane", 1, "received with A1"),
+        ("06-5-slow-lane", 1, "in A1's batch"),
         ("06-6-first-is-missing", 2, "invisible for"),
         ("06-9-no-renewal-repaired", 1, "The proxy renewed A1"),
         ("08-4-reset-that-does-nothing", 2, "resumes at offset 10"),

@@ -99,7 +99,7 @@ fn the_exercise_keeps_the_parts_of_the_last_step() {
 #[test]
 fn the_invisible_time_is_a_countdown_and_not_a_lock() {
     let mut player = Player::lesson("core-11-invisible-time");
-    let wanted = ["SimpleConsumer", "Invisible time", "A1 invisible", "7 s left"];
+    let wanted = ["ordered SimpleConsumer", "Invisible time", "A1 invisible", "7 s left"];
     assert_texts(&player.texts(6_100), &wanted, &["POP", "Lock"]);
     assert_texts(&player.texts(14_300), &["is over"], &["handle"]);
 }

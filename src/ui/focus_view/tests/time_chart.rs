@@ -119,7 +119,7 @@ fn beside_a_chart_a_queue_has_no_committed_offset_before_the_first_commit() {
     );
     let (scene, cue) = player.scene((Stop::Step(0), 4_000), Locale::En);
     let picture = Picture::of(&scene, &cue, VIEWPORTS[0], Locale::En);
-    assert_texts(&texts(&picture), &["c1 is at 1 · No committed offset"], &[]);
+    assert_texts(&texts(&picture), &["consumer offset 1 · not committed"], &[]);
 }
 
 /// Returns the rows of a lesson's chart at rest. Steps count from 1.
@@ -192,8 +192,8 @@ fn a_partitioned_consumer_has_its_own_lease_and_requests_that_time_out() {
          beat 55s Expired.\nshow timers, requests, since 22s, lock q0, consumer c1\n",
     );
     let rows = rows(&mut player, 55_000);
-    assert_eq!(rows[1], "c1's lease: 21 s valid · 30 s from 21 s; 51 s expired");
-    assert_eq!(rows[3], "c1 ↔ broker: 41 s lock request times out");
+    assert_eq!(rows[1], "c1's local lease: 21 s valid · 30 s from 21 s; 51 s expired");
+    assert_eq!(rows[3], "c1 ↔ broker: 41 s periodic renewal times out");
 
     let chart = chart(&mut player, 0, 55_000, Locale::En).unwrap();
     assert_eq!(chart.rows[3].bars[0].until_ms, 44_000);

@@ -82,11 +82,15 @@ impl Context<'_> {
             return status;
         }
 
-        let holder = consumers
-            .iter()
-            .find(|consumer| consumer.holds(lane) && (!consumer.has_ended || self.cue.is_detailed));
+        let holder = consumers.iter().find(|consumer| consumer.holds(lane));
         if let (Some(holder), Some(state)) = (holder, lane.status.words.first()) {
-            let owner = self.diagram.owned_by(&holder.name);
+            let owner = if !holder.has_ended || self.cue.is_detailed {
+                self.diagram.owned_by(&holder.name)
+            } else if lane.lock.as_ref().is_some_and(|lock| lock.owner.is_some()) {
+                self.diagram.locked_by(&holder.name)
+            } else {
+                return status;
+            };
             status.words.insert(0, self.stage.joined(&state.text, &owner).into());
         }
         status

@@ -414,6 +414,14 @@ impl Wires<'_> {
         let rows = scene.rows.iter().enumerate();
         let rows: Vec<_> =
             rows.filter_map(|(i, row)| Some((row, self.picture.at(&Anchor::Row(i))?))).collect();
+
+        // If the rows of some consumers are hidden, the others would seem to do all the work.
+        let is_drawn = |id| rows.iter().any(|(row, _)| row.consumer == Some(id));
+        let has_many = scene.rows.len() > 2 * rows.len();
+        if has_many && !scene.rows.iter().filter_map(|row| row.consumer).all(is_drawn) {
+            return;
+        }
+
         let top = rows.iter().map(|(_, rect)| rect.y).fold(f64::MAX, f64::min);
         for (row, rect) in rows {
             let members = || scene.consumers.iter().filter(|consumer| consumer.group == row.group);

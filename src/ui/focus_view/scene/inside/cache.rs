@@ -7,7 +7,7 @@ use lockstep_sim::nodes::consumer::grpc::{GrpcClient, LaneState};
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::event::{ClientTimer, Event};
 use lockstep_sim::protocol::fact::{Fact, PullPause};
-use lockstep_sim::protocol::pop::GrpcKind;
+use lockstep_sim::protocol::pop::{GrpcKind, SimpleMode};
 use lockstep_sim::protocol::pop_packet::Act;
 use lockstep_view::itinerary::Station;
 use lockstep_view::stage::{SlotState, StageView, TokenState};
@@ -24,6 +24,8 @@ pub(crate) struct Cache {
     pub messages: Excerpt<Chip>,
     pub status: Status,
     pub gate: Gate,
+    /// A scripted application has no listener: it has its messages until it acknowledges them.
+    pub is_scripted: bool,
     /// The messages that listeners are processing.
     pub calls: Excerpt<Chip>,
     pub call_status: Status,
@@ -72,8 +74,11 @@ impl Cache {
             let client =
                 process.classic().filter(|client| consumer.has_crashed && !client.broadcasts());
             let offset = client.and_then(|client| client.offsets.get(&lane.queue));
+            let committed = lane.committed.unwrap_or(0) as i64;
             return Err(match offset {
-                Some(offset @ 0..) if source.cue.parts.offsets => quiet(text.offset_lost(*offset)),
+                Some(offset) if source.cue.parts.offsets && *offset > committed => {
+                    quiet(text.offset_lost(*offset))
+                }
                 _ => quiet(text.memory_lost()),
             });
         }
@@ -173,6 +178,7 @@ fn of_classic(source: &Source<'_>, client: &Client, lane: &Lane, is_cut: bool) -
             .unwrap_or_else(|| pull_status(source, cache, is_cut)),
         messages,
         gate: if is_orderly { Gate::Lock { is_held } } else { Gate::NoLock },
+        is_scripted: false,
         calls: call_tokens(source, client.id, &calls, client.is_running()),
         call_status,
         remark: remark::of_classic(source, client, queue, is_cut),
@@ -222,9 +228,12 @@ fn next_commit(source: &Source<'_>, client: &Client) -> Option<Timer> {
 
     let text = source.inside_text();
     let words = if client.broadcasts() { text.save_in() } else { text.commit_in() };
-    client
-        .is_running()
-        .then(|| source.timer(words, at_ms, shared.model.persist_consumer_offset_interval_ms))
+    let mut timer = source.timer(words, at_ms, shared.model.persist_consumer_offset_interval_ms);
+    if source.cue.parts.pulls && source.cue.is_lesson && !client.broadcasts() {
+        let mut long = source.countdown(Tone::Quiet, text.commit_with_pull(), at_ms);
+        timer.left.words.insert(0, long.words.remove(0));
+    }
+    client.is_running().then_some(timer)
 }
 
 fn of_grpc(
@@ -280,10 +289,6 @@ fn of_grpc(
             Act::Dead => stage.giving_up(),
         }),
         _ if ids.is_empty() && !source.is_between_calls(client.id, queue) => quiet(text.idle()),
-        // A script has no listener: its work lasts until it sends the ack.
-        None if client.held.iter().any(|delivery| delivery.handle.queue == queue) => {
-            quiet(text.works_until_ack())
-        }
         // One receive call can return messages of several queues.
         None => {
             head.map(|msg| waiting(text.received_with(&source.name(msg).label))).unwrap_or_default()
@@ -314,6 +319,7 @@ fn of_grpc(
         messages: tokens(source, &ids, |index| received[index].1),
         status,
         gate,
+        is_scripted: client.kind == GrpcKind::Simple(SimpleMode::Scripted),
         calls: call_tokens(source, client.id, &calls, client.is_running()),
         call_status,
         remark: remark::latest(source, client.id, queue, ["SUCCESS", "FAILURE"]),
@@ -354,7 +360,7 @@ fn invisible_time(
     let mut timer = source.timer(
         source.inside_text().invisible_for(),
         held.until_ms,
-        held.until_ms - held.from_ms,
+        held.until_ms - source.invisible_since(held.name.msg, held.from_ms),
     );
     if held.until_ms <= source.now_ms {
         timer.left = waiting(source.text().lock_expired());

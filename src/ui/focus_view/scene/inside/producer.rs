@@ -35,6 +35,8 @@ pub(crate) struct ProducerInside {
     pub refresh: Timer,
     /// Oldest first.
     pub sends: Vec<Send>,
+    /// Whether a token is leaving it. The lists follow once that has arrived.
+    pub is_sending: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -95,11 +97,13 @@ impl ProducerInside {
             id,
             name: source.display_name(&shared.names.producers[id.index()]),
             is_grpc: producer.is_grpc(shared),
-            mode: quiet(if producer.mode == SendMode::Sync {
-                text.sync_send()
-            } else {
-                text.async_send()
-            }),
+            mode: match producer.mode {
+                SendMode::Sync if total > 1 => {
+                    Status::new(Tone::Quiet, [text.sync_threads(), text.sync_send()])
+                }
+                SendMode::Sync => quiet(text.sync_send()),
+                _ => quiet(text.async_send()),
+            },
             threads: (0..count).map(|index| thread(source, producer, index)).collect(),
             hidden_threads: total - count,
             lists: producer
@@ -109,6 +113,7 @@ impl ProducerInside {
                 .collect(),
             refresh: source.timer(text.refresh_in(), refresh_ms, period_ms),
             sends,
+            is_sending: source.legs.iter().any(|leg| leg.from == Station::Producer(id)),
         }
     }
 }
@@ -310,7 +315,12 @@ fn send(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Send {
         details.push(text.no_message_group().to_owned());
     }
     let message = shared.message(msg);
-    if message.timer_delay_ms > 0 {
+    if message.transaction {
+        details.push(text.transactional().to_owned());
+    }
+    if producer.is_grpc(shared) && message.delay_level > 0 {
+        details.push(text.delivery_timestamp().to_owned());
+    } else if message.timer_delay_ms > 0 {
         details.push(text.delayed_by(&duration(message.timer_delay_ms)));
     } else if message.delay_level > 0 {
         details.push(text.with_delay_level(message.delay_level));

@@ -31,7 +31,9 @@ pub(super) fn of_classic(
             .unwrap_or_else(|| handover(source, client, queue));
     }
 
-    if source.cue.parts.pulls && client.locks_queues() && !cache.offset_confirmed {
+    let master = &source.world.brokers[queue.broker.index()];
+    let is_new = !master.offsets.contains_key(&(client.group, queue));
+    if source.cue.parts.pulls && is_new && client.locks_queues() && !cache.offset_confirmed {
         return waiting(text.first_pull_pending());
     }
 
@@ -162,7 +164,11 @@ fn notice(source: &Source<'_>, id: ClientId, queue: MessageQueue, fact: Fact) ->
 
     let (client, own, status) = match fact {
         Fact::QueueAdded { client, queue, offset } if source.cue.parts.offsets => {
-            (client, queue, quiet(text.started_at(offset)))
+            let words = match first_pull(source, client, queue).filter(|first| *first != offset) {
+                Some(first) => text.first_pulled_at(first),
+                None => text.started_at(offset),
+            };
+            (client, queue, quiet(words))
         }
         Fact::OffsetCorrected { client, queue, offset, corrected } => {
             (client, queue, waiting(text.offset_corrected(offset, corrected)))
@@ -198,4 +204,23 @@ fn received_from(source: &Source<'_>, id: ClientId, msg: MsgId) -> Option<Messag
         }
         _ => None,
     })
+}
+
+/// Returns the offset of a consumer's first pull since it took a queue.
+fn first_pull(source: &Source<'_>, id: ClientId, own: MessageQueue) -> Option<u32> {
+    let mut first = None;
+    for record in source.recent() {
+        match record.fact {
+            Fact::QueueAdded { client, queue, .. } if (client, queue) == (id, own) => break,
+            Fact::PullHeld { client, queue, offset }
+            | Fact::MessagesPulled { client, queue, offset, .. }
+            | Fact::MessagesFiltered { client, queue, offset, .. }
+                if (client, queue) == (id, own) =>
+            {
+                first = Some(offset);
+            }
+            _ => {}
+        }
+    }
+    first
 }

@@ -6,6 +6,41 @@ use crate::i18n::Locale;
 pub(crate) struct InsideText(pub Locale);
 
 impl InsideText {
+    pub(crate) fn first_pulled_at(self, offset: u32) -> String {
+        self.0.pick(
+            format!("Its first pull started at offset {offset}"),
+            format!("首次拉取从位点 {offset} 开始"),
+        )
+    }
+
+    pub(crate) fn received_with(self, label: &str) -> String {
+        self.0.pick(format!("in {label}'s batch"), format!("排在 {label} 的批次中"))
+    }
+
+    pub(crate) fn running(self, count: usize) -> String {
+        self.0.pick(format!("{count} running"), format!("{count} 条处理中"))
+    }
+
+    pub(crate) fn with_application(self) -> &'static str {
+        self.0.pick("Held by the application", "应用持有的消息")
+    }
+
+    pub(crate) fn sync_threads(self) -> &'static str {
+        self.0.pick("each thread awaits its own response", "每个线程等待自己的响应")
+    }
+
+    pub(crate) fn transactional(self) -> &'static str {
+        self.0.pick("transaction", "事务消息")
+    }
+
+    pub(crate) fn delivery_timestamp(self) -> &'static str {
+        self.0.pick("delivery timestamp", "投递时间戳")
+    }
+
+    pub(crate) fn commit_with_pull(self) -> [&'static str; 2] {
+        self.0.pick(["commits with a pull, or in ", ""], ["随拉取提交，或 ", " 后"])
+    }
+
     pub(crate) fn look_inside(self) -> &'static str {
         self.0.pick("Look inside", "查看内部")
     }
@@ -283,10 +318,6 @@ impl InsideText {
         self.0.pick("cannot renew", "无法续期")
     }
 
-    pub(crate) fn works_until_ack(self) -> &'static str {
-        self.0.pick("no ack yet", "尚未确认")
-    }
-
     pub(crate) fn renewal_due(self) -> &'static str {
         self.0.pick("must renew", "需要续期")
     }
@@ -441,10 +472,6 @@ impl InsideText {
 
     pub(crate) fn unacknowledged(self, count: usize) -> String {
         self.0.pick(format!("{count} unacknowledged"), format!("{count} 条未确认"))
-    }
-
-    pub(crate) fn busy_queues(self, count: usize) -> String {
-        self.0.pick(format!("{count} queues"), format!("{count} 个队列"))
     }
 
     pub(crate) fn calls(self, count: usize) -> String {
@@ -653,10 +680,6 @@ impl InsideText {
             format!("Its cache and its local offset {offset} are lost"),
             format!("缓存和本地位点 {offset} 都已丢失"),
         )
-    }
-
-    pub(crate) fn received_with(self, label: &str) -> String {
-        self.0.pick(format!("received with {label}"), format!("与 {label} 一起接收"))
     }
 
     pub(crate) fn unanswered(self) -> &'static str {

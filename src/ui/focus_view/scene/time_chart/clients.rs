@@ -1,11 +1,13 @@
 //! The rows of producers and consumers.
 
-use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, MsgId, Party, ProducerId};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, Party, ProducerId};
 use lockstep_sim::base::listener::{ListenerKind, Outcome};
+use lockstep_sim::model::Blocking;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::detail::Detail;
 use lockstep_sim::protocol::fact::{Decision, Fact, FactRecord, SendFailure, StopKind};
 use lockstep_sim::protocol::pop::{ActKind, GrpcKind, PopFact, SimpleMode};
+use lockstep_view::pool::pools;
 
 use super::replay::Observed;
 use super::{BarKind, ChartRow, ChartSource};
@@ -96,10 +98,14 @@ fn awaits_slaves(source: &ChartSource<'_>, msg: MsgId) -> bool {
 }
 
 /// Returns the message because of which the batch that started at a time fails.
-fn failing_message(source: &ChartSource<'_>, id: ClientId, from_ms: Ms) -> Option<MsgId> {
+pub(super) fn failing_message(
+    source: &ChartSource<'_>,
+    group: GroupId,
+    from_ms: Ms,
+) -> Option<MsgId> {
     source.observations().iter().find_map(|observation| match observation.what {
-        Observed::FailingMessage { client, msg }
-            if (client, observation.at_ms) == (id, from_ms) =>
+        Observed::FailingMessage { group: own, msg }
+            if (own, observation.at_ms) == (group, from_ms) =>
         {
             Some(msg)
         }
@@ -136,9 +142,11 @@ pub(super) fn calls(
 
     let mut row = ChartRow::new(source.display_name(name));
     let mut refusals = Vec::new();
-    let group = source.furthest().shared.group(source.furthest().clients[id.index()].group());
+    let group_id = source.furthest().clients[id.index()].group();
+    let group = source.furthest().shared.group(group_id);
     let has_batches = group.batch_max > 1;
     let mut last_start = None;
+    let label = |msg| source.run.world.shared.label(msg).to_string();
 
     for &FactRecord { at_ms, event, fact } in source.facts() {
         match fact {
@@ -171,10 +179,9 @@ pub(super) fn calls(
                         bar.add_detail(text.not_committed());
                     }
                 } else {
-                    match failing_message(source, client, bar.from_ms) {
+                    match failing_message(source, group_id, bar.from_ms) {
                         Some(msg) => {
-                            let label = source.run.world.shared.label(msg).to_string();
-                            let short = text.fails_at(&label);
+                            let short = text.fails_at(&label(msg));
                             bar.fail(&short);
                             bar.labels.insert(1, short);
                         }
@@ -192,13 +199,13 @@ pub(super) fn calls(
                     }
                 }
             }
-            Fact::MessageAcknowledged { client, queue, .. }
+            Fact::MessageAcknowledged { client, queue, msg, .. }
                 if is_scripted && is_shown(client, queue) =>
             {
-                row.mark(at_ms, BarKind::Plain, text.acks());
+                row.mark(at_ms, BarKind::Plain, text.acks(&label(msg)));
             }
-            Fact::ResultDiscarded { client, queue, .. } if is_shown(client, queue) => {
-                row.mark(at_ms, BarKind::Alert, text.result_discarded());
+            Fact::ResultDiscarded { client, queue, msg, .. } if is_shown(client, queue) => {
+                row.mark(at_ms, BarKind::Alert, text.result_discarded(&label(msg)));
             }
             Fact::Pop(PopFact::ActFailed { client, act: ActKind::Ack, code: Some(_), .. })
                 if is_own(client) =>
@@ -211,6 +218,14 @@ pub(super) fn calls(
             {
                 let bar = row.start(at_ms, BarKind::Waiting, text.pause());
                 bar.until_ms = until_ms;
+                let has_other_queues =
+                    source.furthest().shared.names.read_queues(queue.topic).len() > 1;
+                if grpc.is_none()
+                    && has_other_queues
+                    && source.run.world.shared.model.blocking == Blocking::Queue
+                {
+                    bar.labels.insert(0, text.queue_pause(queue.id));
+                }
                 if until_ms <= source.now_ms {
                     bar.add_duration();
                 }
@@ -238,6 +253,10 @@ pub(super) fn calls(
                 StopKind::Clean => row.end_named(at_ms, text.shuts_down()),
                 StopKind::Hang => row.mark(at_ms, BarKind::Alert, text.hangs()),
                 StopKind::Crash | StopKind::Silent => {
+                    let running = row.bars.iter_mut().filter(|bar| bar.until_ms > at_ms);
+                    for call in running.filter(|bar| bar.msg.is_some()) {
+                        call.add_detail(text.unfinished());
+                    }
                     row.end_all(at_ms);
                     row.mark(at_ms, BarKind::Alert, text.crashes());
                 }
@@ -247,7 +266,21 @@ pub(super) fn calls(
     }
 
     add_refusals(source, &mut row, &refusals);
+    add_pool(source, &mut row, id);
     row
+}
+
+/// Adds the unfinished work on messages that a consumer has already acknowledged.
+fn add_pool(source: &ChartSource<'_>, row: &mut ChartRow, id: ClientId) {
+    let group = source.furthest().clients[id.index()].group();
+    let pools = pools(source.facts(), source.run.world, group, source.now_ms);
+
+    for task in pools.iter().filter(|pool| pool.client == id).flat_map(|pool| &pool.tasks) {
+        row.bars.retain(|call| call.msg != Some(task.name.msg));
+        let bar = source.start_work(row, task.from_ms, task.name.msg);
+        bar.until_ms = task.stopped_ms.unwrap_or(task.until_ms);
+        bar.add_detail(source.text().in_pool());
+    }
 }
 
 /// Starts a consumer's shutdown, or starts or ends its partition. Only the journal records those.

@@ -6,9 +6,10 @@ use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::lifecycle::{Lifecycle, State};
 
+use super::clients::failing_message;
 use super::{BarKind, ChartRow, ChartSource};
 use crate::ui::focus_view::scene::named;
-use crate::ui::focus_view::text::state_name;
+use crate::ui::focus_view::text::{state_name, DiagramText};
 
 /// Returns the states of a message in the step's consumer group.
 pub(super) fn states(source: &ChartSource<'_>, msg: MsgId) -> ChartRow {
@@ -39,9 +40,15 @@ pub(super) fn states(source: &ChartSource<'_>, msg: MsgId) -> ChartRow {
             if has_failed {
                 let has_expired = visit.event.is_none();
                 let text = source.text();
-                let label = if has_expired { text.timed_out() } else { text.failed() };
+                let failing =
+                    source.group.and_then(|group| failing_message(source, group, bar.from_ms));
+                let label = match failing.filter(|failing| *failing != msg) {
+                    _ if has_expired => text.no_ack().to_owned(),
+                    Some(other) => text.batch_fails_at(&named(source.run.world, other).label),
+                    None => text.failed().to_owned(),
+                };
                 bar.kind = BarKind::Alert;
-                bar.labels = vec![format!("{} → {label}", bar.name()), label.to_owned()];
+                bar.labels = vec![format!("{} → {label}", bar.name()), label];
             }
             row.bars.pop_if(|bar| bar.is_event() && !has_failed);
         }
@@ -58,7 +65,17 @@ pub(super) fn states(source: &ChartSource<'_>, msg: MsgId) -> ChartRow {
                 visit.from_ms,
                 |fact| matches!(fact, Fact::MessageLost { msg: own, .. } if own == msg),
             );
-        let label = if is_lost { source.text().lost() } else { name_of(visit.state) };
+        // Ordered POP has no retry topic, so nothing delays a message whose invisible time is over.
+        let is_visible = visit.state == State::WaitingForRetry
+            && visit.event.is_none()
+            && source.group.is_some_and(|group| source.run.world.shared.group(group).pop.orderly);
+        let label = if is_lost {
+            source.text().lost()
+        } else if is_visible {
+            DiagramText(source.locale).visible_again()
+        } else {
+            name_of(visit.state)
+        };
         let bar = row.start(visit.from_ms, kind, label);
         if visit.state.is_final() {
             bar.until_ms = visit.from_ms;

@@ -422,7 +422,7 @@ impl ChartSource<'_> {
                         .pick(format!("{group}: {sentence}"), format!("{group}：{sentence}"));
                 }
                 if let Command::ResetOffset { force, .. } = command {
-                    sentence = format!("force={force}: {sentence}");
+                    sentence = self.text().requested(*force, &sentence);
                 }
                 if matches!(record.fact, Fact::CommandRefused { .. }) {
                     sentence = self.text().rejected(&sentence);

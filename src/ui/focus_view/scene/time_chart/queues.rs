@@ -110,7 +110,7 @@ pub(super) fn holders(source: &ChartSource<'_>, own: MessageQueue) -> ChartRow {
             }
             Fact::LockReleased { group, queue, .. } if is_own(group, queue) => {
                 if let Some(lease) = row.end(at_ms, None).filter(|bar| bar.kind == BarKind::Plain) {
-                    lease.add_duration();
+                    lease.add_detail(&text.released_at(&span(at_ms)));
                 }
                 row.end_all(at_ms);
                 row.start(at_ms, BarKind::Waiting, text.free());
@@ -173,6 +173,7 @@ pub(super) fn long_polls(source: &ChartSource<'_>, own: MessageQueue) -> ChartRo
     let is_own_receive = |group, queue: Option<u16>| {
         Some(group) == source.group && queue.is_none_or(|id| id == own.id)
     };
+    let longest_pull_ms = source.run.world.shared.model.broker_suspend_max_time_ms;
     let mut row = ChartRow::new(text.long_poll().to_owned());
 
     for &FactRecord { at_ms, fact, .. } in source.facts() {
@@ -201,8 +202,14 @@ pub(super) fn long_polls(source: &ChartSource<'_>, own: MessageQueue) -> ChartRo
         if ends {
             if let Some(bar) = row.end(at_ms, None) {
                 bar.add_duration();
-                if let Fact::Pop(PopFact::PollWoken { why, .. }) = fact {
-                    bar.add_detail(text.woken(why));
+                let held_ms = bar.until_ms - bar.from_ms;
+                let reason = match fact {
+                    Fact::Pop(PopFact::PollWoken { why, .. }) => text.woken(why),
+                    Fact::MessagesPulled { .. } => None,
+                    _ => (held_ms >= longest_pull_ms).then(|| text.poll_ends()),
+                };
+                if let Some(reason) = reason {
+                    bar.add_detail(reason);
                 }
             }
         }

@@ -1,6 +1,6 @@
 //! A replay of the run to the end of a chart. It has what follows the step, and what no fact records.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -33,6 +33,7 @@ pub(super) enum Observed {
         client: ClientId,
         request: RequestKind,
         sent_ms: Ms,
+        is_periodic: bool,
     },
     /// A consumer got the broker's answer to a query.
     Answer {
@@ -63,7 +64,7 @@ pub(super) enum Observed {
     },
     /// A listener call began that will fail because of this message of its batch.
     FailingMessage {
-        client: ClientId,
+        group: GroupId,
         msg: MsgId,
     },
 }
@@ -100,10 +101,12 @@ impl Replay {
 struct Observer {
     world: World,
     observations: Vec<Observation>,
-    /// The time at which each request was sent, by its sender and token.
-    sent_ms: BTreeMap<(Party, u32), Ms>,
+    /// By sender and token: when each request was sent, and whether by the periodic lock renewal.
+    sent: BTreeMap<(Party, u32), (Ms, bool)>,
     /// The queue of each offset query, by its sender and token.
     queried: BTreeMap<(Party, u32), MessageQueue>,
+    /// The consumers whose periodic renewal is due. It may have to wait for another lock request.
+    renewing: BTreeSet<ClientId>,
     leases: BTreeMap<(ClientId, MessageQueue), Ms>,
     offsets: BTreeMap<(BrokerId, GroupId, MessageQueue), i64>,
 }
@@ -113,8 +116,9 @@ impl Observer {
         Self {
             world,
             observations: Vec::new(),
-            sent_ms: BTreeMap::new(),
+            sent: BTreeMap::new(),
             queried: BTreeMap::new(),
+            renewing: BTreeSet::new(),
             leases: BTreeMap::new(),
             offsets: BTreeMap::new(),
         }
@@ -147,9 +151,14 @@ impl Observer {
             Event::TimedOut { party: party @ Party::Client(client), token, request } => {
                 let has_noticed =
                     self.world.facts().contains(&Fact::RequestTimedOut { party, request });
-                let sent_ms = self.sent_ms.get(&(party, token)).copied();
-                if let Some(sent_ms) = sent_ms.filter(|_| has_noticed) {
-                    self.add(Observed::TimedOut { client, request, sent_ms });
+                let sent = self.sent.get(&(party, token)).copied();
+                if let Some((sent_ms, is_periodic)) = sent.filter(|_| has_noticed) {
+                    self.add(Observed::TimedOut { client, request, sent_ms, is_periodic });
+                }
+            }
+            Event::Client(client, ClientTimer::RenewLocks) => {
+                if self.leases.keys().any(|(owner, _)| *owner == client) {
+                    self.renewing.insert(client);
                 }
             }
             Event::Client(client, ClientTimer::RoutePoll) => {
@@ -208,16 +217,18 @@ impl Observer {
     /// Notes the new requests. Each has scheduled its arrival or its time-out.
     fn observe_requests(&mut self) {
         for (_, event) in self.world.shared.agenda.unsorted() {
-            let request = match event {
-                Event::Arrival { from, packet, .. } => {
-                    packet.request().map(|(rpc, _)| (*from, rpc.token))
+            let request = match *event {
+                Event::Arrival { from, ref packet, .. } => {
+                    packet.request().map(|(rpc, kind)| (from, rpc.token, kind))
                 }
-                Event::TimedOut { party, token, .. } => Some((*party, *token)),
+                Event::TimedOut { party, token, request } => Some((party, token, request)),
                 _ => None,
             };
-            if let Some(request @ (Party::Client(_), _)) = request {
-                self.sent_ms.entry(request).or_insert(self.world.now_ms());
-            }
+            let Some((party @ Party::Client(client), token, kind)) = request else { continue };
+
+            self.sent.entry((party, token)).or_insert_with(|| {
+                (self.world.now_ms(), kind == RequestKind::Lock && self.renewing.remove(&client))
+            });
         }
     }
 
@@ -273,7 +284,7 @@ impl Observer {
             let group = before.clients[client.index()].group();
             let (outcome, _) = before.shared.listener_result(group, client, msg, attempt);
             if outcome != Outcome::Success {
-                return self.add(Observed::FailingMessage { client, msg });
+                return self.add(Observed::FailingMessage { group, msg });
             }
         }
     }

@@ -108,8 +108,11 @@ fn add_series(source: &ChartSource<'_>, row: &mut ChartRow, series: &[Request]) 
 
     let bar = row.start(first.from_ms, first.kind, label);
     bar.until_ms = last.until_ms;
-    if first.action == source.text().renewal_times_out() {
-        bar.labels.push(source.text().lock_timeout().to_owned());
+    let text = source.text();
+    if first.action == text.renewal_times_out() {
+        bar.labels.push(text.no_answer().to_owned());
+    } else if first.action == text.periodic_renewal_times_out() {
+        bar.labels.push(text.periodic().to_owned());
     }
 }
 
@@ -124,7 +127,9 @@ fn observed(
     let names = &source.furthest().shared.names;
 
     let (client, kind, action) = match observation.what {
-        Observed::RouteRefresh { client } if parts.timers && source.outline.has_route_change => {
+        Observed::RouteRefresh { client }
+            if parts.timers && lets_it_lock(source, client, observation.at_ms) =>
+        {
             (client, BarKind::Plain, text.refreshes_route().to_owned())
         }
         Observed::Commit { client, is_lost: true, .. } if parts.offsets => {
@@ -150,13 +155,13 @@ fn observed(
     (names.clients[client.index()] == names.clients[id.index()]).then_some(request)
 }
 
-/// Returns the time at which the request that a fact gives up was sent.
-fn sent_ms(source: &ChartSource<'_>, record: &FactRecord) -> Option<Ms> {
+/// Returns when the request that a fact gives up was sent, and whether it was a periodic renewal.
+fn sent(source: &ChartSource<'_>, record: &FactRecord) -> Option<(Ms, bool)> {
     let mut of_event = source.observations().iter().filter(|one| one.event == record.event);
     of_event.find_map(|observation| match observation.what {
-        Observed::TimedOut { client, request, sent_ms } => {
+        Observed::TimedOut { client, request, sent_ms, is_periodic } => {
             let fact = Fact::RequestTimedOut { party: Party::Client(client), request };
-            (record.fact == fact).then_some(sent_ms)
+            (record.fact == fact).then_some((sent_ms, is_periodic))
         }
         _ => None,
     })
@@ -217,16 +222,26 @@ fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Optio
         Fact::RequestTimedOut { party: Party::Client(client), request: RequestKind::Lock }
         | Fact::RequestFailed { party: Party::Client(client), request: RequestKind::Lock } => {
             // A refused connection ends a request in the same way, but at once.
-            from_ms = sent_ms(source, record).unwrap_or(from_ms);
+            let (sent_ms, is_periodic) = sent(source, record).unwrap_or((from_ms, false));
+            from_ms = sent_ms;
             kind = BarKind::Alert;
-            let has_waited = from_ms < until_ms;
-            let action = if has_waited { text.renewal_times_out() } else { text.renewal_fails() };
+
+            let action = if from_ms == until_ms {
+                text.renewal_fails()
+            } else if is_periodic {
+                text.periodic_renewal_times_out()
+            } else {
+                text.renewal_times_out()
+            };
             (client, action.into(), None)
         }
         Fact::RequestTimedOut { party: Party::Client(client), request: RequestKind::Pull }
         | Fact::RequestFailed { party: Party::Client(client), request: RequestKind::Pull } => {
             kind = BarKind::Alert;
             (client, text.pull_fails().into(), None)
+        }
+        Fact::LockGranted { client, queue, .. } if follows_failure(source, client, record) => {
+            (client, text.lock_succeeds().into(), Some(queue))
         }
         Fact::RelockScheduled { client, at_ms, .. } => {
             until_ms = at_ms;
@@ -241,7 +256,9 @@ fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Optio
         Fact::MessagesPulled { client, queue, count: 1.., .. } => {
             (client, text.pulls().into(), Some(queue))
         }
-        Fact::MessagesFiltered { client, queue, offset, count, by } => {
+        Fact::MessagesFiltered { client, queue, offset, count, by }
+            if has_queue(source, client, queue) =>
+        {
             let store = &source.run.world.brokers[queue.broker.index()].store;
             let offsets = (i64::from(offset)..).take(count.into());
             messages.extend(offsets.filter_map(|offset| Some(store.at(queue, offset)?.msg)));
@@ -254,10 +271,10 @@ fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Optio
             (client, action.into(), None)
         }
         Fact::OffsetCorrected { client, offset, corrected, .. } => {
-            (client, format!("{} → {corrected}", text.offset(offset.into())), None)
+            (client, text.pull_rejected(offset, corrected), None)
         }
-        Fact::MessageAcknowledged { client, queue, .. } if is_after_discard(source, record) => {
-            (client, text.empty_pull().into(), Some(queue))
+        Fact::MessageAcknowledged { client, offset, .. } if is_after_discard(source, record) => {
+            (client, text.empty_pull(offset + 1), None)
         }
         Fact::SentBack { client, msg, .. } => {
             (client, text.sends_back(&shared.label(msg).to_string()), None)
@@ -343,4 +360,36 @@ fn is_after_discard(source: &ChartSource<'_>, record: &FactRecord) -> bool {
         |other| !matches!(other.fact, Fact::HandlingStarted { msg: own, .. } if own == msg),
     );
     since_call.any(|other| other.fact == Fact::ResultDiscarded { client, queue, offset, msg })
+}
+
+/// Whether a consumer's previous lock request failed.
+fn follows_failure(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> bool {
+    let facts = source.facts();
+    let earlier = &facts[..facts.partition_point(|other| other.event < record.event)];
+
+    let has_failed = earlier.iter().rev().find_map(|other| match other.fact {
+        Fact::RequestTimedOut { party, request: RequestKind::Lock }
+        | Fact::RequestFailed { party, request: RequestKind::Lock } => {
+            (party == Party::Client(id)).then_some(true)
+        }
+        Fact::LockGranted { client, .. } if client == id => Some(false),
+        _ => None,
+    });
+    has_failed == Some(true)
+}
+
+/// The broker also answers a pull for a queue that its consumer has given up in the meantime.
+fn has_queue(source: &ChartSource<'_>, id: ClientId, queue: MessageQueue) -> bool {
+    let client = source.run.world.clients[id.index()].classic();
+    client.is_some_and(|client| client.queues.contains_key(&queue))
+}
+
+/// Whether a consumer gets a lock that it could not reach, before its next refresh of the route.
+fn lets_it_lock(source: &ChartSource<'_>, id: ClientId, at_ms: Ms) -> bool {
+    let period = at_ms..at_ms + source.run.world.shared.model.poll_name_server_interval_ms;
+    let mut facts = source.whole_facts().iter().filter(|record| period.contains(&record.at_ms));
+
+    source.outline.has_broker_outage
+        && facts
+            .any(|record| matches!(record.fact, Fact::LockGranted { client, .. } if client == id))
 }

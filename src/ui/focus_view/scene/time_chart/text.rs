@@ -10,6 +10,95 @@ use crate::ui::focus_view::text::duration;
 pub(super) struct ChartText(pub Locale);
 
 impl ChartText {
+    pub(super) fn at_first_pull(self, answer: &str) -> String {
+        self.0.pick(format!("First pull: {answer}"), format!("首次拉取：{answer}"))
+    }
+
+    pub(super) fn empty_pull(self, offset: u32) -> String {
+        self.0.pick(
+            format!("empty pull: local offset → {offset}"),
+            format!("空拉取：本地位点 → {offset}"),
+        )
+    }
+
+    pub(super) fn released_at(self, time: &str) -> String {
+        self.0.pick(format!("released at {time}"), format!("{time} 时释放"))
+    }
+
+    pub(super) fn acks(self, label: &str) -> String {
+        self.0.pick(format!("ack {label}"), format!("确认 {label}"))
+    }
+
+    pub(super) fn result_discarded(self, label: &str) -> String {
+        self.0.pick(format!("{label}'s result discarded"), format!("{label} 的结果被丢弃"))
+    }
+
+    pub(super) fn own_lease_of(self, name: &str) -> String {
+        self.0.pick(format!("{name}'s local lease"), format!("{name} 本地租约"))
+    }
+
+    pub(super) fn no_answer(self) -> &'static str {
+        self.0.pick("no answer", "无响应")
+    }
+
+    pub(super) fn awaits_slave(self) -> &'static str {
+        self.0.pick("the master stores it and awaits a slave", "主节点已存储，等待从节点")
+    }
+
+    pub(super) fn own_lease_ends(self) -> &'static str {
+        self.0.pick("finds its local lease expired", "发现本地租约已过期")
+    }
+
+    pub(super) fn periodic_renewal_times_out(self) -> &'static str {
+        self.0.pick("periodic renewal times out", "定时续期超时")
+    }
+
+    pub(super) fn periodic(self) -> &'static str {
+        self.0.pick("periodic", "定时续期")
+    }
+
+    pub(super) fn lock_succeeds(self) -> &'static str {
+        self.0.pick("lock request succeeds for", "锁请求成功：")
+    }
+
+    pub(super) fn queue_pause(self, queue: u16) -> String {
+        self.0.pick(format!("q{queue} paused"), format!("q{queue} 暂停"))
+    }
+
+    pub(super) fn unfinished(self) -> &'static str {
+        self.0.pick("unfinished", "未完成")
+    }
+
+    pub(super) fn in_pool(self) -> &'static str {
+        self.0.pick("thread pool", "线程池")
+    }
+
+    pub(super) fn no_ack(self) -> &'static str {
+        self.0.pick("no ack", "未确认")
+    }
+
+    pub(super) fn batch_fails_at(self, label: &str) -> String {
+        self.0.pick(format!("its batch failed at {label}"), format!("所在批次在 {label} 处失败"))
+    }
+
+    pub(super) fn pull_rejected(self, offset: u32, corrected: u32) -> String {
+        self.0.pick(
+            format!("pull at {offset} rejected → {corrected}"),
+            format!("位点 {offset} 的拉取被拒 → {corrected}"),
+        )
+    }
+
+    pub(super) fn requested(self, force: bool, change: &str) -> String {
+        self.0.pick(
+            format!("Requested with force={force}: {change}"),
+            format!("请求（force={force}）：{change}"),
+        )
+    }
+
+    pub(super) fn poll_ends(self) -> &'static str {
+        self.0.pick("until its time is up", "直到等待时间用完")
+    }
+
     pub(super) fn failed(self) -> &'static str {
         self.0.pick("failed", "失败")
     }
@@ -32,10 +121,6 @@ impl ChartText {
 
     pub(super) fn status_check(self) -> &'static str {
         self.0.pick("status check", "事务回查")
-    }
-
-    pub(super) fn result_discarded(self) -> &'static str {
-        self.0.pick("result discarded", "结果被丢弃")
     }
 
     pub(super) fn ack_rejected(self) -> &'static str {
@@ -142,10 +227,6 @@ impl ChartText {
         self.0.pick("unlocks", "解锁")
     }
 
-    pub(super) fn own_lease_ends(self) -> &'static str {
-        self.0.pick("finds its lease expired", "发现本地租约已过期")
-    }
-
     pub(super) fn renewal_times_out(self) -> &'static str {
         self.0.pick("lock request times out", "锁请求超时")
     }
@@ -186,16 +267,17 @@ impl ChartText {
         self.0.pick("copied to the retry topic", "写入重试主题")
     }
 
-    pub(super) fn woken(self, why: Wake) -> &'static str {
-        match why {
+    pub(super) fn woken(self, why: Wake) -> Option<&'static str> {
+        Some(match why {
             Wake::Arrival => self.0.pick("woken by a message", "被消息唤醒"),
-            Wake::Chain => self.0.pick("woken by another receive", "被另一次接收唤醒"),
+            // The cause is whatever let the other receive call return.
+            Wake::Chain => return None,
             Wake::Acked => self.0.pick("woken by an ack", "被确认唤醒"),
             Wake::LockFree => {
                 self.0.pick("until a timer finds the queue free", "直到定时器发现队列解除阻塞")
             }
-            Wake::Expiry => self.timed_out(),
-        }
+            Wake::Expiry => self.poll_ends(),
+        })
     }
 
     pub(super) fn sends_back(self, label: &str) -> String {
@@ -204,10 +286,6 @@ impl ChartText {
 
     pub(super) fn route_has(self, queues: u16) -> String {
         self.0.pick(format!("queues in the route: {queues}"), format!("路由中有 {queues} 个队列"))
-    }
-
-    pub(super) fn acks(self) -> &'static str {
-        self.0.pick("ack", "确认")
     }
 
     pub(super) fn until_ack(self) -> &'static str {
@@ -240,10 +318,6 @@ impl ChartText {
 
     pub(super) fn rejected(self, change: &str) -> String {
         self.0.pick(format!("Rejected: {change}"), format!("被拒绝：{change}"))
-    }
-
-    pub(super) fn empty_pull(self) -> &'static str {
-        self.0.pick("empty pull from", "空拉取")
     }
 
     pub(super) fn committed_of(self, queue: u16) -> String {
@@ -318,10 +392,6 @@ impl ChartText {
         self.0.pick("stops waiting for the listener", "不再等待监听器")
     }
 
-    pub(super) fn awaits_slave(self) -> &'static str {
-        self.0.pick("stored; the response awaits a slave", "已存储；响应等待从节点")
-    }
-
     pub(super) fn every(self, ms: Ms) -> String {
         let time = duration(ms);
         self.0.pick(format!("every {time}"), format!("每 {time}"))
@@ -345,10 +415,6 @@ impl ChartText {
             format!("the proxy renews messages with at most {time} left"),
             format!("为剩余 ≤ {time} 的消息续期"),
         )
-    }
-
-    pub(super) fn own_lease_of(self, name: &str) -> String {
-        self.0.pick(format!("{name}'s lease"), format!("{name} 本地租约"))
     }
 
     pub(super) fn valid_for(self, ms: Ms, from_ms: Ms) -> String {
@@ -401,10 +467,6 @@ impl ChartText {
             format!("Offset of q{queue}? Broker: {offset}"),
             format!("q{queue} 位点？答：{offset}"),
         )
-    }
-
-    pub(super) fn lock_timeout(self) -> &'static str {
-        self.0.pick("lock timeout", "加锁超时")
     }
 
     pub(super) fn slave_confirms(self) -> &'static str {

@@ -53,7 +53,13 @@ pub(super) fn draw(
     stored.take_right(metrics.gap());
     let gate = stored.take_right(bands.tokens.w * gate_fraction);
 
-    let names: Vec<Words> = if cache.is_grpc() {
+    if cache.is_scripted {
+        stored = bands.tokens;
+    }
+
+    let names: Vec<Words> = if cache.is_scripted {
+        vec![text.with_application().into(), text.received().into()]
+    } else if cache.is_grpc() {
         vec![text.received().into()]
     } else {
         lane.names
@@ -84,15 +90,18 @@ pub(super) fn draw(
         picture.anchor(Anchor::Held(id, chip.name.msg), rect);
     }
 
-    let link = if cache.calls.range.is_empty() { Link::Idle } else { Link::Active };
-    let end = (listener.x, listener.middle());
-    picture.path(wire::class(link), Path::at(tray.right(), end.1).h(end.0 - 2.0));
-    picture.arrow(link, end, false);
-    if has_gate {
-        draw_gate(context, picture, &bands, cache.gate, gate);
+    if !cache.is_scripted {
+        let link = if cache.calls.range.is_empty() { Link::Idle } else { Link::Active };
+        let end = (listener.x, listener.middle());
+        picture.path(wire::class(link), Path::at(tray.right(), end.1).h(end.0 - 2.0));
+        picture.arrow(link, end, false);
+        if has_gate {
+            draw_gate(context, picture, &bands, cache.gate, gate);
+        }
+
+        draw_listener(context, picture, &bands, id, cache, listener);
     }
 
-    draw_listener(context, picture, &bands, id, cache, listener);
     remark(context, picture, cache, bands.below.below(note.bottom()));
     if lines.has_footer {
         picture.add(Shape::Panel("rule", 0.0), Rect { y: bands.footer.y, h: 1.0, ..card });

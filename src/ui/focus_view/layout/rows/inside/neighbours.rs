@@ -85,9 +85,7 @@ pub(super) fn producers_below(
 /// Returns a consumer's most relevant task, and the one status that its card has room for.
 fn in_brief<'a>(context: &Context<'_>, consumer: &'a Consumer) -> (Option<&'a Task>, Status) {
     let task = consumer.tasks.iter().min_by_key(|task| (task.chip().is_none(), task.rank));
-    let busy = consumer.tasks.iter().filter(|task| task.link == Link::Active);
-    let calls = busy.clone().count();
-    let queues: BTreeSet<_> = busy.flat_map(|task| &task.sources).collect();
+    let calls = consumer.tasks.iter().filter(|task| task.link == Link::Active).count();
 
     let mut status = match task {
         _ if consumer.status.tone == Tone::Alert => consumer.status.clone(),
@@ -96,10 +94,13 @@ fn in_brief<'a>(context: &Context<'_>, consumer: &'a Consumer) -> (Option<&'a Ta
             let long = note.map(|note| context.stage.joined(&task.title, &note.text));
             Status::new(Tone::Quiet, long.iter().chain([&task.title]))
         }
-        _ if calls > 1 && queues.len() == calls => {
-            Status::new(Tone::Quiet, [context.inside_text().busy_queues(calls)])
+        _ if calls > 1 => {
+            let running = context.inside_text().running(calls);
+            let row = context.scene.rows.iter().find(|row| row.group == consumer.group);
+            let group = row.filter(|_| context.scene.group_name.is_none()).map(|row| &row.reader);
+            let named = group.map(|group| context.stage.joined(group, &running));
+            Status::new(Tone::Quiet, named.into_iter().chain([running]))
         }
-        _ if calls > 1 => Status::new(Tone::Quiet, [context.inside_text().calls(calls)]),
         _ => consumer.status.clone(),
     };
 
@@ -171,7 +172,8 @@ pub(super) fn consumers_beside(
 
         // Beside closed queues, a straight wire would point from whichever one is level with it.
         picture.start_decoration();
-        let busy = consumer.tasks.iter().filter(|task| task.link == Link::Active);
+        let is_alone = context.scene.consumers.len() == 1;
+        let busy = consumer.tasks.iter().filter(|task| is_alone || task.link == Link::Active);
         let queues: BTreeSet<_> = busy.chain(task).flat_map(|task| &task.sources).collect();
         for queue in queues {
             if let Some(row) = picture.at(&Anchor::Lane(*queue)) {

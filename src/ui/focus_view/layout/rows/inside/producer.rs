@@ -68,14 +68,15 @@ pub(super) fn place(
                 rest.take_top(metrics.title()),
                 Style::Note,
                 Align::Start,
-                text.no_route(),
+                if inside.is_sending { "" } else { text.no_route() },
             );
         }
         let followed = context
             .cue
             .followed()
             .find_map(|msg| inside.sends.iter().find(|send| send.chip.name.msg == msg));
-        let selected = followed.or(inside.sends.last()).and_then(|send| send.queue);
+        let latest = followed.or(inside.sends.last()).filter(|_| !inside.is_sending);
+        let selected = latest.and_then(|send| send.queue);
         for list in &inside.lists {
             queue_list(picture, list, selected, rest);
         }
@@ -88,7 +89,7 @@ pub(super) fn place(
                 rest.take_top(metrics.title()),
                 Style::Note,
                 Align::Start,
-                text.no_sends(),
+                if inside.is_sending { "" } else { text.no_sends() },
             );
         }
         for own in &inside.sends {
