@@ -70,10 +70,13 @@ fn own_offset(source: &Source<'_>, client: &Client) -> Option<String> {
         return None;
     }
 
+    let names = &source.world.shared.names;
+    let is_restarted =
+        names.clients[..client.id.index()].contains(&names.clients[client.id.index()]);
     let offset = match client.offsets.values().next() {
         Some(offset @ 0..) => *offset,
-        // A client ID of its own explains why it has none.
-        _ if source.world.shared.names.fixed_client_id(client.id).is_some() => return None,
+        // After a restart, its client ID explains why it has none.
+        _ if is_restarted && names.fixed_client_id(client.id).is_some() => return None,
         _ => {
             let cache = client.queues.values().next()?;
             cache.waiting().next().map_or(cache.next_offset, |first| first.offset)

@@ -101,7 +101,7 @@ fn the_invisible_time_is_a_countdown_and_not_a_lock() {
     let mut player = Player::lesson("core-11-invisible-time");
     let wanted = ["ordered SimpleConsumer", "Invisible time", "A1 invisible", "7 s left"];
     assert_texts(&player.texts(6_100), &wanted, &["POP", "Lock"]);
-    assert_texts(&player.texts(14_300), &["is over"], &["handle"]);
+    assert_texts(&player.texts(14_300), &["Still running", "time is over"], &["handle"]);
 }
 
 #[test]
