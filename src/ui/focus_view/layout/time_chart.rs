@@ -296,7 +296,7 @@ fn draw(picture: &mut Picture, chart: &TimeChart, placed: &Placed<'_>, y: f64) {
 
     let shape = match placed.bar.kind {
         BarKind::Message(hue) => Shape::Period(hue),
-        BarKind::Plain | BarKind::Change | BarKind::Tick => Shape::Panel("period", MARK_W),
+        BarKind::Plain | BarKind::Sentence | BarKind::Tick => Shape::Panel("period", MARK_W),
         BarKind::Waiting => Shape::Panel("period is-waiting", MARK_W),
         BarKind::Alert => Shape::Panel("period is-alert", MARK_W),
     };

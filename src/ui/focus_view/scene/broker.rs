@@ -489,11 +489,11 @@ fn offsets(source: &Source<'_>, group: GroupId, lane: &LaneView, pull: Option<i6
             }
             _ => source.diagram_text().local_offset(lane.next),
         };
-        [local.clone(), local]
+        vec![local]
     } else if has_offset {
-        [text.consumer_offset(&next), text.offset(&next)]
+        vec![text.consumer_offset(&next), text.offset(&next)]
     } else {
-        [text.no_consumer_offset(), text.no_offset()].map(str::to_owned)
+        vec![text.no_consumer_offset().to_owned(), text.no_offset().to_owned()]
     };
     let lag = text.lag(lane.lag());
     let stalled = is_stopped(source, lane).then(|| stage.joined(&lag, text.stalled_briefly()));
@@ -502,9 +502,9 @@ fn offsets(source: &Source<'_>, group: GroupId, lane: &LaneView, pull: Option<i6
         None if has_offset => stalled.into_iter().chain(committed).chain([lag]).collect(),
         None => Vec::new(),
     };
-    let joined = notes.iter().flat_map(|note| names.clone().map(|name| stage.joined(&name, note)));
+    let joined = notes.iter().flat_map(|note| names.iter().map(|name| stage.joined(name, note)));
     // Without room for both, a step about the pull keeps that.
-    joined.chain(if pull.is_some() { notes.clone() } else { names.to_vec() }).collect()
+    joined.chain(if pull.is_some() { notes.clone() } else { names.clone() }).collect()
 }
 
 fn lock(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Option<Lock> {

@@ -22,7 +22,7 @@ pub(super) fn row(source: &ChartSource<'_>, id: ClientId) -> ChartRow {
             line.text.split(", ").take_while(|clause| !clause.contains('=')).collect();
         let sentence = format!("{} {}", line.level.name(), clauses.join(", "));
         if !sentences.contains(&sentence) {
-            row.mark(record.at_ms, BarKind::Change, &sentence);
+            row.mark(record.at_ms, BarKind::Sentence, &sentence);
             sentences.push(sentence);
         } else if row.bars.last().is_none_or(|previous| previous.from_ms < record.at_ms) {
             row.mark(record.at_ms, BarKind::Tick, text.again());

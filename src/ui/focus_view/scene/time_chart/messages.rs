@@ -6,7 +6,6 @@ use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::lifecycle::{Lifecycle, State};
 
-use super::clients::failing_message;
 use super::{BarKind, ChartRow, ChartSource};
 use crate::ui::focus_view::scene::named;
 use crate::ui::focus_view::text::{state_name, DiagramText};
@@ -41,7 +40,7 @@ pub(super) fn states(source: &ChartSource<'_>, msg: MsgId) -> ChartRow {
                 let has_expired = visit.event.is_none();
                 let text = source.text();
                 let failing =
-                    source.group.and_then(|group| failing_message(source, group, bar.from_ms));
+                    source.group.and_then(|group| source.failing_message(group, msg, bar.from_ms));
                 let label = match failing.filter(|failing| *failing != msg) {
                     _ if has_expired => text.no_ack().to_owned(),
                     Some(other) => text.batch_fails_at(&named(source.run.world, other).label),

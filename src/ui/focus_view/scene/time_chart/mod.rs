@@ -1,12 +1,14 @@
 //! The time chart of a step: what a few entities do around it, read from the facts.
 
-mod clients;
+mod consumers;
 mod log;
 mod messages;
+mod producers;
 mod queries;
 mod queues;
 mod replay;
 mod requests;
+mod row;
 mod text;
 mod timers;
 
@@ -21,10 +23,11 @@ use lockstep_sim::world::World;
 use super::cue::{ChartCue, Parts};
 use super::{named, Cue, Outline, Target};
 use crate::i18n::sentence::Speaker;
-use crate::i18n::{span, Locale};
+use crate::i18n::Locale;
 use crate::state::lesson::scenario::{lang, Scenario};
-use replay::Observation;
 pub(crate) use replay::Replay;
+use replay::{Observation, Observed};
+pub(crate) use row::{Bar, BarKind, ChartRow};
 use text::ChartText;
 
 /// A longer run has no chart, because each row reads the facts from the start.
@@ -32,11 +35,6 @@ const MAX_FACTS: usize = 20_000;
 
 /// A call that gets fewer CSS px has no room for its label. A series of them becomes one bar.
 const SHORT_CALL_W: f64 = 40.0;
-/// Most messages or events that one label lists.
-const MAX_LISTED: usize = 4;
-
-/// The end of a bar that no fact has ended yet.
-const OPEN_MS: Ms = Ms::MAX;
 
 #[derive(Debug)]
 pub(crate) struct TimeChart {
@@ -51,37 +49,6 @@ pub(crate) struct TimeChart {
     /// Whether the clock runs. It is then ahead of the chart, which changes only with events.
     pub is_playing: bool,
     pub rows: Vec<ChartRow>,
-}
-
-#[derive(Debug)]
-pub(crate) struct ChartRow {
-    pub title: String,
-    pub bars: Vec<Bar>,
-}
-
-/// An activity or, without a duration, an event.
-#[derive(Clone, Debug)]
-pub(crate) struct Bar {
-    pub from_ms: Ms,
-    pub until_ms: Ms,
-    pub kind: BarKind,
-    /// Alternatives, longest first.
-    pub labels: Vec<String>,
-    /// The message by which a later fact finds the bar.
-    msg: Option<MsgId>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum BarKind {
-    /// Work on a message of this colour.
-    Message(u8),
-    Plain,
-    Waiting,
-    /// An event whose sentence needs a line of its own.
-    Change,
-    /// One of a series of events, which has a label only if there is room beside it.
-    Tick,
-    Alert,
 }
 
 /// The inputs of a chart.
@@ -157,144 +124,6 @@ impl TimeChart {
     }
 }
 
-impl ChartRow {
-    fn new(title: String) -> Self {
-        Self { title, bars: Vec::new() }
-    }
-
-    fn start(&mut self, from_ms: Ms, kind: BarKind, label: impl Into<String>) -> &mut Bar {
-        self.bars.push_mut(Bar {
-            from_ms,
-            until_ms: OPEN_MS,
-            kind,
-            labels: vec![label.into()],
-            msg: None,
-        })
-    }
-
-    fn mark(&mut self, at_ms: Ms, kind: BarKind, label: impl Into<String>) {
-        self.start(at_ms, kind, label).until_ms = at_ms;
-    }
-
-    /// Ends the oldest running bar of a message, or without one.
-    fn end(&mut self, at_ms: Ms, msg: Option<MsgId>) -> Option<&mut Bar> {
-        let bar = self.bars.iter_mut().find(|bar| bar.msg == msg && bar.until_ms > at_ms)?;
-        bar.until_ms = at_ms;
-        Some(bar)
-    }
-
-    fn end_named(&mut self, at_ms: Ms, name: &str) {
-        if let Some(bar) =
-            self.bars.iter_mut().find(|bar| bar.name() == name && bar.until_ms > at_ms)
-        {
-            bar.until_ms = at_ms;
-        }
-    }
-
-    fn is_empty_in(&self, chart: &ChartCue) -> bool {
-        self.bars.iter().all(|bar| bar.until_ms < chart.from_ms || bar.from_ms > chart.until_ms)
-    }
-
-    fn end_all(&mut self, at_ms: Ms) {
-        for bar in &mut self.bars {
-            bar.until_ms = bar.until_ms.min(at_ms);
-        }
-    }
-
-    /// Lists the events of one instant in one label, so that it keeps their order.
-    fn join_events(&mut self) {
-        let is_simultaneous = |one: &Bar, next: &Bar| {
-            one.is_event()
-                && next.is_event()
-                && one.from_ms == next.from_ms
-                && one.kind != BarKind::Change
-                && next.kind != BarKind::Change
-        };
-        self.bars = self.bars.chunk_by(is_simultaneous).map(Bar::joined).collect();
-    }
-
-    /// Replaces each series of short, successful calls without a pause with one bar.
-    fn join_series(&mut self, longest_ms: Ms) {
-        let is_short = |bar: &Bar| {
-            bar.msg.is_some()
-                && bar.kind != BarKind::Alert
-                && (1..=longest_ms).contains(&(bar.until_ms - bar.from_ms))
-        };
-
-        // Of parallel calls, the next in the list can be that of another queue.
-        let is_parallel = self.bars.windows(2).any(|pair| {
-            is_short(&pair[0]) && is_short(&pair[1]) && pair[1].from_ms < pair[0].until_ms
-        });
-        let continues = |one: &Bar, next: &Bar| {
-            is_short(one)
-                && is_short(next)
-                && one.until_ms == next.from_ms
-                && (!is_parallel || one.kind == next.kind)
-        };
-        self.bars = self.bars.chunk_by(continues).map(Bar::joined).collect();
-    }
-
-    /// Returns the row in words, for a screen reader.
-    pub(crate) fn in_words(&self) -> String {
-        let bars: Vec<_> = self
-            .bars
-            .iter()
-            .map(|bar| format!("{} {}", span(bar.from_ms), bar.labels[0]))
-            .collect();
-        format!("{}: {}", self.title, bars.join("; "))
-    }
-}
-
-impl Bar {
-    /// Returns one bar for several that follow each other.
-    fn joined(all: &[Self]) -> Self {
-        let [first, .., last] = all else { return all[0].clone() };
-        let mut names: Vec<&str> = Vec::new();
-        for bar in all {
-            let name = if bar.is_event() { &bar.labels[0] } else { bar.name() };
-            if bar.msg.is_some() || !names.contains(&name) {
-                names.push(name);
-            }
-        }
-
-        let mut labels = Vec::from_iter((names.len() <= MAX_LISTED).then(|| names.join(", ")));
-        if all.iter().all(|bar| bar.msg.is_some() && bar.kind != BarKind::Alert) {
-            labels.push(format!("{} … {}", first.name(), last.name()));
-        } else {
-            let counts = (1..names.len().min(MAX_LISTED)).rev();
-            labels.extend(counts.map(|count| format!("{} …", names[..count].join(", "))));
-        }
-
-        let kind =
-            if all.iter().all(|bar| bar.kind == first.kind) { first.kind } else { BarKind::Plain };
-        Self { until_ms: last.until_ms, kind, labels, ..*first }
-    }
-
-    pub(crate) fn is_event(&self) -> bool {
-        self.from_ms == self.until_ms
-    }
-
-    fn name(&self) -> &str {
-        self.labels.last().map_or("", String::as_str)
-    }
-
-    /// Adds a longer label, which ends with a detail.
-    fn add_detail(&mut self, detail: &str) {
-        self.labels.insert(0, format!("{} · {detail}", self.labels[0]));
-    }
-
-    fn add_duration(&mut self) {
-        if self.until_ms > self.from_ms {
-            self.add_detail(&span(self.until_ms - self.from_ms));
-        }
-    }
-
-    fn fail(&mut self, reason: &str) {
-        self.kind = BarKind::Alert;
-        self.add_detail(reason);
-    }
-}
-
 impl ChartSource<'_> {
     fn facts(&self) -> &[FactRecord] {
         let all = self.run.facts;
@@ -309,6 +138,17 @@ impl ChartSource<'_> {
     fn observations(&self) -> &[Observation] {
         let all = self.replay.map_or(&[][..], |replay| &replay.observations);
         &all[..all.partition_point(|observation| observation.event <= self.event)]
+    }
+
+    /// Returns the message that fails the batch in which `msg` starts at a time.
+    fn failing_message(&self, own_group: GroupId, msg: MsgId, at_ms: Ms) -> Option<MsgId> {
+        let mut simultaneous = self.observations().iter().filter(|one| one.at_ms == at_ms);
+        simultaneous.find_map(|observation| match &observation.what {
+            Observed::FailingBatch { group, batch, failing } => {
+                (*group == own_group && batch.contains(&msg)).then_some(*failing)
+            }
+            _ => None,
+        })
     }
 
     /// Returns a state that has the names of the whole run.
@@ -348,7 +188,7 @@ impl ChartSource<'_> {
                 Subject::Queue(queue) => rows.extend(queues::offsets(self, queue)),
                 Subject::Lock(queue) => rows.push(queues::holders(self, queue)),
                 Subject::Client(id) => rows.extend(self.consumer(id, only_queue, chart, parts)),
-                Subject::Producer(id) => rows.push(clients::sends(self, id)),
+                Subject::Producer(id) => rows.push(producers::sends(self, id)),
                 Subject::MessageGroup(_) | Subject::Level(_) => {}
             }
         }
@@ -375,8 +215,9 @@ impl ChartSource<'_> {
             rows.extend(timers::own_leases(self, id, queue));
         }
 
-        let calls = clients::calls(self, id, only_queue);
-        if !calls.is_empty_in(chart) || !parts.requests && !parts.queries {
+        let calls = consumers::calls(self, id, only_queue);
+        let has_other_rows = parts.requests || parts.queries;
+        if !calls.is_empty_in(chart) || !has_other_rows {
             rows.push(calls);
         }
 
@@ -427,7 +268,7 @@ impl ChartSource<'_> {
                 if matches!(record.fact, Fact::CommandRefused { .. }) {
                     sentence = self.text().rejected(&sentence);
                 }
-                row.mark(record.at_ms, BarKind::Change, sentence);
+                row.mark(record.at_ms, BarKind::Sentence, sentence);
             }
         }
         row

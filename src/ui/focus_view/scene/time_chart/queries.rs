@@ -52,7 +52,7 @@ pub(super) fn row(
 
         // A rebalance asks once for each topic.
         if row.bars.last().is_none_or(|previous| previous.labels[0] != label) {
-            row.mark(observation.at_ms, BarKind::Change, label);
+            row.mark(observation.at_ms, BarKind::Sentence, label);
         }
     }
     row

@@ -1,7 +1,6 @@
 //! A replay of the run to the end of a chart. It has what follows the step, and what no fact records.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
 use std::rc::Rc;
 
 use lockstep_analysis::index::FactIndex;
@@ -62,10 +61,11 @@ pub(super) enum Observed {
         queue: MessageQueue,
         offset: i64,
     },
-    /// A listener call began that will fail because of this message of its batch.
-    FailingMessage {
+    /// A listener call began that will fail because of one message of its batch.
+    FailingBatch {
         group: GroupId,
-        msg: MsgId,
+        batch: Vec<MsgId>,
+        failing: MsgId,
     },
 }
 
@@ -147,7 +147,7 @@ impl Observer {
 
     fn observe_event(&mut self, event: &Event) {
         match *event {
-            Event::Arrival { from, to, ref packet } => self.observe_arrival(from..to, packet),
+            Event::Arrival { from, to, ref packet } => self.observe_arrival(from, to, packet),
             Event::TimedOut { party: party @ Party::Client(client), token, request } => {
                 let has_noticed =
                     self.world.facts().contains(&Fact::RequestTimedOut { party, request });
@@ -156,10 +156,10 @@ impl Observer {
                     self.add(Observed::TimedOut { client, request, sent_ms, is_periodic });
                 }
             }
-            Event::Client(client, ClientTimer::RenewLocks) => {
-                if self.leases.keys().any(|(owner, _)| *owner == client) {
-                    self.renewing.insert(client);
-                }
+            Event::Client(client, ClientTimer::RenewLocks)
+                if self.leases.keys().any(|(owner, _)| *owner == client) =>
+            {
+                self.renewing.insert(client);
             }
             Event::Client(client, ClientTimer::RoutePoll) => {
                 self.add(Observed::RouteRefresh { client });
@@ -177,8 +177,7 @@ impl Observer {
         }
     }
 
-    fn observe_arrival(&mut self, way: Range<Party>, packet: &Packet) {
-        let Range { start: from, end: to } = way;
+    fn observe_arrival(&mut self, from: Party, to: Party, packet: &Packet) {
         let is_lost = self.world.facts().contains(&Fact::PacketLost { from, to });
 
         match (from, to, packet) {
@@ -279,13 +278,21 @@ impl Observer {
 
     /// A batch has one result. The state before its call tells which message decides it.
     fn observe_batch(&mut self, mut before: World) {
-        for fact in self.world.facts().to_vec() {
-            let Fact::HandlingStarted { client, msg, attempt, .. } = fact else { continue };
+        let mut batch = Vec::new();
+        let mut failure = None;
+
+        for fact in self.world.facts() {
+            let Fact::HandlingStarted { client, msg, attempt, .. } = *fact else { continue };
             let group = before.clients[client.index()].group();
             let (outcome, _) = before.shared.listener_result(group, client, msg, attempt);
+            batch.push(msg);
             if outcome != Outcome::Success {
-                return self.add(Observed::FailingMessage { group, msg });
+                failure.get_or_insert((group, msg));
             }
+        }
+
+        if let Some((group, failing)) = failure {
+            self.add(Observed::FailingBatch { group, batch, failing });
         }
     }
 }

@@ -8,7 +8,8 @@ use lockstep_sim::protocol::fact::{
 use lockstep_sim::runtime::names::TopicUse;
 
 use super::replay::{Observation, Observed};
-use super::{BarKind, ChartRow, ChartSource, MAX_LISTED};
+use super::row::MAX_LISTED;
+use super::{BarKind, ChartRow, ChartSource};
 use crate::ui::focus_view::scene::cue::{ChartCue, Parts};
 
 /// Most repetitions of a request that get a mark each.
@@ -23,6 +24,8 @@ struct Request {
     until_ms: Ms,
     kind: BarKind,
     action: String,
+    /// A label for a narrow bar.
+    short: Option<&'static str>,
     queue: Option<MessageQueue>,
     messages: Vec<MsgId>,
 }
@@ -93,9 +96,10 @@ fn add_series(source: &ChartSource<'_>, row: &mut ChartRow, series: &[Request]) 
     queues.dedup();
 
     let shared = &source.run.world.shared;
-    let messages = series.iter().flat_map(|one| &one.messages);
-    let mut labels: Vec<String> = messages.map(|msg| format!(" {}", shared.label(*msg))).collect();
-    labels.sort();
+    let mut messages: Vec<MsgId> = series.iter().flat_map(|one| one.messages.clone()).collect();
+    messages.order_by_key(|msg| *msg);
+    let mut labels: Vec<String> =
+        messages.iter().map(|msg| format!(" {}", shared.label(*msg))).collect();
     if labels.len() > MAX_LISTED {
         labels.splice(MAX_LISTED.., [" …".to_owned()]);
     }
@@ -108,12 +112,7 @@ fn add_series(source: &ChartSource<'_>, row: &mut ChartRow, series: &[Request]) 
 
     let bar = row.start(first.from_ms, first.kind, label);
     bar.until_ms = last.until_ms;
-    let text = source.text();
-    if first.action == text.renewal_times_out() {
-        bar.labels.push(text.no_answer().to_owned());
-    } else if first.action == text.periodic_renewal_times_out() {
-        bar.labels.push(text.periodic().to_owned());
-    }
+    bar.labels.extend(first.short.map(str::to_owned));
 }
 
 /// Describes an exchange that leaves no fact.
@@ -149,6 +148,7 @@ fn observed(
         until_ms: at_ms,
         kind,
         action,
+        short: None,
         queue: None,
         messages: Vec::new(),
     };
@@ -185,6 +185,7 @@ fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Optio
     let mut from_ms = record.at_ms;
     let mut until_ms = record.at_ms;
     let mut kind = BarKind::Plain;
+    let mut short = None;
     let mut messages = Vec::new();
 
     let (client, action, queue): (_, String, _) = match record.fact {
@@ -229,8 +230,10 @@ fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Optio
             let action = if from_ms == until_ms {
                 text.renewal_fails()
             } else if is_periodic {
+                short = Some(text.periodic());
                 text.periodic_renewal_times_out()
             } else {
+                short = Some(text.no_answer());
                 text.renewal_times_out()
             };
             (client, action.into(), None)
@@ -262,7 +265,7 @@ fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Optio
             let store = &source.run.world.brokers[queue.broker.index()].store;
             let offsets = (i64::from(offset)..).take(count.into());
             messages.extend(offsets.filter_map(|offset| Some(store.at(queue, offset)?.msg)));
-            kind = BarKind::Change;
+            kind = BarKind::Sentence;
 
             let action = match by {
                 FilterSide::Broker => text.broker_filters(),
@@ -300,6 +303,7 @@ fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Optio
         until_ms,
         kind,
         action,
+        short,
         queue,
         messages,
     })

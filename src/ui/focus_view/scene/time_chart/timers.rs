@@ -50,7 +50,7 @@ fn task_of_message(source: &ChartSource<'_>, own: MsgId) -> Option<Task> {
     let text = source.text();
     let world = source.run.world;
     let model = &world.shared.model;
-    let broker = &world.brokers[source.outline.sends.queue(own)?.broker.index()];
+    let broker = world.brokers.get(source.outline.sends.queue(own)?.broker.index())?;
     let after_start =
         |first_ms, period_ms| TaskGrid { first_ms: broker.started_ms + first_ms, period_ms };
 

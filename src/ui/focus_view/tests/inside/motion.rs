@@ -2,7 +2,8 @@
 
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
-use lockstep_sim::base::ids::{BrokerId, Party};
+use lockstep_sim::base::ids::{BrokerId, ClientId, Party};
+use lockstep_sim::protocol::fact::Fact;
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::itinerary::{waves_inside, Leg, Station};
 
@@ -83,6 +84,36 @@ fn a_message_is_pulled_processed_and_committed_in_separate_legs() {
     );
     assert!(is_complete, "{stations:?}");
     assert_eq!(all[2].path.last(), all[3].path.first());
+}
+
+#[test]
+fn a_commit_that_a_corrected_offset_replaces_at_once_has_no_token() {
+    let commands =
+        "at 1s p1 sends A1\nat 3s p1 sends A2 A3\nat 15s reset g to time 3s\nrun until 40s\n";
+    let mut session = Player::new(&format!("{SHOP}{commands}")).session;
+    session.run_until(40_000);
+
+    let commits: Vec<(i64, u32)> = session
+        .facts()
+        .iter()
+        .filter_map(|record| match record.fact {
+            Fact::OffsetCommitted { offset, .. } => Some((record.at_ms, offset)),
+            _ => None,
+        })
+        .collect();
+    let undone = commits.windows(2).find(|pair| pair[0].0 == pair[1].0 && pair[1].1 < pair[0].1);
+    let (at_ms, corrected) = undone.unwrap()[1];
+
+    let index = FactIndex::of(session.facts());
+    let waves = waves_inside(&Run::of(&session, &index), 0, Some(ClientId(0)));
+    let legs = waves.iter().flat_map(|wave| &wave.legs);
+    let carried: Vec<i64> = legs
+        .filter_map(|leg| match leg.from {
+            Station::LocalOffset { offset, .. } if leg.at_ms == at_ms => Some(offset),
+            _ => None,
+        })
+        .collect();
+    assert_eq!(carried, [i64::from(corrected)]);
 }
 
 #[test]

@@ -1,128 +1,14 @@
-//! The rows of producers and consumers.
+//! The row of a consumer's listener calls.
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, Party, ProducerId};
+use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms};
 use lockstep_sim::base::listener::{ListenerKind, Outcome};
 use lockstep_sim::model::Blocking;
 use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::detail::Detail;
-use lockstep_sim::protocol::fact::{Decision, Fact, FactRecord, SendFailure, StopKind};
+use lockstep_sim::protocol::fact::{Fact, FactRecord, StopKind};
 use lockstep_sim::protocol::pop::{ActKind, GrpcKind, PopFact, SimpleMode};
 use lockstep_view::pool::pools;
 
-use super::replay::Observed;
 use super::{BarKind, ChartRow, ChartSource};
-
-/// Returns a producer's sends, each up to its response, and the decisions on its transactions.
-pub(super) fn sends(source: &ChartSource<'_>, id: ProducerId) -> ChartRow {
-    let text = source.text();
-    let name = source.display_name(&source.furthest().shared.names.producers[id.index()]);
-    let mut row = ChartRow::new(name);
-    let mut own = Vec::new();
-
-    for &FactRecord { at_ms, event, fact } in source.facts() {
-        match fact {
-            Fact::SendStarted { producer, msg, attempt, .. } if producer == id => {
-                if let Some(earlier) = row.end(at_ms, Some(msg)) {
-                    earlier.fail(text.failed());
-                }
-                let bar = source.start_work(&mut row, at_ms, msg);
-                if attempt > 1 {
-                    bar.add_detail(text.retry());
-                }
-                let is_on_its_way = |transit_ms: &Ms| at_ms + transit_ms > source.now_ms;
-                if let Some(transit_ms) = source.outline.sends.transit_ms(msg).filter(is_on_its_way)
-                {
-                    bar.add_detail(&text.takes(transit_ms));
-                }
-                own.push(msg);
-            }
-            Fact::MessageStored { msg, .. } if own.contains(&msg) && awaits_slaves(source, msg) => {
-                row.mark(at_ms, BarKind::Change, text.awaits_slave());
-            }
-            Fact::SendCompleted { msg, .. } => {
-                let Some(bar) = row.end(at_ms, Some(msg)) else { continue };
-                bar.add_duration();
-
-                if let Some(Detail::SendStatus(status)) = source.run.world.detail(event) {
-                    row.mark(at_ms, BarKind::Alert, status.name());
-                } else if awaits_slaves(source, msg) {
-                    row.mark(at_ms, BarKind::Change, text.slave_confirms());
-                }
-            }
-            Fact::SendFailed { producer, msg, reason } if producer == id => {
-                if !own.contains(&msg) {
-                    source.start_work(&mut row, at_ms, msg);
-                }
-                if let Some(bar) = row.end(at_ms, Some(msg)) {
-                    bar.fail(if reason == SendFailure::TimedOut {
-                        text.timed_out()
-                    } else {
-                        text.failed()
-                    });
-                }
-            }
-            Fact::RouteChanged { party, queues, .. } if party == Party::Producer(id) => {
-                row.mark(at_ms, BarKind::Plain, text.route_has(queues));
-            }
-            Fact::TransactionPrepared { msg, .. } if own.contains(&msg) => {
-                if let Some(after_ms @ 1..) = transaction_ms(source, msg) {
-                    let bar = row.start(at_ms, BarKind::Waiting, text.local_transaction());
-                    bar.until_ms = at_ms + after_ms;
-                    bar.add_duration();
-                }
-            }
-            Fact::TransactionChecked { msg, .. } if own.contains(&msg) => {
-                row.mark(at_ms, BarKind::Plain, text.status_check());
-            }
-            Fact::TransactionEnded { msg, decision } if own.contains(&msg) => {
-                let answer = match decision {
-                    Decision::Commit => "COMMIT",
-                    Decision::Rollback => "ROLLBACK",
-                    Decision::Unknown => "UNKNOW",
-                };
-                let label = source.run.world.shared.label(msg);
-                row.bars.pop_if(|send| send.msg == Some(msg) && send.from_ms == at_ms);
-                row.mark(at_ms, BarKind::Plain, format!("{label} {answer}"));
-            }
-            _ => {}
-        }
-    }
-    row
-}
-
-/// Whether the master of a message responds only when a slave has it.
-fn awaits_slaves(source: &ChartSource<'_>, msg: MsgId) -> bool {
-    let world = source.run.world;
-    let master = source.outline.sends.queue(msg).map(|queue| &world.brokers[queue.broker.index()]);
-    master.is_some_and(|master| master.replica_config(&world.shared).required_slaves > 0)
-}
-
-/// Returns the message because of which the batch that started at a time fails.
-pub(super) fn failing_message(
-    source: &ChartSource<'_>,
-    group: GroupId,
-    from_ms: Ms,
-) -> Option<MsgId> {
-    source.observations().iter().find_map(|observation| match observation.what {
-        Observed::FailingMessage { group: own, msg }
-            if (own, observation.at_ms) == (group, from_ms) =>
-        {
-            Some(msg)
-        }
-        _ => None,
-    })
-}
-
-/// Returns the time that the local transaction of a message takes.
-fn transaction_ms(source: &ChartSource<'_>, msg: MsgId) -> Option<Ms> {
-    let label = source.run.world.shared.label(msg);
-    source.run.journal.iter().find_map(|(_, command)| match command {
-        Command::SendTransaction { message, script, .. } if message.label == label => {
-            Some(script.after_ms)
-        }
-        _ => None,
-    })
-}
 
 /// Returns the listener calls, waits, starts and stops of all processes with a consumer's name.
 pub(super) fn calls(
@@ -165,9 +51,7 @@ pub(super) fn calls(
                 let is_same_call =
                     has_batches && last_start.replace((event, queue)) == Some((event, queue));
                 match row.bars.last_mut().filter(|_| is_same_call) {
-                    Some(call) => {
-                        call.labels[0] += &format!(" {}", source.run.world.shared.label(msg))
-                    }
+                    Some(call) => call.labels[0] += &format!(" {}", label(msg)),
                     None => _ = source.start_work(&mut row, at_ms, msg),
                 }
             }
@@ -179,7 +63,7 @@ pub(super) fn calls(
                         bar.add_detail(text.not_committed());
                     }
                 } else {
-                    match failing_message(source, group_id, bar.from_ms) {
+                    match source.failing_message(group_id, msg, bar.from_ms) {
                         Some(msg) => {
                             let short = text.fails_at(&label(msg));
                             bar.fail(&short);
