@@ -23,7 +23,7 @@ crate::catalogue! {
         needs_slave = "With `inSyncReplicas=2`, sends can fail while no slave is in sync.", "设置 `inSyncReplicas=2` 后，没有保持同步的从节点时，发送可能失败。";
         second_cause_unknown = "That cause was not identified.", "该原因未能确定。";
         needed_by_plan = "The other changes alone give a worse run.", "只做其他更改时，运行结果更差。";
-        example_has_second_cause = "The example also has a second cause, so it remains, wholly or in part, in a replay without the first.", "该示例还有第二个原因，去掉第一个原因后重放，它仍会全部或部分出现。";
+        example_has_second_cause = "A second cause would also lead to this: in a replay without the first, it remains wholly or in part.", "第二个原因也会导致这种情况：去掉第一个原因后重放，它仍会全部或部分出现。";
         part_of_stall = "That accounts for only part of this stall.", "这只能解释本次阻塞的一部分。";
         harmful = "A trade-off, not a recommendation", "需要权衡，并非建议";
         failing_consumer = "The listener fails on one consumer", "某个消费者上的监听器消费失败";
@@ -41,7 +41,7 @@ crate::catalogue! {
         cut_short = "Cannot tell whether there are problems: the simulation reached a limit before the end of the run. Send fewer messages or end the run earlier.", "无法判断是否存在问题：模拟在运行结束前达到上限。请减少消息数量，或提前结束运行。";
     }
     with {
-        ineffective(count: usize) = "Lockstep replayed {count} other ‹change|changes›, without preventing this.", "Lockstep 重放了另外 {count} 种修改，均未能避免这种情况。";
+        ineffective(count: usize) = "Lockstep replayed {count} ‹change|changes› that did not prevent this.", "Lockstep 重放了 {count} 种修改，未能避免这种情况。";
         unaccounted(count: &str) = "Cannot tell whether there are problems: Lockstep lost track of {count} ‹message|messages›. Please report this scenario as a bug.", "无法判断是否存在问题：Lockstep 无法确定 {count} 条消息的去向。请将此场景作为缺陷反馈。";
         overloaded(group: &str) = "{group} would fall behind if this traffic went on.", "如果流量持续下去，{group} 将无法跟上。";
         example_and_others_have_second_cause(count: u32) = "The example and {count} other ‹occurrence|occurrences› also have a second cause, so they remain, wholly or in part, in a replay without the first.", "该示例和另外 {count} 处还有第二个原因，去掉第一个原因后重放，它们仍会全部或部分出现。";
