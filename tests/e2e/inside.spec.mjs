@@ -62,6 +62,27 @@ test('the playground opens a broker or a consumer with one click', async ({ page
   }
 });
 
+test('Escape leaves the lifecycle strip, and then the open node', async ({ page }) => {
+  await open(page, SHOP, 6_000, '&view=playground&inside=c1');
+  await picture(page).getByText('A1', { exact: true }).first().click({ force: true });
+  await page.locator('.life-strip button').first().focus();
+
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.life-strip')).toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await expect(picture(page)).not.toContainText('Thread pool');
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: WINDOWS.phone.viewport });
+
+  test('a consumer that the user opens is scrolled into view', async ({ page }) => {
+    await open(page, SHOP, 6_000, '&view=playground&inside=c1');
+    await expect(picture(page).getByText('Inside c1')).toBeInViewport();
+    await expect(picture(page).getByText(/^Local offset|^No local offset/).first()).toBeInViewport();
+  });
+});
+
 test('a consumer stays open through its crash and its restart', async ({ page }) => {
   await open(page, SHOP, 6_000, '&view=playground&inside=c1');
   await button(page, /^Crash c1/).click();

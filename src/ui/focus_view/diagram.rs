@@ -134,8 +134,10 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
     let notify = workbench.as_ref().map(|workbench| workbench.onscroll.clone());
     let (visible, onscroll) = use_visible(frame.size.1, notify);
     let queue = workbench.as_ref().and_then(|workbench| workbench.queue);
+    let opened = shown.at(&Anchor::Open).filter(|_| matches!(view.opened, Opened::Node(_)));
     let subject = selection
         .and_then(|selection| locate(shown, selection))
+        .or(opened)
         .or_else(|| subject(shown, &cue, queue));
     let occasion = (
         cue_stop,
@@ -165,7 +167,9 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
         }
     });
     let onclick = use_clicks(select.clone());
-    let close_host = selected_host.is_some().then(|| {
+    // The focus may be in the lifecycle strip, which disappears with the selection.
+    let has_strip = scene.inside.is_some() && selected.is_some();
+    let deselect = (selected_host.is_some() || has_strip).then(|| {
         on_escape(select.reform(|()| {
             focus::first_seen(&[".diagram-scroll"]);
             None
@@ -249,7 +253,7 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
     let view_box = AttrValue::from(format!("0 0 {width} {height}"));
     let font = AttrValue::from(format!("font-size:{}px", num(metrics.px)));
     html! {
-        <div {class} data-detail={detail} onkeydown={close_host.or(close_node)}>
+        <div {class} data-detail={detail} onkeydown={deselect.or(close_node)}>
             <div key="drawing" class="diagram-scroll" ref={&host} tabindex="0" role="group"
                 aria-label={StageText(frame.locale).arrows()} onkeydown={arrow} onmousedown={&onclick} onmouseup={&onclick} onclick={&onclick} {onscroll} oncontextmenu={menu}>
                 <div class="stage-canvas" style={format!("height:{}px", (metrics.height * scale) as u32)}>

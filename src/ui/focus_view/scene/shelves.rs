@@ -8,6 +8,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_view::itinerary::Station;
 use lockstep_view::stage::{LevelView, StageView, TokenLocation, TokenState};
 
+use super::inside::InsideText;
 use super::{
     group_of, Chip, Face, Level, Rank, Shelf, ShelfKind, Source, Status, Strip, Tone, IN_USE,
     UNUSED,
@@ -79,6 +80,10 @@ fn level(source: &Source<'_>, views: &[StageView], number: u8) -> Shelf {
         let until_ms = delayed.get(shelf.strip.anchor).map_or(due_ms, |(_, due_ms)| *due_ms);
         shelf.wait = Some((until_ms - level.delay_ms, until_ms));
         shelf.status = source.time_left(Tone::Waiting, until_ms);
+        if source.world.masters().all(|broker| !broker.up) {
+            shelf.wait = None;
+            shelf.status = Status::new(Tone::Waiting, [InsideText(source.locale).timer_stopped()]);
+        }
         let is_next = view.shelf.next.as_ref().is_some_and(|next| next.1 == due_ms);
         let destination = |view: &StageView| Some(view.lanes[view.shelf.lane?].queue);
         shelf.destination = views.iter().find_map(destination).filter(|_| is_next);

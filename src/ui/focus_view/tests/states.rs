@@ -154,3 +154,10 @@ fn work_that_a_crash_interrupted_is_not_called_in_order() {
     let texts = Player::lesson("03-5-answers-early").texts(5_000);
     assert_texts(&texts, &["Counts as processed; work lost"], &["2 in order"]);
 }
+
+#[test]
+fn a_delay_does_not_count_down_while_its_broker_is_down() {
+    let mut player = one_queue("at 1s p1 sends A1, delay level 3\nat 3s broker crashes\n");
+    assert_texts(&player.texts(2_000), &["9 s left"], &["timer stopped"]);
+    assert_texts(&player.texts(4_000), &["timer stopped"], &["left"]);
+}

@@ -263,6 +263,12 @@ fn legend(context: &Context<'_>, picture: &mut Picture, mut line: Rect) {
     let metrics = picture.metrics;
     context.offset_legend(picture, &mut line);
 
+    // The messages of a broker that is down are grey too, whatever their state.
+    let mut chips = context.scene.lanes.iter().flat_map(|lane| &lane.strip.chips);
+    if chips.any(|chip| chip.is_offline) {
+        return;
+    }
+
     let states = [
         ("sample is-done", context.stage.acknowledged()),
         ("sample is-away", context.stage.in_flight()),
