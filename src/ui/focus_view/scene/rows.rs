@@ -245,8 +245,9 @@ fn fill(
     let anchor =
         named.or(found.first_anomaly.filter(|_| is_summary)).unwrap_or(len.saturating_sub(1));
     let context = if found.missing > 0 { CONTEXT_WITH_GAPS } else { CONTEXT };
-    let first = anchor.saturating_sub(context);
     let count = if is_likely || row.rank < IN_USE { 2 * context + 1 } else { 0 };
+    // Near the end, a window that wraps would otherwise begin with empty places.
+    let first = anchor.saturating_sub(context).min(len.saturating_sub(count));
     let entries =
         processed.window(world, group, found, first, count.min(len.saturating_sub(first)));
     let chips = entries.iter().map(|entry| chip(source, entry)).collect();

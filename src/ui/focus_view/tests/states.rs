@@ -161,3 +161,11 @@ fn a_delay_does_not_count_down_while_its_broker_is_down() {
     assert_texts(&player.texts(2_000), &["9 s left"], &["timer stopped"]);
     assert_texts(&player.texts(4_000), &["timer stopped"], &["left"]);
 }
+
+#[test]
+fn a_long_row_has_as_many_entries_at_its_end_as_in_its_middle() {
+    let mut player = one_queue("consumer c1 in g\nat 1s p1 sends A1..A40\nrun until 60s\n");
+    let (scene, _) = player.scene((Stop::Outcome, 60_000), Locale::En);
+    let strip = &scene.rows[0].strip;
+    assert_eq!((strip.first, strip.chips.len()), (23, 17));
+}
