@@ -48,13 +48,13 @@ fn role(source: &Source<'_>, views: &[StageView], id: BrokerId) -> Status {
     }
 
     if source.world.shared.names.slaves_of(id).next().is_some() {
-        words =
-            words.iter().map(|topic| source.stage_text().joined(text.master(), topic)).collect();
-        words.push(text.master().to_owned());
-
         let config = source.world.brokers[id.index()].replica_config(&source.world.shared);
         if source.cue.is_lesson && config.required_slaves > 0 {
-            return Status::new(Tone::Quiet, [text.sync_master(), "SYNC_MASTER"]);
+            words = vec![text.sync_master().to_owned(), "SYNC_MASTER".to_owned()];
+        } else {
+            let as_master = |topic: &String| source.stage_text().joined(text.master(), topic);
+            words = words.iter().map(as_master).collect();
+            words.push(text.master().to_owned());
         }
     }
 

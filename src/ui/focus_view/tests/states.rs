@@ -169,3 +169,15 @@ fn a_long_row_has_as_many_entries_at_its_end_as_in_its_middle() {
     let strip = &scene.rows[0].strip;
     assert_eq!((strip.first, strip.chips.len()), (23, 17));
 }
+
+#[test]
+fn a_synchronous_master_also_shows_how_full_its_disk_is() {
+    let mut player = Player::new(
+        "set brokerRole SYNC_MASTER\nset inSyncReplicas 2\nset totalReplicas 3\n\
+         add slave s1 of broker\ntopic t FIFO 1 queue\nproducer p1\nat 1s disk 80% full\n\
+         beat 2s Filling up.\n",
+    );
+    let (scene, _) = player.scene((Stop::Step(0), 2_000), Locale::En);
+    let longest = &scene.brokers[0].status.words[0].text;
+    assert!(longest.contains("once a slave") && longest.contains("80%"), "{longest}");
+}
