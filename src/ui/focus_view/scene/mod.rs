@@ -27,7 +27,7 @@ pub(super) mod time_chart;
 mod views;
 
 use lockstep_analysis::processed::Processed;
-use lockstep_sim::base::ids::{BrokerId, Ms, MsgId, Party, TopicId};
+use lockstep_sim::base::ids::{BrokerId, GroupId, Ms, MsgId, Party, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::Blocking;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
@@ -232,11 +232,14 @@ impl Source<'_> {
         }
     }
 
-    /// Returns the start of a message's invisible time, which a renewal restarts.
-    fn invisible_since(&self, own: MsgId, popped_ms: Ms) -> Ms {
+    /// Returns the start of a message's invisible time in a consumer group. A renewal restarts it.
+    fn invisible_since(&self, own_group: GroupId, own: MsgId, popped_ms: Ms) -> Ms {
         let mut since = self.recent().take_while(|record| record.at_ms > popped_ms);
-        let renewal = since.find(|record| {
-            matches!(record.fact, Fact::Pop(PopFact::InvisibleChanged { msg, .. }) if msg == own)
+        let renewal = since.find(|record| match record.fact {
+            Fact::Pop(PopFact::InvisibleChanged { group, msg, .. }) => {
+                (group, msg) == (own_group, own)
+            }
+            _ => false,
         });
         renewal.map_or(popped_ms, |record| record.at_ms)
     }

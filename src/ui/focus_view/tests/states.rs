@@ -181,3 +181,18 @@ fn a_synchronous_master_also_shows_how_full_its_disk_is() {
     let longest = &scene.brokers[0].status.words[0].text;
     assert!(longest.contains("once a slave") && longest.contains("80%"), "{longest}");
 }
+
+#[test]
+fn the_renewal_of_another_consumer_group_does_not_restart_an_invisible_time() {
+    let other_receives = RECEIVES.replace("c1", "c2");
+    let mut player = simple_consumer(&format!(
+        "group h reads t fifo\nconsumer c2 in h simple\nat 0s p1 sends A1\nat 1s {RECEIVES}\n\
+         at 1s {other_receives}\nat 5s c2 changes invisible-duration of A1 to 20s\n\
+         beat 6s Renewed in h.\nshow group g, locks\n"
+    ));
+    let (scene, _) = player.scene((Stop::Step(0), 6_000), Locale::En);
+    let mut leases: Vec<_> =
+        scene.lanes.iter().filter_map(|lane| lane.lock.as_ref()?.lease).collect();
+    leases.retain(|(_, until_ms)| *until_ms < 20_000);
+    assert_eq!(leases, [(1_000, 11_000)]);
+}

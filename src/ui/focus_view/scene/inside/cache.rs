@@ -357,11 +357,10 @@ fn invisible_time(
         source.cue.followed().find_map(|msg| own.clone().find(|held| held.name.msg == msg));
     let held = followed.or(own.next())?;
 
-    let mut timer = source.timer(
-        source.inside_text().invisible_for(),
-        held.until_ms,
-        held.until_ms - source.invisible_since(held.name.msg, held.from_ms),
-    );
+    let group = source.world.clients[id.index()].group();
+    let since_ms = source.invisible_since(group, held.name.msg, held.from_ms);
+    let mut timer =
+        source.timer(source.inside_text().invisible_for(), held.until_ms, held.until_ms - since_ms);
     if held.until_ms <= source.now_ms {
         timer.left = waiting(source.text().lock_expired());
     }
