@@ -227,3 +227,15 @@ fn a_repeated_line_of_the_client_log_is_written_once() {
     assert_eq!(log.matches("raised an exception").count(), 1, "{log}");
     assert!(log.ends_with("run out of attempt times"), "{log}");
 }
+
+#[test]
+fn a_periodic_task_has_no_ticks_while_its_broker_is_down() {
+    let mut player = one_queue(
+        "at 2s p1 sends A1\nat 15s broker crashes\nrun until 40s\n\
+         beat 35s Down.\nshow timers, since 1s, message A1\n",
+    );
+    assert_eq!(
+        rows(&mut player, 35_000)[1],
+        "Timer: 1 s every 10 s · the broker forces a flush to disk; 10.5 s runs"
+    );
+}

@@ -121,6 +121,16 @@ impl Broker {
         self.arm_level(shared, level);
     }
 
+    /// Returns the present schedule of a delay level's task.
+    #[doc(hidden)]
+    pub fn delay_level_grid(&self, shared: &Shared, level: u8) -> TaskGrid {
+        let mut grid = TaskGrid::of(&shared.model, self.started_ms);
+        if let Some(phase) = self.delay.phases.get(&level) {
+            grid.first_ms = *phase;
+        }
+        grid
+    }
+
     /// Schedules the run of a level's task that will find its head due.
     pub(super) fn arm_level(&mut self, shared: &mut Shared, level: u8) {
         let Some(head_due_ms) = self.head_due_ms(level) else { return };
@@ -130,10 +140,7 @@ impl Broker {
         let (now_ms, wall_ms) = (shared.now_ms, self.wall_ms(shared));
         let due_ms = self.delay.table.corrected_due(head_due_ms, wall_ms, i32::from(level))
             - self.clock_ahead_ms;
-        let mut grid = TaskGrid::of(&shared.model, self.started_ms);
-        if let Some(phase) = self.delay.phases.get(&level) {
-            grid.first_ms = *phase;
-        }
+        let grid = self.delay_level_grid(shared, level);
         let run_ms = if shared.model.delay_countdown == 1 {
             grid.next_at(now_ms).max(due_ms)
         } else {

@@ -4,11 +4,11 @@
 use super::transaction::{half_queue, op_queue, Half};
 use super::Broker;
 use crate::base::ids::Ms;
-use crate::base::time::next_tick;
 use crate::model::Version;
 use crate::protocol::event::{BrokerTimer, Event, Packet};
 use crate::protocol::fact::Fact;
 use crate::protocol::message::Record;
+use crate::rules::delay::TaskGrid;
 use crate::runtime::names::TRANSACTION_CHECK_MAX_TOPIC;
 use crate::runtime::shared::Shared;
 
@@ -43,6 +43,14 @@ impl CheckScan {
 }
 
 impl Broker {
+    /// Returns the present schedule of the scan. A scan that takes time moves it.
+    #[doc(hidden)]
+    pub fn transaction_check_grid(&self, shared: &Shared) -> TaskGrid {
+        let period_ms = shared.model.transaction_check_interval_ms;
+        let origin_ms = self.started_ms.max(self.check_scan.origin_ms);
+        TaskGrid { first_ms: origin_ms + period_ms, period_ms }
+    }
+
     /// Schedules the first scan that will advance past the first half message.
     pub(super) fn schedule_transaction_check(&mut self, shared: &mut Shared) {
         if self.check_scan.stuck_since_ms.is_some() || self.check_scan.asleep_since_ms.is_some() {
@@ -62,9 +70,7 @@ impl Broker {
             let waits_ms = if age_ms < 0 { 0 } else { model.transaction_time_out_ms - age_ms };
             copied_ms.max(shared.now_ms + waits_ms)
         });
-        let period = model.transaction_check_interval_ms;
-        let origin_ms = self.started_ms.max(self.check_scan.origin_ms);
-        let at_ms = next_tick(origin_ms + period, period, ready_ms.max(shared.now_ms + 1));
+        let at_ms = self.transaction_check_grid(shared).next_at(ready_ms.max(shared.now_ms + 1));
         self.arm_transaction_check(shared, at_ms);
     }
 
