@@ -239,3 +239,17 @@ fn a_periodic_task_has_no_ticks_while_its_broker_is_down() {
         "Timer: 1 s every 10 s · the broker forces a flush to disk; 10.5 s runs"
     );
 }
+
+#[test]
+fn a_filtered_pull_stays_after_its_consumer_has_given_up_the_queue() {
+    let mut player = Player::new(
+        "topic t FIFO 1 queue\ngroup g reads t tagged a orderly, from first\n\
+         producer p1 selects by hash\nat 1s p1 sends A1\nat 3s c2 joins g\nat 6s c1 joins g\n\
+         run until 30s\nbeat 9s Handed over.\nshow requests, since 2s, consumer c2\n",
+    );
+    let requests = rows(&mut player, 9_000).pop().unwrap();
+    assert!(requests.contains(" A1"), "{requests}");
+
+    let mut facts = player.session.facts().iter();
+    assert!(facts.any(|record| matches!(record.fact, Fact::QueueRemoved { .. })));
+}

@@ -151,6 +151,17 @@ impl ChartSource<'_> {
         })
     }
 
+    /// Whether a classic consumer has a queue before an event.
+    fn has_queue(&self, id: ClientId, own: MessageQueue, event: u32) -> bool {
+        let earlier = self.facts().iter().rev().skip_while(|record| record.event >= event);
+        let mut changes = earlier.filter_map(|record| match record.fact {
+            Fact::QueueAdded { client, queue, .. } if (client, queue) == (id, own) => Some(true),
+            Fact::QueueDropped { client, queue, .. } if (client, queue) == (id, own) => Some(false),
+            _ => None,
+        });
+        changes.next() == Some(true)
+    }
+
     /// Returns a state that has the names of the whole run.
     fn furthest(&self) -> &World {
         &self.outline.world

@@ -1,7 +1,6 @@
 //! The row of the broker's answers to a classic consumer's queries.
 
 use lockstep_sim::base::ids::{ClientId, MessageQueue};
-use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::runtime::names::TopicUse;
 
 use super::replay::{Answer, Observed};
@@ -42,9 +41,10 @@ pub(super) fn row(
             _ => continue,
         };
 
+        // A consumer that has the queue already asks only for its first pull.
         let is_again = match answer {
             Answer::Offset(queue, _) | Answer::MaxOffset(queue, _) => {
-                has_taken(source, *client, *queue, observation.event)
+                source.has_queue(*client, *queue, observation.event)
             }
             Answer::Members(_) => false,
         };
@@ -56,15 +56,4 @@ pub(super) fn row(
         }
     }
     row
-}
-
-/// Whether a consumer has a queue before an event. It then asks only for its first pull.
-fn has_taken(source: &ChartSource<'_>, id: ClientId, own: MessageQueue, event: u32) -> bool {
-    let earlier = source.facts().iter().rev().skip_while(|record| record.event >= event);
-    let mut changes = earlier.filter_map(|record| match record.fact {
-        Fact::QueueAdded { client, queue, .. } if (client, queue) == (id, own) => Some(true),
-        Fact::QueueDropped { client, queue, .. } if (client, queue) == (id, own) => Some(false),
-        _ => None,
-    });
-    changes.next() == Some(true)
 }

@@ -127,7 +127,7 @@ fn observed(
 
     let (client, kind, action) = match observation.what {
         Observed::RouteRefresh { client }
-            if parts.timers && lets_it_lock(source, client, observation.at_ms) =>
+            if parts.timers && is_followed_by_lock(source, client, observation.at_ms) =>
         {
             (client, BarKind::Plain, text.refreshes_route().to_owned())
         }
@@ -259,8 +259,9 @@ fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Optio
         Fact::MessagesPulled { client, queue, count: 1.., .. } => {
             (client, text.pulls().into(), Some(queue))
         }
+        // The broker also answers a pull for a queue that its consumer has given up meanwhile.
         Fact::MessagesFiltered { client, queue, offset, count, by }
-            if has_queue(source, client, queue) =>
+            if source.has_queue(client, queue, record.event) =>
         {
             let store = &source.run.world.brokers[queue.broker.index()].store;
             let offsets = (i64::from(offset)..).take(count.into());
@@ -382,14 +383,8 @@ fn follows_failure(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) 
     has_failed == Some(true)
 }
 
-/// The broker also answers a pull for a queue that its consumer has given up in the meantime.
-fn has_queue(source: &ChartSource<'_>, id: ClientId, queue: MessageQueue) -> bool {
-    let client = source.run.world.clients[id.index()].classic();
-    client.is_some_and(|client| client.queues.contains_key(&queue))
-}
-
 /// Whether a consumer gets a lock that it could not reach, before its next refresh of the route.
-fn lets_it_lock(source: &ChartSource<'_>, id: ClientId, at_ms: Ms) -> bool {
+fn is_followed_by_lock(source: &ChartSource<'_>, id: ClientId, at_ms: Ms) -> bool {
     let period = at_ms..at_ms + source.run.world.shared.model.poll_name_server_interval_ms;
     let mut facts = source.whole_facts().iter().filter(|record| period.contains(&record.at_ms));
 
