@@ -230,7 +230,7 @@ fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Optio
             let action = if from_ms == until_ms {
                 text.renewal_fails()
             } else if is_periodic {
-                short = Some(text.periodic());
+                short = Some(text.renewal());
                 text.periodic_renewal_times_out()
             } else {
                 short = Some(text.no_answer());

@@ -53,8 +53,8 @@ impl ChartText {
         self.0.pick("periodic renewal times out", "定时续期超时")
     }
 
-    pub(super) fn periodic(self) -> &'static str {
-        self.0.pick("periodic", "定时续期")
+    pub(super) fn renewal(self) -> &'static str {
+        self.0.pick("renewal", "定时续期")
     }
 
     pub(super) fn lock_succeeds(self) -> &'static str {
@@ -433,8 +433,8 @@ impl ChartText {
 
     pub(super) fn max_offset_answer(self, queue: u16, offset: i64) -> String {
         self.0.pick(
-            format!("End of q{queue}? Broker: {offset}"),
-            format!("q{queue} 末尾？答：{offset}"),
+            format!("Max offset of q{queue}? Broker: {offset}"),
+            format!("q{queue} 最大位点？答：{offset}"),
         )
     }
 
