@@ -95,6 +95,11 @@ pub(crate) fn lex(line: &str, prose: bool) -> Lexed<'_> {
 /// Returns the byte offset of the `#` that starts a comment: at the start of the line or after
 /// whitespace, and outside quotes.
 pub(crate) fn comment_start(line: &str, prose: bool) -> Option<usize> {
+    // Most lines have no comment, and this search is much faster than the scan.
+    if !line.contains('#') {
+        return None;
+    }
+
     let mut free = true;
     let mut quoted = false;
     let mut first = true;

@@ -13,14 +13,23 @@ pub fn nearest<'c>(word: &str, candidates: impl Iterator<Item = &'c str>) -> Opt
         return None;
     }
     let word = word.to_lowercase();
+    let lowercase_length = word.chars().count();
     let limit = (length / 3).clamp(1, 3);
+
     let distance = |candidate: &str| {
         let candidate = candidate.to_lowercase();
         if length >= 4 && candidate.contains(&word) {
             return 1;
         }
+
+        // The difference in length is a lower bound, which rules out most candidates.
+        let least = lowercase_length.abs_diff(candidate.chars().count());
+        if least > limit {
+            return least;
+        }
         damerau_levenshtein(&word, &candidate)
     };
+
     candidates
         .map(|candidate| (distance(candidate), candidate))
         .filter(|(distance, candidate)| {
