@@ -32,6 +32,11 @@ fn add_further_files(report: &mut Report, wanted: &impl Fn(&Case) -> bool) {
 }
 
 fn main() -> ExitCode {
+    // This selects the slow tests, and no case is slow.
+    if std::env::args().any(|arg| arg == "--ignored") {
+        return ExitCode::SUCCESS;
+    }
+
     let words: Vec<String> = std::env::args().skip(1).filter(|arg| !arg.starts_with('-')).collect();
     let wanted =
         |case: &Case| words.is_empty() || words.iter().any(|part| case.id.contains(part.as_str()));

@@ -150,6 +150,7 @@ fn mixed_consumer_groups_keep_their_guarantees() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn diagnosis_reports_every_duplicate_loss_and_reordering() {
     let runs = variable("LOCKSTEP_RANDOM_RUNS").map_or(DIAGNOSED_RUNS, |n| n.min(1 << 30) as u32);
     let seed = variable("LOCKSTEP_RANDOM_SEED").unwrap_or(0);

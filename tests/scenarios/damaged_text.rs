@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use crate::rng::Rng;
 
 #[test]
+#[ignore = "slow"]
 fn damaged_lessons_round_trip() {
     let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("www/lessons");
     let mut rng = Rng(7);

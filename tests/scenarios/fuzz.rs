@@ -31,6 +31,7 @@ fn session_target_survives_corpus_and_mutations() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn import_target_survives_corpus_and_mutations() {
     let mut corpus = files("tests/fuzz/import");
     corpus.push(corpus.join(&0));

@@ -85,12 +85,13 @@ Usage: cargo xtask test [--quick | --rest | --full]
 
 Runs set-up, the native tests and doctests, and one browser journey for each feature,
 in Chromium on the page of `trunk serve`. A failed step does not stop the others. The
-last line gives the totals; the exit code is 0 only if nothing failed.
+last line gives the totals; the exit code is 0 only if nothing failed. The native tests
+that are marked as slow are skipped.
 
   --quick  only rustfmt, native Clippy and native tests, without set-up
   --rest   only what CI runs afterwards: rustfmt, Clippy, rustdoc, JavaScript lints,
-           wasm tests, the npm package's tests, and the release build with its tests
-           in Chromium, Firefox and WebKitGTK
+           the slow native tests, wasm tests, the npm package's tests, and the release
+           build with its tests in Chromium, Firefox and WebKitGTK
   --full   both parts, on every lesson, scenario and display variant instead of a
            sample";
 

@@ -13,10 +13,10 @@ pub const DEFAULT_MINUTES: u32 = 10;
 /// random run prints its seed and the path of a scenario file that reproduces it.
 pub fn soak(minutes: u32) -> Result<ExitCode> {
     println!("== analysis tests, without sampling");
-    let analysis = cargo_test("analysis")?.run_streaming()?;
+    let analysis = cargo_test("analysis")?.args(["--", "--include-ignored"]).run_streaming()?;
     println!("\n== random runs for {minutes} min");
     let random = cargo_test("random")?
-        .args(["--", "--nocapture"])
+        .args(["--", "--include-ignored", "--nocapture"])
         .env("LOCKSTEP_SOAK_MINUTES", minutes.to_string())
         .run_streaming()?;
     if !analysis.success {

@@ -90,6 +90,7 @@ fn kind(command: &Command) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_action_can_be_recorded_as_a_scenario_line() {
     let folders = [LESSONS, REPORTS, REGRESSIONS];
     let all: Vec<_> = folders.into_iter().flat_map(texts).collect();

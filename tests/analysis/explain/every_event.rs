@@ -249,6 +249,7 @@ fn check(Scenario { name, program, .. }: &Scenario) -> (Vec<String>, Vec<String>
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_waiting_message_has_a_true_reason_at_every_event() {
     let (mut words, mut faults) = (Vec::new(), Vec::new());
     for (of_run, wrong) in map_corpus(check) {

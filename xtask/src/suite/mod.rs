@@ -128,6 +128,7 @@ fn remaining_checks(report: &mut Report, scope: Scope) -> Result {
     report.step("lints, xtask/bindgen", steps::lints_bindgen);
     report.step("lints, JavaScript", || tools().and_then(|_| steps::lints_javascript()));
     report.step("lints, wasm32", || steps::lints_wasm(tools()?));
+    report.step("slow tests, native", || steps::slow_native_tests(scope));
     report.step("wasm tests in Chromium", || steps::wasm_tests(tools()?));
     report.step("npm package", || steps::package_tests(tools()?));
     report.step("release module", || {

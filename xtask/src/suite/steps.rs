@@ -80,9 +80,18 @@ pub fn lints_javascript() -> Result<Counts> {
 /// Runs the native tests and doctests. Plain `cargo test` is available everywhere and also
 /// runs test binaries with a custom harness.
 pub fn native_tests(scope: Scope) -> Result<Counts> {
-    let test = |args: &[&str]| {
-        let process = Process::new("cargo")?.args(["test", "--no-fail-fast"]).args(args);
-        run(scope.configure(process), Runner::Libtest)
+    cargo_test_workspace(scope, &[])
+}
+
+/// Runs the native tests that are marked `#[ignore = "slow"]`, in the binaries of [`native_tests`].
+pub fn slow_native_tests(scope: Scope) -> Result<Counts> {
+    cargo_test_workspace(scope, &["--tests", "--", "--ignored"])
+}
+
+fn cargo_test_workspace(scope: Scope, selection: &[&str]) -> Result<Counts> {
+    let test = |packages: &[&str]| {
+        let process = Process::new("cargo")?.args(["test", "--no-fail-fast"]).args(packages);
+        run(scope.configure(process.args(selection)), Runner::Libtest)
     };
     let each = |option| UNOPTIMISED_UNIT_TESTS.map(|package| [option, package]).concat();
     let mut counts = test(&[vec!["--workspace"], each("--exclude")].concat())?;

@@ -61,6 +61,7 @@ fn own_queue_count(source: &str) -> Option<u16> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn on_every_lesson() {
     let folder = Folder::new(&[]);
     let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../www/lessons");

@@ -144,6 +144,7 @@ fn reasons_that_ended_before_the_divergence_are_omitted() {
 
 #[test]
 #[cfg(target_os = "linux")]
+#[ignore = "slow"]
 fn run_beyond_the_event_limit_is_reported_within_2_gb() {
     let mut source = "topic t FIFO 4 queues\ngroup g reads t orderly, handles in 5ms\n\
         producer p\nconsumer c in g\n"

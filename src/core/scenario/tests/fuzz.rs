@@ -112,6 +112,7 @@ const PIECES: &[&str] = &[
 ];
 
 #[test]
+#[ignore = "slow"]
 fn random_pieces() {
     let mut rng = fastrand::Rng::with_seed(7);
     for _ in 0..4_000 {

@@ -85,6 +85,7 @@ fn is_coupled(edited: Key, other: Key) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn form_edits_and_source_agree() {
     let (mut applied, mut conflicts) = (0, 0);
     for (seed, lesson) in sources().iter().enumerate() {

@@ -219,6 +219,7 @@ fn use_menu(random: &mut fastrand::Rng, player: &mut Player) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn after_several_faults_the_sentence_is_true_and_blames_only_needed_actions() {
     let mut faults = Vec::new();
     let mut kinds = BTreeSet::new();
@@ -277,6 +278,7 @@ fn after_several_faults_the_sentence_is_true_and_blames_only_needed_actions() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn counters_sentences_and_links_agree_with_the_run() {
     let (mut faults, mut checked_kinds) = (Vec::new(), BTreeSet::new());
     for seed in 0..SEQUENCES {

@@ -67,6 +67,7 @@ pub(super) fn covering_controls(picture: &Picture) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn nothing_overlaps() {
     let mut found = Vec::new();
     for seed in 0..60 {

@@ -27,6 +27,7 @@ fn every_generated_system_has_a_truthful_diagram() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_generated_system_has_a_truthful_diagram_in_the_workbench() {
     check_systems(true);
 }

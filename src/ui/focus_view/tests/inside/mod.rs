@@ -68,6 +68,7 @@ fn every_node_agrees_with_the_engine_at_every_lesson_step() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_node_of_a_generated_system_agrees_with_the_engine_and_fits() {
     let mut found = Vec::new();
 
