@@ -83,13 +83,14 @@ mod tests {
         assert_eq!(store, memory(&[(&new, "mine"), (OPEN, "another")]));
     }
 
-    /// The recordings hold the keys that each release's page wrote for a draft of every lesson.
+    /// The recordings hold the key under which each release stores a draft of every lesson.
     #[test]
     fn the_draft_of_every_lesson_of_every_release_is_migrated() {
         for (recording, lessons) in [
             (include_str!("../../../tests/e2e/compat/storage.json"), 103),
             (include_str!("../../../tests/e2e/compat/b5a7f928/storage.json"), 112),
             (include_str!("../../../tests/e2e/compat/c08e6805/storage.json"), 129),
+            (include_str!("../../../tests/e2e/compat/68070456/storage.json"), 131),
         ] {
             let recording: serde_json::Value = serde_json::from_str(recording).unwrap();
             let drafts = recording["tabs"]["drafts"]["session"].as_object().unwrap();
