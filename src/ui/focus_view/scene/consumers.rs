@@ -29,14 +29,16 @@ pub(super) const MIN_COUNTDOWN_MS: Ms = 200;
 /// Returns the consumers of the projected groups, including those that start later.
 pub(crate) fn consumers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> Vec<Consumer> {
     let world = source.furthest_world();
-    let is_answer = |fact: &Fact| {
-        matches!(
-            fact,
-            Fact::LockRefused { .. } | Fact::LockGranted { .. } | Fact::RebalanceStarted { .. }
-        )
-    };
-    let lock_answers: Vec<Fact> =
-        source.recent().map(|record| record.fact).filter(is_answer).collect();
+
+    let mut lock_answers = vec![Vec::new(); source.world.clients.len()];
+    for record in source.recent() {
+        if let Fact::LockRefused { client, .. }
+        | Fact::LockGranted { client, .. }
+        | Fact::RebalanceStarted { client, .. } = record.fact
+        {
+            lock_answers[client.index()].push(record.fact);
+        }
+    }
 
     let mut all = Vec::new();
     for (group, _) in by_group(source, views) {
@@ -68,8 +70,8 @@ struct Builder<'a> {
     group: GroupId,
     views: &'a [&'a StageView],
     lanes: &'a [Lane],
-    /// The recent rebalances and answers to lock requests, newest first.
-    lock_answers: &'a [Fact],
+    /// By consumer: its recent rebalances and answers to lock requests, newest first.
+    lock_answers: &'a [Vec<Fact>],
 }
 
 impl Builder<'_> {
@@ -322,6 +324,15 @@ impl Builder<'_> {
     }
 
     fn queue(&self, id: ClientId, lane: &LaneView) -> Option<Task> {
+        let has_lock = matches!(lane.lock, LockView::Held { owner, .. } if owner == id);
+        let state = lane.rows.iter().find(|row| row.client == id).map(|row| &row.state);
+        let is_refused = self.is_refused(id, lane);
+        let next_request_ms = self.next_lock_request_ms(id, lane);
+        // In a large system, most queues belong to other consumers.
+        if state.is_none() && !has_lock && !is_refused && next_request_ms.is_none() {
+            return None;
+        }
+
         let (text, stage) = (self.source.text(), self.source.stage_text());
         let name = stage.lane(lane);
         // Queues of different brokers and topics have the same numbers.
@@ -341,13 +352,12 @@ impl Builder<'_> {
             ..=1 => (text.serves(name), name.to_owned()),
             _ => (stage.joined(name, broker), format!("{broker} {name}")),
         };
-        let has_lock = matches!(lane.lock, LockView::Held { owner, .. } if owner == id);
         let mut task = self.idle(title, vec![lane.queue]);
         let mut wait = |note: &str, link| {
             (task.title, task.sign, task.link) = (text.waits_for(&full_name), Sign::Waiting, link);
             task.note = Status::new(Tone::Waiting, [note]);
         };
-        match lane.rows.iter().find(|row| row.client == id).map(|row| &row.state) {
+        match state {
             Some(RowState::Handling { .. }) => {
                 let mut own = self.running(id).filter(|(_, queue)| *queue == lane.queue);
                 if let Some((token, queue)) = own.next() {
@@ -366,10 +376,10 @@ impl Builder<'_> {
                     }
                 }
             }
-            _ if self.is_refused(id, lane) => wait(text.lock_refused(), Link::Refused),
+            _ if is_refused => wait(text.lock_refused(), Link::Refused),
             None if has_lock => task.title = text.has_locked(name),
             None => {
-                let due_ms = self.next_lock_request_ms(id, lane)?;
+                let due_ms = next_request_ms?;
                 wait("", Link::Stopped);
                 task.note = self.source.countdown(
                     Tone::Waiting,
@@ -411,17 +421,11 @@ impl Builder<'_> {
     fn is_refused(&self, id: ClientId, lane: &LaneView) -> bool {
         let LockView::Held { owner: holder, .. } = lane.lock else { return false };
         let answer = |fact: &Fact| match *fact {
-            Fact::LockRefused { client, queue, owner, .. }
-                if (client, queue) == (id, lane.queue) =>
-            {
-                Some(owner == holder)
-            }
-            Fact::LockGranted { client, queue, .. } if (client, queue) == (id, lane.queue) => {
-                Some(false)
-            }
+            Fact::LockRefused { queue, owner, .. } if queue == lane.queue => Some(owner == holder),
+            Fact::LockGranted { queue, .. } if queue == lane.queue => Some(false),
             _ => None,
         };
-        holder != id && self.lock_answers.iter().find_map(answer) == Some(true)
+        holder != id && self.lock_answers[id.index()].iter().find_map(answer) == Some(true)
     }
 
     /// Returns the time of a consumer's next rebalance, if its last one was refused a lock that is now free.
@@ -430,11 +434,9 @@ impl Builder<'_> {
             return None;
         }
 
-        let was_refused = self.lock_answers.iter().find_map(|fact| match *fact {
-            Fact::LockRefused { client, queue, .. } if (client, queue) == (id, lane.queue) => {
-                Some(true)
-            }
-            Fact::RebalanceStarted { client, .. } if client == id => Some(false),
+        let was_refused = self.lock_answers[id.index()].iter().find_map(|fact| match *fact {
+            Fact::LockRefused { queue, .. } if queue == lane.queue => Some(true),
+            Fact::RebalanceStarted { .. } => Some(false),
             _ => None,
         })?;
         let client = self.source.world.clients[id.index()].classic()?;
