@@ -14,6 +14,8 @@ mod restart;
 mod scope;
 mod sends;
 
+use std::collections::BTreeSet;
+
 use crate::input::Normalized;
 use crate::syntax::slot::NameKind;
 use commands::Commands;
@@ -31,10 +33,12 @@ use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::program::Program;
 use crate::syntax::action::Action;
 use crate::syntax::ast::{LineKind, Scenario, Statement};
+use crate::syntax::lex::lex;
 use crate::syntax::names::Declared;
 use crate::syntax::parse::parse;
 use crate::syntax::prose::first_word;
 use crate::syntax::span::{split, Name, Span};
+use crate::syntax::value::label_range;
 
 /// Time for which a run continues after the latest time mentioned in the scenario.
 pub const MARGIN_MS: Ms = 10_000;
@@ -71,23 +75,42 @@ pub(crate) fn load_canonical(text: &str) -> Result<Program, Vec<Diagnostic>> {
         Err(more) if problems.is_empty() => problems = more,
         Err(more) => {
             let declared = Declared::collect(split(text).iter().map(|(place, _)| *place));
-            problems.extend(more.into_iter().filter(|problem| !is_follow_up(problem, &declared)));
+            let mentioned = series_in_invalid_lines(text, &problems);
+            let is_own = |problem: &Diagnostic| !is_follow_up(problem, &declared, &mentioned);
+            problems.extend(more.into_iter().filter(is_own));
         }
     }
     problems.order_by_key(|p| (p.span.line, p.span.column));
     Err(problems)
 }
 
+/// Returns the message series whose labels occur in lines with a syntax error. Any such line may
+/// be a misspelt send.
+fn series_in_invalid_lines(text: &str, errors: &[Diagnostic]) -> BTreeSet<String> {
+    let invalid: BTreeSet<_> = errors.iter().map(|error| error.span.line).collect();
+    let mut series = BTreeSet::new();
+
+    for (line, _) in split(text).iter().filter(|(line, _)| invalid.contains(&line.line)) {
+        let tokens = lex(line.text, false).tokens;
+        let labels = tokens.iter().filter_map(|token| label_range(token.raw));
+        series.extend(labels.map(|(first, _)| first.series));
+    }
+    series
+}
+
 /// Whether a diagnostic is a follow-up error: the line that declares the name failed to parse and
 /// already has its own diagnostic.
-fn is_follow_up(problem: &Diagnostic, declared: &Declared) -> bool {
+fn is_follow_up(problem: &Diagnostic, declared: &Declared, mentioned: &BTreeSet<String>) -> bool {
     match &problem.kind {
         DiagnosticKind::UnknownName { kind: NameKind::Series, name, .. } => {
-            declared.is_series(name)
+            declared.is_series(name) || mentioned.contains(name)
         }
         DiagnosticKind::UnknownName { kind, name, .. } => declared.is(name, *kind),
         DiagnosticKind::WhichOne { kind, count: 0, .. } => declared.of(*kind).next().is_some(),
-        DiagnosticKind::NeverSent { label } => declared.is_label(label),
+        DiagnosticKind::NeverSent { label } => {
+            declared.is_label(label)
+                || label_range(label).is_some_and(|(first, _)| mentioned.contains(&first.series))
+        }
         _ => false,
     }
 }

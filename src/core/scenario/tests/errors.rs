@@ -301,6 +301,15 @@ fn a_constant_is_found_by_its_last_word() {
 }
 
 #[test]
+fn a_misspelt_send_causes_no_errors_about_its_messages() {
+    let text = "topic orders 1 queue\ngroup billing reads orders orderly\nproducer p1\n\
+                at 1s p1 snds A1, A2\nat 1s A2 fails always\nexpect order kept in A\n\
+                expect B1 handled\n";
+    let lines: Vec<_> = load(text).unwrap_err().iter().map(|problem| problem.span.line).collect();
+    assert_eq!(lines, [4, 7]);
+}
+
+#[test]
 fn invalid_declaration_causes_no_follow_up_errors() {
     let text = |line: &str| PRELUDE.replace("group billing reads orders orderly", line);
     let p = problem(&text("group billing reads orders orderly, handles in 5"));
