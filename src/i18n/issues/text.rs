@@ -32,7 +32,7 @@ crate::catalogue! {
         recovered = "Change nothing for the first finding: the retries outlasted the failures.", "第一个问题无需修改：重试撑过了这次故障。";
         only_trade_offs = "No change is recommended for the first finding: each one that helps makes something else worse.", "第一个问题没有建议的修改：每种有效的修改都会使其他方面变差。";
         run_too_short = "The first finding needs the retry limit that it lists. This run is too short to show the effect.", "第一个问题需要设置其中列出的重试上限。本次运行时间太短，无法体现效果。";
-        not_replayed = "No setting was found that prevents the first finding. It lists what to do instead.", "没有找到能避免第一个问题的配置，应对方法见该问题的说明。";
+        not_replayed = "No setting was found that prevents the first finding. That finding lists what to do instead.", "没有找到能避免第一个问题的配置，应对方法见该问题的说明。";
         no_change_found = "No change was found that prevents the first finding.", "没有找到能避免第一个问题的修改。";
         plan = "Recommended changes", "建议的修改";
         together = "Measured together", "同时修改的实测效果";
