@@ -93,7 +93,7 @@ that are marked as slow are skipped.
            the slow native tests, wasm tests, the npm package's tests, and the release
            build with its tests in Chromium, Firefox and WebKitGTK
   --full   both parts, on every lesson, scenario and display variant instead of a
-           sample";
+           sample, and with the browser tests tagged @slow";
 
 const E2E: &str = "\
 Usage: cargo xtask e2e [--dev] [--full] [ARGS...]
