@@ -11,3 +11,5 @@ mod lesson_order;
 mod lessons;
 #[cfg(not(target_arch = "wasm32"))]
 mod scenarios;
+#[cfg(not(target_arch = "wasm32"))]
+mod show_lines;

@@ -56,3 +56,11 @@ test.describe('options of commit c08e6805', () => {
 test('a player with autoplay starts by itself', ({ page }) =>
   inHost(page, '<lockstep-player lesson="05-1-poison-message" autoplay></lockstep-player>', (frame) =>
     expect(frame.locator('body')).toHaveAttribute('data-time', /^[1-9]/, { timeout: 40_000 })));
+
+for (const [html, part] of [
+  ['<lockstep-player lesson="core-07-consumer-crash" time="21000" inside="c1"></lockstep-player>', 'Inside c1'],
+  [`<iframe src="${baseURL}?embed#s=core-07-consumer-crash&t=21000&inside=broker" width="900" height="500"></iframe>`, 'Commit log'],
+]) {
+  test(`an embed with an open node shows "${part}"`, ({ page }) =>
+    inHost(page, html, (frame) => expect(frame.locator('.diagram-scroll')).toContainText(part)));
+}

@@ -1,13 +1,13 @@
-// Links, embeds and browser storage of commit 68070456 open the same playground, challenge and form.
+// Links, embeds and browser storage of the released versions open the same playground, challenge and form.
 import { expectRun, recorded, restoreTab } from './compat/recordings.mjs';
 import { expect, test } from './page.mjs';
 import { button } from './teaching.mjs';
 
 test.use({ viewport: { width: 1440, height: 900 }, pacing: null, chosenScreen: null, reducedMotion: 'reduce' });
 
-const challenges = recorded('68070456/challenges');
-const links = recorded('68070456/links');
-const { tabs } = recorded('68070456/storage');
+const challenges = [...recorded('68070456/challenges'), ...recorded('3ea264bd/challenges')];
+const links = [...recorded('68070456/links'), ...recorded('3ea264bd/links')];
+const tabs = { ...recorded('68070456/storage').tabs, ...recorded('3ea264bd/storage').tabs };
 
 const restore = (page, tab) => restoreTab(page, tab.local, tab);
 const goal = (page) => page.getByTestId('goal');
@@ -43,6 +43,34 @@ for (const address of ['#playground', '?embed&view=playground', '?embed&view=pla
     await expectPlayground(page);
   });
 }
+
+// The native tests check the id and the outcome of every released question.
+test('a link to a ready question asks it', async ({ page }) => {
+  await page.goto('./#what-if=hot-key');
+  await expect(page.getByTestId('question')).toContainText('most of the messages');
+});
+
+test("a track's link to a challenge keeps the track's number", async ({ page }) => {
+  await page.goto('./#challenge=12&no=2');
+  await expectChallenge(page, { ...challenges[11], number: 2 });
+});
+
+test('a run is restored with its Undo', async ({ page }) => {
+  await restore(page, tabs.twoSends);
+  await button(page, 'Undo').click();
+  await expect(page.getByRole('button', { name: /^Send A2/ })).toBeVisible();
+});
+
+test('the last run is offered with its actions and the way back to its lesson', async ({ page }) => {
+  const sourceOf = (address) => /[#&]x=([^&]*)/.exec(address)?.[1];
+  await page.addInitScript((local) => Object.assign(localStorage, local), tabs.continuedLesson.local);
+  await page.goto('./#playground');
+  await button(page, 'Continue it').click();
+  await expect.poll(() => sourceOf(page.url())).toBe(sourceOf(tabs.continuedLesson.fragment));
+
+  await button(page, 'Back to the lesson').click();
+  await expectRun(page, tabs.continuedLesson.origin);
+});
 
 test('an attempt at a challenge is restored with its result', async ({ page }) => {
   await restore(page, tabs.solvedChallenge);

@@ -41,6 +41,19 @@ fn every_question_has_its_expected_outcome_and_a_sentence() {
     assert_eq!(missed, []);
 }
 
+/// A `#what-if=` link has only the id.
+#[test]
+fn every_released_question_keeps_its_id_and_outcome() {
+    for line in include_str!("../../../../tests/compat/questions.txt").lines() {
+        let (id, outcome) = line.split_once(' ').unwrap();
+        let question = Question::with_id(id).unwrap_or_else(|| panic!("{id} is missing"));
+
+        let mut player = asked(question, Clients::Remoting);
+        player.wait(WATCHED_MS);
+        assert!(player.holds(outcome), "{line}");
+    }
+}
+
 #[test]
 fn every_file_is_listed_under_a_subject_in_both_languages() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/www/questions");

@@ -1,0 +1,9 @@
+import org.apache.rocketmq.spring.core.RocketMQTemplate;
+
+class RefundProducer {
+    RocketMQTemplate template;
+
+    void send(String text) {
+        template.syncSend(Names.TOPIC, text);
+    }
+}
