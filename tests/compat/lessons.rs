@@ -31,7 +31,7 @@ fn released() -> impl Iterator<Item = [&'static str; 5]> {
 }
 
 pub(crate) fn in_checkout(path: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
+    Path::new(env!("LOCKSTEP_ROOT")).join(path)
 }
 
 fn source(id: &str) -> String {

@@ -12,7 +12,7 @@ const RECORDED: &str = include_str!("scenarios/hashes.txt");
 
 #[test]
 fn released_scenarios_load_and_give_the_recorded_runs() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/compat/scenarios");
+    let folder = Path::new(env!("LOCKSTEP_ROOT")).join("tests/compat/scenarios");
     let mut files: Vec<_> = fs::read_dir(folder).unwrap().map(|e| e.unwrap().path()).collect();
     files.retain(|file| file.extension().is_some_and(|extension| extension == "scn"));
     files.sort();

@@ -32,8 +32,8 @@ fn add_further_files(report: &mut Report, wanted: &impl Fn(&Case) -> bool) {
 }
 
 fn main() -> ExitCode {
-    // This selects the slow tests, and no case is slow.
-    if std::env::args().any(|arg| arg == "--ignored") {
+    // These select the slow tests, or an area of the package's other binary.
+    if std::env::args().any(|arg| arg == "--ignored" || arg.contains("::")) {
         return ExitCode::SUCCESS;
     }
 
@@ -42,7 +42,7 @@ fn main() -> ExitCode {
         |case: &Case| words.is_empty() || words.iter().any(|part| case.id.contains(part.as_str()));
     let mut report = suite::run(wanted);
     if words.is_empty() && std::env::var_os("LOCKSTEP_BLESS").is_some() {
-        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/conformance.txt");
+        let path = concat!(env!("LOCKSTEP_ROOT"), "/tests/golden/conformance.txt");
         if let Err(error) = std::fs::write(path, report.passed()) {
             report.broken(format!("{path}: {error}"));
         }

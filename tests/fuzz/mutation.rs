@@ -10,7 +10,7 @@ const RUNS: u64 = 1_500;
 
 /// Returns the contents of the files in a repository folder.
 pub(crate) fn files(folder: &str) -> Vec<Vec<u8>> {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(folder);
+    let folder = PathBuf::from(env!("LOCKSTEP_ROOT")).join(folder);
     let mut paths: Vec<PathBuf> =
         std::fs::read_dir(&folder).unwrap().map(|entry| entry.unwrap().path()).collect();
     paths.sort();

@@ -76,7 +76,7 @@ fn the_catalogue_is_current() {
     for (name, rows) in
         [("lessons.in", entries), ("keywords.in", keywords), ("search_text.in", search)]
     {
-        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(FOLDER).join(name);
+        let file = Path::new(env!("LOCKSTEP_ROOT")).join(FOLDER).join(name);
         let expected = format!("{HEADER}\n&[\n{rows}]\n");
         if fs::read_to_string(&file).unwrap() == expected {
             continue;

@@ -29,7 +29,7 @@ fn faults(name: &str, text: &str) -> Vec<String> {
 
 #[test]
 fn following_the_last_hint_reaches_the_goal() {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("www/lessons");
+    let folder = PathBuf::from(env!("LOCKSTEP_ROOT")).join("www/lessons");
     let (mut all, mut seen) = (Vec::new(), 0);
     for entry in std::fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();

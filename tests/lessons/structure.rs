@@ -12,7 +12,7 @@ use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 
-use crate::core_course::is_core;
+use super::core_course::is_core;
 use crate::support;
 
 const LESSONS: &str = "www/lessons";
@@ -275,7 +275,7 @@ fn covered(table: &str) -> BTreeSet<u32> {
 
 #[test]
 fn readme_covers_every_capability_and_scenario() {
-    let readme = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("www/lessons/README.md");
+    let readme = PathBuf::from(env!("LOCKSTEP_ROOT")).join("www/lessons/README.md");
     let text = std::fs::read_to_string(readme).unwrap();
     let (rest, scenarios) = text.split_once("## Lessons by problem").unwrap();
     let (_, capabilities) = rest.split_once("## Lessons by feature").unwrap();
@@ -293,7 +293,7 @@ fn readme_covers_every_capability_and_scenario() {
 
 #[test]
 fn example_in_the_authoring_guide_meets_its_expectations() {
-    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("docs/writing-lessons.md");
+    let path = PathBuf::from(env!("LOCKSTEP_ROOT")).join("docs/writing-lessons.md");
     let guide = std::fs::read_to_string(path).unwrap();
     let steps: Vec<&str> = guide
         .split("```scenario\n")

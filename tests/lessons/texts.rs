@@ -120,7 +120,8 @@ fn texts_are_short() {
 
 #[test]
 fn stage_highlights_and_states_are_glossary_terms() {
-    let css = std::fs::read_to_string("www/styles/glossary.css").unwrap();
+    let path = concat!(env!("LOCKSTEP_ROOT"), "/www/styles/glossary.css");
+    let css = std::fs::read_to_string(path).unwrap();
     let lit: Vec<&str> =
         css.split("[data-term=\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
     let known: Vec<String> = TERMS.iter().map(|term| term.id()).collect();

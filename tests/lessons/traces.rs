@@ -1,7 +1,7 @@
 //! Each lesson's facts match its golden trace in `tests/golden/lessons`. The figures in a lesson's
 //! text come from that trace.
 //!
-//! `LOCKSTEP_BLESS=1 cargo test --test lessons traces` regenerates the traces.
+//! `LOCKSTEP_BLESS=1 cargo test -p lockstep-tests lessons::traces` regenerates the traces.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -51,7 +51,7 @@ const KINDS: &[&str] = &[
 ];
 
 fn root(path: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(path)
+    PathBuf::from(env!("LOCKSTEP_ROOT")).join(path)
 }
 
 fn told(record: &FactRecord) -> bool {

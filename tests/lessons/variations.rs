@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 use lockstep_scenario::{achieved, check, load, play, Evidence, Program, State};
 
-use crate::core_course::is_core;
+use super::core_course::is_core;
 
 /// A section of `tests/lessons/changes.txt`.
 struct Change {
@@ -47,7 +47,7 @@ fn bare(line: &str) -> String {
 }
 
 fn root(path: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(path)
+    PathBuf::from(env!("LOCKSTEP_ROOT")).join(path)
 }
 
 fn changes() -> Vec<Change> {

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use lockstep_scenario::Program;
 use lockstep_sim::base::ids::Ms;
 
-use crate::observe::{observe, Simulated, Streams};
-use crate::recording::{Recorded, Recording, Run};
+use super::observe::{observe, Simulated, Streams};
+use super::recording::{Recorded, Recording, Run};
 
 /// Time for which both runs continue after the scenario ends (`Plan.MARGIN_MS` in the driver).
 const MARGIN_MS: Ms = 5_000;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::recording::RECORDINGS;
+use super::recording::RECORDINGS;
 
 fn lessons(release: &str) -> BTreeSet<&str> {
     let recorded = RECORDINGS.iter().filter(|r| r.is_lesson() && r.release == release);

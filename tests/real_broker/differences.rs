@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::fs;
 
-use crate::compare::compare;
-use crate::recording::{current, path};
+use super::compare::compare;
+use super::recording::{current, path};
 
 const HEADING: &str = "## Differences from the recordings";
 

@@ -2,9 +2,9 @@
 
 use std::fs;
 
-use crate::compare::compare;
-use crate::generator;
-use crate::recording::{find, path, RECORDINGS};
+use super::compare::compare;
+use super::generator;
+use super::recording::{find, path, RECORDINGS};
 
 /// Chosen before any scenario was drawn. Another seed needs new recordings.
 const SEED: u64 = 43;

@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use crate::compare::compare;
-use crate::recording::{current, path};
+use super::compare::compare;
+use super::recording::{current, path};
 
 const INDEX: &str = "src/state/lesson/recorded.txt";
 
@@ -28,6 +28,6 @@ fn the_index_lists_the_lessons_that_match() {
     }
     assert!(
         fs::read_to_string(path(INDEX)).unwrap() == lines.concat(),
-        "{INDEX} is out of date: run `LOCKSTEP_BLESS=1 cargo test --test real_broker`"
+        "{INDEX} is out of date: run `LOCKSTEP_BLESS=1 cargo test -p lockstep-tests real_broker::`"
     );
 }

@@ -15,7 +15,7 @@ use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
-use crate::plan::Plan;
+use super::plan::Plan;
 
 /// A simulated event.
 pub struct Simulated {

@@ -10,7 +10,7 @@ use lockstep_scenario::Program;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::Model;
 
-use crate::plan::Plan;
+use super::plan::Plan;
 use crate::support;
 
 /// A recorded event.
@@ -46,7 +46,7 @@ pub static RECORDINGS: LazyLock<Vec<Recording>> = LazyLock::new(|| {
 
 /// Resolves a path that is relative to the repository.
 pub fn path(relative: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join(relative)
+    Path::new(env!("LOCKSTEP_ROOT")).join(relative)
 }
 
 /// Returns the recording of a scenario on a release.

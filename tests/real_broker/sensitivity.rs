@@ -3,8 +3,8 @@
 use lockstep_scenario::Program;
 use lockstep_sim::protocol::command::Command;
 
-use crate::compare::compare;
-use crate::recording::find;
+use super::compare::compare;
+use super::recording::find;
 
 fn assert_detected(name: &str, change: impl Fn(&mut Program)) {
     let recording = find(name, "5.3.3");

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use crate::recording::{find, path, RECORDINGS};
+use super::recording::{find, path, RECORDINGS};
 
 #[test]
 fn no_recording_is_stale() {

@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use crate::source::paths;
+use super::source::paths;
 use crate::support::files_below;
 
 /// Modules of `lockstep-sim`. Each may import only those before it.
@@ -63,7 +63,7 @@ fn relative(path: &Path, base: &Path) -> Vec<String> {
 
 /// The imports of `module` (a folder or a file without `.rs`) in the crate rooted at `crate_dir`.
 fn imports(crate_dir: &str, module: &str) -> Vec<Import> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let root = Path::new(env!("LOCKSTEP_ROOT"));
     let crate_dir = root.join(crate_dir);
     let folder = crate_dir.join(module);
     let path = if folder.is_dir() { folder } else { folder.with_extension("rs") };

@@ -8,7 +8,7 @@ use crate::support::files_below;
 const REASONS: &str = "docs/dependencies.md";
 
 /// The folder of each package and the paths of its sources.
-const PACKAGES: [(&str, &[&str]); 14] = [
+const PACKAGES: [(&str, &[&str]); 15] = [
     (
         "",
         &[
@@ -33,13 +33,14 @@ const PACKAGES: [(&str, &[&str]); 14] = [
     ("src/api", &["src/api"]),
     ("src/js", &["src/js"]),
     ("src/cli", &["src/cli/src", "src/cli/tests"]),
+    ("tests", &["tests"]),
     ("xtask", &["xtask/src", "xtask/tests"]),
     ("xtask/bindgen", &["xtask/bindgen/src"]),
     ("fuzz", &["fuzz", "tests/fuzz"]),
 ];
 
 fn root(path: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
+    Path::new(env!("LOCKSTEP_ROOT")).join(path)
 }
 
 fn read(path: &Path) -> String {

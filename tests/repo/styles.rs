@@ -7,7 +7,7 @@ use crate::support::files_below;
 
 /// Returns `file:line: declaration` for each declaration whose property and value break a rule.
 fn violations(is_violation: impl Fn(&str, &str) -> bool) -> Vec<String> {
-    let files = files_below(&Path::new(env!("CARGO_MANIFEST_DIR")).join("www"), "css");
+    let files = files_below(&Path::new(env!("LOCKSTEP_ROOT")).join("www"), "css");
     assert!(!files.is_empty());
     let mut found = Vec::new();
     for file in files {

@@ -2,12 +2,12 @@
 
 use std::path::PathBuf;
 
-use crate::rng::Rng;
+use super::rng::Rng;
 
 #[test]
 #[ignore = "slow"]
 fn damaged_lessons_round_trip() {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("www/lessons");
+    let folder = PathBuf::from(env!("LOCKSTEP_ROOT")).join("www/lessons");
     let mut rng = Rng(7);
     // Sorted, so that every machine damages each file in the same way.
     let mut paths: Vec<_> = std::fs::read_dir(folder).unwrap().map(|e| e.unwrap().path()).collect();

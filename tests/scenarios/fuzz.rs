@@ -16,7 +16,7 @@ mod targets;
 
 use mutation::{files, fuzz};
 
-use crate::rng;
+use super::rng;
 
 #[test]
 fn scenario_target_survives_corpus_and_mutations() {

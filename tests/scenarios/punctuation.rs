@@ -3,7 +3,7 @@
 
 use lockstep_scenario::{load, play, unexpected_refusals, warnings, Evidence, Program};
 
-use crate::rng::Rng;
+use super::rng::Rng;
 
 /// Number of scenarios with a random insertion, unless `LOCKSTEP_FUZZ_RUNS` sets it.
 const RUNS: usize = 3_000;

@@ -11,7 +11,7 @@ const UPDATE: &str = "LOCKSTEP_UPDATE";
 
 #[test]
 fn language_reference_is_up_to_date() {
-    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("docs/scenario-language.md");
+    let path = PathBuf::from(env!("LOCKSTEP_ROOT")).join("docs/scenario-language.md");
     let current = lockstep_scenario::reference();
     if std::env::var_os(UPDATE).is_some() {
         std::fs::write(&path, &current).unwrap();
@@ -21,7 +21,7 @@ fn language_reference_is_up_to_date() {
     assert!(
         written == current,
         "docs/scenario-language.md is not current (first difference in line {}): \
-         `{UPDATE}=1 cargo test --test scenarios reference` or `lockstep reference > docs/scenario-language.md`",
+         `{UPDATE}=1 cargo test -p lockstep-tests scenarios::reference` or `lockstep reference > docs/scenario-language.md`",
         differs.map_or(written.lines().count().min(current.lines().count()), |index| index) + 1
     );
 }

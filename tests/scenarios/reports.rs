@@ -10,7 +10,7 @@ const REPORTS: &str = "tests/reports";
 
 /// Reads a file in the reports folder.
 fn beside(name: &str) -> String {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(REPORTS);
+    let folder = PathBuf::from(env!("LOCKSTEP_ROOT")).join(REPORTS);
     std::fs::read_to_string(folder.join(name)).unwrap()
 }
 

@@ -2,7 +2,7 @@
 
 use lockstep_scenario::{decode, load, Program};
 
-use crate::rng::Rng;
+use super::rng::Rng;
 use crate::support;
 
 /// Variants per scenario.

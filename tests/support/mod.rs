@@ -7,7 +7,7 @@ use lockstep_scenario::{check, format, load, parse, play, Evidence, Program, Sta
 
 /// The scenario files in a repository folder and its subfolders, sorted by file name.
 pub fn files(folder: &str) -> Vec<PathBuf> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
+    let folder = Path::new(env!("LOCKSTEP_ROOT")).join(folder);
     let mut files = files_below(&folder, "scn");
     files.sort_by(|a, b| a.file_name().cmp(&b.file_name()));
     files

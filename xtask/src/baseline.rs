@@ -18,13 +18,13 @@ pub fn record_api() -> Result {
 
 /// Rewrites the lesson catalogue.
 pub fn record_lessons() -> Result {
-    cargo_with("LOCKSTEP_BLESS", &["test", "--workspace", "--test", "lessons", "catalogue::"])
+    cargo_with("LOCKSTEP_BLESS", &["test", "--package", "lockstep-tests", "lessons::catalogue::"])
 }
 
 /// Records the current public API, lessons and version as released.
 pub fn freeze() -> Result {
     cargo_with("LOCKSTEP_FREEZE", &API_TEST)?;
-    cargo_with("LOCKSTEP_FREEZE", &["test", "--workspace", "--test", "compat", "lesson"])?;
+    cargo_with("LOCKSTEP_FREEZE", &["test", "--test", "compat", "lesson"])?;
     let (file, version) = (paths::root().join(FROZEN_VERSIONS), env!("CARGO_PKG_VERSION"));
     let frozen = fs::read_to_string(&file)?;
     if !frozen.lines().any(|line| line == version) {

@@ -176,7 +176,7 @@ Runs the analysis tests on all their inputs (LOCKSTEP_WHOLE=1) instead of a samp
 Then runs random simulations with fresh seeds for N minutes (default 10): random
 consumer groups, loads and faults on both protocols, checked after every event. A
 failing run is shrunk, printed as a scenario and saved to a file.
-`LOCKSTEP_RANDOM_SEED=N cargo test --test random` repeats the runs of a seed.
+`LOCKSTEP_RANDOM_SEED=N cargo test -p lockstep-tests random::` repeats the runs of a seed.
 `cargo xtask test` includes such runs with a fixed seed.";
 
 const REAL_BROKER: &str = "\

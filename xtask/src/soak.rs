@@ -13,9 +13,9 @@ pub const DEFAULT_MINUTES: u32 = 10;
 /// random run prints its seed and the path of a scenario file that reproduces it.
 pub fn soak(minutes: u32) -> Result<ExitCode> {
     println!("== analysis tests, without sampling");
-    let analysis = cargo_test("analysis")?.args(["--", "--include-ignored"]).run_streaming()?;
+    let analysis = cargo_test("analysis::")?.args(["--", "--include-ignored"]).run_streaming()?;
     println!("\n== random runs for {minutes} min");
-    let random = cargo_test("random")?
+    let random = cargo_test("random::")?
         .args(["--", "--include-ignored", "--nocapture"])
         .env("LOCKSTEP_SOAK_MINUTES", minutes.to_string())
         .run_streaming()?;
@@ -25,8 +25,8 @@ pub fn soak(minutes: u32) -> Result<ExitCode> {
     Ok(if random.success { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-fn cargo_test(binary: &str) -> Result<Process> {
-    let args = ["test", "--profile", "soak", "--package", "lockstep", "--test", binary];
+fn cargo_test(area: &str) -> Result<Process> {
+    let args = ["test", "--profile", "soak", "--package", "lockstep-tests", area];
     Ok(Scope::Full.configure(Process::new("cargo")?.args(args)))
 }
 

@@ -15,7 +15,7 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::{available_actions, behind, next_of, Draft};
 
 use super::fixture::{at, history, small, things, world_at};
-use crate::helpers::{exhaustive, LESSONS, REGRESSIONS, REPORTS};
+use crate::analysis::helpers::{exhaustive, LESSONS, REGRESSIONS, REPORTS};
 use crate::support::texts;
 
 /// The distinct commands of all actions currently offered.

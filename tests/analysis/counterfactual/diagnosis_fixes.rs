@@ -11,7 +11,9 @@ use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::ids::Ms;
 
-use crate::helpers::{changed, fails, found, map_lessons_and_reports, Scenario, SUSPENDED};
+use crate::analysis::helpers::{
+    changed, fails, found, map_lessons_and_reports, Scenario, SUSPENDED,
+};
 
 /// A handler outlasts the invisible time while its consumer is closed.
 const OVERLAP: &str = "\

@@ -3,7 +3,7 @@
 
 use lockstep_analysis::diagnose::Problem;
 
-use crate::helpers::{at, find, findings, offered, with};
+use crate::analysis::helpers::{at, find, findings, offered, with};
 
 const JOINS: &str = "\
 topic orders FIFO 2 queues

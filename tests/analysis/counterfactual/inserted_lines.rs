@@ -8,7 +8,7 @@ use lockstep_i18n::Locale;
 use lockstep_scenario::{load, play};
 use lockstep_sim::session::Session;
 
-use crate::helpers::{at, handled_at, line_errors, lines, map_corpus, SUSPENDED};
+use crate::analysis::helpers::{at, handled_at, line_errors, lines, map_corpus, SUSPENDED};
 
 /// Covers the fixes of diagnoses. `verification.rs` covers those of explanations.
 #[test]

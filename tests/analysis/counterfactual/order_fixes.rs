@@ -8,7 +8,7 @@ use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::session::Session;
 
-use crate::helpers::{find, findings, map_corpus, with, Scenario};
+use crate::analysis::helpers::{find, findings, map_corpus, with, Scenario};
 
 /// The message group that a finding is about, and whether it concerns storage order.
 fn order_of(session: &Session, problem: &Problem) -> Option<(MessageGroupId, bool)> {

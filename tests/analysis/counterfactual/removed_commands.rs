@@ -8,7 +8,9 @@ use lockstep_analysis::index::FactIndex;
 use lockstep_sim::protocol::command::{Command, Refusal};
 use lockstep_sim::protocol::fact::Fact;
 
-use crate::helpers::{at, changed, find, left_out, map_corpus, offered, played, Scenario};
+use crate::analysis::helpers::{
+    at, changed, find, left_out, map_corpus, offered, played, Scenario,
+};
 
 /// A send is lost in one partition; the other partitions are unrelated.
 const CUTS: &str = "\

@@ -9,7 +9,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
 
-use crate::helpers::{
+use crate::analysis::helpers::{
     applied, at, fifo, findings, handled_at, offered, played, with, LESSONS, REGRESSIONS, REPORTS,
 };
 use crate::support::files;

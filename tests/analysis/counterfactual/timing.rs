@@ -13,7 +13,7 @@ use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::protocol::pop::{PopCommand, PopFact};
 use lockstep_sim::session::Session;
 
-use crate::helpers::{explain, fifo, fix_changes, handled_at, reason_of, run_to};
+use crate::analysis::helpers::{explain, fifo, fix_changes, handled_at, reason_of, run_to};
 
 const FILTERED: &str = "\
 group    billing reads orders tagged b orderly, handles in 100ms

@@ -13,7 +13,7 @@ use lockstep_sim::protocol::pop::{GrpcKind, PopFact, SimpleMode};
 use lockstep_sim::session::Session;
 use lockstep_view::log::is_decision;
 
-use crate::helpers::{applied, line_errors, map_corpus, Scenario};
+use crate::analysis::helpers::{applied, line_errors, map_corpus, Scenario};
 
 /// Kinds of reason that must have a working fix in at least one scenario.
 const MOVABLE: &[&str] = &[

@@ -3,7 +3,7 @@
 use lockstep_analysis::diagnose::Problem;
 use lockstep_scenario::{load, play};
 
-use crate::helpers::{changed, fails, found, word};
+use crate::analysis::helpers::{changed, fails, found, word};
 
 /// Scenarios and the problem that each must report.
 const SILENT: &[(&str, &str)] = &[

@@ -8,7 +8,7 @@ use lockstep_analysis::guarantee::{verdicts, Missing, Promise};
 use lockstep_analysis::violation::RootCause;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
-use crate::helpers::{at, commands, find, findings, played, reason_at, with};
+use crate::analysis::helpers::{at, commands, find, findings, played, reason_at, with};
 
 /// Inserts the lines `later`, which fix the configuration after the damage is done.
 fn repaired(text: &str, later: &str) -> String {

@@ -7,7 +7,7 @@ use lockstep_i18n::Locale;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 
-use crate::helpers::{find, findings, handled_at, has, left_out, played, with, LOST};
+use crate::analysis::helpers::{find, findings, handled_at, has, left_out, played, with, LOST};
 
 const OWNERS: &str = "\
 topic orders FIFO 2 queues

@@ -5,7 +5,7 @@ use lockstep_scenario::load;
 use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::protocol::fact::Fact;
 
-use crate::helpers::{diagnosed, map_lessons_and_reports};
+use crate::analysis::helpers::{diagnosed, map_lessons_and_reports};
 
 /// A2 is handled twice before A1, whose broker is down. Only the first call violates order.
 const OVERTAKEN: &str = "\

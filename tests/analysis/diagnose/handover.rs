@@ -8,7 +8,7 @@ use lockstep_analysis::index::FactIndex;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 
-use crate::helpers::{
+use crate::analysis::helpers::{
     at, changed, find, findings, handled_at, has_cause, load_scenario, map_lessons_and_reports,
     offered, played, reason_at, with, Scenario, REPORTS,
 };

@@ -2,7 +2,7 @@
 
 use lockstep_analysis::diagnose::{Cause, Issue};
 
-use crate::helpers::{map_scenarios, word, LESSONS, REPORTS};
+use crate::analysis::helpers::{map_scenarios, word, LESSONS, REPORTS};
 
 /// Lessons that have findings, with the expected problems. All other lessons are healthy.
 const UNHEALTHY: &[(&str, &[&str])] = &[

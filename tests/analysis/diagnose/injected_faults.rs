@@ -1,8 +1,6 @@
 //! One known fault in each of many seeded healthy scenarios: the diagnosis names it, its fixes have
 //! their stated effects, and the summary equals a count from the trace.
 
-#[path = "../../support/account.rs"]
-mod account;
 mod faults;
 mod pairs;
 mod trace_count;
@@ -13,6 +11,8 @@ use lockstep_analysis::diagnose::{Cause, Diagnosis, Issue, Remedy, SymptomKind};
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::rng::{Stream, Streams};
+
+use crate::account;
 
 /// Runs for each kind of fault. `LOCKSTEP_WHOLE` multiplies them by ten.
 const RUNS: u64 = 8;
@@ -104,7 +104,7 @@ fn check_fixes(text: &str, diagnosis: &Diagnosis) -> usize {
 #[test]
 #[allow(clippy::print_stdout, reason = "`--nocapture` shows the figures")]
 fn diagnosis_names_the_injected_fault() {
-    let runs = if crate::helpers::exhaustive() { 10 * RUNS } else { RUNS };
+    let runs = if crate::analysis::helpers::exhaustive() { 10 * RUNS } else { RUNS };
     let (mut with_symptoms, mut named, mut fixes, mut wrong) = (0, 0, 0, Vec::new());
     for (kind, fault) in (0..).zip(FAULTS) {
         let before = with_symptoms;

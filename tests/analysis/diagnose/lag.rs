@@ -7,7 +7,9 @@ use lockstep_analysis::explain::Reason;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::Fact;
 
-use crate::helpers::{at, find, findings, handled_at, has, offered, played, with, STARVED};
+use crate::analysis::helpers::{
+    at, find, findings, handled_at, has, offered, played, with, STARVED,
+};
 
 /// Two messages arrive per second and one is handled.
 const SLOW: &str = "\

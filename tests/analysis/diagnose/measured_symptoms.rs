@@ -10,7 +10,7 @@ use lockstep_scenario::{load, play};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 
-use crate::helpers::{at, has_cause, map_corpus, scenario};
+use crate::analysis::helpers::{at, has_cause, map_corpus, scenario};
 
 fn diagnosis_of(session: &Session, until_ms: i64) -> Diagnosis {
     Diagnosis::of(session, &FactIndex::of(session.facts()), until_ms)

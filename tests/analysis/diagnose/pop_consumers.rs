@@ -4,7 +4,7 @@ use lockstep_analysis::diagnose::{Finding, Held, Problem};
 use lockstep_analysis::violation::RootCause;
 use lockstep_sim::protocol::fact::Fact;
 
-use crate::helpers::{find, findings, handled_at, has, with, LOST};
+use crate::analysis::helpers::{find, findings, handled_at, has, with, LOST};
 
 /// c1 hangs and reads its delivery long after the invisible time has expired.
 const READ_LATE: &str = "\

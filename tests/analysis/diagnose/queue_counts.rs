@@ -4,7 +4,7 @@ use lockstep_analysis::diagnose::{Finding, Problem};
 use lockstep_analysis::explain::Reason;
 use lockstep_sim::protocol::command::Command;
 
-use crate::helpers::{find, findings, left_out, played, scenario};
+use crate::analysis::helpers::{find, findings, left_out, played, scenario};
 
 #[test]
 fn removed_queues_are_distinguished_from_excess_write_queues() {

@@ -6,7 +6,7 @@ use lockstep_analysis::guarantee::{verdicts, Missing, Promise};
 use lockstep_analysis::violation::RootCause;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
-use crate::helpers::{find, findings, played, with};
+use crate::analysis::helpers::{find, findings, played, with};
 
 const TWO: &str = "\
 topic orders FIFO 4 queues

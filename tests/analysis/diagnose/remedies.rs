@@ -9,7 +9,7 @@ use lockstep_i18n::Locale;
 use lockstep_scenario::{load, play};
 
 use super::reported_cases::{case, diagnosed};
-use crate::helpers::{fault, map_corpus};
+use crate::analysis::helpers::{fault, map_corpus};
 
 #[test]
 fn totals_of_the_issues_are_those_of_the_summary() {

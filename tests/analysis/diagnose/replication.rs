@@ -6,7 +6,7 @@ use lockstep_i18n::Locale;
 use lockstep_scenario::{load, play};
 
 use super::measured_symptoms::{fixed_sources, issues};
-use crate::helpers::scenario;
+use crate::analysis::helpers::scenario;
 
 fn failover(name: &str) -> String {
     scenario(&format!("tests/scenarios/rocketmq/failover-{name}.scn"))

@@ -7,7 +7,7 @@ use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
 use lockstep_scenario::{load, play};
 
-use crate::helpers::scenario;
+use crate::analysis::helpers::scenario;
 
 pub(super) fn case(name: &str) -> String {
     scenario(&format!("tests/analysis/diagnose/cases/{name}.scn"))

@@ -9,7 +9,7 @@ use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 
-use crate::helpers::{changed, diagnosed};
+use crate::analysis::helpers::{changed, diagnosed};
 
 /// A legacy reset to the start; the only consumer crashes during the reset's pause.
 const RESET: &str = "\

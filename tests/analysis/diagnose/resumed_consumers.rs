@@ -9,7 +9,7 @@ use lockstep_analysis::violation::violation_report;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
 use super::reported_cases::{case, diagnosed};
-use crate::helpers::{find, findings, played, with};
+use crate::analysis::helpers::{find, findings, played, with};
 
 const BACK: &str = "\
 group billing reads orders orderly, handles in 1s

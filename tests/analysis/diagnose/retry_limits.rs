@@ -4,7 +4,7 @@ use lockstep_analysis::counterfactual::source_with_change;
 use lockstep_analysis::diagnose::RemedyKind::*;
 
 use super::reported_cases::{case, diagnosed, kinds};
-use crate::helpers::scenario;
+use crate::analysis::helpers::scenario;
 
 #[test]
 fn a_poison_message_gets_the_limit_of_the_lesson() {

@@ -7,7 +7,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::rules::message_type::TopicType;
 
-use crate::helpers::{
+use crate::analysis::helpers::{
     at, commands, find, findings, handled_at, left_out, now, offered, played, with,
 };
 

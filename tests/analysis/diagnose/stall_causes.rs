@@ -10,7 +10,7 @@ use lockstep_scenario::{load, play, Program};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 
-use crate::helpers::{changed, fault, fifo};
+use crate::analysis::helpers::{changed, fault, fifo};
 
 fn found(session: &Session, until_ms: Ms) -> Vec<Finding> {
     Diagnosis::of(session, &FactIndex::of(session.facts()), until_ms).findings()

@@ -8,7 +8,7 @@ use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::session::Session;
 
-use crate::helpers::{diagnosed, find, findings, handled_at, left_out, played, with};
+use crate::analysis::helpers::{diagnosed, find, findings, handled_at, left_out, played, with};
 
 /// c1 crashes while holding the lock, and no other consumer is running.
 const DEAD: &str = "\

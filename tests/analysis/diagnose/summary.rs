@@ -7,7 +7,7 @@ use lockstep_analysis::summary::{Figures, Summary};
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::ids::GroupId;
 
-use crate::helpers::{fifo, map_corpus};
+use crate::analysis::helpers::{fifo, map_corpus};
 
 fn summary(text: &str) -> Summary {
     let program = load(&fifo(text)).unwrap();

@@ -3,7 +3,9 @@
 use lockstep_analysis::diagnose::Symptom;
 use lockstep_scenario::{check, play, Evidence, State};
 
-use crate::helpers::{found, load_scenarios, map_scenarios, word, Scenario, REPORTS, SYMPTOMS};
+use crate::analysis::helpers::{
+    found, load_scenarios, map_scenarios, word, Scenario, REPORTS, SYMPTOMS,
+};
 
 #[test]
 fn the_four_symptoms_of_the_checklist_are_traced_to_their_causes() {

@@ -9,7 +9,9 @@ use lockstep_sim::base::ids::Party;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 
-use crate::helpers::{at, explain, now, offered, reason_at, reason_of, run_to, scenario, POISON};
+use crate::analysis::helpers::{
+    at, explain, now, offered, reason_at, reason_of, run_to, scenario, POISON,
+};
 
 #[test]
 fn poison_message_reports_causes_collateral_and_fixes() {

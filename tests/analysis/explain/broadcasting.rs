@@ -4,7 +4,7 @@ use lockstep_analysis::explain::own_lag;
 use lockstep_sim::base::ids::ClientId;
 
 use super::refinements::{assert_states, page};
-use crate::helpers::run_to;
+use crate::analysis::helpers::run_to;
 
 /// c1 processes everything, while c2 keeps failing on A2 and c3 is cut off.
 const THREE_FATES: &str = "topic t 1 queue

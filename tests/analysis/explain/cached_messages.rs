@@ -7,7 +7,7 @@ use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 
-use crate::helpers::{
+use crate::analysis::helpers::{
     at, commands, find, findings, handled_at, has_cause, now, offered, played, reason_at,
 };
 

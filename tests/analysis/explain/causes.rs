@@ -9,7 +9,7 @@ use lockstep_sim::protocol::command::{Command, HandlerRule};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 
-use crate::helpers::{
+use crate::analysis::helpers::{
     at, at_in, commands, fifo, has_cause, map_lessons_and_reports, reason_at, Scenario,
 };
 

@@ -8,7 +8,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 
-use crate::helpers::{at, explain, run_to};
+use crate::analysis::helpers::{at, explain, run_to};
 
 /// The broker's clock is an hour ahead while it stores, schedules and delivers messages.
 const AHEAD: &str = "\

@@ -9,7 +9,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 
-use crate::helpers::{explain, reason_of, run_to, POISON};
+use crate::analysis::helpers::{explain, reason_of, run_to, POISON};
 
 #[test]
 fn ordered_pop_group_is_blocked_by_an_unacknowledged_message() {

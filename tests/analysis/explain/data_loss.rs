@@ -9,7 +9,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::property::{Property, PropertyKind};
 
-use crate::helpers::{
+use crate::analysis::helpers::{
     at, commands, find, findings, handled_at, has_cause, now, offered, played, reason_at, with,
 };
 

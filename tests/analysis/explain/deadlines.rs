@@ -7,7 +7,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 
-use crate::helpers::{at, commands, played, reason_at};
+use crate::analysis::helpers::{at, commands, played, reason_at};
 
 #[test]
 fn longer_of_lease_and_membership_is_reported() {
@@ -82,7 +82,7 @@ run until 24s
 
 #[test]
 fn suspended_receive_polls_again_at_the_reported_time() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/www/lessons/06-8-pause-after-batch.scn");
+    let path = concat!(env!("LOCKSTEP_ROOT"), "/www/lessons/06-8-pause-after-batch.scn");
     let text = std::fs::read_to_string(path).unwrap();
     let Reason::PollSleeps { until_ms, .. } = reason_at(&text, 10_000, "A2") else {
         panic!("it sleeps");

@@ -8,7 +8,7 @@ use lockstep_analysis::explain::{
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 
-use crate::helpers::{
+use crate::analysis::helpers::{
     at, explain, find, fix_changes, handled_at, has_cause, now, offered, played, reason_of, run_to,
     with,
 };

@@ -10,7 +10,9 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
 use lockstep_sim::session::Session;
 
-use crate::helpers::{at, commands, find, has_cause, now, offered, played, reason_at, with};
+use crate::analysis::helpers::{
+    at, commands, find, has_cause, now, offered, played, reason_at, with,
+};
 
 /// c2 joins while c1 handles A1, and is allocated A1's queue.
 const JOINS: &str = "\

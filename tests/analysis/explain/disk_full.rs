@@ -6,7 +6,7 @@ use lockstep_analysis::guarantee::Missing;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 
-use crate::helpers::{
+use crate::analysis::helpers::{
     at, commands, find, findings, has, has_cause, left_out, now, offered, played, possible,
     reason_at,
 };

@@ -15,7 +15,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::session::Session;
 
-use crate::helpers::{map_corpus, Scenario, Touched, Watcher};
+use crate::analysis::helpers::{map_corpus, Scenario, Touched, Watcher};
 
 /// Maximum duration of a transient reason; `None` if it may last indefinitely.
 fn longest_ms(reason: &Reason) -> Option<Ms> {

@@ -6,7 +6,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::session::Session;
 
-use crate::helpers::{at, find, findings, left_out, now, offered, played, reason_at};
+use crate::analysis::helpers::{at, find, findings, left_out, now, offered, played, reason_at};
 
 /// c1 hangs while handling A1. A copy goes to the retry topic, where c2 could receive it.
 const POP: &str = "\

@@ -23,7 +23,7 @@ use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 use lockstep_view::log::is_decision;
 
-use crate::helpers::{
+use crate::analysis::helpers::{
     exhaustive, fault, map_lessons_and_reports, map_scenarios, played, Scenario, LESSONS, REPORTS,
     SYMPTOMS,
 };

@@ -4,7 +4,7 @@ use lockstep_analysis::explain::{Headline, LockState, Rule, ValueName};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 
-use crate::helpers::{at, commands, has_cause, scenario};
+use crate::analysis::helpers::{at, commands, has_cause, scenario};
 
 /// c1 crashes while holding the lock, and no other consumer requests it.
 const DIES: &str = "\

@@ -5,7 +5,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 
-use crate::helpers::{at, commands, has_cause, offered, reason_at};
+use crate::analysis::helpers::{at, commands, has_cause, offered, reason_at};
 
 fn until(reason: &Reason) -> Option<Ms> {
     match *reason {

@@ -6,7 +6,7 @@ use lockstep_analysis::diagnose::{Diagnosis, Finding, Problem};
 use lockstep_analysis::explain::{Bound, Reason};
 use lockstep_sim::protocol::command::Command;
 
-use crate::helpers::{explain, fix_changes, reason_of, run_to};
+use crate::analysis::helpers::{explain, fix_changes, reason_of, run_to};
 
 /// A classic consumer handles A1 under its lock while a push consumer receives the same queue by
 /// POP.

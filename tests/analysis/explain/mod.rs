@@ -14,7 +14,6 @@ mod discarded_results;
 mod disk_full;
 mod every_event;
 mod hung_consumers;
-mod lesson_questions;
 mod localization;
 mod locks;
 mod lost_packets;

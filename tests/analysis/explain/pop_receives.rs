@@ -6,7 +6,9 @@ use lockstep_analysis::explain::{Amount, Longer, Reason, ValueName};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 
-use crate::helpers::{at, find, handled_at, has_cause, played, reason_at, scenario, with};
+use crate::analysis::helpers::{
+    at, find, handled_at, has_cause, played, reason_at, scenario, with,
+};
 
 /// c1 lets A1 become visible again; c2 asks with a longer invisible time.
 const OWN: &str = "\

@@ -6,7 +6,7 @@ use lockstep_i18n::Locale;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::Fact;
 
-use crate::helpers::{at, has_cause, reason_at, run_to};
+use crate::analysis::helpers::{at, has_cause, reason_at, run_to};
 
 /// Returns a scenario with one queue, a concurrent consumer and these further lines.
 fn concurrent(lines: &str) -> String {

@@ -8,7 +8,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::{PopCommand, PopFact};
 
-use crate::helpers::{at, commands, has_cause, now, offered, reason_at};
+use crate::analysis::helpers::{at, commands, has_cause, now, offered, reason_at};
 
 /// The proxy keeps using a route that it loaded while the broker was down.
 const ROUTE: &str = "\

@@ -4,7 +4,7 @@ use lockstep_analysis::explain::{Reason, Run};
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
 
-use crate::helpers::{explain, reason_at, run_to, scenario};
+use crate::analysis::helpers::{explain, reason_at, run_to, scenario};
 
 const LESSON: &str = "www/lessons/06-9-no-renewal.scn";
 const FIXED: &str = "www/lessons/06-9-no-renewal-repaired.scn";

@@ -1,7 +1,7 @@
 //! Explanations in runs with slaves.
 
 use super::refinements::{assert_states, page};
-use crate::helpers::scenario;
+use crate::analysis::helpers::scenario;
 
 fn failover(name: &str) -> String {
     scenario(&format!("tests/scenarios/rocketmq/failover-{name}.scn"))

@@ -8,7 +8,7 @@ use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 
-use crate::helpers::{at, commands, has_cause, now, offered, played, reason_at};
+use crate::analysis::helpers::{at, commands, has_cause, now, offered, played, reason_at};
 
 /// A1 fails. Its copy reaches the retry topic while c1's receive is suspended at the broker.
 const COPY: &str = "\

@@ -7,7 +7,7 @@ use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::violation::{explain, violation_report, RootCause};
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 
-use crate::helpers::played;
+use crate::analysis::helpers::played;
 
 /// Returns the root cause and candidate fixes of each order violation.
 fn explained(text: &str) -> Vec<Option<(RootCause, Vec<Change>)>> {

@@ -2,7 +2,7 @@
 
 use lockstep_analysis::explain::{Reason, Rule};
 
-use crate::helpers::{at, fifo};
+use crate::analysis::helpers::{at, fifo};
 
 const FAILS: &str = "\
 series A message-group order-1

@@ -7,7 +7,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::{AckResult, PopFact};
 use lockstep_sim::session::Session;
 
-use crate::helpers::{at, commands, has_cause, now, offered, reason_at};
+use crate::analysis::helpers::{at, commands, has_cause, now, offered, reason_at};
 
 fn also((_, reported): &(Session, Explanation), predicate: impl Fn(&Reason) -> bool) -> bool {
     reported.also.iter().any(|also| predicate(&also.reason))
@@ -136,7 +136,7 @@ fn failed_ack_reports_the_crash_and_suggests_a_restart() {
 #[test]
 fn message_waits_for_a_deleted_message_in_flight() {
     let path = concat!(
-        env!("CARGO_MANIFEST_DIR"),
+        env!("LOCKSTEP_ROOT"),
         "/tests/scenarios/regressions/retries/a-deleted-message-becomes-no-dead-letter.scn"
     );
     let text = std::fs::read_to_string(path).unwrap();
@@ -161,7 +161,7 @@ fn message_waits_for_a_deleted_message_in_flight() {
 #[test]
 fn ack_lost_on_a_full_disk_reports_the_disk() {
     let path = concat!(
-        env!("CARGO_MANIFEST_DIR"),
+        env!("LOCKSTEP_ROOT"),
         "/tests/scenarios/regressions/storage/an-ack-on-a-full-disk.scn"
     );
     let text = std::fs::read_to_string(path).unwrap();

@@ -3,7 +3,7 @@
 
 use lockstep_analysis::explain::{Amount, Reason, Rule, ValueName};
 
-use crate::helpers::{at, reason_at};
+use crate::analysis::helpers::{at, reason_at};
 
 /// One receive returns three messages to a loop.
 const LOOP: &str = "\

@@ -12,14 +12,9 @@ use lockstep_sim::protocol::command::{Command, FromWhere, GroupSetting};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopCommand;
 
-use crate::helpers::{
+use crate::analysis::helpers::{
     at, commands, explain, fifo, findings, reason_at, reason_of, run_to, scenario,
 };
-
-/// Text of a lesson or report.
-fn text(path: &str) -> String {
-    std::fs::read_to_string(path).unwrap_or_else(|error| panic!("{path}: {error}"))
-}
 
 /// Facts in a subject's cause chain.
 fn causes(text: &str, at_ms: i64, words: &str) -> Vec<Fact> {
@@ -44,7 +39,7 @@ fn repair_of_start(text: &str) -> Vec<(String, Vec<Change>)> {
 
 #[test]
 fn pop_group_does_not_get_the_classic_start_offset_fix() {
-    let report = text("tests/reports/R56-pop.scn");
+    let report = scenario("tests/reports/R56-pop.scn");
     let (session, fact_index) = run_to(&report, 20_000);
     let group = session.world().shared.names.group("cold");
     let run = lockstep_analysis::explain::Run::of(&session, &fact_index);
@@ -53,7 +48,7 @@ fn pop_group_does_not_get_the_classic_start_offset_fix() {
     let a5 = lockstep_analysis::explain::why(&run, about).unwrap();
     assert_eq!(a5.headline.reason(), Some(Reason::Passed { by: SkippedBy::Start }), "{group:?}");
     assert_eq!(a5.rule, Rule::PopStartOffset);
-    let lesson = text("www/lessons/08-1-where-a-group-begins.scn");
+    let lesson = scenario("www/lessons/08-1-where-a-group-begins.scn");
     let all = [repair_of_start(&report), repair_of_start(&lesson)].concat();
     let mut seen = [0, 0];
     for (group, repair) in &all {
@@ -105,11 +100,11 @@ run      until 60s
 /// A consumed message waits again while a reset to an earlier offset is pending.
 #[test]
 fn rewound_message_waits_for_the_pending_reset() {
-    let lesson = text("www/lessons/08-3-reset-while-it-runs.scn");
+    let lesson = scenario("www/lessons/08-3-reset-while-it-runs.scn");
     assert_eq!(reason_of(&lesson, 16_000, "A7"), Reason::ResetPending { offset: 4, drops: None });
     assert_eq!(reason_of(&lesson, 16_000, "A4"), Reason::Done);
     assert_eq!(reason_of(&lesson, 30_000, "A7"), Reason::Done);
-    let report = text("tests/reports/R61-handler-15s.scn");
+    let report = scenario("tests/reports/R61-handler-15s.scn");
     for at_ms in [21_500, 26_100, 30_900] {
         let why = reason_of(&report, at_ms, "A7");
         let Reason::ResetPause { until_ms: 31_000, .. } = why else { panic!("{at_ms}: {why:?}") };
@@ -125,7 +120,7 @@ fn rewound_message_waits_for_the_pending_reset() {
 /// between.
 #[test]
 fn recomputed_start_offset_is_reported_as_the_cause_of_a_skip() {
-    let lesson = text("www/lessons/08-2-skipped-at-the-start.scn");
+    let lesson = scenario("www/lessons/08-2-skipped-at-the-start.scn");
     for at_ms in [71_500, 75_000, 90_000] {
         let why = reason_of(&lesson, at_ms, "A10");
         assert_eq!(why, Reason::Passed { by: SkippedBy::Start }, "at {at_ms}");

@@ -7,7 +7,7 @@ use lockstep_analysis::explain::{Longer, Reason};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 
-use crate::helpers::{at, commands, find, findings, has_cause, reason_at, with};
+use crate::analysis::helpers::{at, commands, find, findings, has_cause, reason_at, with};
 
 /// c2 is 30 ms from the broker, so its offset update arrives after the restart and after c1's lock.
 const CLASSIC: &str = "\

@@ -7,7 +7,7 @@ use lockstep_analysis::explain::{
 use lockstep_analysis::index::FactIndex;
 use lockstep_sim::session::Session;
 
-use crate::helpers::{at, played, reason_at, run_to, ALL_LEAVE, HANGS, POISON};
+use crate::analysis::helpers::{at, played, reason_at, run_to, ALL_LEAVE, HANGS, POISON};
 
 #[test]
 fn why_not_reports_that_the_event_did_happen() {

@@ -4,7 +4,9 @@ use lockstep_analysis::explain::{Reason, Rule};
 use lockstep_sim::nodes::consumer::classic::Thread;
 use lockstep_sim::protocol::fact::Fact;
 
-use crate::helpers::{at, explain, has_cause, reason_of, run_to, scenario, HANGS, STARVED};
+use crate::analysis::helpers::{
+    at, explain, has_cause, reason_of, run_to, scenario, HANGS, STARVED,
+};
 
 #[test]
 fn a_pull_waits_for_the_offset_of_another_queue() {

@@ -9,7 +9,7 @@ use lockstep_sim::protocol::command::{Command, TransactionScript};
 use lockstep_sim::protocol::fact::{Decision, Fact};
 use lockstep_sim::protocol::pop::PopFact;
 
-use crate::helpers::{
+use crate::analysis::helpers::{
     at, commands, find, findings, handled_at, has_cause, now, offered, played, with,
 };
 

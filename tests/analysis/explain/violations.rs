@@ -13,7 +13,7 @@ use lockstep_i18n::Locale;
 use lockstep_scenario::play;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
-use crate::helpers::{map_corpus, map_lessons_and_reports, Scenario};
+use crate::analysis::helpers::{map_corpus, map_lessons_and_reports, Scenario};
 
 /// First violation of each scenario that has one: the earlier message (none for two owners), the
 /// later message, the root cause variant and the kind of its fact. Each row was compared with its

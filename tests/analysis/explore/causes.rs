@@ -4,7 +4,7 @@ use lockstep_analysis::diagnose::Cause;
 use lockstep_analysis::explore::{Causes, DistinctCause, FaultKind, Goal, Options, Search};
 
 use super::fixture::{assert_passes_check, ORDERLY};
-use crate::helpers::word;
+use crate::analysis::helpers::word;
 
 fn causes(source: &str, options: Options, runs: u32) -> Causes {
     let (search, mut causes) = (Search::new(source, options).unwrap(), Causes::default());

@@ -48,7 +48,7 @@ fn run_only(source: &str) -> String {
 fn violations_are_rediscovered_without_their_fault_lines() {
     let mut missed = Vec::new();
     for (file, goal, lines) in CASES {
-        let path = format!("{}/{file}.scn", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/{file}.scn", env!("LOCKSTEP_ROOT"));
         let original = run_only(&std::fs::read_to_string(path).unwrap());
         let stripped = lines.iter().fold(original.clone(), |text, line| without(&text, line));
         let options = Options::default().with_goals(&[*goal]);

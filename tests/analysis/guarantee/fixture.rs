@@ -5,7 +5,7 @@ use lockstep_scenario::{load, play};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::session::Session;
 
-use crate::helpers::{load_scenario, REPORTS};
+use crate::analysis::helpers::{load_scenario, REPORTS};
 
 pub fn played(name: &str) -> Session {
     play(&load_scenario(REPORTS, name).program)

@@ -7,7 +7,7 @@ use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::session::Session;
 
 use super::fixture::{of, played, written};
-use crate::helpers::{load_scenario, load_scenarios, Scenario, LESSONS, REPORTS};
+use crate::analysis::helpers::{load_scenario, load_scenarios, Scenario, LESSONS, REPORTS};
 
 #[test]
 fn message_group_has_no_order_across_topics() {

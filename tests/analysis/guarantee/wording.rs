@@ -5,7 +5,7 @@ use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
-use crate::helpers::played;
+use crate::analysis::helpers::played;
 
 /// Returns the English line of a guarantee for the first consumer group.
 fn line(text: &str, guarantee: Guarantee) -> String {

@@ -63,7 +63,7 @@ impl Scenario {
 
 /// Loads a private copy of the scenario called `name`.
 pub fn load_scenario(folder: &str, name: &str) -> Scenario {
-    Scenario::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder).join(format!("{name}.scn")))
+    Scenario::read(&Path::new(env!("LOCKSTEP_ROOT")).join(folder).join(format!("{name}.scn")))
 }
 
 /// Loads private copies of the scenarios of a folder, sorted by name.

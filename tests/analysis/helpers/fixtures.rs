@@ -5,7 +5,7 @@ use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{play, Program};
 use lockstep_sim::session::Session;
 
-use crate::helpers::findings;
+use crate::analysis::helpers::findings;
 
 /// c1 hangs permanently while handling A5; c2 takes the queue when the lease expires.
 pub const HANGS: &str = "\

@@ -12,7 +12,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 
-use crate::helpers::changed;
+use crate::analysis::helpers::changed;
 
 /// Plays `text` up to `at_ms` and explains the first subject with the given name.
 pub fn at(text: &str, at_ms: Ms, thing: &str) -> (Session, Explanation) {
@@ -52,7 +52,7 @@ pub fn has_cause(
 }
 
 pub fn scenario(path: &str) -> String {
-    let path = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
+    let path = std::path::Path::new(env!("LOCKSTEP_ROOT")).join(path);
     std::fs::read_to_string(path).unwrap()
 }
 

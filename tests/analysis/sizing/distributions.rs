@@ -7,7 +7,7 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::distribution::Distribution;
 use lockstep_sim::protocol::fact::Fact;
 
-use crate::helpers::played;
+use crate::analysis::helpers::played;
 
 /// Asserts that a count is within four standard deviations of its binomial mean.
 #[track_caller]

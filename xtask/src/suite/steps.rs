@@ -14,7 +14,8 @@ const WASM_TEST_PREFIX: &str = "wasm_";
 
 /// Packages whose unit tests are short. Optimising their code a second time, for those tests, would
 /// take minutes and save seconds.
-const UNOPTIMISED_UNIT_TESTS: [&str; 3] = ["lockstep-sim", "lockstep-analysis", "lockstep-view"];
+const UNOPTIMISED_UNIT_TESTS: [&str; 4] =
+    ["lockstep-sim", "lockstep-scenario", "lockstep-analysis", "lockstep-view"];
 
 /// Checks formatting with rustfmt.
 pub fn formatting() -> Result<Counts> {

@@ -3,7 +3,7 @@ use lockstep_sim::protocol::command::*;
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::rules::message_type::TopicType;
 
-use super::*;
+use crate::*;
 
 /// Returns one command of every kind and variant.
 fn commands() -> Vec<Command> {

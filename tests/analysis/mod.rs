@@ -3,8 +3,6 @@
 //!
 //! By default `actions::recording` and `explain::localization` check a fixed sample of scenarios
 //! and instants. `LOCKSTEP_WHOLE=1`, which `cargo xtask soak` sets, turns the sampling off.
-#![cfg(not(target_arch = "wasm32"))]
-#![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
 mod actions;
 mod counterfactual;
@@ -14,5 +12,3 @@ mod explore;
 mod guarantee;
 mod helpers;
 mod sizing;
-#[path = "../support/mod.rs"]
-mod support;

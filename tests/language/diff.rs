@@ -4,7 +4,7 @@ use super::*;
 
 /// Returns the changes as `before -> after`, with nothing for a missing side.
 fn changes(first: &str, second: &str) -> Vec<String> {
-    let text = |StatementChange { before, after }| {
+    let text = |StatementChange { before, after, .. }| {
         format!("{} -> {}", before.unwrap_or_default(), after.unwrap_or_default())
     };
     changed_statements(first, second).into_iter().map(text).collect()

@@ -63,7 +63,7 @@ fn every_line_is_read_with_its_translation() {
     let parts = [Part::Threads, Part::Locks, Part::Hash].map(|part| all.part(6, part));
     assert_eq!(parts, [Some(true), Some(false), None]);
     assert_eq!((all.callout(5), all.part(5, Part::Threads)), (None, None));
-    let Control { name, before, after } = all.control().expect("control");
+    let Control { name, before, after, .. } = all.control().expect("control");
     assert_eq!(
         [name, before, after].map(|text| both(Some(text))),
         [("Listener", "监听器"), ("Concurrent", "并发"), ("Orderly", "顺序")].map(Some)
@@ -224,7 +224,7 @@ fn a_missing_translation_is_reported_at_its_line() {
     let missing = |text: &str| -> Vec<u32> {
         missing_translations(&parse(text).scenario).iter().map(|found| found.span.line).collect()
     };
-    assert_eq!(missing(&format!("{RUN}{WORDS}")), []);
+    assert_eq!(missing(&format!("{RUN}{WORDS}")), [0; 0]);
     let lines =
         "callout lock q0: Here\nzh 这里\nevent A1: paid\nlabel A: Order\npractice Do.\nzh 做。\n";
     assert_eq!(missing(&format!("{RUN}{lines}")), [6, 9, 10]);
@@ -268,7 +268,7 @@ fn the_examples_of_the_reference_are_valid() {
 
 #[test]
 fn an_allow_line_lists_the_controls_of_a_challenge() {
-    use crate::PlaygroundControl::{Fail, RetryLimit, Send};
+    use lockstep_scenario::PlaygroundControl::{Fail, RetryLimit, Send};
     let goal = "goal Store it.  when A1 stored\nhint Send it.\n";
     for line in ["allow send, fail, retry-limit", "Allow Send，FAIL  retry-limit # no more"] {
         let all = declared(&format!("{goal}{line}\n"));
@@ -302,9 +302,9 @@ option \"many queues\": Many | Invalid.
     assert_eq!(both(Some(&few.label)), Some(("2", "两个")));
     assert_eq!(both(Some(&few.caption)), Some(("Too few: one | two.", "太少。")));
     assert_eq!((few.follows_solution, many.follows_solution), (false, true));
-    let edited = crate::solution_with(text, &few.replacement).expect("valid");
+    let edited = lockstep_scenario::solution_with(text, &few.replacement).expect("valid");
     assert!(edited.starts_with("topic") && edited.contains("t FIFO 2 queues\n"), "{edited}");
-    assert_eq!(crate::solution_with(text, &many.replacement), None);
+    assert_eq!(lockstep_scenario::solution_with(text, &many.replacement), None);
 }
 
 #[test]

@@ -4,14 +4,14 @@
 use fastrand::Rng;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 
-use crate::SetupKey as Key;
-use crate::*;
+use lockstep_scenario::SetupKey as Key;
+use lockstep_scenario::*;
 
 const EDITS_PER_SOURCE: usize = 6;
 
 #[allow(clippy::disallowed_methods, reason = "the test reads the lesson files")]
 fn sources() -> Vec<String> {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../www/lessons");
+    let folder = concat!(env!("LOCKSTEP_ROOT"), "/www/lessons");
     let mut paths: Vec<_> =
         std::fs::read_dir(folder).expect(folder).flatten().map(|e| e.path()).collect();
     paths.retain(|path| path.extension().is_some_and(|ending| ending == "scn"));
@@ -47,6 +47,7 @@ fn value(field: &SetupField, rng: &mut Rng) -> String {
         SetupInput::RetryPolicy => format!("customized 1s {}s", rng.u8(2..60)),
         SetupInput::Share => format!("{}%", rng.u8(1..50)),
         SetupInput::Text => rng.choice(["", "order 7", "a#b", "订单"]).expect("a name").to_owned(),
+        other => panic!("add a value for {other:?}"),
     }
 }
 

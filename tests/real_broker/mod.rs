@@ -1,6 +1,4 @@
 //! Compares the engine with recordings of real RocketMQ clusters. See `docs/fidelity.md`.
-#![cfg(not(target_arch = "wasm32"))]
-#![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
 mod compare;
 mod coverage;
@@ -13,5 +11,3 @@ mod plan;
 mod recording;
 mod sensitivity;
 mod staleness;
-#[path = "../support/mod.rs"]
-mod support;

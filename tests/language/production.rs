@@ -4,8 +4,8 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::property::Property;
 
-use crate::SetupKey as Key;
-use crate::*;
+use lockstep_scenario::SetupKey as Key;
+use lockstep_scenario::*;
 
 const BASE: &str = "\
 topic    T 2 queues

@@ -1,10 +1,9 @@
-//! Rules for the repository itself: dependencies, module layers and style sheets.
+//! The page's public modules, checked against the lessons and reports.
 #![cfg(not(target_arch = "wasm32"))]
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
-mod layers;
-mod manifests;
-mod source;
-mod styles;
+mod lesson_questions;
+mod pacing;
+mod stage_layout;
 #[path = "../support/mod.rs"]
 mod support;

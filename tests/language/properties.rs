@@ -2,7 +2,7 @@
 
 use lockstep_sim::protocol::property::Property;
 
-use crate::{load, print_command};
+use lockstep_scenario::{load, print_command};
 
 const BASE: &str = "topic T\ngroup G reads T concurrent\nconsumer c1 in G\n";
 

@@ -11,7 +11,7 @@ use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 
-use crate::helpers::{load_scenarios, Scenario, LESSONS};
+use crate::support;
 
 fn explained(subject: Subject, group: GroupId) -> Option<About> {
     let shown = Some(group);
@@ -37,7 +37,9 @@ const HEADINGS: &[(&str, &str)] = &[
 #[test]
 fn every_question_leads_to_a_reason() {
     let (mut asked, mut reported) = (0, 0);
-    for Scenario { name, program, .. } in &load_scenarios(LESSONS) {
+    for (file, text) in &support::texts("www/lessons") {
+        let name = file.trim_end_matches(".scn");
+        let program = &support::program(name, text).unwrap();
         let mut session = Session::new(program.seed, program.model.clone(), program.journal());
         let mut shown = 0;
         for (ask, question) in program.asks.iter().enumerate() {

@@ -3,8 +3,8 @@
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 
-use crate::SetupKey as Key;
-use crate::*;
+use lockstep_scenario::SetupKey as Key;
+use lockstep_scenario::*;
 
 const SOURCE: &str = "\
 title    Orders
@@ -152,7 +152,10 @@ fn continuous_traffic_has_no_warning() {
     let on = set_traffic(SOURCE, 14_716, Some(&Traffic::new("p1", 2, 8, 0))).expect("valid");
     let until_ms = load(&on).expect("valid").until_ms;
     let session = run(&on, until_ms);
-    let found = crate::warnings(&on, Some(&crate::Evidence::of(&session, until_ms, true)));
+    let found = lockstep_scenario::warnings(
+        &on,
+        Some(&lockstep_scenario::Evidence::of(&session, until_ms, true)),
+    );
     assert!(found.iter().all(|warning| warning.code() != "unfinished-load"), "{found:?}");
 }
 
@@ -160,10 +163,11 @@ fn continuous_traffic_has_no_warning() {
 fn only_continuous_traffic_moves_to_the_start() {
     let traffic = Traffic::new("p1", 2, 8, 0);
     let on = set_traffic(SOURCE, 14_716, Some(&traffic)).expect("valid");
-    let moved = Setup::read(&crate::traffic_from_start(&on).expect("moved")).expect("valid");
+    let moved =
+        Setup::read(&lockstep_scenario::traffic_from_start(&on).expect("moved")).expect("valid");
     assert_eq!(moved.traffic_after(moved.until_ms), Some((3_000, &traffic)));
     let off = set_traffic(&on, 20_000, None).expect("valid");
-    assert_eq!([SOURCE, &off].map(crate::traffic_from_start), [None, None]);
+    assert_eq!([SOURCE, &off].map(lockstep_scenario::traffic_from_start), [None, None]);
 }
 
 #[test]
@@ -178,7 +182,7 @@ fn lesson_goals_are_reached_by_one_edit() {
         ("09-4-global-order", set(SetupItem::Topic(named("global")), Key::Queues, "4")),
     ];
     for (id, edit) in cases {
-        let path = format!("{}/../../../www/lessons/{id}.scn", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/www/lessons/{id}.scn", env!("LOCKSTEP_ROOT"));
         let lesson = std::fs::read_to_string(path).expect(id);
         let is_reached = |text: &str| {
             let program = load(text).expect(id);

@@ -8,7 +8,7 @@ use lockstep_sim::world::subject::Subject;
 fn subject_exists_from_its_creation() {
     let text = "topic orders FIFO 1 queue\ngroup billing reads orders orderly\nproducer p1\n\
                     at 2s c1 joins billing\nat 3s p1 sends A1\nrun until 8s\n";
-    let program = crate::load(text).unwrap_or_else(|p| panic!("{p:?}"));
+    let program = lockstep_scenario::load(text).unwrap_or_else(|p| panic!("{p:?}"));
     let mut run = Session::new(program.seed, program.model.clone(), program.journal());
     run.run_until(8_000);
     let names = &run.world().shared.names;

@@ -7,11 +7,8 @@
 //!
 //! `LOCKSTEP_RANDOM_RUNS` sets the number of runs and `LOCKSTEP_RANDOM_SEED` the seed.
 //! `LOCKSTEP_SOAK_MINUTES` keeps drawing new runs for that long (`cargo xtask soak`).
-#![cfg(not(target_arch = "wasm32"))]
-#![allow(clippy::unwrap_used, clippy::print_stderr, reason = "a test may fail, and tell")]
+#![allow(clippy::print_stderr, reason = "a soak reports its progress")]
 
-#[path = "../support/account.rs"]
-mod account;
 mod anomalies;
 mod census;
 mod deliveries;

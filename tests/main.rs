@@ -1,0 +1,14 @@
+//! The tests that need no page, in one binary. `docs/testing.md` describes each area.
+#![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
+
+#[path = "support/account.rs"]
+mod account;
+mod analysis;
+mod language;
+mod lessons;
+mod random;
+mod real_broker;
+mod repo;
+mod scenarios;
+mod support;
+mod view;

@@ -1,0 +1,6 @@
+//! Rules for the repository itself: dependencies, module layers and style sheets.
+
+mod layers;
+mod manifests;
+mod source;
+mod styles;

@@ -1,0 +1,5 @@
+//! View models checked against scenarios and conformance cases.
+
+mod itinerary;
+mod processed;
+mod routing;
