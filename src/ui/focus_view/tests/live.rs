@@ -19,7 +19,7 @@ const VIEWPORTS: [Viewport; 4] = [
     Viewport { size: (390.0, 480.0), is_slide: false },
 ];
 
-fn pictures(player: &mut Player) -> [Picture; 4] {
+pub(super) fn pictures(player: &mut Player) -> [Picture; 4] {
     install_rows();
     let live = LiveCue::of(&player.report());
     let (scenario, session, locale) = (&player.scenario, &player.session, player.locale);

@@ -7,6 +7,8 @@ mod causes;
 mod clearance;
 mod contrast;
 #[cfg(not(target_arch = "wasm32"))]
+mod dump;
+#[cfg(not(target_arch = "wasm32"))]
 mod generated;
 mod geometry;
 #[cfg(not(target_arch = "wasm32"))]

@@ -12,7 +12,12 @@ use crate::state::lesson::stops::Stop;
 use crate::ui::focus_view::layout::Picture;
 use crate::ui::focus_view::scene::time_chart::{BarKind, ChartSource, TimeChart};
 
-fn chart(player: &mut Player, step: usize, now_ms: i64, locale: Locale) -> Option<TimeChart> {
+pub(super) fn chart(
+    player: &mut Player,
+    step: usize,
+    now_ms: i64,
+    locale: Locale,
+) -> Option<TimeChart> {
     let (scene, cue) = player.scene((Stop::Step(step), now_ms), locale);
     let index = FactIndex::of(player.session.facts());
     let source = ChartSource {

@@ -24,7 +24,7 @@ fn node_names(world: &World) -> Vec<String> {
     [&names.producers[..], &names.brokers, &names.clients].concat()
 }
 
-fn opened(cue: &Cue, name: &str) -> Cue {
+pub(super) fn opened(cue: &Cue, name: &str) -> Cue {
     let mut cue = cue.clone();
     cue.look_inside(name.into());
     cue
