@@ -160,7 +160,7 @@ impl Root {
             {
                 self.leave_live();
             }
-            RootMsg::Playground(request) => self.handle_playground(request),
+            RootMsg::Setup(request) => self.handle_setup(request),
             RootMsg::Teaching(request) => self.handle_teaching(request),
             _ => return false,
         }

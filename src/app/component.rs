@@ -2,7 +2,7 @@
 
 use super::welcome::is_first_visit;
 use crate::platform::media::prefers_reduced_motion;
-use crate::state::lesson::scenario::lang;
+use crate::state::lesson::scenario::{lang, Scenario, FIRST, FIRST_TEXT};
 use crate::state::lesson::stops::Stop;
 use crate::state::lesson::welcome::WELCOME_TEXT;
 use std::cell::OnceCell;
@@ -21,23 +21,22 @@ use super::lesson_focus::Follower;
 use super::link::Link;
 use super::persistence::Persistence;
 use super::playback::Playback;
-use super::playground::PlaygroundState;
 use super::render_schedule::{RenderSchedule, RenderScope};
 use super::slices::Slices;
 use super::startup::StartupPhase;
 use super::teaching::TeachingState;
 use super::view_state::ViewState;
+use crate::app::setup::SetupState;
 use crate::platform::animation_frame::Frames;
 use crate::platform::body_attributes::Published;
 use crate::platform::flush_render;
 use crate::platform::paint::{Instant, Painter};
 use crate::state::focus_view::{self, FocusView};
 use crate::state::frame::Frame;
-use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
 use crate::state::live;
 use crate::state::msg::{Msg, Notice};
-use crate::state::playground;
 use crate::state::settings::Settings;
+use crate::state::setup;
 use crate::state::teaching::context::{self as teaching, Teaching};
 use crate::ui::focus::{self, FocusKeeper};
 use crate::ui::keys::Keys;
@@ -53,7 +52,7 @@ pub(super) enum RootMsg {
     Public(Msg),
     Focus(focus_view::Request),
     Live(live::context::Request),
-    Playground(playground::Request),
+    Setup(setup::Request),
     Teaching(teaching::Request),
     Resume(Box<Resumed>),
     BookmarksChanged,
@@ -96,7 +95,7 @@ pub(super) struct Root {
     pub(super) course: CourseState,
     /// Stays while the workbench shows the same run.
     pub(super) live: Option<Box<super::live::LiveState>>,
-    pub(super) playground: PlaygroundState,
+    pub(super) setup: SetupState,
     pub(super) teaching: TeachingState,
     pub(super) chunk: Chunk,
     _listeners: Vec<EventListener>,
@@ -178,7 +177,7 @@ impl Component for Root {
             _listeners: listeners(&on),
             course: CourseState::new(is_home && !began_with_welcome, send.clone()),
             live: None,
-            playground: PlaygroundState::new(send.reform(RootMsg::Playground)),
+            setup: SetupState::new(send.reform(RootMsg::Setup)),
             teaching: TeachingState::new(send.reform(RootMsg::Teaching)),
             chunk: Chunk::request(send.clone()),
             on_second: on.reform(|msg| Msg::InSecond(Box::new(msg))),
@@ -259,7 +258,7 @@ impl Root {
                 self.resume(*resumed);
                 true
             }
-            RootMsg::Live(_) | RootMsg::Playground(_) => self.send_to_chunk(msg),
+            RootMsg::Live(_) | RootMsg::Setup(_) => self.send_to_chunk(msg),
             RootMsg::Teaching(_) => return self.send_to_chunk(msg),
             RootMsg::Chunk(code) => {
                 self.receive_chunk(code);

@@ -17,8 +17,8 @@ impl Root {
         let tab = match self.state.tab {
             _ if self.shows_focus_view() || self.state.shows_results => None,
             Tab::Lesson => None,
-            Tab::Scenario if self.playground.shows_setup => Some(SETUP),
-            Tab::Log if self.playground.shows_requests => Some(REQUESTS),
+            Tab::Scenario if self.setup.shows_setup => Some(SETUP),
+            Tab::Log if self.setup.shows_requests => Some(REQUESTS),
             tab => Some(tab.word()),
         };
         let parameters = [
@@ -68,7 +68,7 @@ impl Root {
             name => name.and_then(Tab::of_word),
         };
         if let Some(tab) = tab {
-            (self.playground.shows_setup, self.playground.shows_requests) =
+            (self.setup.shows_setup, self.setup.shows_requests) =
                 (name == Some(SETUP), name == Some(REQUESTS));
             self.require_workbench();
             self.state.act(Msg::OpenTab(tab));

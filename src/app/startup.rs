@@ -1,7 +1,7 @@
 //! Two-phase first render: the stage first, and the rest of the page one frame later.
 
-use crate::state::playground::Playground;
-use crate::ui::playground::StageTools;
+use crate::state::setup::Setup;
+use crate::ui::setup::StageTools;
 use crate::ui::welcome::welcome;
 use yew::prelude::*;
 
@@ -36,7 +36,7 @@ impl Root {
         html! {
             <ContextProvider<Locale> context={frame.locale}>
             <ContextProvider<Painter> context={self.painter.clone()}>
-            <ContextProvider<Playground> context={self.playground_context()}>
+            <ContextProvider<Setup> context={self.setup_context()}>
                 <Patterns />
                 <div class={shell(frame)}>
                     <header key="header-first" class="header"><span class="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span></header>
@@ -54,7 +54,7 @@ impl Root {
                     // Keyboard shortcuts work from the first frame.
                     <Keys key="keys" frame={frame.clone()} on={on.clone()} />
                 </div>
-            </ContextProvider<Playground>>
+            </ContextProvider<Setup>>
             </ContextProvider<Painter>>
             </ContextProvider<Locale>>
         }

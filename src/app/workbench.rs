@@ -12,7 +12,7 @@ use crate::i18n::Locale;
 use crate::platform::paint::Painter;
 use crate::state::frame::Frame;
 use crate::state::msg::Tab;
-use crate::state::playground::Playground;
+use crate::state::setup::Setup;
 use crate::state::teaching::context::Teaching;
 use crate::ui::actions::{ActionsDialog, LastActionNote};
 use crate::ui::bottom_sheet::SheetHandle;
@@ -21,9 +21,9 @@ use crate::ui::header::{leave_present, Header};
 use crate::ui::keys::{Keys, Legend};
 use crate::ui::notice::notice;
 use crate::ui::panel::Panel;
-use crate::ui::playground::StageTools;
 use crate::ui::presenter::PresenterStage;
 use crate::ui::results::ResultsView;
+use crate::ui::setup::StageTools;
 use crate::ui::splitter::{Line, Splitter};
 use crate::ui::stage::Stage;
 use crate::ui::timeline::Timeline;
@@ -63,7 +63,7 @@ impl Root {
         html! {
             <ContextProvider<Locale> context={frame.locale}>
             <ContextProvider<Painter> context={self.painter.clone()}>
-            <ContextProvider<Playground> context={self.playground_context()}>
+            <ContextProvider<Setup> context={self.setup_context()}>
                 <Patterns />
                 <div class={classes!(shell(frame), shows_results.then_some("shows-results"))} data-slide={teaching.position.as_ref().map(|position| position.name())} inert={teaching.handout.is_some()}>
                     <Header key="header" frame={frame.clone()} on={on.clone()} />
@@ -99,7 +99,7 @@ impl Root {
                     <ActionsDialog key="handsdialog" frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />
                     <CompareMenu key="comparemenu" frame={frame.clone()} on={on.clone()} />
                 </div>
-            </ContextProvider<Playground>>
+            </ContextProvider<Setup>>
             </ContextProvider<Painter>>
             </ContextProvider<Locale>>
         }

@@ -25,8 +25,6 @@ pub mod lesson;
 pub(crate) mod live;
 #[cfg(target_arch = "wasm32")]
 pub mod msg;
-#[cfg(target_arch = "wasm32")]
-pub(crate) mod playground;
 #[cfg(any(target_arch = "wasm32", test))]
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
 pub(crate) mod recent;
@@ -39,6 +37,8 @@ pub mod seek;
 pub mod selected_violation;
 #[cfg(target_arch = "wasm32")]
 pub mod settings;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod setup;
 #[cfg(any(target_arch = "wasm32", test))]
 #[cfg_attr(
     not(target_arch = "wasm32"),

@@ -14,14 +14,14 @@ use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::msg::{Msg, Theme};
-use crate::state::playground::use_playground;
+use crate::state::setup::use_setup;
 use crate::ui::focus;
 use crate::ui::focus_view::ScreenButton;
 use crate::ui::icon::{icon, logo, Icon};
 use crate::ui::lazy::{lazy, Part};
-use crate::ui::playground::{BackToPlayground, SetupButton};
 use crate::ui::presenter::PresenterBar;
 use crate::ui::results::ViewSwitch;
+use crate::ui::setup::{BackToPlayground, SetupButton};
 use crate::ui::verdicts::Verdicts;
 
 /// Properties of [`Header`].
@@ -52,8 +52,8 @@ pub fn Header(props: &Props) -> Html {
         on.emit(if *pair { Msg::EndCompare } else { Msg::ToggleCompare });
     });
     let compare_text = CompareText(frame.locale);
-    let playground = use_playground();
-    let content = if playground.shows_results { "#results" } else { "#stage" };
+    let setup = use_setup();
+    let content = if setup.shows_results { "#results" } else { "#stage" };
     if frame.presenting {
         return html! { <PresenterBar frame={frame.clone()} on={on.clone()} title={title(frame)} /> };
     }
@@ -62,7 +62,7 @@ pub fn Header(props: &Props) -> Html {
             <a class="button skip-link" key="skip" href={content}>{ text.skip() }</a>
             <span class="brand" key="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span>
             <span class="header-rule" key="rule"></span>
-            { if playground.returns_to_live && !frame.picker_open { html! { <BackToPlayground key="picker" /> } } else { scenario_picker(frame, on, None) } }
+            { if setup.returns_to_live && !frame.picker_open { html! { <BackToPlayground key="picker" /> } } else { scenario_picker(frame, on, None) } }
             if pair {
                 <div class="verdicts" key="pair"><span class="chip waiting">{ compare_text.title() }</span></div>
             } else {

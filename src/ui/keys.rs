@@ -14,7 +14,7 @@ use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::focus_view::{use_focus_view, FocusView, Request};
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, StepSize, Tab};
-use crate::state::playground::use_playground;
+use crate::state::setup::use_setup;
 use crate::state::teaching::context::use_teaching;
 use crate::ui::actions::by_key;
 use crate::ui::dialog::{use_cancel, use_dialog};
@@ -39,7 +39,7 @@ pub struct Props {
 pub fn Keys(props: &Props) -> Html {
     let Props { frame, on } = props;
     let teaching = use_teaching();
-    let current = (frame.clone(), teaching, use_focus_view(), use_playground().shows_results);
+    let current = (frame.clone(), teaching, use_focus_view(), use_setup().shows_results);
     let latest = use_mut_ref(|| current.clone());
     *latest.borrow_mut() = current;
     let on = on.clone();

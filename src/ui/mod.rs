@@ -58,8 +58,6 @@ pub mod notice;
 #[cfg(target_arch = "wasm32")]
 pub mod panel;
 pub mod picker;
-#[cfg(target_arch = "wasm32")]
-pub(crate) mod playground;
 pub mod plot;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod presenter;
@@ -69,6 +67,8 @@ pub(crate) mod progress;
 pub(crate) mod results;
 #[cfg(target_arch = "wasm32")]
 pub mod select;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod setup;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod share;
 #[cfg(target_arch = "wasm32")]

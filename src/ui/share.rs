@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::i18n::embed::EmbedText;
 use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
-use crate::state::playground::{use_playground, Request};
+use crate::state::setup::{use_setup, Request};
 use crate::ui::copy::{CopyButton, ManualCopy};
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
@@ -47,7 +47,7 @@ pub(crate) fn ShareCard(props: &Props) -> Html {
         let listener = card.cast::<HtmlElement>().filter(|_| is_new).map(open);
         move || drop(listener)
     });
-    let send = use_playground().send;
+    let send = use_setup().send;
     let typed = use_state_eq(|| shared.title.clone().unwrap_or_default());
     let oninput = {
         let typed = typed.setter();

@@ -15,7 +15,7 @@ use crate::state::focus_view::{FocusView, Opened, Request, Screen, SelectedHost}
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::next_of;
 use crate::state::lesson::stops::Stop;
-use crate::state::playground::Playground;
+use crate::state::setup::Setup;
 use crate::state::teaching::context::{self as teaching, Teaching};
 use crate::ui::focus_view::FocusPage;
 use crate::ui::token::Patterns;
@@ -150,7 +150,7 @@ impl Root {
         self.focus.shared.is_shown.then(|| html! {
             <ContextProvider<Locale> context={calm.locale}>
             <ContextProvider<Painter> context={self.painter.clone()}>
-            <ContextProvider<Playground> context={self.playground_context()}>
+            <ContextProvider<Setup> context={self.setup_context()}>
                 <Patterns />
                 <div key="focus" class="focus-shell" data-slide={slide} inert={teaching.handout.is_some()}>
                     <key="page">
@@ -163,7 +163,7 @@ impl Root {
                     { self.progress_view() }
                     { self.share_view() }
                 </div>
-            </ContextProvider<Playground>>
+            </ContextProvider<Setup>>
             </ContextProvider<Painter>>
             </ContextProvider<Locale>>
         })

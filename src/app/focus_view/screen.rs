@@ -121,7 +121,7 @@ impl Root {
     }
 
     pub(in crate::app) fn set_screen(&mut self, screen: Screen) {
-        self.playground.returns_to_live &= screen == Screen::Workbench;
+        self.setup.returns_to_live &= screen == Screen::Workbench;
         let has_playground = self.live.is_some() || self.is_challenge();
         if has_playground && self.play.is_live() != (screen == Screen::Focus) {
             self.play.set_live(screen == Screen::Focus);

@@ -99,7 +99,7 @@ impl Root {
         let mut live = LiveState::new(start, origin, &self.chunk.send);
         live.shared.task = challenge.map(|challenge| Task::Challenge(challenge.into()));
         self.live = Some(Box::new(live));
-        self.playground.forget_history();
+        self.setup.forget_history();
     }
 
     /// Makes the open source the challenge itself, because its author has just run it.
@@ -182,7 +182,7 @@ impl Root {
         self.save_position();
         let Some(live) = self.live.take() else { return };
         self.play.set_live(false);
-        self.playground.forget_history();
+        self.setup.forget_history();
         let Some(origin) = live.origin else { return self.resume_lesson() };
         let Version { text, at_ms } = origin.version;
         self.run(&origin.lesson_id, &text, at_ms.map(Start::Instant));

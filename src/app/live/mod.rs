@@ -25,7 +25,7 @@ use crate::state::live::{
     Addition, Control, Conversion, Edit, Experiment, Observed, Origin, Present,
 };
 use crate::state::msg::Msg;
-use crate::state::playground;
+use crate::state::setup;
 use crate::state::slice::{Slice, SLICE_MS};
 use crate::ui::focus_view::LivePage;
 
@@ -160,7 +160,7 @@ impl Root {
     /// Continues with the source that a control has produced.
     fn rewrite(&mut self, control: &Control, source: String) {
         let notice = self.notice_of(control);
-        self.handle_playground(playground::Request::Continue(source.into()));
+        self.handle_setup(setup::Request::Continue(source.into()));
 
         if let Some(live) = &mut self.live {
             live.has_own_changes = true;

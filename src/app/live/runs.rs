@@ -97,7 +97,7 @@ impl Root {
 
     fn resume_saved(&mut self, saved: SavedRun) {
         self.begin_live(saved.start, saved.origin);
-        self.playground.history = History::with_past(saved.past);
+        self.setup.history = History::with_past(saved.past);
         if let Some(live) = &mut self.live {
             live.other_start = saved.other_start;
         }
@@ -121,7 +121,7 @@ impl Root {
             start: live.start.clone(),
             other_start: live.other_start.clone(),
             origin: live.origin.clone(),
-            past: self.playground.history.past().to_vec(),
+            past: self.setup.history.past().to_vec(),
         };
         saved.save(is_last_run);
     }

@@ -8,7 +8,7 @@ use crate::i18n::actions::DeedText;
 use crate::i18n::setup::SetupText;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::ui::playground::SetupButton;
+use crate::ui::setup::SetupButton;
 
 /// Renders the note that applies to the form's input, if any.
 pub(super) fn delay_note(frame: &Frame, draft: &Draft, on: &Callback<Msg>) -> Html {

@@ -15,7 +15,7 @@ use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::focus_view::OpenButton;
-use crate::ui::playground::Props;
+use crate::ui::setup::Props;
 
 /// The number of actions that get a button. The menu has all of them.
 const MAX_BUTTONS: usize = 4;

@@ -26,7 +26,7 @@ use crate::state::lesson::scenario::{lang, FIRST};
 use crate::state::msg::{Msg, Tab};
 use crate::ui::glossary::Reader;
 use crate::ui::icon::{sized, Icon};
-use crate::ui::playground::SetupButton;
+use crate::ui::setup::SetupButton;
 use crate::ui::storage::use_record_solved;
 use crate::ui::{focus, labels};
 

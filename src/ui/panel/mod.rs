@@ -12,7 +12,7 @@ use yew::prelude::*;
 use crate::i18n::panel::PanelText;
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, Tab};
-use crate::state::playground::use_playground;
+use crate::state::setup::use_setup;
 use crate::ui::actions::SelectionActions;
 
 mod cause_chain;
@@ -144,7 +144,7 @@ pub fn Panel(props: &Props) -> Html {
     }
     let tab = frame.tab;
     // A step that opens the log refers to its lines.
-    let shows_requests = use_playground().shows_requests && !is_step_view;
+    let shows_requests = use_setup().shows_requests && !is_step_view;
     use_panel_width(tab, *wide && button(tab) == Tab::Charts, shows_requests);
     html! {
         <div class="panel" data-tab={tab.word()}>
@@ -176,7 +176,7 @@ pub fn Panel(props: &Props) -> Html {
 #[hook]
 fn use_draft(frame: &Rc<Frame>, on: &Callback<Msg>, draft: &UseStateHandle<Option<Draft>>) {
     let opened = use_mut_ref(|| None::<usize>);
-    let keeps_draft = use_playground().keeps_input;
+    let keeps_draft = use_setup().keeps_input;
     {
         let (draft, on) = (draft.clone(), on.clone());
         let lesson = Rc::clone(&frame.scenario);

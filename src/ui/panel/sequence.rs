@@ -16,7 +16,7 @@ use crate::i18n::sequence::{Diagram, SequenceText};
 use crate::i18n::Locale;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::state::playground::{use_playground, Request};
+use crate::state::setup::{use_setup, Request};
 use crate::ui::copy::CopyButton;
 use crate::ui::download::save;
 use crate::ui::export::{file_stem, sequence};
@@ -38,7 +38,7 @@ pub(super) struct SwitchProps {
 /// The switch between the log's lines and the diagram.
 #[component]
 pub(super) fn LogSwitch(props: &SwitchProps) -> Html {
-    let (text, send) = (SequenceText(props.locale), use_playground().send);
+    let (text, send) = (SequenceText(props.locale), use_setup().send);
     let button = |is_requests: bool, name: &'static str| {
         let onclick = send.reform(move |_: MouseEvent| Request::ShowRequests(is_requests));
         html! { <button aria-pressed={(props.shows_requests == is_requests).to_string()} {onclick}>{ name }</button> }

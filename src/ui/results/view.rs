@@ -16,7 +16,7 @@ use crate::i18n::{clock, Locale};
 use crate::state::frame::Frame;
 use crate::state::live::ControlText;
 use crate::state::msg::Msg;
-use crate::state::playground::use_playground;
+use crate::state::setup::use_setup;
 use crate::ui::comparison::sign;
 use crate::ui::download::save;
 use crate::ui::export::file_stem;
@@ -35,15 +35,15 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn ResultsView(props: &Props) -> Html {
     let Props { frame, on } = props;
-    let playground = use_playground();
-    let is_shown = playground.shows_results;
+    let setup = use_setup();
+    let is_shown = setup.shows_results;
     let results = use_results(frame, is_shown);
     let (job, input) = (use_job(), use_state_eq(SizingInput::default));
     if !is_shown {
         return Html::default();
     }
     let (text, report) = (SummaryText(frame.locale), results.report.as_ref());
-    let period = playground
+    let period = setup
         .returns_to_live
         .then(|| ControlText(frame.locale).period(&clock(frame.now_ms), &clock(frame.until_ms)));
     let is_complete = report.is_some() && results.job.is_done();
@@ -53,7 +53,7 @@ pub(crate) fn ResultsView(props: &Props) -> Html {
             <div key="page" class="results-page">
                 <header key="head" class="results-head">
                     <div>
-                        <p class="muted" hidden={!playground.returns_to_live} data-testid="period">{ period }</p>
+                        <p class="muted" hidden={!setup.returns_to_live} data-testid="period">{ period }</p>
                         { match report {
                             Some(report) if frame.pair.is_some() => comparison_head(report, frame, on),
                             Some(report) => head(report),

@@ -9,7 +9,7 @@ use crate::i18n::compare::CompareText;
 use crate::i18n::summary::{RunReport, SummaryText};
 use crate::i18n::tools::ToolsText;
 use crate::state::frame::Frame;
-use crate::state::playground::{use_playground, Request};
+use crate::state::setup::{use_setup, Request};
 use crate::ui::focus;
 use crate::ui::panel::prose;
 
@@ -24,7 +24,7 @@ pub(crate) struct Props {
 /// The card.
 #[component]
 pub(crate) fn WholeRun(props: &Props) -> Html {
-    let (frame, send) = (&props.frame, use_playground().send);
+    let (frame, send) = (&props.frame, use_setup().send);
     let (text, results) = (SummaryText(frame.locale), use_results(frame, true));
     let onclick = move |_: MouseEvent| {
         send.emit(Request::ShowResults(true));

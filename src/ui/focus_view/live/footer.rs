@@ -21,7 +21,7 @@ use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::live::context::{use_live, Live, Request};
 use crate::state::live::{Counters, OutcomeText, Why};
 use crate::state::msg::Msg;
-use crate::state::playground::use_playground;
+use crate::state::setup::use_setup;
 use crate::ui::focus;
 use crate::ui::icon::{icon, sized, Icon};
 use crate::ui::select::{Choice, Select};
@@ -58,7 +58,7 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
     let size = size_class(&[lead, sentence, note]);
     // A phone has no room for the events behind the labels.
     let has_events = !has_sending;
-    let can_undo = use_playground().can_undo;
+    let can_undo = use_setup().can_undo;
     html! {
         <section class="live-footer" onkeydown={live.why.is_some().then(|| on_escape(close_why(&live)))} aria-label={text.consequence()}>
             <p key="sentence" class={classes!("live-sentence", size)} tabindex={size.map(|_| "0")} data-kind={report.kind} data-testid="sentence">

@@ -18,14 +18,14 @@ use crate::state::frame::Frame;
 use crate::state::live::context::{use_live, Live, Request};
 use crate::state::live::ControlText;
 use crate::state::msg::Msg;
-use crate::state::playground::{self, use_playground, Playground};
+use crate::state::setup::{self, use_setup, Setup};
 use crate::ui::course::{Challenges, CourseLink};
 use crate::ui::dialog::use_dialog;
 use crate::ui::focus;
 use crate::ui::header::preferences;
 use crate::ui::icon::{icon, logo, Icon};
 use crate::ui::lesson_form::LessonButton;
-use crate::ui::playground::SetupButton;
+use crate::ui::setup::SetupButton;
 
 /// In a narrower window, a menu takes the header's less common buttons. In CSS px.
 const FULL_WIDTH: u32 = 1_260;
@@ -35,7 +35,7 @@ const SWITCH_WIDTH: u32 = 860;
 #[component]
 pub(super) fn Header(Props { frame, on }: &Props) -> Html {
     let live = use_live().unwrap_or_default();
-    let playground = use_playground();
+    let setup = use_setup();
     let locale = frame.locale;
     let text = ControlText(locale);
 
@@ -43,7 +43,7 @@ pub(super) fn Header(Props { frame, on }: &Props) -> Html {
     let can_add = live.report.board.allowed.is_all();
     let has_menu = can_add && frame.size.0 < FULL_WIDTH;
     let has_room_for_switch = frame.size.0 >= SWITCH_WIDTH;
-    let links = links(frame, &playground, is_free, has_menu, on);
+    let links = links(frame, &setup, is_free, has_menu, on);
     let class = classes!(
         "focus-header",
         has_menu.then_some("has-menu"),
@@ -105,7 +105,7 @@ fn way_back(live: &Live, locale: Locale) -> Html {
 /// Renders Setup, Import, Results, Make a lesson and Share.
 fn links(
     frame: &Frame,
-    playground: &Playground,
+    setup: &Setup,
     has_setup: bool,
     is_in_menu: bool,
     on: &Callback<Msg>,
@@ -116,11 +116,10 @@ fn links(
 
     let locale = frame.locale;
     let class = if is_in_menu { "quiet" } else { "quiet live-link" };
-    let show_results =
-        playground.send.reform(|_: MouseEvent| playground::Request::ShowResults(true));
-    let import = playground.send.reform(|_: MouseEvent| {
+    let show_results = setup.send.reform(|_: MouseEvent| setup::Request::ShowResults(true));
+    let import = setup.send.reform(|_: MouseEvent| {
         focus::press_when_drawn("[data-testid=import]");
-        playground::Request::ShowSetup
+        setup::Request::ShowSetup
     });
 
     html! {<>

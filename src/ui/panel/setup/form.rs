@@ -12,7 +12,7 @@ use crate::i18n::setup::{presets, SetupText};
 use crate::state::frame::Frame;
 use crate::state::live::source_with;
 use crate::state::msg::Msg;
-use crate::state::playground::{use_playground, Request};
+use crate::state::setup::{use_setup, Request};
 use crate::state::setup_form::{Preview, TrafficFields};
 use crate::ui::focus;
 use crate::ui::icon::{sized, Icon};
@@ -28,7 +28,7 @@ const FORM: &str = "setup-form";
 #[component]
 pub(super) fn SetupForm(props: &Props) -> Html {
     let Props { frame, on, input, has_draft, .. } = props;
-    let (text, send) = (SetupText(frame.locale), use_playground().send);
+    let (text, send) = (SetupText(frame.locale), use_setup().send);
     let key = (frame.text().clone(), input.form.edits.clone());
     let preview = use_memo(key, |(running, edits)| Preview::of(running, edits));
     // The error of the last button press, as opposed to that of a field.

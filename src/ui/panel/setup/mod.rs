@@ -16,7 +16,7 @@ use yew::prelude::*;
 use crate::i18n::setup::SetupText;
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, Tab};
-use crate::state::playground::{use_playground, Request};
+use crate::state::setup::{use_setup, Request};
 pub(crate) use field::Field;
 pub(super) use pending::{use_input, Input};
 
@@ -36,13 +36,13 @@ pub(super) struct Props {
 #[component]
 pub(super) fn ScenarioTab(props: &Props) -> Html {
     let Props { frame, on, input, has_draft, children } = props;
-    let (text, playground) = (SetupText(frame.locale), use_playground());
-    let request = |request: Request| playground.send.reform(move |_: MouseEvent| request.clone());
-    let shows_setup = playground.shows_setup;
+    let (text, setup) = (SetupText(frame.locale), use_setup());
+    let request = |request: Request| setup.send.reform(move |_: MouseEvent| request.clone());
+    let shows_setup = setup.shows_setup;
     // The second run of a comparison can undo only its manual actions.
     let (can_undo, can_redo) = match frame.side {
         Some(Side::Second) => (frame.written.is_some(), false),
-        _ => (playground.can_undo || frame.written.is_some(), playground.can_redo),
+        _ => (setup.can_undo || frame.written.is_some(), setup.can_redo),
     };
     let redo = if can_redo { request(Request::Redo) } else { Callback::noop() };
     html! {
@@ -67,11 +67,9 @@ pub(super) fn ScenarioTab(props: &Props) -> Html {
 /// Returns the callback for the tab bar, whose Scenario tab returns to the view that was last open.
 #[hook]
 pub(super) fn use_tab_callback(on: &Callback<Msg>) -> Callback<Msg> {
-    let (playground, on) = (use_playground(), on.clone());
+    let (setup, on) = (use_setup(), on.clone());
     Callback::from(move |msg| match msg {
-        Msg::OpenTab(Tab::Scenario) if playground.shows_setup => {
-            playground.send.emit(Request::ShowSetup)
-        }
+        Msg::OpenTab(Tab::Scenario) if setup.shows_setup => setup.send.emit(Request::ShowSetup),
         msg => on.emit(msg),
     })
 }

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::import::ImportInput;
 use crate::platform::storage::{read_for_tab, write_for_tab};
 use crate::state::frame::Frame;
-use crate::state::playground::use_playground;
+use crate::state::setup::use_setup;
 use crate::state::setup_form::FormInput;
 
 /// Session storage key of the form's input.
@@ -42,7 +42,7 @@ impl Input {
 #[hook]
 pub(in crate::ui::panel) fn use_input(frame: &Frame) -> UseStateHandle<Input> {
     let input = use_state_eq(|| Input::restored(frame.text()));
-    let (setter, keeps_input) = (input.setter(), use_playground().keeps_input);
+    let (setter, keeps_input) = (input.setter(), use_setup().keeps_input);
     let source = Rc::clone(frame.text());
     use_effect_with(Rc::as_ptr(&frame.scenario) as usize, move |_| {
         if !keeps_input {

@@ -15,7 +15,7 @@ use crate::i18n::setup::SetupText;
 use crate::i18n::sweep::percent;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::state::playground::{use_playground, Request};
+use crate::state::setup::{use_setup, Request};
 use crate::state::setup_form::{TrafficFields, TrafficInput, MAX_GROUPS};
 use crate::ui::focus;
 use crate::ui::panel::prose;
@@ -33,7 +33,7 @@ pub(super) struct Props {
 #[component]
 pub(super) fn TrafficCard(props: &Props) -> Html {
     let Props { frame, on, input, fields, onapply } = props;
-    let (text, send) = (SetupText(frame.locale), use_playground().send);
+    let (text, send) = (SetupText(frame.locale), use_setup().send);
     let rejected = use_state_eq(|| None::<SetupError>);
     // The last share, because the card renders during playback and a share sums over all groups.
     let shares = use_mut_ref(|| None::<((u32, Distribution), f64)>);

@@ -1,4 +1,4 @@
-//! The playground's state and requests, which components reach through a Yew context.
+//! The state and requests of Setup, Results and undo, which components reach through a Yew context.
 
 use std::rc::Rc;
 
@@ -27,7 +27,7 @@ pub(crate) enum Request {
 
 /// The context value.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Playground {
+pub(crate) struct Setup {
     /// Whether the Scenario tab shows the Setup form instead of the source.
     pub shows_setup: bool,
     /// Whether the Results view takes the place of the diagram and the timeline.
@@ -43,8 +43,8 @@ pub(crate) struct Playground {
     pub send: Callback<Request>,
 }
 
-/// Returns the playground context; outside the app, one that ignores requests.
+/// Returns the context; outside the app, one that ignores requests.
 #[hook]
-pub(crate) fn use_playground() -> Playground {
-    use_context::<Playground>().unwrap_or_default()
+pub(crate) fn use_setup() -> Setup {
+    use_context::<Setup>().unwrap_or_default()
 }

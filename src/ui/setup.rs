@@ -1,4 +1,4 @@
-//! Playground controls outside the panel: the Setup button, the end of the run and the redo key.
+//! Controls outside the panel: the Setup button, the end of the run and the redo key.
 
 use std::rc::Rc;
 
@@ -17,7 +17,7 @@ use crate::state::focus_view::{self, use_focus_view, Screen};
 use crate::state::frame::Frame;
 use crate::state::live::ControlText;
 use crate::state::msg::Msg;
-use crate::state::playground::{use_playground, Request};
+use crate::state::setup::{use_setup, Request};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub(crate) struct SetupButtonProps {
@@ -31,7 +31,7 @@ pub(crate) struct SetupButtonProps {
 /// A button that opens the Setup form and moves the focus to it.
 #[component]
 pub(crate) fn SetupButton(props: &SetupButtonProps) -> Html {
-    let (send, onopen) = (use_playground().send, props.onopen.clone());
+    let (send, onopen) = (use_setup().send, props.onopen.clone());
     let text = SetupText(use_context::<Locale>().unwrap_or_default());
     let onclick = move |_: MouseEvent| {
         onopen.emit(());
@@ -77,7 +77,7 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn StageTools(props: &Props) -> Html {
     let Props { frame, on } = props;
-    let (text, send) = (SetupText(frame.locale), use_playground().send);
+    let (text, send) = (SetupText(frame.locale), use_setup().send);
     use_redo_key(&send);
     let is_plain =
         !frame.presenting && !frame.is_welcome() && frame.notice.is_none() && frame.pair.is_none();

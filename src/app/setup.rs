@@ -1,4 +1,4 @@
-//! Handling of playground [`Request`]s, and the undo history of all changes to the source.
+//! Handling of Setup's [`Request`]s, and the undo history of all changes to the source.
 
 use std::rc::Rc;
 
@@ -17,11 +17,11 @@ use crate::state::focus_view::Screen;
 use crate::state::history::{History, Version};
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Against, Msg, Start, Tab};
-use crate::state::playground::{Playground, Request};
 use crate::state::recent;
+use crate::state::setup::{Request, Setup};
 use crate::state::storage::title_of;
 
-pub(super) struct PlaygroundState {
+pub(super) struct SetupState {
     pub(super) history: History,
     /// Whether Setup or Results was opened from the live playground, to which it leads back.
     pub(super) returns_to_live: bool,
@@ -34,7 +34,7 @@ pub(super) struct PlaygroundState {
     send: Callback<Request>,
 }
 
-impl PlaygroundState {
+impl SetupState {
     pub fn new(send: Callback<Request>) -> Self {
         Self {
             history: History::default(),
@@ -55,9 +55,9 @@ impl PlaygroundState {
 
 impl Root {
     /// Returns the value of the playground context.
-    pub(super) fn playground_context(&self) -> Playground {
-        let state = &self.playground;
-        Playground {
+    pub(super) fn setup_context(&self) -> Setup {
+        let state = &self.setup;
+        Setup {
             shows_setup: state.shows_setup,
             shows_results: self.state.shows_results,
             shows_requests: state.shows_requests,
@@ -74,15 +74,15 @@ impl Root {
     pub(super) fn act_with_history(&mut self, msg: Msg) -> bool {
         let (scenario, text, now_ms) =
             (Rc::clone(&self.play.scenario), self.play.text(), self.play.now());
-        let is_in_editor = self.state.tab == Tab::Scenario && !self.playground.shows_setup;
+        let is_in_editor = self.state.tab == Tab::Scenario && !self.setup.shows_setup;
         let (mut replaced, mut is_navigation) = (None, false);
         match msg.inner() {
-            Msg::OpenTab(Tab::Scenario) => self.playground.shows_setup = false,
-            Msg::New => self.playground.shows_setup = self.state.picker_open || !is_in_editor,
+            Msg::OpenTab(Tab::Scenario) => self.setup.shows_setup = false,
+            Msg::New => self.setup.shows_setup = self.state.picker_open || !is_in_editor,
             _ => {}
         }
         match &msg {
-            Msg::TakeBack if self.playground.history.can_undo() => {
+            Msg::TakeBack if self.setup.history.can_undo() => {
                 self.undo_change();
                 return true;
             }
@@ -107,7 +107,7 @@ impl Root {
             self.record(replaced);
         }
         if is_navigation && !Rc::ptr_eq(&scenario, &self.play.scenario) {
-            (self.playground.history, self.playground.shows_setup) = (History::default(), false);
+            (self.setup.history, self.setup.shows_setup) = (History::default(), false);
             let opened = &self.play.scenario;
             if opened.id.is_empty() {
                 self.play.bookmarks.open_linked(&opened.text, opened.lesson_id());
@@ -115,34 +115,31 @@ impl Root {
             self.show_linked_panel();
         }
         // A link with errors opens in the editor.
-        self.playground.shows_setup &= !is_navigation || self.state.offered.is_none();
+        self.setup.shows_setup &= !is_navigation || self.state.offered.is_none();
         render
     }
 
-    pub(super) fn handle_playground(&mut self, request: Request) {
+    pub(super) fn handle_setup(&mut self, request: Request) {
         // The request may leave this position.
         self.save_position();
         let (text, now_ms) = (self.play.text(), self.play.now());
         match request {
             Request::ShowSetup => {
-                self.playground.returns_to_live |= self.shows_live();
+                self.setup.returns_to_live |= self.shows_live();
                 self.require_workbench();
-                self.playground.shows_setup = true;
+                self.setup.shows_setup = true;
                 self.state.act(Msg::OpenTab(Tab::Scenario));
             }
             Request::ShowResults(is_shown) => {
-                self.playground.returns_to_live |= self.shows_live();
+                self.setup.returns_to_live |= self.shows_live();
                 self.show_results(is_shown);
-                if !is_shown
-                    && self.playground_context().returns_to_live
-                    && self.comparison.is_none()
-                {
+                if !is_shown && self.setup_context().returns_to_live && self.comparison.is_none() {
                     self.set_screen(Screen::Focus);
                 }
             }
-            Request::ShowRequests(is_shown) => self.playground.shows_requests = is_shown,
+            Request::ShowRequests(is_shown) => self.setup.shows_requests = is_shown,
             Request::Open(new) if load(&new).is_err() => {
-                (self.state.offered, self.playground.shows_setup) = (Some(new), false);
+                (self.state.offered, self.setup.shows_setup) = (Some(new), false);
             }
             Request::Open(ref new) | Request::Restart(ref new) => {
                 let is_template = Locale::ALL.iter().any(|locale| *text == *new_scenario(*locale));
@@ -150,11 +147,11 @@ impl Root {
                     self.add_to_recent(None);
                 }
                 self.act(Msg::RunText(Rc::clone(new)));
-                self.playground.opened = Some(Rc::clone(&self.play.scenario));
+                self.setup.opened = Some(Rc::clone(&self.play.scenario));
                 // A preset is not a version of the scenario that it replaces.
                 let is_version =
                     matches!(request, Request::Restart(_)) && title_of(new) == title_of(&text);
-                self.playground.returns_to_live &= is_version;
+                self.setup.returns_to_live &= is_version;
                 self.add_to_recent(Some(&text).filter(|_| is_version));
                 self.record(Version { text, at_ms: Some(now_ms) });
             }
@@ -164,7 +161,7 @@ impl Root {
                 let retitled = |title: &str| with_title(&text, title, is_placeholder);
                 if let Ok(new) = retitled(&title).or_else(|_| retitled(&title.replace('#', "＃")))
                 {
-                    self.handle_playground(Request::Continue(new.into()));
+                    self.handle_setup(Request::Continue(new.into()));
                 }
                 self.share();
             }
@@ -174,7 +171,7 @@ impl Root {
                 self.record(Version { text, at_ms: None });
             }
             Request::Redo => {
-                if let Some(version) = self.playground.history.redo(text, now_ms) {
+                if let Some(version) = self.setup.history.redo(text, now_ms) {
                     self.reopen(&version);
                 }
             }
@@ -190,7 +187,7 @@ impl Root {
         if is_lesson || earlier == Some(&text) {
             return;
         }
-        let recorded = self.playground.recorded.replace(Rc::clone(&text));
+        let recorded = self.setup.recorded.replace(Rc::clone(&text));
         let earlier = recorded.filter(|recorded| Some(recorded) == earlier);
         recent::record_version(earlier.as_deref(), &text, js_sys::Date::now() as u64);
     }
@@ -202,12 +199,12 @@ impl Root {
 
     pub(super) fn record(&mut self, replaced: Version) {
         if replaced.text != self.play.text() {
-            self.playground.history.record(replaced);
+            self.setup.history.record(replaced);
         }
     }
 
     fn undo_change(&mut self) {
-        let Some(version) = self.playground.history.undo(self.play.text(), self.play.now()) else {
+        let Some(version) = self.setup.history.undo(self.play.text(), self.play.now()) else {
             return;
         };
         // Removing injected commands is cheaper than replaying the run, unless it needs a long seek.
@@ -245,7 +242,7 @@ impl Root {
         if !is_open {
             return;
         }
-        self.playground.opened = Some(Rc::clone(&self.play.scenario));
+        self.setup.opened = Some(Rc::clone(&self.play.scenario));
         self.update_url(if is_lesson { Entry::New } else { Entry::Same }, Some(self.play.now()));
         if let Some(second) = second {
             self.act(Msg::Compare(Against::Text(second)));
