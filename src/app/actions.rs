@@ -135,7 +135,7 @@ impl Root {
     pub(super) fn run_manual_action(&mut self, side: Side, commands: &[Command]) {
         self.clear_future_violation(side);
         // Only the first action adds a history entry, so Back returns to the unmodified run.
-        let entry = if self.play.has_manual_actions() || self.play.is_live() {
+        let entry = if self.play.has_manual_actions() || self.play.is_playground() {
             Entry::Same
         } else {
             Entry::New

@@ -24,8 +24,8 @@ pub(super) struct Code {
     handle: fn(&mut Root, RootMsg) -> bool,
     pub workbench: fn(&Root, &Rc<Frame>, &Teaching) -> Html,
     pub teaching: fn(&Root, &Rc<Frame>) -> Html,
-    pub live_page: fn(&Root, &Rc<Frame>) -> Html,
-    pub follow_live: fn(&mut Root) -> bool,
+    pub playground_page: fn(&Root, &Rc<Frame>) -> Html,
+    pub follow_playground: fn(&mut Root) -> bool,
     pub follow_track: fn(&mut Root),
     pub compare: fn(&mut Root, f64) -> bool,
     /// Runs a worker's job.
@@ -63,8 +63,8 @@ static CODE: Code = Code {
     handle: Root::handle_in_chunk,
     workbench: Root::workbench,
     teaching: Root::teaching_view,
-    live_page: Root::live_page,
-    follow_live: Root::follow_live,
+    playground_page: Root::playground_page,
+    follow_playground: Root::follow_playground,
     follow_track: Root::follow_track,
     compare: Root::compare_in_slice,
     work: super::worker::work,
@@ -152,13 +152,13 @@ impl Root {
             RootMsg::Focus(focus_view::Request::TryOption(index)) => self.try_option(index),
             RootMsg::Focus(focus_view::Request::OpenPlayground) => self.open_playground(),
             RootMsg::Focus(focus_view::Request::Experiment) => self.open_experiment(),
-            RootMsg::Focus(focus_view::Request::WhatIf) => self.start_live(),
-            RootMsg::Live(request) => self.handle_live(request),
+            RootMsg::Focus(focus_view::Request::WhatIf) => self.start_playground(),
+            RootMsg::Playground(request) => self.handle_playground(request),
             // A clicker has only these two buttons.
             RootMsg::Teaching(teaching::Request::Next | teaching::Request::Previous)
-                if self.shows_live() =>
+                if self.shows_playground() =>
             {
-                self.leave_live();
+                self.leave_playground();
             }
             RootMsg::Setup(request) => self.handle_setup(request),
             RootMsg::Teaching(request) => self.handle_teaching(request),
@@ -175,7 +175,7 @@ impl Root {
     /// Renders the state of the download, if the user is waiting for it.
     pub(super) fn chunk_indicator(&self) -> Html {
         let is_wanted = self.wants_workbench()
-            || self.play.is_live()
+            || self.play.is_playground()
             || self.chunk.has_waiting()
             || lazy::is_wanted(&self.frame, self.focus.shared.stop);
         let delay = if self.chunk.has_failed { Delay::Failed } else { Delay::Downloading };

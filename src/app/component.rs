@@ -33,8 +33,8 @@ use crate::platform::flush_render;
 use crate::platform::paint::{Instant, Painter};
 use crate::state::focus_view::{self, FocusView};
 use crate::state::frame::Frame;
-use crate::state::live;
 use crate::state::msg::{Msg, Notice};
+use crate::state::playground;
 use crate::state::settings::Settings;
 use crate::state::setup;
 use crate::state::teaching::context::{self as teaching, Teaching};
@@ -51,7 +51,7 @@ const DEFAULT_SIZE: (u32, u32) = (1_064, 612);
 pub(super) enum RootMsg {
     Public(Msg),
     Focus(focus_view::Request),
-    Live(live::context::Request),
+    Playground(playground::context::Request),
     Setup(setup::Request),
     Teaching(teaching::Request),
     Resume(Box<Resumed>),
@@ -94,7 +94,7 @@ pub(super) struct Root {
     pub(super) focus: FocusState,
     pub(super) course: CourseState,
     /// Stays while the workbench shows the same run.
-    pub(super) live: Option<Box<super::live::LiveState>>,
+    pub(super) playground: Option<Box<crate::app::playground::PlaygroundState>>,
     pub(super) setup: SetupState,
     pub(super) teaching: TeachingState,
     pub(super) chunk: Chunk,
@@ -176,7 +176,7 @@ impl Component for Root {
             frames,
             _listeners: listeners(&on),
             course: CourseState::new(is_home && !began_with_welcome, send.clone()),
-            live: None,
+            playground: None,
             setup: SetupState::new(send.reform(RootMsg::Setup)),
             teaching: TeachingState::new(send.reform(RootMsg::Teaching)),
             chunk: Chunk::request(send.clone()),
@@ -203,7 +203,7 @@ impl Component for Root {
         self.state.shared = false;
         let walks = matches!(&msg, RootMsg::Public(msg) if msg.walks()) && !self.shows_focus_view();
         let was_open = self.state.panel_open;
-        let render = self.route(msg) | self.update_live();
+        let render = self.route(msg) | self.update_playground();
         if let Some(code) = self.chunk.code {
             (code.follow_track)(self);
         }
@@ -247,7 +247,8 @@ impl Component for Root {
 impl Root {
     /// Passes a message to its handler. Returns whether to render.
     fn route(&mut self, msg: RootMsg) -> bool {
-        let (scenario, was_live) = (Rc::clone(&self.play.scenario), self.live.is_some());
+        let (scenario, was_playground) =
+            (Rc::clone(&self.play.scenario), self.playground.is_some());
         let render = match msg {
             RootMsg::Public(msg) => self.handle_public(msg),
             RootMsg::Focus(request) => {
@@ -258,7 +259,7 @@ impl Root {
                 self.resume(*resumed);
                 true
             }
-            RootMsg::Live(_) | RootMsg::Setup(_) => self.send_to_chunk(msg),
+            RootMsg::Playground(_) | RootMsg::Setup(_) => self.send_to_chunk(msg),
             RootMsg::Teaching(_) => return self.send_to_chunk(msg),
             RootMsg::Chunk(code) => {
                 self.receive_chunk(code);
@@ -267,7 +268,10 @@ impl Root {
             RootMsg::BookmarksChanged => return self.play.bookmarks.reload(),
         };
         // The playground leaves the position in a track as it is.
-        if !Rc::ptr_eq(&scenario, &self.play.scenario) && !was_live && self.live.is_none() {
+        if !Rc::ptr_eq(&scenario, &self.play.scenario)
+            && !was_playground
+            && self.playground.is_none()
+        {
             self.find_in_course();
         }
         self.record_own_lesson();
@@ -326,7 +330,7 @@ impl Root {
             self.show_question();
         }
         let started = self.advance_startup();
-        let is_reported = self.update_live();
+        let is_reported = self.update_playground();
         let beat = self.play.scenario.beat_at(self.play.caption_ms());
         let is_new_beat = advances && self.frame.beat != beat;
         let turn = if stops || sliced || started || is_reported || is_new_beat {
@@ -381,7 +385,7 @@ impl Root {
             self.state.notice = Some(Notice::CutShort(events));
         }
         self.note_welcomed();
-        if !self.play.is_seeking() && !self.play.is_live() {
+        if !self.play.is_seeking() && !self.play.is_playground() {
             self.follow_lesson();
         }
         let last_beat = self.frame.beat;
@@ -390,7 +394,7 @@ impl Root {
         self.play.note_caption();
         self.schedule.keep_steady(self.frame.stage.lanes.len() > MAX_LANES);
         self.schedule.set_travelling(self.play.stage_ms().is_some());
-        if !self.course.is_open && !self.play.is_live() {
+        if !self.course.is_open && !self.play.is_playground() {
             self.record_progress();
         }
         let has_changed = self.update_focus_view(self.frame.beat != last_beat);

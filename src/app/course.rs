@@ -64,7 +64,7 @@ impl Root {
             self.dispatch(Msg::Present(false));
         }
         self.play.clock.set_playing(false);
-        self.close_live();
+        self.close_playground();
         self.request.forget();
         super::focus_view::follow_course();
         let state = &mut self.state;
@@ -128,8 +128,8 @@ impl Root {
             && !self.course.is_open
             && !self.state.presenting
             // A link opens the playground before the chunk creates its state.
-            && !self.play.is_live()
-            && self.live.is_none();
+            && !self.play.is_playground()
+            && self.playground.is_none();
         let Some(place) = LessonPosition::of_scenario(&self.play.scenario).filter(|_| counts)
         else {
             return;

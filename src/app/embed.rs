@@ -31,7 +31,7 @@ impl Playback {
 impl Root {
     /// Renders the player, or returns `None` outside embed mode.
     pub(super) fn embed_view(&self, calm: &Rc<Frame>) -> Option<Html> {
-        if !is_embedded() || self.play.is_live() {
+        if !is_embedded() || self.play.is_playground() {
             return None;
         }
         // The first run is the default lesson, which the link has not replaced yet.

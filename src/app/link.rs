@@ -9,7 +9,7 @@
 //! - `#k=…` replaces a link that is too long for a URL and is stored in the history entry's state.
 //! - `&view=results`, `&tab=why`, `&select=q.4.0.1` and `&group=2` give what was on the screen.
 //! - `&inside=c1` names the node that is open.
-//! - `&view=playground` opens the run in the live playground.
+//! - `&view=playground` opens the run in the playground.
 //! - `#course` names the course page, and `#playground` the playground's own scenario.
 //! - `#challenge=3` names a built-in challenge, and `#what-if=round-robin` a ready question.
 //! - `#track=half-day&slide=21` names a slide; see `state::teaching::track::link`.
@@ -69,7 +69,7 @@ const STOOD: &str = "stood";
 
 const COURSE: &str = "course";
 pub(super) const PLAYGROUND: &str = "playground";
-pub(super) const LIVE_PARAMETER: &str = "&view=playground";
+pub(super) const PLAYGROUND_PARAMETER: &str = "&view=playground";
 
 impl Link {
     const DAMAGED: Self = Self { what: What::Damaged, at: None, with: None };
@@ -208,19 +208,25 @@ impl Link {
         self.keep_for(entry, false, "");
     }
 
-    /// Like [`Self::keep`], for a run that may be shown in the live playground. `inside` has the
+    /// Like [`Self::keep`], for a run that may be shown in the playground. `inside` has the
     /// parameters of an open node.
-    pub(super) fn keep_for(&self, entry: Entry, is_live: bool, inside: &str) {
+    pub(super) fn keep_for(&self, entry: Entry, is_playground: bool, inside: &str) {
         let written = Self::written();
-        let was_live = written.contains(LIVE_PARAMETER);
+        let was_playground = written.contains(PLAYGROUND_PARAMETER);
         let is_same_node = if inside.is_empty() {
             !written.contains("&inside=")
         } else {
             written.ends_with(inside)
         };
 
-        if Self::of_page() != Some(self.clone().stood()) || was_live != is_live || !is_same_node {
-            write(entry, &(self.print() + if is_live { LIVE_PARAMETER } else { "" } + inside));
+        if Self::of_page() != Some(self.clone().stood())
+            || was_playground != is_playground
+            || !is_same_node
+        {
+            write(
+                entry,
+                &(self.print() + if is_playground { PLAYGROUND_PARAMETER } else { "" } + inside),
+            );
         }
     }
 
@@ -292,7 +298,7 @@ fn writable_history() -> Option<web_sys::History> {
 pub(super) fn write(entry: Entry, link: &str) {
     let Some(history) = writable_history() else { return };
     let (state, address) = if link.len() > MAX_FRAGMENT_LEN {
-        let view = if link.ends_with(LIVE_PARAMETER) { LIVE_PARAMETER } else { "" };
+        let view = if link.ends_with(PLAYGROUND_PARAMETER) { PLAYGROUND_PARAMETER } else { "" };
         (JsValue::from_str(link), format!("#k={:016x}{view}", StableHasher::of(&link)))
     } else if link.contains("&t=") {
         (JsValue::from_str(STOOD), format!("#{link}"))

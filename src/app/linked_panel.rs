@@ -1,6 +1,6 @@
 //! The link parameters for what the sender was looking at: `tab`, `select`, `group` and `inside`.
 
-use super::link::{decode, Link, LIVE_PARAMETER};
+use super::link::{decode, Link, PLAYGROUND_PARAMETER};
 use super::persistence::{subject, word};
 use super::Root;
 use crate::platform::embed::is_embedded;
@@ -22,7 +22,7 @@ impl Root {
             tab => Some(tab.word()),
         };
         let parameters = [
-            self.shows_live().then(|| LIVE_PARAMETER.to_owned()),
+            self.shows_playground().then(|| PLAYGROUND_PARAMETER.to_owned()),
             tab.map(|tab| format!("&tab={tab}")),
             self.state
                 .selection

@@ -32,11 +32,11 @@ pub mod link;
 #[cfg(target_arch = "wasm32")]
 mod linked_panel;
 #[cfg(target_arch = "wasm32")]
-mod live;
-#[cfg(target_arch = "wasm32")]
 mod persistence;
 #[cfg(target_arch = "wasm32")]
 mod playback;
+#[cfg(target_arch = "wasm32")]
+mod playground;
 #[cfg(target_arch = "wasm32")]
 mod public;
 #[cfg(target_arch = "wasm32")]

@@ -118,7 +118,7 @@ impl Root {
         let of_page = Link::of_page().filter(|page| page.is_nothing() || page.is_beside(&link));
         let is_shown = !self.course.is_open && self.state.offered.is_none();
         if of_page.is_some() && !self.is_welcoming() && is_shown {
-            link.keep_for(Entry::Same, self.play.is_live(), &self.inside_parameter());
+            link.keep_for(Entry::Same, self.play.is_playground(), &self.inside_parameter());
         }
     }
 

@@ -23,8 +23,8 @@ use crate::state::storage::title_of;
 
 pub(super) struct SetupState {
     pub(super) history: History,
-    /// Whether Setup or Results was opened from the live playground, to which it leads back.
-    pub(super) returns_to_live: bool,
+    /// Whether Setup or Results was opened from the playground, to which it leads back.
+    pub(super) returns_to_playground: bool,
     pub(super) shows_setup: bool,
     pub(super) shows_requests: bool,
     /// The source that was last added to the recent scenarios from here.
@@ -38,7 +38,7 @@ impl SetupState {
     pub fn new(send: Callback<Request>) -> Self {
         Self {
             history: History::default(),
-            returns_to_live: false,
+            returns_to_playground: false,
             shows_setup: false,
             shows_requests: false,
             recorded: None,
@@ -61,7 +61,7 @@ impl Root {
             shows_setup: state.shows_setup,
             shows_results: self.state.shows_results,
             shows_requests: state.shows_requests,
-            returns_to_live: state.returns_to_live && self.live.is_some(),
+            returns_to_playground: state.returns_to_playground && self.playground.is_some(),
             can_undo: state.history.can_undo(),
             can_redo: state.history.can_redo(),
             keeps_input: state.opened.as_ref().is_some_and(|s| Rc::ptr_eq(s, &self.play.scenario)),
@@ -125,15 +125,18 @@ impl Root {
         let (text, now_ms) = (self.play.text(), self.play.now());
         match request {
             Request::ShowSetup => {
-                self.setup.returns_to_live |= self.shows_live();
+                self.setup.returns_to_playground |= self.shows_playground();
                 self.require_workbench();
                 self.setup.shows_setup = true;
                 self.state.act(Msg::OpenTab(Tab::Scenario));
             }
             Request::ShowResults(is_shown) => {
-                self.setup.returns_to_live |= self.shows_live();
+                self.setup.returns_to_playground |= self.shows_playground();
                 self.show_results(is_shown);
-                if !is_shown && self.setup_context().returns_to_live && self.comparison.is_none() {
+                if !is_shown
+                    && self.setup_context().returns_to_playground
+                    && self.comparison.is_none()
+                {
                     self.set_screen(Screen::Focus);
                 }
             }
@@ -151,7 +154,7 @@ impl Root {
                 // A preset is not a version of the scenario that it replaces.
                 let is_version =
                     matches!(request, Request::Restart(_)) && title_of(new) == title_of(&text);
-                self.setup.returns_to_live &= is_version;
+                self.setup.returns_to_playground &= is_version;
                 self.add_to_recent(Some(&text).filter(|_| is_version));
                 self.record(Version { text, at_ms: Some(now_ms) });
             }
@@ -183,7 +186,7 @@ impl Root {
     /// added in the same way.
     pub(super) fn add_to_recent(&mut self, earlier: Option<&Rc<str>>) {
         let text = self.play.text();
-        let is_lesson = self.play.scenario.lesson_id().is_some() && !self.play.is_live();
+        let is_lesson = self.play.scenario.lesson_id().is_some() && !self.play.is_playground();
         if is_lesson || earlier == Some(&text) {
             return;
         }
@@ -232,7 +235,7 @@ impl Root {
         // Back returns to the unmodified lesson.
         let is_lesson = !self.play.scenario.id.is_empty()
             && self.play.written.is_none()
-            && !self.play.is_live();
+            && !self.play.is_playground();
         let bookmarks = std::mem::take(&mut self.play.bookmarks);
         let is_open = self.run("", &version.text, Some(Start::Instant(at_ms)));
         if !is_open || version.at_ms.is_none() {

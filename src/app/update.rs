@@ -12,7 +12,7 @@ use super::bookmarks::is_other_scenario;
 use super::comparison::ComparisonState;
 use super::component::RootMsg;
 use super::fetch::{fetch_edited_lesson, fetch_lesson};
-use super::focus_view::is_live_linked;
+use super::focus_view::is_playground_linked;
 use super::link::{Entry, Link, What};
 use super::persistence::left_at;
 use super::teaching::linked_track;
@@ -75,13 +75,13 @@ impl Root {
             Msg::SetSpeed(speed) => play.set_speed(speed),
             Msg::SetStop(stop) => play.stop = stop,
             // The menu has actions that a challenge does not allow.
-            Msg::Hands(Some(_)) if self.shows_live() && self.is_challenge() => {}
+            Msg::Hands(Some(_)) if self.shows_playground() && self.is_challenge() => {}
             Msg::Hands(hands) => self.set_action_menu(hands),
             Msg::OpenScenario(id) => {
                 // Choosing a lesson switches to the lesson tab.
                 (self.state.picker_open, self.state.tab) = (false, Tab::Lesson);
                 self.save_position();
-                self.close_live();
+                self.close_playground();
                 Link::show(&id);
                 self.focus.is_chosen = true;
                 fetch_lesson(&self.request, &self.on, id, None, None);
@@ -114,7 +114,7 @@ impl Root {
                 }
             }
             Msg::Select(subject) => {
-                if self.shows_live() && subject.is_some() != self.state.selection.is_some() {
+                if self.shows_playground() && subject.is_some() != self.state.selection.is_some() {
                     self.pause_while(subject.is_some());
                 }
                 // A selection replaces the violation shown in the panel.
@@ -176,7 +176,7 @@ impl Root {
         match msg {
             Msg::SeeWhy(ask) => return self.see_why(ask),
             Msg::Tell(breach) => return self.explain_violation(Side::First, &breach),
-            Msg::Do(commands) if self.shows_focus_view() => self.act_live(&commands),
+            Msg::Do(commands) if self.shows_focus_view() => self.act_in_playground(&commands),
             Msg::Do(commands) => self.run_manual_action(Side::First, &commands),
             Msg::TakeBack => self.undo(Side::First),
             Msg::Zoom(subject) => self.zoom(Side::First, subject),
@@ -205,7 +205,7 @@ impl Root {
                 return runs;
             }
             Msg::New => {
-                self.close_live();
+                self.close_playground();
                 (self.state.picker_open, self.state.tab) = (false, Tab::Scenario);
                 self.state.panel_open = true;
                 let text = new_scenario(self.settings.locale);
@@ -225,7 +225,7 @@ impl Root {
     fn arrive_with(&mut self, at: Option<Start>, with: Option<With>) {
         match with {
             Some(_) => {
-                self.close_live();
+                self.close_playground();
                 self.require_workbench();
             }
             None => self.arrive(at),
@@ -352,7 +352,7 @@ impl Root {
         if self.return_to_welcome() {
             return true;
         }
-        if Link::names_playground() || is_live_linked() && Link::written().is_empty() {
+        if Link::names_playground() || is_playground_linked() && Link::written().is_empty() {
             return self.send_to_chunk(RootMsg::Focus(focus_view::Request::OpenPlayground));
         }
         if Link::names_course() {
@@ -411,7 +411,7 @@ impl Root {
         if self.course.is_open {
             Link::show_course(entry);
         } else {
-            self.link(at).keep_for(entry, self.play.is_live(), &self.inside_parameter());
+            self.link(at).keep_for(entry, self.play.is_playground(), &self.inside_parameter());
         }
     }
 

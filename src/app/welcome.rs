@@ -40,7 +40,7 @@ impl Root {
         let applies = self.began_with_welcome && Link::of_page().is_some_and(|l| l.is_nothing());
         let is_shown = self.is_welcoming() && !self.course.is_open;
         if applies && !is_shown && self.run("", WELCOME_TEXT, None) {
-            self.close_live();
+            self.close_playground();
             self.state.panel_open = false;
             self.play.start_welcome();
         }

@@ -54,11 +54,11 @@ pub(crate) enum Request {
     Course,
     /// Opens the lesson that the course page suggests, where the learner stopped.
     Resume,
-    /// Opens the live playground with its own scenario.
+    /// Opens the playground with its own scenario.
     OpenPlayground,
-    /// Continues the open run in the live playground.
+    /// Continues the open run in the playground.
     WhatIf,
-    /// Opens the lesson's experiment in the live playground.
+    /// Opens the lesson's experiment in the playground.
     Experiment,
     /// Opens a node, or closes the open one.
     LookInside(Option<Party>),
@@ -85,7 +85,7 @@ pub(crate) enum Opened {
 pub(crate) struct FocusView {
     pub is_shown: bool,
     /// Whether it has the playground's controls.
-    pub is_live: bool,
+    pub is_playground: bool,
     pub stops: Rc<[Stop]>,
     /// The stop whose events are drawn.
     pub stop: Stop,

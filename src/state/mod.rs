@@ -17,14 +17,14 @@ pub(crate) mod history;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod job;
 pub mod lesson;
+#[cfg(target_arch = "wasm32")]
+pub mod msg;
 #[cfg(any(target_arch = "wasm32", test, fuzzing))]
 #[cfg_attr(
     not(target_arch = "wasm32"),
     allow(dead_code, unused_imports, reason = "used in the page, tested here")
 )]
-pub(crate) mod live;
-#[cfg(target_arch = "wasm32")]
-pub mod msg;
+pub(crate) mod playground;
 #[cfg(any(target_arch = "wasm32", test))]
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
 pub(crate) mod recent;

@@ -1,8 +1,8 @@
 //! The session and its derived data, shared read-only with components.
 
-use super::live::Replay;
 use super::slice::percent;
 use super::trail::{Pace, Trail};
+use crate::state::playground::Replay;
 use std::cell::{Cell, Ref, RefCell, RefMut};
 use std::ops::Deref;
 use std::rc::Rc;

@@ -34,8 +34,8 @@ pub(crate) struct Setup {
     pub shows_results: bool,
     /// Whether the Log tab shows the sequence diagram.
     pub shows_requests: bool,
-    /// Whether the workbench only shows Setup or Results for the live playground.
-    pub returns_to_live: bool,
+    /// Whether the workbench only shows Setup or Results for the playground.
+    pub returns_to_playground: bool,
     pub can_undo: bool,
     pub can_redo: bool,
     /// Whether the open scenario came from a [`Request`] or an undo, which keep unapplied input.

@@ -62,7 +62,7 @@ pub fn Header(props: &Props) -> Html {
             <a class="button skip-link" key="skip" href={content}>{ text.skip() }</a>
             <span class="brand" key="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span>
             <span class="header-rule" key="rule"></span>
-            { if setup.returns_to_live && !frame.picker_open { html! { <BackToPlayground key="picker" /> } } else { scenario_picker(frame, on, None) } }
+            { if setup.returns_to_playground && !frame.picker_open { html! { <BackToPlayground key="picker" /> } } else { scenario_picker(frame, on, None) } }
             if pair {
                 <div class="verdicts" key="pair"><span class="chip waiting">{ compare_text.title() }</span></div>
             } else {

@@ -134,10 +134,10 @@ pub(crate) fn is_typing(event: &KeyboardEvent) -> bool {
         }
         "INPUT" => {
             // A slider uses only the arrow keys, and in the playground also Home and End.
-            let is_live = target.closest(".live").ok().flatten().is_some();
+            let is_playground = target.closest(".live").ok().flatten().is_some();
             target.get_attribute("type").as_deref() != Some("range")
                 || event.key().starts_with("Arrow")
-                || is_live && matches!(event.key().as_str(), "Home" | "End")
+                || is_playground && matches!(event.key().as_str(), "Home" | "End")
         }
         _ => target.closest("[contenteditable]").ok().flatten().is_some(),
     }
@@ -181,7 +181,9 @@ fn lesson_key(event: &KeyboardEvent, frame: &Frame, view: &FocusView) -> Option<
     let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key() || event.shift_key());
     let is_covered = frame.picker_open || frame.help_open || frame.compare_open;
     match event.key().as_str() {
-        _ if !(view.is_shown && !view.is_live && is_plain && has_steps(frame)) || is_covered => {
+        _ if !(view.is_shown && !view.is_playground && is_plain && has_steps(frame))
+            || is_covered =>
+        {
             None
         }
         "ArrowRight" | "PageDown" | "]" => Some(Request::Next),

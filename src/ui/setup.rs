@@ -15,8 +15,8 @@ use crate::i18n::setup::SetupText;
 use crate::i18n::{span, Locale};
 use crate::state::focus_view::{self, use_focus_view, Screen};
 use crate::state::frame::Frame;
-use crate::state::live::ControlText;
 use crate::state::msg::Msg;
+use crate::state::playground::ControlText;
 use crate::state::setup::{use_setup, Request};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -48,7 +48,7 @@ pub(crate) fn SetupButton(props: &SetupButtonProps) -> Html {
     }
 }
 
-/// The button that leads from Setup and Results back to the live playground.
+/// The button that leads from Setup and Results back to the playground.
 #[component]
 pub(crate) fn BackToPlayground() -> Html {
     let locale = use_context::<Locale>().unwrap_or_default();

@@ -20,7 +20,7 @@ use crate::state::teaching::context::{self as teaching, Teaching};
 use crate::ui::focus_view::FocusPage;
 use crate::ui::token::Patterns;
 
-pub(super) use screen::{follow_course, is_live_linked};
+pub(super) use screen::{follow_course, is_playground_linked};
 
 pub(super) struct FocusState {
     /// The context value, as of the last frame.
@@ -116,13 +116,13 @@ impl Root {
         if stop != last.stop && self.focus.opened == Opened::Closed {
             self.focus.opened = Opened::ByStep;
         }
-        let has_moved_on = stop != last.stop && !last.is_live;
+        let has_moved_on = stop != last.stop && !last.is_playground;
         self.focus.host.take_if(|(_, id)| has_moved_on || *id != self.play.scenario.id);
 
         let follows = self.play.scenario.lesson_id().and_then(next_of).is_some();
         let shared = FocusView {
             is_shown: self.shows_focus_view(),
-            is_live: self.shows_live(),
+            is_playground: self.shows_playground(),
             stops: self.stops().into_iter().map(|(stop, _)| stop).collect(),
             stop,
             destination,
@@ -139,9 +139,10 @@ impl Root {
         has_changed
     }
 
-    /// Lets the live playground follow the run, if it is shown. Returns whether to render.
-    pub(super) fn update_live(&mut self) -> bool {
-        self.shows_live() && self.chunk.code.is_some_and(|code| (code.follow_live)(self))
+    /// Lets the playground follow the run, if it is shown. Returns whether to render.
+    pub(super) fn update_playground(&mut self) -> bool {
+        self.shows_playground()
+            && self.chunk.code.is_some_and(|code| (code.follow_playground)(self))
     }
 
     /// Renders the focus view, or returns `None` if the workbench is shown.
@@ -154,8 +155,8 @@ impl Root {
                 <Patterns />
                 <div key="focus" class="focus-shell" data-slide={slide} inert={teaching.handout.is_some()}>
                     <key="page">
-                        if let Some(code) = self.chunk.code.filter(|_| self.focus.shared.is_live) {
-                            { (code.live_page)(self, calm) }
+                        if let Some(code) = self.chunk.code.filter(|_| self.focus.shared.is_playground) {
+                            { (code.playground_page)(self, calm) }
                         } else {
                             <FocusPage frame={self.frame.clone()} calm={calm.clone()} on={self.on.clone()} />
                         }

@@ -24,14 +24,14 @@ fn linked_view() -> Option<String> {
     name.map(str::to_owned).or_else(|| option("view"))
 }
 
-/// Whether the link or the embed asks for the live playground.
-pub(in crate::app) fn is_live_linked() -> bool {
+/// Whether the link or the embed asks for the playground.
+pub(in crate::app) fn is_playground_linked() -> bool {
     linked_view().as_deref() == Some(PLAYGROUND)
 }
 
 /// Returns the screen that the link or the embed names.
 fn linked() -> Option<Screen> {
-    let needs_focus_view = is_live_linked() || Link::written().contains("&inside=");
+    let needs_focus_view = is_playground_linked() || Link::written().contains("&inside=");
     linked_view()
         .and_then(|name| Screen::of_name(&name))
         .or(needs_focus_view.then_some(Screen::Focus))
@@ -73,9 +73,9 @@ impl Root {
         !self.wants_workbench() || stands_in
     }
 
-    /// Whether the focus view is shown as the live playground.
-    pub(in crate::app) fn shows_live(&self) -> bool {
-        self.play.is_live() && self.shows_focus_view() && !self.shows_course()
+    /// Whether the focus view is shown as the playground.
+    pub(in crate::app) fn shows_playground(&self) -> bool {
+        self.play.is_playground() && self.shows_focus_view() && !self.shows_course()
     }
 
     /// Whether the open scenario is a challenge, whose focus view is the playground.
@@ -83,10 +83,10 @@ impl Root {
         self.play.scenario.presentation().allowed_controls().is_some()
     }
 
-    /// Closes the live playground, because another scenario or page opens.
-    pub(in crate::app) fn close_live(&mut self) {
-        self.live = None;
-        self.play.set_live(false);
+    /// Closes the playground, because another scenario or page opens.
+    pub(in crate::app) fn close_playground(&mut self) {
+        self.playground = None;
+        self.play.set_playground(false);
     }
 
     /// Whether the workbench is chosen, or needed for a comparison.
@@ -99,14 +99,14 @@ impl Root {
     /// Switches the screen at the user's request, and remembers the choice.
     pub(super) fn choose_screen(&mut self, screen: Screen) {
         // A look at the playground's run says nothing about the screen for lessons.
-        if self.live.is_none() {
+        if self.playground.is_none() {
             write(if self.state.presenting { SLIDE_SCREEN } else { LESSON_SCREEN }, screen.name());
             if follows_course() {
                 write_for_tab(TAB_FOLLOWS_COURSE, "");
             }
         }
         // The playground shows no note about an action, so it would appear late.
-        if self.play.is_live() {
+        if self.play.is_playground() {
             self.state.done = None;
         }
         if screen == Screen::Focus {
@@ -121,10 +121,10 @@ impl Root {
     }
 
     pub(in crate::app) fn set_screen(&mut self, screen: Screen) {
-        self.setup.returns_to_live &= screen == Screen::Workbench;
-        let has_playground = self.live.is_some() || self.is_challenge();
-        if has_playground && self.play.is_live() != (screen == Screen::Focus) {
-            self.play.set_live(screen == Screen::Focus);
+        self.setup.returns_to_playground &= screen == Screen::Workbench;
+        let has_playground = self.playground.is_some() || self.is_challenge();
+        if has_playground && self.play.is_playground() != (screen == Screen::Focus) {
+            self.play.set_playground(screen == Screen::Focus);
             self.update_url(Entry::New, Some(self.play.now()));
         }
         if self.state.presenting {
@@ -156,8 +156,8 @@ impl Root {
     /// Chooses the screen for a scenario that a link or the lesson list has just opened. In the
     /// focus view, a chosen lesson waits for the learner at its opening question; a link plays.
     pub(in crate::app) fn arrive(&mut self, at: Option<Start>) {
-        self.close_live();
-        self.play.set_live(is_live_linked() || self.is_challenge());
+        self.close_playground();
+        self.play.set_playground(is_playground_linked() || self.is_challenge());
         let is_lesson = !self.play.scenario.program.beats.is_empty();
         let is_reload = matches!(at, Some(Start::Stood(_)));
         let restored = read_for_tab(TAB_SCREEN).filter(|_| is_reload);

@@ -23,8 +23,8 @@ use crate::platform::real_time;
 use crate::state::clock::Clock;
 use crate::state::lesson::answers::Answers;
 use crate::state::lesson::scenario::Scenario;
-use crate::state::live::Replay;
 use crate::state::msg::StopAt;
+use crate::state::playground::Replay;
 use crate::state::run::RunOwner;
 use crate::state::seek::{Seek, Target};
 use crate::state::slice::{Slice, Status, EVENTS_PER_UNIT, SLICE_MS};
@@ -49,8 +49,8 @@ pub struct Playback {
     pub second: Option<SecondRun>,
     /// The source including manual actions, if there are any.
     pub written: Option<EditedSource>,
-    /// Whether the live playground plays the run: at a fixed speed, and without pausing by itself.
-    is_live: bool,
+    /// Whether the playground plays the run: at a fixed speed, and without pausing by itself.
+    is_playground: bool,
     /// The run before the current one, until the playground takes it to compare the two.
     pub(super) replaced: Option<Replay>,
     pacing: Pacing,
@@ -99,7 +99,7 @@ impl Playback {
             run: 1,
             second,
             written,
-            is_live: false,
+            is_playground: false,
             replaced: None,
             pacing,
             pending: None,
@@ -128,7 +128,7 @@ impl Playback {
             self.leave_reading_mode();
         }
         let replaced = self.core.write().replace(session(&scenario));
-        self.replaced = self.is_live.then_some(replaced);
+        self.replaced = self.is_playground.then_some(replaced);
         self.scenario = scenario;
         self.reset_pacing();
     }
@@ -252,7 +252,8 @@ impl Playback {
         }
         let mut end = self.until_ms() as f64;
         let destination_ms = self.destination_ms();
-        let stop = if destination_ms.is_some() || self.is_live { StopAt::Never } else { self.stop };
+        let stop =
+            if destination_ms.is_some() || self.is_playground { StopAt::Never } else { self.stop };
         let stop_ms = match stop {
             StopAt::Beat => self.beats().nth(next_beat),
             StopAt::Bookmark => self.bookmarks.after(before_ms),

@@ -45,12 +45,12 @@ impl Playback {
         self.clock.set_speed(if is_guided { 1.0 } else { speed });
     }
 
-    pub(in crate::app) fn is_live(&self) -> bool {
-        self.is_live
+    pub(in crate::app) fn is_playground(&self) -> bool {
+        self.is_playground
     }
 
-    pub(in crate::app) fn set_live(&mut self, is_live: bool) {
-        if std::mem::replace(&mut self.is_live, is_live) != is_live {
+    pub(in crate::app) fn set_playground(&mut self, is_playground: bool) {
+        if std::mem::replace(&mut self.is_playground, is_playground) != is_playground {
             self.replaced = None;
             self.clock.set_speed(1.0);
             self.reset_pacing();
@@ -61,7 +61,7 @@ impl Playback {
     /// unless the user has chosen.
     pub(super) fn reset_pacing(&mut self) {
         let is_guided = match read_for_tab(PACING_KEY) {
-            _ if self.is_live => false,
+            _ if self.is_playground => false,
             Some(choice) => choice == "guided",
             None => !self.scenario.program.beats.is_empty(),
         };

@@ -24,7 +24,7 @@ impl Playback {
 
     /// Whether the lesson was changed, by editing its source or by a manual action.
     fn is_changed(&self) -> bool {
-        self.scenario.changed.is_some() || self.written.is_some() || self.is_live
+        self.scenario.changed.is_some() || self.written.is_some() || self.is_playground
     }
 
     /// Returns the time of the first unanswered question at or after the current time, in ms. Later

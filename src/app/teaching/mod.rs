@@ -112,8 +112,8 @@ impl Root {
             Request::Next => self.next_slide(),
             Request::Previous => self.previous_slide(),
             Request::GoTo(index) => {
-                if self.shows_live() {
-                    self.leave_live();
+                if self.shows_playground() {
+                    self.leave_playground();
                 }
                 self.find_in_course();
                 self.open_slide(index, false);

@@ -18,7 +18,7 @@ impl Root {
             return;
         }
 
-        self.close_live();
+        self.close_playground();
         self.state.shows_results = false;
         self.teaching.shared.dialog = None;
         self.teaching.shared.course = None;

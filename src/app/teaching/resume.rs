@@ -56,7 +56,7 @@ impl Root {
 
     /// Whether the track alone reproduces the screen.
     pub(super) fn is_planned(&self, position: &Position) -> bool {
-        if self.play.is_live() || self.live.is_some() {
+        if self.play.is_playground() || self.playground.is_some() {
             return false;
         }
 
@@ -76,7 +76,7 @@ impl Root {
     pub(super) fn resume_at(&mut self, slide: usize) {
         self.dispatch(Msg::Present(true));
         // The playground restores its own way back.
-        if self.play.is_live() {
+        if self.play.is_playground() {
             return;
         }
 

@@ -67,7 +67,7 @@ impl Root {
 
         // A lesson that is being fetched must not arrive later and replace the slide.
         self.request.forget();
-        self.close_live();
+        self.close_playground();
         self.dispatch(Msg::Present(true));
         self.teaching.keeps_history_entry = true;
 

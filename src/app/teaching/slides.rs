@@ -43,7 +43,7 @@ impl Root {
 
     /// Returns the slide of a track's lesson from which the playground was opened.
     pub(super) fn detour_origin(&self) -> Option<Position> {
-        let left = self.live_origin()?.slide?;
+        let left = self.playground_origin()?.slide?;
         let (course, index) = self.teaching.shared.course.as_ref()?;
         let lesson = course.scenario(*index)?;
         if lesson.program.title != self.play.scenario.program.title {
@@ -236,7 +236,7 @@ impl Root {
     /// which the track continues.
     pub(in crate::app) fn find_in_course(&mut self) {
         // A link opens the playground before the chunk creates its state.
-        if self.play.is_live() {
+        if self.play.is_playground() {
             return;
         }
 

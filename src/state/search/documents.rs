@@ -7,7 +7,7 @@ use super::Target;
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::{listed, LessonPosition};
 use crate::state::lesson::scenario::lang;
-use crate::state::live::{Challenge, Question};
+use crate::state::playground::{Challenge, Question};
 
 const TITLE_WEIGHT: f32 = 3.0;
 const FIRST_KEYWORD_WEIGHT: f32 = 5.0;

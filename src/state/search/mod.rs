@@ -16,7 +16,7 @@ use terms::Occurrence;
 
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::{listed, LessonPosition};
-use crate::state::live::{Challenge, Question};
+use crate::state::playground::{Challenge, Question};
 
 /// The rest of a longer query is ignored.
 pub(crate) const MAX_QUERY_CHARS: usize = 2_000;

@@ -1,6 +1,6 @@
 //! The number that a track gives the challenge that is open in this tab.
 
-use crate::state::live::Challenge;
+use crate::state::playground::Challenge;
 use crate::state::storage::{self, Area};
 
 /// The link parameter that follows `#challenge=6` with that number.

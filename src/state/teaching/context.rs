@@ -13,7 +13,7 @@ use super::stopwatch::Stopwatch;
 use super::track::link::LinkedSlide;
 use super::track::Track;
 use crate::state::lesson::scenario::Scenario;
-use crate::state::live::Challenge;
+use crate::state::playground::Challenge;
 
 /// A request to the app.
 #[derive(Clone, Debug, PartialEq)]

@@ -8,7 +8,7 @@ use super::course::Course;
 use super::slides::{notes, slides_with, Slide, SlideKind};
 use super::track::{Content, Item, NoteTarget, TextSlide};
 use crate::state::lesson::scenario::Scenario;
-use crate::state::live::Challenge;
+use crate::state::playground::Challenge;
 
 /// The position in a presentation.
 #[derive(Clone, Debug, PartialEq)]

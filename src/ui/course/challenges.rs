@@ -9,7 +9,7 @@ use crate::i18n::live::ChallengeText;
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::lang;
 use crate::state::lesson::solved::SolvedExercises;
-use crate::state::live::Challenge;
+use crate::state::playground::Challenge;
 use crate::state::teaching::context::{use_teaching, Request};
 use crate::ui::focus;
 use crate::ui::icon::{sized, Icon};

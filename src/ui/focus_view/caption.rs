@@ -89,14 +89,14 @@ pub(crate) fn Caption(Props { frame, on }: &Props) -> Html {
         }
     };
     // Events follow each other too fast to be read aloud.
-    let live = if kind == "outcome" && frame.playing { "off" } else { "polite" };
+    let playground = if kind == "outcome" && frame.playing { "off" } else { "polite" };
 
     let watched =
         view.heading().and_then(|stop| Callout::subject_name(&frame.scenario, stop, frame.locale));
     let hint = watched.map(|name| DiagramText(frame.locale).watch(&name));
     html! {
         <section class="caption" data-kind={kind} aria-label={FocusText(frame.locale).caption()}>
-            <div class="caption-body" aria-live={live} aria-atomic="true" tabindex={(!frame.presenting).then_some("0")}>
+            <div class="caption-body" aria-live={playground} aria-atomic="true" tabindex={(!frame.presenting).then_some("0")}>
                 <key={format!("{kind}{}", view.stops.iter().position(|stop| *stop == view.stop).unwrap_or(0))}>{ content }</>
             </div>
             <Navigation frame={frame.clone()} on={on.clone()} />

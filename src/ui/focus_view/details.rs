@@ -8,16 +8,16 @@ use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
 use super::lifecycle::LifecycleStrip;
-use super::live::CardActions;
 use super::look_inside::OpenButton;
+use super::playground::CardActions;
 use super::prose::producer_name;
 use super::scene::Node;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::live::LiveText;
 use crate::platform::embed::is_embedded;
 use crate::state::frame::Frame;
-use crate::state::live::context::use_live;
 use crate::state::msg::Msg;
+use crate::state::playground::context::use_playground;
 use crate::ui::actions::{SelectionActions, TargetActions};
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
@@ -38,7 +38,7 @@ pub(crate) struct Props {
 
 #[component]
 pub(crate) fn Details(Props { frame, subject, beside, on }: &Props) -> Html {
-    let is_live = use_live().is_some();
+    let is_playground = use_playground().is_some();
     let style = position(frame, *beside);
     let mut summary = summary(frame, *subject).unwrap_or_default();
     if let (Subject::Producer(id), "") = (subject, &*summary.title) {
@@ -51,7 +51,7 @@ pub(crate) fn Details(Props { frame, subject, beside, on }: &Props) -> Html {
             { header(frame, summary.title, ActionTarget::Subject(*subject), on.reform(|()| Msg::Select(None))) }
             <div class="details-life">if let Subject::Message(msg) = *subject { <LifecycleStrip frame={frame.clone()} {msg} {group} on={on.clone()} /> }</div>
             <p data-testid="why">{ summary.sentence }</p>
-            <div>if is_live { <CardActions frame={frame.clone()} target={ActionTarget::Subject(*subject)} on={on.clone()} /> } else if !is_embedded() { <SelectionActions frame={frame.clone()} on={on.clone()} /> }</div>
+            <div>if is_playground { <CardActions frame={frame.clone()} target={ActionTarget::Subject(*subject)} on={on.clone()} /> } else if !is_embedded() { <SelectionActions frame={frame.clone()} on={on.clone()} /> }</div>
         </section>
     }
 }
@@ -68,7 +68,7 @@ pub(super) struct HostProps {
 /// The card of a broker or a proxy.
 #[component]
 pub(super) fn HostDetails(HostProps { frame, node, beside, close, on }: &HostProps) -> Html {
-    let is_live = use_live().is_some();
+    let is_playground = use_playground().is_some();
     let close = close.reform(|()| focus::first_seen(&[".diagram-scroll"]));
 
     // The card would cover the effect of an action.
@@ -84,7 +84,7 @@ pub(super) fn HostDetails(HostProps { frame, node, beside, close, on }: &HostPro
         <section class="details" style={position(frame, *beside)} aria-live="polite">
             { header(frame, node.name.clone(), node.id, close) }
             <p>{ node.status.clone() }</p>
-            <div>if is_live { <CardActions frame={frame.clone()} target={node.id} on={act} /> } else if !is_embedded() { <TargetActions frame={frame.clone()} target={node.id} on={act} /> }</div>
+            <div>if is_playground { <CardActions frame={frame.clone()} target={node.id} on={act} /> } else if !is_embedded() { <TargetActions frame={frame.clone()} target={node.id} on={act} /> }</div>
         </section>
     }
 }

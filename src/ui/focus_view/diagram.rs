@@ -10,9 +10,9 @@ use yew::prelude::*;
 use super::clicks::{select_by_arrow, use_clicks};
 use super::drawing::{picture, Drawing, Shapes};
 use super::layout::{Anchor, Detail, Picture};
-use super::live::{on_escape, ControlsProps};
 use super::overlay::{locate, Overlay};
-use super::scene::{inside, Cue, LiveCue, Outline, Target};
+use super::playground::{on_escape, ControlsProps};
+use super::scene::{inside, Cue, Outline, PlaygroundCue, Target};
 use super::scrolling::{use_scroll_to, use_size, use_visible};
 use super::shapes;
 use crate::i18n::focus_view::SceneText;
@@ -41,7 +41,7 @@ pub(crate) struct Props {
     #[prop_or_default]
     pub heading: Option<Stop>,
     #[prop_or_default]
-    pub live: Option<LiveCue>,
+    pub playground: Option<PlaygroundCue>,
     #[prop_or_default]
     pub workbench: Option<Workbench>,
     pub on: Callback<Msg>,
@@ -59,13 +59,15 @@ pub(crate) struct Workbench {
 
 /// The diagram, with its text alternative and the details of the selection.
 #[component]
-pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }: &Props) -> Html {
+pub(crate) fn Diagram(
+    Props { frame, calm, stop, heading, playground, workbench, on }: &Props,
+) -> Html {
     let has_panel = workbench.is_some();
     let host = use_node_ref();
     use_size(&host, on);
     let run = frame.core.read();
     let travel = run.trail().travel();
-    let orders = live.as_ref().map(|live| live.orders.clone());
+    let orders = playground.as_ref().map(|playground| playground.orders.clone());
     // Each second run of a comparison counts its generations from the start.
     let version = (frame.core.clone(), frame.generation);
     let outline = use_memo((version.clone(), frame.until_ms, orders), |(.., orders)| {
@@ -96,14 +98,13 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
         Some(Subject::MessageGroup(id)) => Some(id),
         _ => None,
     };
-    let key = (version, cue_stop, is_settled, topic, frame.locale, live.clone());
+    let key = (version, cue_stop, is_settled, topic, frame.locale, playground.clone());
     let cue = use_memo(
         (key, selected, selected_route, *expansions, view.opened.clone(), frame.asked),
         |_| {
-            let mut cue = match live {
-                Some(live) => {
-                    Cue::live(&outline, live).with_lesson_parts(&frame.scenario, &outline)
-                }
+            let mut cue = match playground {
+                Some(playground) => Cue::playground(&outline, playground)
+                    .with_lesson_parts(&frame.scenario, &outline),
                 None => {
                     Cue::new(&frame.scenario, &outline, (cue_stop, is_settled), topic, frame.locale)
                 }
@@ -147,7 +148,7 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
         scene.group,
         frame.size,
         metrics.detail,
-        live.as_ref().map(|live| live.kind),
+        playground.as_ref().map(|playground| playground.kind),
     );
     use_scroll_to(&host, occasion, subject.map(|rect| rect.y * scale..rect.bottom() * scale));
 
@@ -208,7 +209,7 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
         frame: calm.clone(),
         slots: shown.slots(),
         metrics,
-        is_live: live.is_some(),
+        is_playground: playground.is_some(),
         expand: (*expand).clone(),
         on: on.clone(),
     };
@@ -249,7 +250,7 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, workbench, on }:
         travel.is_some().then_some("is-travelling"),
         (!run.is_fed()).then_some("is-incomplete")
     );
-    let has_marks = has_panel || live.is_some() && !run.trail().flow().is_empty();
+    let has_marks = has_panel || playground.is_some() && !run.trail().flow().is_empty();
     let view_box = AttrValue::from(format!("0 0 {width} {height}"));
     let font = AttrValue::from(format!("font-size:{}px", num(metrics.px)));
     html! {
@@ -321,7 +322,7 @@ pub(crate) fn still(frame: &Frame, stop: Stop) -> Html {
 /// Returns the place of what the caption or the playground's sentence is about. Without either,
 /// it is `queue`, or else the first fault.
 fn subject(picture: &Picture, cue: &Cue, queue: Option<MessageQueue>) -> Option<Rect> {
-    let Some(live) = &cue.live else {
+    let Some(playground) = &cue.playground else {
         if !cue.is_lesson {
             let shelved = cue.messages().next().and_then(|msg| picture.at(&Anchor::Shelved(msg)));
             return shelved
@@ -335,10 +336,10 @@ fn subject(picture: &Picture, cue: &Cue, queue: Option<MessageQueue>) -> Option<
         };
     };
 
-    if let Some(msg) = live.distant_message {
+    if let Some(msg) = playground.distant_message {
         return picture.locate_outcome(msg);
     }
-    let subject = match &live.held_lock {
+    let subject = match &playground.held_lock {
         Some((queue, _)) => Subject::Lock(*queue),
         None => Subject::Message(cue.targets.first()?.message()?),
     };

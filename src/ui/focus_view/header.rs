@@ -47,7 +47,7 @@ pub(crate) fn Header(Props { frame, on }: &Props) -> Html {
         focus::when_drawn("[data-testid=leave-playground]");
         Request::WhatIf
     });
-    let live = LiveText(locale);
+    let playground = LiveText(locale);
     // Before the first step, a lesson's consumers may not have started.
     let is_interlude = position.is_some_and(|at| at.interlude().is_some());
     let has_run = frame.now_ms > 0 && !frame.is_welcome() && !is_interlude;
@@ -60,7 +60,7 @@ pub(crate) fn Header(Props { frame, on }: &Props) -> Html {
             <span class="header-rule"></span>
             if frame.presenting { { scenario_picker(frame, on, heading.as_deref()) } } else { { course_link(frame) } }
             <div class="header-actions">
-                <button class="button what-if" hidden={!has_run} title={live.what_if_hint()} onclick={what_if} data-testid="what-if">{ icon(Icon::Branch) }{ live.what_if() }</button>
+                <button class="button what-if" hidden={!has_run} title={playground.what_if_hint()} onclick={what_if} data-testid="what-if">{ icon(Icon::Branch) }{ playground.what_if() }</button>
                 if frame.presenting {
                     <span class="muted">{ position.and_then(|position| lesson_count(position, locale)) }</span>
                     { lazy(Part::SlidePicker, frame, on) }

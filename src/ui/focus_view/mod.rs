@@ -27,8 +27,6 @@ mod header;
 #[cfg(target_arch = "wasm32")]
 mod lifecycle;
 #[cfg(target_arch = "wasm32")]
-mod live;
-#[cfg(target_arch = "wasm32")]
 mod look_inside;
 #[cfg(target_arch = "wasm32")]
 mod marks;
@@ -38,6 +36,8 @@ mod navigation;
 mod overlay;
 #[cfg(target_arch = "wasm32")]
 mod page;
+#[cfg(target_arch = "wasm32")]
+mod playground;
 #[cfg(target_arch = "wasm32")]
 mod prose;
 #[cfg(target_arch = "wasm32")]
@@ -54,7 +54,7 @@ mod time_chart;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use {
     diagram::still, diagram::Diagram, diagram::Workbench, exercise::Exercise, header::ScreenButton,
-    layout::install_rows, layout::Picture, live::Controls, live::ControlsProps, live::LivePage,
-    look_inside::OpenButton, marks::marks, overlay::Overlay, page::FocusPage, takeaway::Takeaway,
-    text::state_name, text::DiagramText,
+    layout::install_rows, layout::Picture, look_inside::OpenButton, marks::marks, overlay::Overlay,
+    page::FocusPage, playground::Controls, playground::ControlsProps, playground::PlaygroundPage,
+    takeaway::Takeaway, text::state_name, text::DiagramText,
 };

@@ -13,7 +13,7 @@ use crate::i18n::{clock, Locale};
 use crate::platform::real_time;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::Scenario;
-use crate::state::live::propose_steps;
+use crate::state::playground::propose_steps;
 use crate::state::slice::Slice;
 use crate::state::teaching::context::{use_teaching, Request};
 use crate::state::teaching::draft::{Draft, DraftError, Step};

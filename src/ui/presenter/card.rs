@@ -11,7 +11,7 @@ use crate::i18n::live::ChallengeText;
 use crate::i18n::presenter::PresenterText;
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::lang;
-use crate::state::live::Challenge;
+use crate::state::playground::Challenge;
 use crate::state::teaching::context::{use_teaching, Request};
 use crate::state::teaching::position::{Interlude, Position};
 use crate::state::teaching::slides::SlideKind;

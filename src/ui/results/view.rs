@@ -14,8 +14,8 @@ use crate::i18n::summary::{RunReport, SummaryText};
 use crate::i18n::tools::ToolsText;
 use crate::i18n::{clock, Locale};
 use crate::state::frame::Frame;
-use crate::state::live::ControlText;
 use crate::state::msg::Msg;
+use crate::state::playground::ControlText;
 use crate::state::setup::use_setup;
 use crate::ui::comparison::sign;
 use crate::ui::download::save;
@@ -44,7 +44,7 @@ pub(crate) fn ResultsView(props: &Props) -> Html {
     }
     let (text, report) = (SummaryText(frame.locale), results.report.as_ref());
     let period = setup
-        .returns_to_live
+        .returns_to_playground
         .then(|| ControlText(frame.locale).period(&clock(frame.now_ms), &clock(frame.until_ms)));
     let is_complete = report.is_some() && results.job.is_done();
     html! {
@@ -53,7 +53,7 @@ pub(crate) fn ResultsView(props: &Props) -> Html {
             <div key="page" class="results-page">
                 <header key="head" class="results-head">
                     <div>
-                        <p class="muted" hidden={!setup.returns_to_live} data-testid="period">{ period }</p>
+                        <p class="muted" hidden={!setup.returns_to_playground} data-testid="period">{ period }</p>
                         { match report {
                             Some(report) if frame.pair.is_some() => comparison_head(report, frame, on),
                             Some(report) => head(report),

@@ -15,7 +15,7 @@ use crate::i18n::tracks::TrackText;
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::{self, LessonPosition};
 use crate::state::lesson::scenario::lang;
-use crate::state::live::Challenge;
+use crate::state::playground::Challenge;
 use crate::state::teaching::format::whole_number;
 use crate::state::teaching::track::{set_text, Content, Item, TextSlide, Track, MAX_MINUTES};
 use crate::ui::focus;

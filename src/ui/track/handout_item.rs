@@ -8,7 +8,7 @@ use crate::i18n::tracks::HandoutText;
 use crate::i18n::{span, Locale};
 use crate::state::lesson::choices::shown_choices;
 use crate::state::lesson::scenario::{lang, Scenario};
-use crate::state::live::Challenge;
+use crate::state::playground::Challenge;
 use crate::state::teaching::context::Handout;
 use crate::state::teaching::slides::{notes, slides, slides_with, Ending, Slide, SlideKind};
 use crate::state::teaching::track::{Content, Item, NoteTarget, TextSlide};

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::Scenario;
-use crate::state::live::Proposal;
+use crate::state::playground::Proposal;
 use crate::state::storage::{self, title_of, Area, File, Kind};
 pub(crate) use keep::FinishedLesson;
 pub(crate) use write::{DraftError, Problem};

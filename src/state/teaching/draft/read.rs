@@ -7,7 +7,7 @@ use crate::i18n::panel::new_scenario;
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::titled;
 use crate::state::lesson::scenario::{is_told, Scenario};
-use crate::state::live::is_shop;
+use crate::state::playground::is_shop;
 
 /// A line with its continuation lines and its translation.
 struct Paragraph {

@@ -5,7 +5,7 @@ use lockstep_scenario::{load, Program};
 use super::*;
 use crate::i18n::panel::new_scenario;
 use crate::state::lesson::scenario::FIRST_TEXT;
-use crate::state::live::{propose_steps, Clients, OutcomeText, Question, STARTER};
+use crate::state::playground::{propose_steps, Clients, OutcomeText, Question, STARTER};
 use crate::state::teaching::store;
 use crate::state::teaching::track::Content;
 

@@ -6,7 +6,7 @@ use lockstep_sim::base::ids::Ms;
 use super::{Answer, Draft, Prose, Quiz, Step};
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::titled;
-use crate::state::live::is_shop;
+use crate::state::playground::is_shop;
 
 /// A lesson from the playground runs this long after its last step.
 const RUN_OUT_MS: Ms = 1_000;

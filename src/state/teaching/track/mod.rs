@@ -25,7 +25,7 @@ use crate::i18n::tracks::TrackText;
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::scenario::{lang, Scenario};
-use crate::state::live::Challenge;
+use crate::state::playground::Challenge;
 
 /// Longest planned time of one item, in minutes.
 pub const MAX_MINUTES: u32 = 600;

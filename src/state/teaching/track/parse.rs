@@ -6,7 +6,7 @@ use super::{
     is_address, Content, Item, Note, NoteTarget, TextSlide, Track, CHALLENGES_VERSION, MAX_MINUTES,
 };
 use crate::state::lesson::catalogue::LessonPosition;
-use crate::state::live::Challenge;
+use crate::state::playground::Challenge;
 use crate::state::teaching::format::{
     canonical, find_lesson, first_word, header, lines, read, split_comment, split_word,
     whole_number, ErrorKind, FormatError, Line,

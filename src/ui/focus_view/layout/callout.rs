@@ -20,7 +20,9 @@ const NEAR_EM: f64 = 4.0;
 /// Outlines the first target that is in the picture, and points the callout at it.
 pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     let cue = context.cue;
-    if let Some((queue, text)) = cue.live.as_ref().and_then(|live| live.held_lock.as_ref()) {
+    if let Some((queue, text)) =
+        cue.playground.as_ref().and_then(|playground| playground.held_lock.as_ref())
+    {
         if let Some(lock) = picture.at(&Anchor::Lock(*queue)) {
             point(picture, text, None, lock, false);
         }

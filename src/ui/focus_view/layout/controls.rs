@@ -74,7 +74,7 @@ impl Metrics {
 impl Context<'_> {
     /// Whether this is the playground, and it offers a control.
     pub(super) fn allows(&self, control: PlaygroundControl) -> bool {
-        self.cue.live.as_ref().is_some_and(|live| live.allowed.has(control))
+        self.cue.playground.as_ref().is_some_and(|playground| playground.allowed.has(control))
     }
 
     /// Draws the heading of the queues or the consumers with its stepper, and returns the rest of
@@ -122,7 +122,8 @@ impl Context<'_> {
     }
 
     fn has_switch_below(&self, metrics: Metrics) -> bool {
-        metrics.is_vertical && self.cue.live.as_ref().is_some_and(|live| live.has_listener)
+        metrics.is_vertical
+            && self.cue.playground.as_ref().is_some_and(|playground| playground.has_listener)
     }
 
     pub(super) fn processed_heading_height(&self, metrics: Metrics) -> f64 {

@@ -16,12 +16,13 @@ const LINE_WITH_OPEN_LABEL_EM: f64 = 25.0;
 
 impl Context<'_> {
     fn has_host_buttons(&self, metrics: Metrics) -> bool {
-        !metrics.is_vertical && self.cue.live.as_ref().is_some_and(|live| live.allowed.is_all())
+        !metrics.is_vertical
+            && self.cue.playground.as_ref().is_some_and(|playground| playground.allowed.is_all())
     }
 
     /// Returns the height of a host's title line.
     pub(super) fn host_height(&self, metrics: Metrics) -> f64 {
-        let has_controls = self.cue.live.is_some() || !self.scene.group_tabs.is_empty();
+        let has_controls = self.cue.playground.is_some() || !self.scene.group_tabs.is_empty();
         let content =
             if has_controls && !metrics.is_vertical { metrics.control() } else { metrics.title() };
         content + metrics.pad()

@@ -223,7 +223,7 @@ fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
 
     let rank = source.cue.rank(|target| match target {
         Target::Entity(Subject::Queue(own) | Subject::Lock(own)) => own == queue,
-        _ if source.cue.live.is_some() => false,
+        _ if source.cue.playground.is_some() => false,
         _ => target.message().and_then(|msg| strip.position(msg)).is_some(),
     });
     let is_stalled = lane.stands.is_some() || !lane.up;

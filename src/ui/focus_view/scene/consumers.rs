@@ -54,7 +54,7 @@ pub(crate) fn consumers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]
         let builder = Builder { source, group, views: &views, lanes, lock_answers: &lock_answers };
         all.extend(by_name.into_iter().map(|(name, ids)| builder.consumer(name, ids)));
     }
-    if source.cue.live.is_some() {
+    if source.cue.playground.is_some() {
         // The playground's stepper adds and removes consumers.
         all.retain(|consumer| {
             let has_queue = lanes.iter().any(|lane| consumer.holds(lane));
@@ -154,7 +154,7 @@ impl Builder<'_> {
         let (tone, words) = match status {
             None => (Tone::Quiet, text.not_started()),
             Some(ProcessStatus::Ended(StopKind::Clean)) => (Tone::Quiet, text.stopped()),
-            Some(ProcessStatus::Ended(_)) if source.cue.live.is_some() => {
+            Some(ProcessStatus::Ended(_)) if source.cue.playground.is_some() => {
                 (Tone::Alert, source.diagram_text().crashed())
             }
             Some(ProcessStatus::Ended(_)) => (Tone::Alert, text.killed()),

@@ -15,7 +15,7 @@ use crate::i18n::Locale;
 use crate::state::lesson::focus;
 use crate::state::lesson::scenario::{lang, Scenario};
 use crate::state::lesson::stops::Stop;
-use crate::state::live::{Allowed, EarlierRow, Report};
+use crate::state::playground::{Allowed, EarlierRow, Report};
 
 /// Something that a step can point at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -164,7 +164,7 @@ pub(crate) struct Cue {
     pub open: Option<Rc<str>>,
     pub chart: Option<ChartCue>,
     /// `None` outside the playground.
-    pub live: Option<LiveCue>,
+    pub playground: Option<PlaygroundCue>,
 }
 
 /// The time chart that a step declares.
@@ -218,7 +218,7 @@ impl Callout {
 
 /// The playground's instructions for the diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct LiveCue {
+pub(crate) struct PlaygroundCue {
     /// The series that have a send button.
     pub orders: Vec<String>,
     /// The producer of each of them.
@@ -238,7 +238,7 @@ pub(crate) struct LiveCue {
     pub lesson_stop: Option<Stop>,
 }
 
-impl LiveCue {
+impl PlaygroundCue {
     pub(crate) fn of(report: &Report) -> Self {
         Self {
             orders: report.board.orders.iter().map(|order| order.next.series.clone()).collect(),
@@ -257,19 +257,28 @@ impl LiveCue {
 
 impl Cue {
     /// Creates the cue of the playground, which always shows locks and dims nothing.
-    pub(crate) fn live(outline: &Outline, live: &LiveCue) -> Self {
+    pub(crate) fn playground(outline: &Outline, playground: &PlaygroundCue) -> Self {
         let dead_letters = outline.has_dead_letters;
         let parts = Parts { locks: true, delay_levels: true, dead_letters, ..Parts::default() };
 
         // The messages that the sentence names keep their rows in the Processed column.
-        let named = words(&live.sentence).filter_map(|word| message(word, &outline.world));
+        let named = words(&playground.sentence).filter_map(|word| message(word, &outline.world));
         let targets = named.map(Target::Processed).collect();
-        Self { targets, parts, reserved: parts, live: Some(live.clone()), ..Self::default() }
+        Self {
+            targets,
+            parts,
+            reserved: parts,
+            playground: Some(playground.clone()),
+            ..Self::default()
+        }
     }
 
     /// Adds the parts and markers of the lesson that the playground continues, if any.
     pub(crate) fn with_lesson_parts(self, scenario: &Scenario, outline: &Outline) -> Self {
-        let Some(stop) = self.live.as_ref().and_then(|live| live.lesson_stop) else { return self };
+        let Some(stop) = self.playground.as_ref().and_then(|playground| playground.lesson_stop)
+        else {
+            return self;
+        };
         let lesson = Self::new(scenario, outline, (stop, false), None, Locale::En);
         let parts = lesson.parts.or(self.parts);
         Self { parts, reserved: parts, ..self }
@@ -421,7 +430,7 @@ impl Cue {
 
     /// Returns the messages to follow inside a node: the selected one, and those of the step.
     pub(crate) fn followed(&self) -> impl Iterator<Item = MsgId> + '_ {
-        let of_step = self.targets.iter().filter(|_| self.live.is_none());
+        let of_step = self.targets.iter().filter(|_| self.playground.is_none());
         self.selected.into_iter().chain(of_step.filter_map(|target| target.message()))
     }
 

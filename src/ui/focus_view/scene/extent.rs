@@ -90,7 +90,8 @@ fn queues(source: &Source<'_>, lanes: &[Lane]) -> Vec<MessageQueue> {
 
         // In the playground, removing a queue gives its room back.
         let routed = config.read_queues.max(config.write_queues);
-        let count = if source.cue.live.is_some() { routed } else { routed.max(config.most_queues) };
+        let count =
+            if source.cue.playground.is_some() { routed } else { routed.max(config.most_queues) };
         for broker in names.masters() {
             let all = (0..count).map(|id| MessageQueue { topic, broker, id });
             let is_user = config.usage == TopicUse::User;

@@ -38,7 +38,7 @@ use lockstep_view::history::History;
 use lockstep_view::itinerary::Leg;
 use lockstep_view::stage::{hue, Named};
 
-pub(crate) use cue::{Callout, Cue, LiveCue, Target};
+pub(crate) use cue::{Callout, Cue, PlaygroundCue, Target};
 pub(crate) use extent::Extent;
 pub(crate) use hosts::Host;
 pub(crate) use model::*;
@@ -90,7 +90,7 @@ impl Scene {
         let routes = producers::routes(source, &views);
         let ids = (0..source.outline.world.shared.messages.len() as u32).take(MAX_EVENTS as usize);
         let label = |id| source.outline.world.shared.label(MsgId(id)).to_string();
-        let orders = source.cue.live.iter().flat_map(|live| &live.orders);
+        let orders = source.cue.playground.iter().flat_map(|playground| &playground.orders);
         let upcoming =
             orders.flat_map(|series| (1..=OPEN_ROOM).map(move |n| format!("{series}{n}")));
         let program = &source.scenario.program;
@@ -114,7 +114,7 @@ impl Scene {
             brokers: hosts::brokers(source, &views, &lanes),
             proxies: hosts::proxies(source, &views),
             send_path: SendPath::of(source, &routes, &lanes),
-            shows_transit: source.cue.live.is_none()
+            shows_transit: source.cue.playground.is_none()
                 && steps.any(|at_ms| source.outline.sends.has_transit_at(at_ms)),
             queue_headings: broker::queue_headings(source, &views, &lanes),
             broker_headings: broker::broker_headings(source, &views),

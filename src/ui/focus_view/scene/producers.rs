@@ -144,7 +144,7 @@ fn status(
     if let Some(path) = path(source, view.id) {
         words.extend([stage.joined(path, &stage.sent(&sent.to_string())), path.to_owned()]);
     }
-    let has_total = own.len() >= sent.max(1) && source.cue.live.is_none();
+    let has_total = own.len() >= sent.max(1) && source.cue.playground.is_none();
     words.extend(has_total.then(|| text.sent_of(sent, own.len())));
     words.extend([stage.sent(&sent.to_string()), sent.to_string()]);
     Status::new(Tone::Quiet, words)

@@ -16,7 +16,7 @@ use super::{
     LOOK_BACK, TROUBLED, UNUSED,
 };
 use crate::i18n::processed::ProcessedText;
-use crate::state::live::order_title;
+use crate::state::playground::order_title;
 
 /// Entries projected on each side of a row's anchor.
 const CONTEXT: usize = 8;
@@ -119,7 +119,7 @@ fn mark_repeats(source: &Source<'_>, row: &mut Row, earlier: &[Row]) {
 }
 
 fn earlier(source: &Source<'_>, row: &Row) -> Option<Earlier> {
-    let (heading, rows) = source.cue.live.as_ref()?.earlier.as_ref()?;
+    let (heading, rows) = source.cue.playground.as_ref()?.earlier.as_ref()?;
     let found =
         rows.iter().find(|other| (other.group, &other.series) == (row.group, &row.series))?;
     Some(Earlier { heading: heading.clone(), entries: found.entries.clone() })
@@ -399,7 +399,7 @@ fn is_discarded(source: &Source<'_>, entry: &Entry) -> bool {
 
 /// At-least-once delivery allows duplicates, so only a lesson, which is about them, shows an alert.
 fn duplicate_tone(source: &Source<'_>) -> Tone {
-    if source.cue.live.is_some() {
+    if source.cue.playground.is_some() {
         Tone::Quiet
     } else {
         Tone::Alert
@@ -429,7 +429,9 @@ fn status(
             alert(&[first, findings.before(&later, &earlier), text.out_of_order().to_owned()])
         }
         // A duplicate, which the playground shows quietly, must not hide disorder.
-        (Some((Mark::Repeated, _)), _) if source.cue.live.is_some() && row.is_order_broken() => {
+        (Some((Mark::Repeated, _)), _)
+            if source.cue.playground.is_some() && row.is_order_broken() =>
+        {
             alert(&[text.out_of_order().to_owned()])
         }
         (Some((Mark::Repeated, label)), _) if row.repeated == 1 => Status::new(

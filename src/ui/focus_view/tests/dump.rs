@@ -19,7 +19,7 @@ use super::time_chart::chart;
 use super::{texts, Player, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS, WORKBENCH_VIEWPORTS};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::{stops, Stop};
-use crate::state::live::tests::play_randomly;
+use crate::state::playground::tests::play_randomly;
 use crate::ui::focus_view::layout::{token_path, Picture, Viewport};
 use crate::ui::focus_view::scene::Cue;
 
@@ -60,7 +60,7 @@ fn playground_runs_are_reproducible() {
             let words = [report.lead, report.sentence.unwrap_or_default(), report.note];
             writeln!(out, "{place}\t{:?}\t{}", report.counters, words.join("|")).unwrap();
 
-            for picture in super::live::pictures(player) {
+            for picture in super::playground::pictures(player) {
                 add_picture(out, &place, &picture);
             }
         });

@@ -13,8 +13,8 @@ mod generated;
 mod geometry;
 #[cfg(not(target_arch = "wasm32"))]
 mod inside;
-mod live;
 mod passing;
+mod playground;
 mod rows;
 mod screens;
 mod states;
@@ -32,11 +32,11 @@ use lockstep_sim::world::World;
 use lockstep_view::history::History;
 
 use super::layout::{install_rows, Picture, Shape, Viewport};
-use super::scene::{Cue, LiveCue, Outline, Scene, Source};
+use super::scene::{Cue, Outline, PlaygroundCue, Scene, Source};
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::lesson::stops::Stop;
-use crate::state::live::Allowed;
+use crate::state::playground::Allowed;
 
 const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_texts.rs"));
 
@@ -113,14 +113,14 @@ impl Player {
         self.outline =
             Outline::of(&self.session, self.scenario.program.until_ms).left_open(&orders);
 
-        let live = LiveCue {
+        let playground = PlaygroundCue {
             senders: vec![Some(ProducerId(0)); orders.len()],
             orders,
             allowed: Allowed::of(&self.scenario),
             has_listener: true,
-            ..LiveCue::default()
+            ..PlaygroundCue::default()
         };
-        Cue::live(&self.outline, &live)
+        Cue::playground(&self.outline, &playground)
     }
 
     fn scene_with(

@@ -11,7 +11,7 @@ use super::super::scene::{Scene, ShelfKind};
 use super::clearance::crossed_texts;
 use super::generated::{system, END_MS};
 use super::geometry::faults;
-use super::live::covering_controls;
+use super::playground::covering_controls;
 use super::{Player, PLAYGROUND_VIEWPORTS, WORKBENCH_VIEWPORTS};
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::stage::StageText;

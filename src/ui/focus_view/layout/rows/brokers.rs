@@ -177,7 +177,7 @@ fn choose_pitch(context: &Context<'_>, picture: &mut Picture, height: f64) -> f6
         return queue::height_with_offsets(*metrics) + metrics.row_gap();
     }
     if pitch >= least || rows <= ALWAYS_ROWS || keeps_rows {
-        let is_tight = metrics.is_vertical && context.cue.live.is_some();
+        let is_tight = metrics.is_vertical && context.cue.playground.is_some();
         return pitch.clamp(least, if is_tight { MAX_PHONE_PITCH } else { MAX_PITCH });
     }
 

@@ -249,7 +249,8 @@ fn notes(
     };
     notes.extend(consumer.details.iter().filter(|detail| fits(detail)).cloned());
 
-    let has_switch = context.cue.live.as_ref().is_some_and(|live| live.has_listener);
+    let has_switch =
+        context.cue.playground.as_ref().is_some_and(|playground| playground.has_listener);
     if is_usual && fits(status) && !has_switch {
         notes.push(status.clone());
     }

@@ -18,15 +18,15 @@ const SWITCH_EM: f64 = 12.4;
 /// Places everything above the columns, and returns its lower edge.
 pub(super) fn place(context: &Context<'_>, picture: &mut Picture, columns: &Columns) -> f64 {
     let metrics = picture.metrics;
-    let is_live = context.cue.live.is_some();
+    let is_playground = context.cue.playground.is_some();
     let mut area = columns.whole;
     tabs(context, picture, columns, &mut area);
 
     if !metrics.is_vertical {
-        let band = area.take_top(if is_live { metrics.control() } else { metrics.title() });
+        let band = area.take_top(if is_playground { metrics.control() } else { metrics.title() });
         column_headings(context, picture, columns, band);
         area.take_top(SECTION_GAP);
-    } else if is_live {
+    } else if is_playground {
         context.steppers(picture, &mut area);
     }
     area.y
@@ -78,7 +78,8 @@ fn anchor_topics(picture: &mut Picture, tabs: &[Tab], mut line: Rect) {
 }
 
 fn switch_width(context: &Context<'_>, metrics: Metrics) -> f64 {
-    let has_switch = context.cue.live.as_ref().is_some_and(|live| live.has_listener);
+    let has_switch =
+        context.cue.playground.as_ref().is_some_and(|playground| playground.has_listener);
     if has_switch && !metrics.is_vertical {
         SWITCH_EM * metrics.px
     } else {
@@ -139,7 +140,7 @@ fn column_headings(context: &Context<'_>, picture: &mut Picture, columns: &Colum
         picture.optional_text(cell, Style::Title, Align::Start, &titles);
     }
 
-    if context.cue.live.is_some() {
+    if context.cue.playground.is_some() {
         let rest = context.heading(picture, queues, Slot::Queues).inner(picture.metrics.pad(), 0.0);
         if scene.brokers.len() > 1 {
             picture.optional_text(

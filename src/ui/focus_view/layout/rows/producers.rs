@@ -22,7 +22,7 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture, mut column: Re
     let header_h = metrics.title() + metrics.line() + 2.0 * metrics.gap();
     let sending_h = context.sending_height(metrics);
 
-    let buttons = context.cue.live.as_ref().map_or(0, |live| live.orders.len());
+    let buttons = context.cue.playground.as_ref().map_or(0, |playground| playground.orders.len());
     let fixed = all.len() as f64 * (header_h + SECTION_GAP) + sending_h + 2.0 * metrics.gap();
     let pitch = ((column.h - fixed) / buttons.max(1) as f64)
         .clamp(MIN_BUTTON_EM * metrics.px, MAX_BUTTON_EM * metrics.px);
@@ -61,7 +61,11 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture, mut column: Re
 }
 
 fn orders_of<'a>(context: &Context<'a>, producer: &Producer) -> Vec<&'a String> {
-    let all = context.cue.live.iter().flat_map(|live| live.orders.iter().zip(&live.senders));
+    let all = context
+        .cue
+        .playground
+        .iter()
+        .flat_map(|playground| playground.orders.iter().zip(&playground.senders));
     all.filter(|(_, sender)| **sender == Some(producer.id)).map(|(series, _)| series).collect()
 }
 

@@ -98,7 +98,7 @@ pub(super) struct Columns {
 
 impl Columns {
     pub(super) fn new(context: &Context<'_>, metrics: Metrics) -> Self {
-        let is_live = context.cue.live.is_some();
+        let is_playground = context.cue.playground.is_some();
         let margin = if metrics.px >= TEXT_PX { MARGIN } else { SMALL_MARGIN };
         let whole = metrics.whole().inner(margin, SMALL_MARGIN);
         let mut rest = whole;
@@ -117,7 +117,7 @@ impl Columns {
             };
         }
 
-        let producers_share = if is_live || context.cue.is_detailed && is_wide(metrics) {
+        let producers_share = if is_playground || context.cue.is_detailed && is_wide(metrics) {
             WIDE_PRODUCERS
         } else {
             PRODUCERS
@@ -125,7 +125,7 @@ impl Columns {
         let producers = rest.take_left(producers_share.of(metrics));
         let routing = rest.take_left(metrics.token.0 + routes_width(context, metrics));
 
-        let least_em = if is_live {
+        let least_em = if is_playground {
             FOUR_COLUMNS_WITH_CONTROLS_EM
         } else if context.cue.is_detailed {
             FOUR_COLUMNS_WITH_DETAILS_EM

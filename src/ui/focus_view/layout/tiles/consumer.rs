@@ -38,8 +38,8 @@ impl Context<'_> {
         self.consumer_panel(picture, consumer, rect);
         let mut rest = rect.inner(metrics.gap(), 0.0);
         let needed = (consumer.final_tasks + 1) as f64 * (metrics.task_height() + metrics.gap());
-        let is_live = self.cue.live.is_some();
-        let is_roomy = rect.h >= needed && !metrics.is_vertical && !is_live;
+        let is_playground = self.cue.playground.is_some();
+        let is_roomy = rect.h >= needed && !metrics.is_vertical && !is_playground;
         rest.take_top(if is_roomy { metrics.pad() } else { 0.0 });
         let mut title = rest
             .take_top(self.consumer_title_height(metrics) + metrics.gap())
@@ -49,17 +49,21 @@ impl Context<'_> {
         }
 
         // The playground has a switch for the listener type.
-        let has_switch = self.cue.live.as_ref().is_some_and(|live| live.has_listener);
+        let has_switch =
+            self.cue.playground.as_ref().is_some_and(|playground| playground.has_listener);
         let is_usual = has_switch && consumer.status.tone == Tone::Quiet;
         let status = if is_usual { &self.no_status } else { &consumer.status };
-        if is_live {
+        if is_playground {
             title = self.consumer_button(picture, consumer, title);
         }
         let hidden = consumer.tasks.len().saturating_sub(shown);
         if hidden > 0 {
             let text_w = metrics.measure(Style::Note, &format!("+{hidden}")) + metrics.pad();
-            let cell =
-                title.take_right(if is_live { text_w.max(metrics.least_target()) } else { text_w });
+            let cell = title.take_right(if is_playground {
+                text_w.max(metrics.least_target())
+            } else {
+                text_w
+            });
             picture.count(cell, hidden, self.text.more_tasks(hidden));
         }
         let name = self.with_role(metrics, self.text.consumer(), &consumer.name);
@@ -76,7 +80,7 @@ impl Context<'_> {
     }
 
     pub(crate) fn consumer_title_height(&self, metrics: Metrics) -> f64 {
-        match self.cue.live {
+        match self.cue.playground {
             Some(_) if metrics.is_vertical => metrics.control(),
             Some(_) => metrics.control() + metrics.gap(),
             None if self.cue.is_detailed => metrics.title() + DETAIL_LINES * metrics.line(),

@@ -41,8 +41,8 @@ fn bands(context: &Context<'_>, metrics: Metrics) -> (Rect, Rect) {
     let whole = Rect { x: 0.0, y: 0.0, w: metrics.width, h: metrics.height };
     let mut area = whole.inner(margin, (metrics.height - 440.0).clamp(30.0, 200.0) / 10.0);
     let has_notes = context.is_simple && metrics.height >= 560.0;
-    let live = context.cue.live.as_ref();
-    let title_h = live.map_or(metrics.title(), |_| metrics.control() + metrics.gap());
+    let playground = context.cue.playground.as_ref();
+    let title_h = playground.map_or(metrics.title(), |_| metrics.control() + metrics.gap());
     let headings = area
         .take_top(title_h + metrics.gap() / 2.0 + if has_notes { metrics.title() } else { 0.0 });
     area.take_bottom(if metrics.height >= 560.0 { metrics.gap() } else { 0.0 });
@@ -77,13 +77,14 @@ pub(super) fn fits(context: &Context<'_>, metrics: Metrics) -> bool {
     let shelves_w = |count: usize| count as f64 * (metrics.shelf_width() + gap) + gap;
 
     let consumer_h = context.consumer_title_height(metrics) + metrics.task_height() + 3.0 * gap;
-    let has_switch = context.cue.live.as_ref().is_some_and(|live| live.has_listener);
+    let has_switch =
+        context.cue.playground.as_ref().is_some_and(|playground| playground.has_listener);
     let consumers_h =
         extent.consumers as f64 * consumer_h + if has_switch { metrics.control() } else { -gap };
     let producers_h = extent.producers as f64 * (metrics.title() + metrics.line() + 3.0 * gap);
 
     broker_h.max(consumers_h).max(producers_h) <= area.h
-        && (context.cue.live.is_none() || metrics.width >= MIN_PLAYGROUND_WIDTH)
+        && (context.cue.playground.is_none() || metrics.width >= MIN_PLAYGROUND_WIDTH)
         && (extent.shelves <= 1 || shelves_w(extent.shelves) <= columns.broker.w)
         && (lower <= 1 || shelves_w(lower) <= columns.broker.w - columns.lock_w)
 }
@@ -103,13 +104,13 @@ fn offsets_height(context: &Context<'_>, metrics: Metrics) -> f64 {
 
 pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let metrics = picture.metrics;
-    let live = context.cue.live.as_ref();
+    let playground = context.cue.playground.as_ref();
     let (headings, area) = bands(context, metrics);
     let mut columns = columns(context, metrics, area);
-    if let Some(live) = live {
-        context.shop(picture, &live.orders, columns.producers);
-        live_headings(context, picture, &columns, Rect { h: metrics.control(), ..headings });
-        if live.has_listener {
+    if let Some(playground) = playground {
+        context.shop(picture, &playground.orders, columns.producers);
+        playground_headings(context, picture, &columns, Rect { h: metrics.control(), ..headings });
+        if playground.has_listener {
             picture.anchor(
                 Anchor::Control(Slot::Listener),
                 columns.consumers.take_top(metrics.control()),
@@ -120,7 +121,7 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
         draw_headings(context, picture, &columns, headings);
     }
     broker(context, picture, &columns);
-    if live.is_none() {
+    if playground.is_none() {
         producers(context, picture, columns.producers);
     }
     picture.anchor(Anchor::Transit, columns.routing);
@@ -139,7 +140,7 @@ struct Widths {
 }
 
 /// The playground's widths leave room for its controls, and never change.
-fn live_widths(metrics: Metrics) -> Widths {
+fn playground_widths(metrics: Metrics) -> Widths {
     let px = metrics.px;
     Widths {
         producers: px * 11.0,
@@ -184,20 +185,20 @@ fn widths(context: &Context<'_>, metrics: Metrics) -> Widths {
 }
 
 fn columns(context: &Context<'_>, metrics: Metrics, mut area: Rect) -> Columns {
-    let (scene, is_live) = (context.scene, context.cue.live.is_some());
+    let (scene, is_playground) = (context.scene, context.cue.playground.is_some());
     let Widths {
         producers: producer_w,
         routing: routing_w,
         lock: lock_w,
         consumers: consumer_w,
         gap,
-    } = if is_live { live_widths(metrics) } else { widths(context, metrics) };
+    } = if is_playground { playground_widths(metrics) } else { widths(context, metrics) };
     let fixed = producer_w + routing_w + lock_w + consumer_w + 2.0 * gap + 2.0 * metrics.gap();
     let longest = scene.lanes.iter().map(|lane| lane.strip.final_len).max();
     let mut lane = longest.unwrap_or(0).clamp(3, LANE_TOKENS);
     // Several delay levels need the width more than the rows do.
     let mut row = if scene.shelves.len() > 2 { 3 } else { scene.longest_row.clamp(3, ROW_TOKENS) };
-    if is_live {
+    if is_playground {
         (lane, row) = (OPEN_ROOM, OPEN_ROOM);
     }
     let spare = |lane, row| area.w - fixed - metrics.strip_width(lane) - metrics.strip_width(row);
@@ -206,7 +207,7 @@ fn columns(context: &Context<'_>, metrics: Metrics, mut area: Rect) -> Columns {
     }
     // The queues get most of the remaining width, or all of it if the delay levels need it.
     let spare = spare(lane, row).max(0.0);
-    let extra = if scene.shelves.is_empty() || is_live { spare / 8.0 } else { 0.0 };
+    let extra = if scene.shelves.is_empty() || is_playground { spare / 8.0 } else { 0.0 };
     let producers = area.take_left(producer_w);
     let routing = area.take_left(routing_w + extra);
     let broker_w = metrics.strip_width(lane) + 2.0 * metrics.gap() + lock_w + spare - 5.0 * extra;
@@ -270,7 +271,12 @@ fn draw_headings(context: &Context<'_>, picture: &mut Picture, columns: &Columns
     }
 }
 
-fn live_headings(context: &Context<'_>, picture: &mut Picture, columns: &Columns, band: Rect) {
+fn playground_headings(
+    context: &Context<'_>,
+    picture: &mut Picture,
+    columns: &Columns,
+    band: Rect,
+) {
     let (text, stage) = (context.text, context.stage);
     let above = |column: Rect| Rect { x: column.x, w: column.w, ..band };
     let mut locks = above(columns.broker);

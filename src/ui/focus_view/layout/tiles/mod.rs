@@ -34,7 +34,7 @@ pub(super) fn fits(context: &Context<'_>, metrics: Metrics) -> bool {
     if !context.cue.is_lesson && (extent.slaves > 0 || extent.shelves > 1) {
         return false;
     }
-    if context.cue.live.is_some() && extent.producers > 1 {
+    if context.cue.playground.is_some() && extent.producers > 1 {
         return false;
     }
 
@@ -110,8 +110,8 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture) {
     if !picture.metrics.is_vertical {
         horizontal::place(context, picture);
         end_master_above_slaves(context, picture);
-    } else if context.cue.live.is_some() {
-        vertical::place_live(context, picture);
+    } else if context.cue.playground.is_some() {
+        vertical::place_playground(context, picture);
     } else {
         vertical::place(context, picture);
     }

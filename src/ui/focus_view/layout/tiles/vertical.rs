@@ -15,7 +15,7 @@ use crate::ui::stage::layout::Rect;
 
 const COLUMNS: usize = 2;
 /// The number of rows of the Processed column in the playground.
-const LIVE_ROWS: usize = 3;
+const PLAYGROUND_ROWS: usize = 3;
 const MARGIN: f64 = 8.0;
 /// Heights of the bands for the producers, for routes, for locks and for bare wires.
 const PRODUCER_H: f64 = 32.0;
@@ -36,7 +36,7 @@ pub(super) fn fits(context: &Context<'_>) -> bool {
     }
 
     let queues = extent.used_queues + extent.empty_queues;
-    context.cue.live.is_some() && shelves == 0 && queues.max(extent.consumers) <= COLUMNS
+    context.cue.playground.is_some() && shelves == 0 && queues.max(extent.consumers) <= COLUMNS
 }
 
 /// Places everything. If the bands need more height than the area has, the picture grows.
@@ -192,7 +192,7 @@ pub(crate) fn count_hidden_consumers(context: &Context<'_>, picture: &mut Pictur
 }
 
 /// Places the playground's diagram. Its send buttons are below it, and its rows are compact.
-pub(crate) fn place_live(context: &Context<'_>, picture: &mut Picture) {
+pub(crate) fn place_playground(context: &Context<'_>, picture: &mut Picture) {
     let (scene, metrics) = (context.scene, picture.metrics);
     let (gap, line) = (metrics.gap(), metrics.line());
     let whole = Rect { x: 0.0, y: 0.0, w: metrics.width, h: metrics.height };
@@ -228,7 +228,7 @@ pub(crate) fn place_live(context: &Context<'_>, picture: &mut Picture) {
     let heading = context.processed_heading(picture, &mut area);
     let height =
         |row: &Row| metrics.small_strip() * if row.earlier.is_some() { 2.0 } else { 1.0 } + gap;
-    let shown = strongest(scene.rows.iter().map(|row| row.rank), LIVE_ROWS);
+    let shown = strongest(scene.rows.iter().map(|row| row.rank), PLAYGROUND_ROWS);
     for index in &shown {
         context.compact_row(
             picture,

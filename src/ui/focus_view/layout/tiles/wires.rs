@@ -21,7 +21,7 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     for lane in &context.scene.lanes {
         wires.deliveries(lane);
     }
-    if !(wires.is_vertical() && context.cue.live.is_some()) {
+    if !(wires.is_vertical() && context.cue.playground.is_some()) {
         wires.results();
     }
 }
@@ -106,7 +106,7 @@ impl Wires<'_> {
                 .filter(|_| scene.delaying_producer.is_some())
         };
         let top = self.picture.at(&Anchor::Entrance).or_else(shelf);
-        let top = top.filter(|_| self.is_vertical() && self.context.cue.live.is_none());
+        let top = top.filter(|_| self.is_vertical() && self.context.cue.playground.is_none());
         let entry = |wires: &Self, lane: &Lane| {
             let (x, y) = wires.write_point(lane)?;
             Some((x, top.map_or(y, |shelf| shelf.y - wires.picture.metrics.gap())))
@@ -115,7 +115,7 @@ impl Wires<'_> {
         let mut connections: Vec<(&'static str, Point, Point, End)> = Vec::new();
         let source = |wires: &Self, id, to: Point| {
             // The playground's send buttons on a phone are below the diagram.
-            let is_below = wires.is_vertical() && wires.context.cue.live.is_some();
+            let is_below = wires.is_vertical() && wires.context.cue.playground.is_some();
             let rect = wires.picture.at(&Anchor::Producer(id)).filter(|_| !is_below)?;
             let straight =
                 (to.0.clamp(rect.x + HEAD * 2.0, rect.right() - HEAD * 2.0), rect.bottom());
@@ -162,7 +162,7 @@ impl Wires<'_> {
             self.curve(class, from, to, end);
         }
         if self.is_vertical()
-            && (self.context.cue.live.is_some() || scene.delaying_producer.is_none())
+            && (self.context.cue.playground.is_some() || scene.delaying_producer.is_none())
         {
             return;
         }
@@ -204,7 +204,7 @@ impl Wires<'_> {
                 // In the playground, the middle of the producer's card belongs to one order.
                 let (x, middle) = self.exit(producer);
                 let beside_name = producer.y + self.picture.metrics.title();
-                let y = if self.context.cue.live.is_some() { beside_name } else { middle };
+                let y = if self.context.cue.playground.is_some() { beside_name } else { middle };
                 self.lead_to_shelf((x, y), first.unwrap_or(rect), rect);
             }
             let lane = scene.lanes.iter().find(|lane| Some(lane.queue) == shelf.destination);

@@ -10,7 +10,7 @@ use lockstep_sim::world::World;
 use super::clearance::crossed_texts;
 use super::generated::{system, END_MS};
 use super::geometry::faults;
-use super::live::covering_controls;
+use super::playground::covering_controls;
 use super::{assert_texts, one_queue, texts, Player, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::{stops, Stop};

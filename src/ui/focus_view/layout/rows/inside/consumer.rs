@@ -341,7 +341,7 @@ fn broker_zone(
     context.host_panel(picture, host, whole);
     let rest = context.host_line(picture, host, title);
     if let Some(lock) =
-        first.lock.filter(|_| picture.metrics.has_columns() && context.cue.live.is_none())
+        first.lock.filter(|_| picture.metrics.has_columns() && context.cue.playground.is_none())
     {
         let text = context.inside_text();
         let name = if lock.is_order_block { text.order_block() } else { text.broker_lock() };

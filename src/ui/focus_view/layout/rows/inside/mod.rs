@@ -59,7 +59,7 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture, inside: &Insid
         .strip_width(PROCESSED_TOKENS)
         .max(PROCESSED_FRACTION * picture.metrics.width);
 
-    if context.cue.live.is_none() {
+    if context.cue.playground.is_none() {
         enlarge(&mut picture.metrics, inside);
     }
     picture.inner_path = Some(travel::path);
@@ -115,7 +115,7 @@ fn in_columns(
     processed_w: f64,
 ) -> f64 {
     let metrics = picture.metrics;
-    let is_live = context.cue.live.is_some();
+    let is_playground = context.cue.playground.is_some();
     let has_all = metrics.width >= ALL_COLUMNS_EM * metrics.px;
     let is_producer = matches!(inside, Inside::Producer(_));
     let mut rest = metrics.whole().inner(MARGIN, metrics.pad());
@@ -123,13 +123,13 @@ fn in_columns(
 
     if is_short(inside)
         && (metrics.is_tall() || context.cue.chart.is_some() && metrics.token == LARGE.1)
-        && !is_live
+        && !is_playground
     {
         rest.take_top(SHORT_MARGIN_EM * metrics.px);
     }
 
-    if is_live || has_all && !is_producer {
-        let em = if is_live { PRODUCERS_WITH_BUTTONS_EM } else { PRODUCERS_EM };
+    if is_playground || has_all && !is_producer {
+        let em = if is_playground { PRODUCERS_WITH_BUTTONS_EM } else { PRODUCERS_EM };
         let column = rest.take_left(em * metrics.px);
         bottom = producers::place(context, picture, column);
 

@@ -61,7 +61,7 @@ pub(super) fn producers_below(
     open: ProducerId,
 ) -> f64 {
     let metrics = picture.metrics;
-    if context.cue.live.is_some() || context.scene.producers.len() == 1 {
+    if context.cue.playground.is_some() || context.scene.producers.len() == 1 {
         return area.y;
     }
 

@@ -1,0 +1,219 @@
+//! Opening the playground, and returning from it to a lesson or slide.
+
+use std::rc::Rc;
+
+use lockstep_sim::base::ids::Ms;
+use lockstep_view::compare::Side;
+
+use super::PlaygroundState;
+use crate::app::link::{Entry, Link};
+use crate::app::Root;
+use crate::i18n::live::ChallengeText;
+use crate::platform::storage::{read_for_tab, write_for_tab};
+use crate::state::focus_view::Screen;
+use crate::state::history::Version;
+use crate::state::lesson::answers::Answers;
+use crate::state::lesson::resume::ResumePoint;
+use crate::state::msg::{Msg, Start};
+use crate::state::playground::context::Task;
+use crate::state::playground::{Challenge, Origin, SavedRun, STARTER, STARTER_READY_MS};
+use crate::state::storage::title_of;
+use crate::state::teaching::challenge_number;
+
+/// Session storage key of a teacher's challenge without the user's actions, which the address mixes
+/// into its source.
+const OWN_CHALLENGE: &str = "lockstep.challenge";
+
+impl Root {
+    /// Opens the playground with its own scenario, or with the challenge that the address names.
+    pub(in crate::app) fn open_playground(&mut self) {
+        let entry = if Link::names_playground() { Entry::Same } else { Entry::New };
+        let linked = Link::challenge();
+        let mut parts = linked.iter().flat_map(|linked| linked.split(challenge_number::PARAMETER));
+        let name = parts.next();
+        let number_in_track = parts.next().and_then(|number| number.parse().ok());
+        let question = Link::question();
+        match name.and_then(|name| Challenge::built_in(name.parse().ok()?)) {
+            Some(challenge) => {
+                challenge_number::save(&challenge, number_in_track);
+                self.open_in_playground(&challenge.source, challenge.start_ms, None, entry);
+            }
+            None => {
+                self.open_in_playground(STARTER, STARTER_READY_MS, None, entry);
+                let error = name.map(|name| ChallengeText(self.settings.locale).unknown(name));
+                self.playground
+                    .iter_mut()
+                    .for_each(|playground| playground.shared.error.clone_from(&error));
+                match question {
+                    Some(id) => self.ask_by_id(id),
+                    None => self.offer_last_run(),
+                }
+            }
+        }
+    }
+
+    /// Opens a challenge. A presenter can return from it to the slide.
+    pub(in crate::app) fn open_challenge(
+        &mut self,
+        challenge: &Challenge,
+        number_in_track: Option<usize>,
+    ) {
+        challenge_number::save(challenge, number_in_track);
+        let earlier = self.playground.as_mut().and_then(|playground| playground.origin.take());
+        let origin = self.state.presenting.then(|| earlier.unwrap_or_else(|| self.origin()));
+        self.open_in_playground(&challenge.source, challenge.start_ms, origin, Entry::New);
+    }
+
+    /// Opens the lesson's experiment, on the unchanged lesson at its last step.
+    pub(in crate::app) fn open_experiment(&mut self) {
+        let scenario = Rc::clone(&self.play.scenario);
+        let (program, origin) = (&scenario.program, self.origin());
+        let (Some(lesson), Some(step)) = (scenario.lesson_text(), program.beats.last()) else {
+            return;
+        };
+        self.open_in_playground(&lesson, step.at_ms, Some(origin), Entry::New);
+        let task =
+            program.framing.twists.first().map(|twist| Task::Experiment(twist.clone().into()));
+        self.playground.iter_mut().for_each(|playground| playground.shared.task.clone_from(&task));
+    }
+
+    /// Opens a scenario in the playground, paused. `entry` is the history entry for its link.
+    fn open_in_playground(
+        &mut self,
+        script: &str,
+        at_ms: Ms,
+        origin: Option<Origin>,
+        entry: Entry,
+    ) {
+        self.save_position();
+        if self.run("", script, Some(Start::Instant(at_ms))) {
+            self.close_playground();
+            self.state.shows_results = false;
+            self.play.set_playground(true);
+            self.set_screen(Screen::Focus);
+            self.play.core_of(Side::First).write().end_animation();
+            self.begin_playground(Version { text: script.into(), at_ms: Some(at_ms) }, origin);
+            self.update_url(entry, Some(at_ms));
+        }
+    }
+
+    /// Starts an experiment whose script and Reset are `start`.
+    pub(super) fn begin_playground(&mut self, start: Version, origin: Option<Origin>) {
+        let challenge = Challenge::read(&start.text);
+        if challenge.as_ref().is_some_and(|challenge| challenge.number.is_none()) {
+            write_for_tab(OWN_CHALLENGE, &start.text);
+        }
+        SavedRun::begin_visit();
+        let mut playground = PlaygroundState::new(start, origin, &self.chunk.send);
+        playground.shared.task = challenge.map(|challenge| Task::Challenge(challenge.into()));
+        self.playground = Some(Box::new(playground));
+        self.setup.forget_history();
+    }
+
+    /// Makes the open source the challenge itself, because its author has just run it.
+    pub(in crate::app) fn forget_attempt(&mut self) {
+        if self.is_challenge() {
+            self.close_playground();
+            write_for_tab(OWN_CHALLENGE, "");
+        }
+    }
+
+    /// Continues the open run in the playground, unless that is open.
+    pub(in crate::app) fn start_playground(&mut self) {
+        let text = self.play.text();
+        self.follow_scenario();
+        // The workbench may have replaced the scenario.
+        self.playground.take_if(|playground| title_of(&playground.start.text) != title_of(&text));
+        if self.playground.is_none() && !self.restore_playground() {
+            let has_steps = !self.play.scenario.program.beats.is_empty() && !self.is_welcoming();
+            let has_origin = has_steps && !self.play.is_playground() || self.state.presenting;
+            let origin = has_origin.then(|| self.origin());
+            let script = self.script();
+            let at_ms = match Challenge::read(&script) {
+                Some(challenge) if script == text => {
+                    self.play.seek_time(challenge.start_ms);
+                    challenge.start_ms
+                }
+                Some(challenge) => challenge.start_ms,
+                None if *script == *STARTER => STARTER_READY_MS,
+                None => self.play.now(),
+            };
+            self.begin_playground(Version { text: script, at_ms: Some(at_ms) }, origin);
+        }
+        if !self.play.is_playground() {
+            self.save_position();
+            self.play.clock.set_playing(false);
+            self.play.set_playground(true);
+            self.state.selection = None;
+            self.update_url(Entry::New, Some(self.play.now()));
+        }
+    }
+
+    /// Returns the open source without the user's actions, which a link has among its lines.
+    fn script(&self) -> Rc<str> {
+        let (text, scenario) = (self.play.text(), &self.play.scenario);
+        let has_same_title = |other: &str| title_of(other) == title_of(&text);
+        if self.is_challenge() {
+            let is_revisit =
+                Link::of_page().is_some_and(|link| matches!(link.at, Some(Start::Stood(_))));
+            let own = read_for_tab(OWN_CHALLENGE).filter(|own| is_revisit && !own.is_empty());
+            let own = own.filter(|own| Challenge::is_attempt_at(own, &text)).map(Rc::from);
+            return Challenge::original_of(&text).map(Rc::from).or(own).unwrap_or(text);
+        }
+        if has_same_title(STARTER) {
+            return STARTER.into();
+        }
+        let is_linked_edit = scenario.changed.is_some() && self.play.is_playground();
+        scenario.lesson_text().filter(|_| is_linked_edit).unwrap_or(text)
+    }
+
+    /// Returns the position from which the playground was opened, while that is shown.
+    pub(in crate::app) fn playground_origin(&self) -> Option<&Origin> {
+        self.playground.as_ref().filter(|_| self.shows_playground())?.origin.as_ref()
+    }
+
+    fn origin(&self) -> Origin {
+        let position = self.state.presenting.then(|| self.position());
+        let is_unchanged = self.play.written.is_none();
+        Origin {
+            version: self.version(),
+            lesson_id: if is_unchanged { self.play.scenario.id.to_string() } else { String::new() },
+            answers: self.play.given.print(),
+            stop: self.current_stop(),
+            slide: position.as_ref().map(|position| position.slides[position.slide]),
+            slide_number: position.map(|position| position.number()),
+        }
+    }
+
+    /// Returns to the step or slide from which the playground was opened.
+    pub(in crate::app) fn leave_playground(&mut self) {
+        self.save_position();
+        let Some(playground) = self.playground.take() else { return };
+        self.play.set_playground(false);
+        self.setup.forget_history();
+        let Some(origin) = playground.origin else { return self.resume_lesson() };
+        let Version { text, at_ms } = origin.version;
+        self.run(&origin.lesson_id, &text, at_ms.map(Start::Instant));
+        self.play.core_of(Side::First).write().end_animation();
+        self.play.given = Rc::new(Answers::parse(&origin.answers));
+        if origin.slide.is_some() && !self.state.presenting {
+            self.dispatch(Msg::Present(true));
+        }
+        self.visit(origin.stop);
+        self.teaching.visited = origin.slide.map(|slide| (self.play.run, slide));
+        self.update_url(Entry::New, at_ms);
+    }
+
+    /// Opens the lesson that a linked playground continues, where the learner last left it.
+    fn resume_lesson(&mut self) {
+        let Some(id) = self.play.scenario.lesson_id().map(Rc::<str>::from) else { return };
+        match ResumePoint::load().filter(|point| *point.place.lesson.id == *id) {
+            Some(point) => {
+                // The playground's address would open the lesson in the playground again.
+                Link::show(&id);
+                self.fetch_point(point, false);
+            }
+            None => drop(self.dispatch(Msg::OpenScenario(id))),
+        }
+    }
+}

@@ -1,0 +1,380 @@
+//! The app's side of the playground: its requests, its report and its page. The first module
+//! reaches this code only through the chunk's table.
+
+mod challenge;
+mod entry;
+mod runs;
+
+use std::rc::Rc;
+
+use lockstep_sim::base::ids::{GroupId, Ms, TopicId};
+use lockstep_sim::protocol::command::Command;
+use lockstep_view::compare::Side;
+use yew::prelude::*;
+
+use super::component::RootMsg;
+use super::Root;
+use crate::i18n::setup::SetupText;
+use crate::i18n::Locale;
+use crate::platform::real_time;
+use crate::state::frame::Frame;
+use crate::state::history::Version;
+use crate::state::lesson::stops::Stop;
+use crate::state::msg::Msg;
+use crate::state::playground::context::{Notice, Playground, Request};
+use crate::state::playground::{
+    Addition, Control, Conversion, Edit, Experiment, Observed, Origin, Present,
+};
+use crate::state::setup;
+use crate::state::slice::{Slice, SLICE_MS};
+use crate::ui::focus_view::PlaygroundPage;
+
+/// The time between two reports during playback, in real ms. While tokens travel, a report waits
+/// for them for up to the longer time, unless fast playback would leave it far behind.
+const REPORT_MS: f64 = 200.0;
+const TRAVELLING_REPORT_MS: f64 = 700.0;
+/// A sentence stands in for the next one only within this much simulated time.
+const MAX_SENTENCE_AGE_MS: Ms = 2_500;
+/// "Skip the wait" stops this long before the change, so that the user sees it happen.
+const LEAD_IN_MS: Ms = 400;
+
+pub(super) struct PlaygroundState {
+    experiment: Experiment,
+    /// The run and time to which Reset returns.
+    start: Version,
+    /// The same for the scenario on the other side of a ready question.
+    other_start: Option<Version>,
+    origin: Option<Origin>,
+    /// The source that was last stored.
+    saved_text: Rc<str>,
+    /// Whether the user has used a control on this run.
+    has_own_changes: bool,
+    /// A notice, and the source that it is about.
+    notice: Option<(Notice, Rc<str>)>,
+    shared: Playground,
+    /// The run's generation, the time and the language of the last complete report.
+    reported: Option<(u32, Ms, Locale)>,
+    reported_real_ms: f64,
+    /// The time that the shown sentence describes.
+    sentence_ms: Ms,
+    /// The consumer group and the topic of the last report.
+    reported_choice: (usize, Option<TopicId>),
+    /// Controls that were used during a seek.
+    waiting: Vec<Control>,
+}
+
+impl PlaygroundState {
+    fn new(start: Version, origin: Option<Origin>, send: &Callback<RootMsg>) -> Self {
+        Self {
+            experiment: Experiment::new(&start.text),
+            shared: Playground {
+                slide_number: origin.as_ref().and_then(|origin| origin.slide_number),
+                send: send.reform(RootMsg::Playground),
+                ..Playground::default()
+            },
+            start,
+            other_start: None,
+            origin,
+            saved_text: Rc::default(),
+            has_own_changes: false,
+            notice: None,
+            reported: None,
+            reported_real_ms: 0.0,
+            sentence_ms: 0,
+            reported_choice: (0, None),
+            waiting: Vec::new(),
+        }
+    }
+}
+
+impl Root {
+    /// Calls `work` with the playground's state and the run on the screen.
+    fn with_present<T>(
+        &mut self,
+        work: impl FnOnce(&mut PlaygroundState, &Present<'_>) -> T,
+    ) -> Option<T> {
+        let playground = self.playground.as_deref_mut()?;
+        self.play.core.write().feed(usize::MAX);
+        let core = self.play.core.read();
+        let index = core.ledger();
+        let present = Present {
+            run: Observed::new(&core.session, &index, &core.processed, self.play.now()),
+            generation: core.generation,
+            scenario: &self.play.scenario,
+            text: self.play.text(),
+            group: GroupId(self.state.group as u16),
+            topic: self.state.topic,
+            locale: self.settings.locale,
+        };
+        Some(work(playground, &present))
+    }
+
+    pub(super) fn handle_playground(&mut self, request: Request) {
+        let Some(playground) = self.playground.as_deref_mut() else { return };
+        playground.shared.error = None;
+        match request {
+            Request::Use(control) if self.play.is_seeking() => playground.waiting.push(control),
+            Request::Use(control) => self.use_control(&control),
+            Request::Ask(question) => self.ask(question),
+            Request::ContinueLastRun => self.continue_last_run(),
+            Request::DismissNotice => playground.notice = None,
+            Request::SetDelay(level) => playground.shared.delay_level = level,
+            Request::SetSpeed(speed) => self.play.clock.set_speed(speed),
+            Request::SkipWait => self.skip_wait(),
+            Request::ShowWhy(is_shown) => self.show_why(is_shown),
+            Request::Reset => {
+                playground.shared.skipped.clear();
+                playground.has_own_changes = false;
+                let (start, replaced) = (playground.start.clone(), self.version());
+                self.play.clock.set_playing(false);
+                self.reopen(&start);
+                self.record(replaced);
+            }
+            Request::Leave => self.leave_playground(),
+        }
+    }
+
+    fn use_control(&mut self, control: &Control) {
+        match self.with_present(|playground, present| playground.experiment.edit(present, control))
+        {
+            Some(Ok(Edit::Act(commands))) => {
+                self.dispatch(Msg::Do(commands.into()));
+                self.play.animate_step();
+                if matches!(control, Control::Send { .. } | Control::SendFrom { .. }) {
+                    self.play.core.write().expect_manual_send();
+                }
+                self.play.complete_action();
+            }
+            Some(Ok(Edit::Rewrite(source))) => {
+                self.rewrite(control, source);
+                self.rewind_challenge();
+                self.watch();
+            }
+            Some(Err(error)) => {
+                let message = SetupText(self.settings.locale).error(&error);
+                self.playground
+                    .iter_mut()
+                    .for_each(|playground| playground.shared.error = Some(message.clone()));
+            }
+            None => {}
+        }
+    }
+
+    /// Continues with the source that a control has produced.
+    fn rewrite(&mut self, control: &Control, source: String) {
+        let notice = self.notice_of(control);
+        self.handle_setup(setup::Request::Continue(source.into()));
+
+        if let Some(playground) = &mut self.playground {
+            playground.has_own_changes = true;
+            if let Some(replaced) = self.play.replaced.take() {
+                let generation = self.play.core.read().generation;
+                playground.experiment.compare_with(replaced, &self.play.text(), generation);
+            }
+        }
+        if let Some(notice) = notice {
+            self.notify(notice);
+        }
+        if *control == Control::Add(Addition::Group) {
+            let declared = self.play.scenario.program.commands.iter().filter(|planned| {
+                planned.at_ms == 0 && matches!(planned.command, Command::CreateGroup { .. })
+            });
+            self.state.group = declared.count() - 1;
+        }
+    }
+
+    /// Returns what the user has to be told about a control that is about to rewrite the source.
+    fn notice_of(&self, control: &Control) -> Option<Notice> {
+        match control {
+            Control::Clients(clients) => {
+                let conversion = Conversion::of(&self.play.text(), *clients).ok()?;
+                let core = self.play.core.read();
+                let differences = conversion.differences(&core.session.world().shared.names);
+                (!differences.is_empty()).then_some(Notice::NotCarriedOver(differences))
+            }
+            Control::Traffic(_) => {
+                let marks = &self.playground.as_ref()?.shared.report.marks;
+                let last = marks.iter().rfind(|mark| !mark.is_scripted)?;
+                (last.at_ms > self.play.now() + 1).then_some(Notice::FutureReplaced)
+            }
+            _ => None,
+        }
+    }
+
+    /// Shows a notice until the run changes.
+    fn notify(&mut self, notice: Notice) {
+        if let Some(playground) = &mut self.playground {
+            playground.notice = Some((notice, self.play.text()));
+        }
+    }
+
+    /// Runs an action of the focus view, which opens the playground if it is not open.
+    pub(super) fn act_in_playground(&mut self, commands: &[Command]) {
+        self.start_playground();
+        let now_ms = self.play.now();
+        if let Some(playground) = &mut self.playground {
+            playground.shared.skipped.retain(|skipped| skipped.end <= now_ms);
+            playground.has_own_changes = true;
+        }
+        let replaced = self
+            .with_present(|playground, now| playground.experiment.replace_future(now, commands));
+        match replaced.flatten() {
+            Some((source, at_ms)) => {
+                self.play.clock.set_now((at_ms - 1) as f64);
+                self.reopen(&Version { text: source.into(), at_ms: None });
+                self.notify(Notice::FutureReplaced);
+            }
+            None => self.run_manual_action(Side::First, commands),
+        }
+        self.watch();
+    }
+
+    /// Uncovers the diagram and plays.
+    fn watch(&mut self) {
+        (self.state.selection, self.state.goes_on) = (None, false);
+        self.play.clock.set_playing(true);
+    }
+
+    fn skip_wait(&mut self) {
+        let Some(until_ms) =
+            self.playground.as_ref().and_then(|playground| playground.shared.report.wait_until_ms)
+        else {
+            return;
+        };
+        let skipped = self.play.now()..(until_ms - LEAD_IN_MS).max(self.play.now());
+        self.extend_beyond(until_ms);
+        self.play.seek_time(skipped.end);
+        if let Some(playground) = &mut self.playground {
+            playground.shared.skipped.retain(|earlier| earlier.end <= skipped.start);
+            playground.shared.skipped.push(skipped);
+
+            // The sentence is about the wait, and no report replaces it during the seek.
+            let report = Rc::make_mut(&mut playground.shared.report);
+            report.sentence = None;
+            report.note.clear();
+        }
+        self.watch();
+    }
+
+    /// Pauses while the answer is open.
+    fn show_why(&mut self, is_shown: bool) {
+        self.pause_while(is_shown);
+        self.state.selection = None;
+        let explain = |playground: &mut PlaygroundState, present: &Present<'_>| {
+            playground.shared.report = Rc::new(playground.experiment.report(present, &|| false));
+            playground.reported =
+                Some((present.generation, present.run.world.now_ms(), present.locale));
+            playground.shared.why = is_shown.then(|| playground.experiment.why(present)).flatten();
+        };
+        if !self.play.is_seeking() {
+            self.with_present(explain);
+        }
+    }
+
+    /// Moves the end of the run if it is near a time. That is no change to undo.
+    fn extend_beyond(&mut self, at_ms: Ms) -> bool {
+        let (text, until_ms) = (self.play.text(), self.play.until_ms());
+        let longer = self
+            .playground
+            .as_mut()
+            .and_then(|playground| playground.experiment.extended(&text, until_ms, at_ms));
+        longer.map(|text| self.reopen(&Version { text: text.into(), at_ms: None })).is_some()
+    }
+
+    /// Keeps the run going and the report current. Returns whether to render.
+    pub(super) fn follow_playground(&mut self) -> bool {
+        self.start_playground();
+        self.play.replaced = None;
+        if self.play.is_seeking() {
+            return false;
+        }
+        self.save_playground();
+        if self.play.core.read().session.event() == 0 {
+            // Before its declarations have run, a scenario has nothing to act on.
+            self.play.runs(|runs| runs.seek_time(0));
+        }
+        let waiting = self.playground.as_mut().filter(|playground| !playground.waiting.is_empty());
+        if let Some(control) = waiting.map(|playground| playground.waiting.remove(0)) {
+            self.use_control(&control);
+            self.frames.request();
+            return true;
+        }
+        let is_extended = self.extend_beyond(self.play.now());
+        if self.play.is_seeking() || !self.is_report_due() {
+            return is_extended;
+        }
+        let real_ms = self.real_ms;
+        let update = |playground: &mut PlaygroundState, present: &Present<'_>| {
+            let slice = Slice::new(real_time::now_ms, SLICE_MS / 2.0);
+            let mut report = playground.experiment.report(present, &|| slice.is_over());
+            let position = (present.generation, present.run.world.now_ms(), present.locale);
+            playground.reported = report.sentence.is_some().then_some(position);
+            playground.reported_real_ms = real_ms;
+            playground.reported_choice = (present.group.index(), present.topic);
+            let last = &playground.shared.report;
+            let is_same_run = report.last_change == last.last_change;
+            if report.sentence.is_some() {
+                playground.sentence_ms = position.1;
+            } else if is_same_run
+                && (position.1 - playground.sentence_ms).abs() <= MAX_SENTENCE_AGE_MS
+            {
+                // The last sentence stays for the few frames in which the replays catch up.
+                report.lead.clone_from(&last.lead);
+                report.sentence.clone_from(&last.sentence);
+                report.note.clone_from(&last.note);
+                report.kind = last.kind;
+            }
+            let has_changed = playground.shared.why.take().is_some() || report != **last;
+            let changes_diagram = !PlaygroundPage::has_same_diagram(&report, last);
+            if has_changed {
+                playground.shared.report = Rc::new(report);
+            }
+            (has_changed, changes_diagram, playground.reported.is_none())
+        };
+        let (has_changed, changes_diagram, is_behind) =
+            self.with_present(update).unwrap_or_default();
+        if is_behind {
+            self.frames.request();
+        }
+
+        if has_changed && !changes_diagram && self.play.clock.playing() {
+            self.schedule.request_rest();
+            return is_extended;
+        }
+        has_changed || is_extended
+    }
+
+    fn is_report_due(&self) -> bool {
+        let Some(playground) = &self.playground else { return false };
+        let Some((generation, at_ms, locale)) = playground.reported else { return true };
+        let can_wait = self.play.stage_ms().is_some() && self.play.clock.speed() <= 1.0;
+        let interval_ms = if can_wait { TRAVELLING_REPORT_MS } else { REPORT_MS };
+        let is_outdated =
+            !self.play.clock.playing() || self.real_ms - playground.reported_real_ms >= interval_ms;
+        generation != self.play.core.read().generation
+            || locale != self.settings.locale
+            || playground.reported_choice != (self.state.group, self.state.topic)
+            || at_ms != self.play.now() && is_outdated
+            || (self.play.now() - at_ms).abs() > MAX_SENTENCE_AGE_MS
+    }
+
+    pub(super) fn playground_page(&self, calm: &Rc<Frame>) -> Html {
+        let Some(playground) = &self.playground else { return Html::default() };
+        let can_leave = playground.origin.is_some() || self.play.scenario.lesson_id().is_some();
+        let notice = playground.notice.as_ref().filter(|(_, text)| *text == self.play.text());
+        let has_steps = !self.play.scenario.program.beats.is_empty() && !self.is_challenge();
+        let context = Playground {
+            can_leave,
+            notice: notice.map(|(notice, _)| notice.clone()),
+            lesson_stop: has_steps
+                .then(|| playground.origin.as_ref().map_or(Stop::Outcome, |origin| origin.stop)),
+            ..playground.shared.clone()
+        };
+
+        html! {
+            <ContextProvider<Playground> {context}>
+                <PlaygroundPage frame={self.frame.clone()} calm={calm.clone()} on={self.on.clone()} />
+            </ContextProvider<Playground>>
+        }
+    }
+}

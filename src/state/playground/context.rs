@@ -1,0 +1,82 @@
+//! The playground's state and requests, which components reach through a Yew context.
+
+use std::ops::Range;
+use std::rc::Rc;
+
+use lockstep_scenario::Text;
+use lockstep_sim::base::ids::Ms;
+use yew::prelude::*;
+
+use super::{Challenge, Control, Difference, Question, Report, Why};
+use crate::state::lesson::stops::Stop;
+
+/// A request to the app.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Request {
+    Use(Control),
+    /// Chooses the delay level of the next sends; 0 is none.
+    SetDelay(u8),
+    SetSpeed(f64),
+    SkipWait,
+    /// Opens or closes the answer to "Why?".
+    ShowWhy(bool),
+    /// Returns to the run with which the playground opened.
+    Reset,
+    /// Returns to the lesson or slide.
+    Leave,
+    /// Plays a ready question in place of the run.
+    Ask(Question),
+    ContinueLastRun,
+    DismissNotice,
+}
+
+/// Something that the user should know about the run, until it next changes.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Notice {
+    NotCarriedOver(Vec<Difference>),
+    FutureReplaced,
+    LastRun,
+    UnknownQuestion(String),
+}
+
+/// Something to do, which a bar above the diagram states.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Task {
+    Challenge(Rc<Challenge>),
+    /// A lesson's experiment: a question, followed by its answer.
+    Experiment(Rc<Text>),
+}
+
+/// The context value.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Playground {
+    pub report: Rc<Report>,
+    pub why: Option<Why>,
+    pub task: Option<Task>,
+    /// The stretches of time that "Skip the wait" has passed.
+    pub skipped: Vec<Range<Ms>>,
+    /// The reason why the last control had no effect.
+    pub error: Option<String>,
+    pub notice: Option<Notice>,
+    /// The stop of the lesson that the run continues.
+    pub lesson_stop: Option<Stop>,
+    pub delay_level: u8,
+    /// Whether there is a lesson or slide to return to.
+    pub can_leave: bool,
+    /// The number of that slide.
+    pub slide_number: Option<usize>,
+    pub send: Callback<Request>,
+}
+
+impl Playground {
+    /// Returns an event handler that sends `request`.
+    pub(crate) fn on<E: 'static>(&self, request: Request) -> Callback<E> {
+        self.send.reform(move |_| request.clone())
+    }
+}
+
+/// Returns the context, or `None` outside the playground.
+#[hook]
+pub(crate) fn use_playground() -> Option<Playground> {
+    use_context::<Playground>()
+}

@@ -1,0 +1,66 @@
+//! The playground: the focus view with controls, on a run that has no fixed end.
+//!
+//! A [`Control`] becomes an [`Edit`] of the run. The [`Experiment`] replays the run without single
+//! changes, and its [`Report`] states the outcome and its cause. Only `context` needs a browser.
+
+mod actions;
+mod additions;
+mod board;
+mod card;
+mod challenge;
+mod clients;
+mod consequence;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod context;
+mod control_text;
+mod controls;
+mod counters;
+mod experiment;
+mod observed;
+mod orders;
+mod outcomes;
+mod proposals;
+mod question;
+mod remedy;
+mod saved;
+mod sentence;
+mod skip;
+#[cfg(test)]
+pub(crate) mod tests;
+mod why;
+
+use lockstep_sim::base::ids::Ms;
+
+use super::storage::title_of;
+
+pub(crate) use actions::source_with;
+pub(crate) use additions::Addition;
+pub(crate) use board::{Board, MAX_CONSUMERS, MAX_QUEUES};
+pub(crate) use card::{setting_values, Card, CardSection};
+pub(crate) use challenge::outlook::Outlook;
+pub(crate) use challenge::{Allowed, Challenge, GoalState};
+pub(crate) use clients::{Clients, Conversion, Difference};
+pub(crate) use consequence::replay::Replay;
+pub(crate) use control_text::ControlText;
+pub(crate) use controls::{setting_control, Behaviour, Control, Edit};
+pub(crate) use counters::Counters;
+pub(crate) use experiment::{Experiment, Mark, Present, Report};
+pub(crate) use observed::Observed;
+pub(crate) use orders::{order_title, Order, SendStyle, TAG};
+pub(crate) use outcomes::EarlierRow;
+pub(crate) use proposals::{propose_steps, Proposal};
+pub(crate) use question::Question;
+pub(crate) use remedy::Remedy;
+pub(crate) use saved::{Origin, SavedRun};
+pub(crate) use sentence::text::OutcomeText;
+pub(crate) use why::Why;
+
+/// The scenario with which the playground opens.
+pub(crate) const STARTER: &str = include_str!("starter.scn");
+/// The time by which the starter's consumers have their queues.
+pub(crate) const STARTER_READY_MS: Ms = 2_000;
+
+/// Whether a source is a version of [`STARTER`].
+pub(crate) fn is_shop(source: &str) -> bool {
+    title_of(source) == "Playground"
+}

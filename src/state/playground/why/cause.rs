@@ -1,0 +1,72 @@
+//! The diagnosed cause of harm, which the sentence names and "Why?" explains.
+
+use lockstep_analysis::diagnose::{Diagnosis, Issue, Observation, SymptomKind};
+use lockstep_analysis::processed::Mark;
+use lockstep_sim::base::ids::Ms;
+
+use crate::state::playground::consequence::replay::Replay;
+use crate::state::playground::consequence::{Claim, Consequence};
+use crate::state::playground::Observed;
+
+/// The most events that are diagnosed for the sentence, which holds up a frame.
+pub(crate) const MAX_PROMPT_EVENTS: u32 = 10_000;
+/// The most that are diagnosed for "Why?". A longer run is left to the worker of the Results view.
+pub(crate) const MAX_REQUESTED_EVENTS: u32 = 100_000;
+/// A run with more events is diagnosed only up to this long after the harm.
+const MARGIN_MS: Ms = 2_000;
+
+/// Returns the issue to which the diagnosis attributes a claim, after testing its causes by replay.
+pub(in crate::state::playground) fn diagnose(
+    claim: &Claim,
+    run: &Observed<'_>,
+    max_events: u32,
+) -> Option<Issue> {
+    let until_ms = claim.consequence.at_ms()? + MARGIN_MS;
+    if run.session.event() <= max_events {
+        return issue_of(claim, run);
+    }
+    if run.session.event_at(max_events)? < until_ms {
+        return None;
+    }
+    issue_of(claim, &Replay::without(run.session, &[]).advance(until_ms, &|| false)?)
+}
+
+fn issue_of(claim: &Claim, run: &Observed<'_>) -> Option<Issue> {
+    let mut issues = Diagnosis::with_tested_causes(run.session, run.index, run.now_ms()).issues;
+    issues.retain(|issue| issue.symptoms.iter().any(|symptom| includes(symptom, claim)));
+
+    // A message can have one symptom for two causes. The later cause is that of the later case.
+    let at_ms = claim.consequence.at_ms();
+    issues.into_iter().max_by_key(|issue| {
+        let own = issue.symptoms.iter().filter(|symptom| includes(symptom, claim));
+        own.map(|symptom| symptom.at_ms).filter(|ms| Some(*ms) <= at_ms).max()
+    })
+}
+
+fn includes(symptom: &Observation, claim: &Claim) -> bool {
+    if symptom.group.is_some() && symptom.group != claim.group {
+        return false;
+    }
+
+    let has = |kind, msg| symptom.kind == kind && symptom.messages.contains(&msg);
+    match claim.consequence {
+        Consequence::Anomaly(entry) => match entry.mark {
+            Mark::OutOfOrder { before } => has(SymptomKind::Reordered, before),
+            Mark::Repeated => has(SymptomKind::Duplicated, entry.msg),
+            Mark::DeadLettered => {
+                has(SymptomKind::DeadLettered, entry.msg)
+                    || has(SymptomKind::NeverDelivered, entry.msg)
+            }
+            Mark::Missing => {
+                has(SymptomKind::Lost, entry.msg) || has(SymptomKind::NeverDelivered, entry.msg)
+            }
+            _ => false,
+        },
+        Consequence::Overlap { earlier, .. } => has(SymptomKind::Reordered, earlier),
+        Consequence::SendFailed { msg, .. } => has(SymptomKind::Refused, msg),
+        Consequence::TwoOwners { queue, .. } => {
+            symptom.kind == SymptomKind::TwoOwners && symptom.queue == Some(queue)
+        }
+        _ => false,
+    }
+}

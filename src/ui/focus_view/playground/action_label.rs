@@ -1,0 +1,93 @@
+//! The labels of a card's actions, in the diagram's names and verbs.
+
+use lockstep_sim::protocol::command::{Command, Label};
+use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
+use lockstep_sim::protocol::pop::PopCommand;
+
+use super::super::prose::producer_name;
+use crate::i18n::actions::DeedText;
+use crate::i18n::live::LiveText;
+use crate::i18n::sentence::Speaker;
+use crate::state::frame::Frame;
+use crate::state::lesson::scenario::lang;
+use crate::state::playground::{Board, Control, ControlText, SendStyle, TAG};
+
+pub(super) fn action_label(frame: &Frame, board: &Board, control: &Control) -> Option<String> {
+    let (producer, series, style) = match control {
+        Control::Do(command) => return Some(command_label(frame, command)),
+        Control::SendFrom { producer, series, style } => (producer, series, style),
+        _ => return None,
+    };
+
+    let text = ControlText(frame.locale);
+    let mut orders = board.orders.iter().chain(&board.other_orders);
+    let next = &orders.find(|order| order.next.series == *series)?.next;
+    let second = Label { number: next.number.saturating_add(1), ..next.clone() };
+
+    Some(match style {
+        SendStyle::Level(_) => DeedText(frame.locale).send_next(&next.to_string()),
+        SendStyle::Tagged => text.send_tagged(next, TAG),
+        SendStyle::SlowBefore(other) if other == producer => text.send_slowly(next, &second),
+        SendStyle::SlowBefore(other) => {
+            text.send_slowly_with(next, &second, &producer_name(frame, *other)?)
+        }
+    })
+}
+
+fn command_label(frame: &Frame, command: &Command) -> String {
+    let run = frame.core.read();
+    let world = run.session.world();
+    let text = LiveText(frame.locale);
+    let broker =
+        |name: Option<String>| name.unwrap_or_else(|| world.shared.names.brokers[0].clone());
+
+    let mut command = command.clone();
+    for name in node_names(&mut command) {
+        if let Some(label) = frame.scenario.presentation().label(name) {
+            label.get(lang(frame.locale)).clone_into(name);
+        }
+    }
+
+    let (verb, name) = match command {
+        Command::StopConsumer { name, how: StopKind::Crash } => (text.crash(), name),
+        Command::StopBroker { broker: name, how: BrokerStop::Crash } => {
+            (text.crash(), broker(name))
+        }
+        Command::StartBroker { broker: name } => (text.restart(), broker(name)),
+        Command::StartConsumer { name, .. } | Command::Pop(PopCommand::Start { name, .. }) => {
+            (text.restart(), name)
+        }
+        Command::Subscribe { consumer, subscriptions } => {
+            let text = ControlText(frame.locale);
+            return match subscriptions.iter().find_map(|own| own.tags.first()) {
+                Some(tag) => text.subscribe_to_tag(&consumer, tag),
+                None => text.subscribe_to_all(&consumer),
+            };
+        }
+        other => return Speaker { world, locale: frame.locale }.deed(&other),
+    };
+    format!("{verb} {name}")
+}
+
+/// Returns the names in a command for which a scenario can declare labels.
+fn node_names(command: &mut Command) -> Vec<&mut String> {
+    match command {
+        Command::Cut { a, b } | Command::Heal { a, b } => vec![a, b],
+        Command::DropNext { from, to, .. } => from.iter_mut().chain(to).collect(),
+        Command::Handle(rule) => rule.client.iter_mut().collect(),
+        Command::StartConsumer { name, .. }
+        | Command::StopConsumer { name, .. }
+        | Command::ResumeConsumer { name }
+        | Command::Subscribe { consumer: name, .. }
+        | Command::SetClock { party: name, .. }
+        | Command::SetGroup { group: name, .. }
+        | Command::ResetOffset { group: name, .. }
+        | Command::Pop(
+            PopCommand::Start { name, .. }
+            | PopCommand::Receive { consumer: name, .. }
+            | PopCommand::Ack { consumer: name, .. }
+            | PopCommand::ChangeInvisible { consumer: name, .. },
+        ) => vec![name],
+        _ => Vec::new(),
+    }
+}

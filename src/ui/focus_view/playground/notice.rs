@@ -1,0 +1,79 @@
+//! The notice at the foot of the diagram, with the button that resolves it.
+
+use yew::prelude::*;
+
+use super::super::prose::with_code;
+use super::Props;
+use crate::i18n::actions::DeedText;
+use crate::i18n::shell::Shell;
+use crate::state::msg::Msg;
+use crate::state::playground::context::{use_playground, Notice, Request};
+use crate::state::playground::{ControlText, Difference};
+use crate::ui::focus;
+use crate::ui::icon::{icon, Icon};
+
+/// Further differences are only counted.
+const MAX_DIFFERENCES: usize = 3;
+
+/// Its live region stays mounted, so that screen readers announce it.
+#[component]
+pub(super) fn PlaygroundNotice(Props { frame, on }: &Props) -> Html {
+    let playground = use_playground().unwrap_or_default();
+    let text = ControlText(frame.locale);
+
+    let dismissed = use_state_eq(|| None);
+    let remedy =
+        playground.report.board.remedy.clone().filter(|_| playground.report.goal.is_none());
+    use_effect_with(remedy.clone(), {
+        let dismissed = dismissed.setter();
+        move |_| dismissed.set(None)
+    });
+
+    let undo = (DeedText(frame.locale).take_back().to_owned(), on.reform(|_| Msg::TakeBack));
+    let content = match (&playground.notice, &remedy) {
+        (Some(Notice::NotCarriedOver(all)), _) => Some((differences(all, text), Some(undo))),
+        (Some(Notice::FutureReplaced), _) => Some((text.future_replaced().to_owned(), Some(undo))),
+        (Some(Notice::UnknownQuestion(id)), _) => Some((text.unknown_question(id), None)),
+        (Some(Notice::LastRun), _) => {
+            let action =
+                (text.continue_last_run().to_owned(), playground.on(Request::ContinueLastRun));
+            Some((text.has_last_run().to_owned(), Some(action)))
+        }
+        (None, Some(remedy)) if dismissed.as_ref() != Some(remedy) => {
+            let action = (text.remedy(remedy), playground.on(Request::Use(remedy.control.clone())));
+            Some((text.refusal(remedy), Some(action)))
+        }
+        (None, _) => None,
+    };
+
+    let close = Shell(frame.locale).dismiss();
+    let dismiss = playground.send.reform(move |()| {
+        dismissed.set(remedy.clone());
+        Request::DismissNotice
+    });
+    // Either button disappears with the notice.
+    let leave = |_: MouseEvent| focus::first_seen(&[".diagram-scroll"]);
+
+    html! {
+        <div class="notice-region live-notice" aria-live="polite">
+            if let Some((message, action)) = content {
+                <div class="notice" data-testid="live-notice">
+                    <p>{ with_code(frame, &message, false) }</p>
+                    if let Some((label, act)) = action {
+                        <button class="button primary" onclick={act.reform(leave)}>{ label }</button>
+                    }
+                    <button class="icon-button" aria-label={close} title={close} onclick={dismiss.reform(leave)}>{ icon(Icon::Cross) }</button>
+                </div>
+            }
+        </div>
+    }
+}
+
+fn differences(all: &[Difference], text: ControlText) -> String {
+    let mut sentences = vec![text.not_carried_over().to_owned()];
+    sentences.extend(all.iter().take(MAX_DIFFERENCES).map(|one| text.difference(one)));
+    if all.len() > MAX_DIFFERENCES {
+        sentences.push(text.and_more(all.len() - MAX_DIFFERENCES));
+    }
+    sentences.join(text.0.pick(" ", ""))
+}

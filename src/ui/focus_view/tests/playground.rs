@@ -1,0 +1,102 @@
+//! The playground's diagram after random sequences of controls.
+
+use lockstep_analysis::processed::Processed;
+use lockstep_sim::session::Session;
+use lockstep_view::history::History;
+
+use super::super::layout::{install_rows, Area as _, Picture, Shape, Slot, Viewport};
+use super::super::scene::{Cue, Outline, PlaygroundCue, Scene, Source};
+use super::geometry::faults;
+use crate::state::lesson::scenario::Scenario;
+use crate::state::lesson::stops::Stop;
+use crate::state::playground::tests::{play_randomly, Player};
+
+/// The diagram areas of a desktop, a laptop, a slide and a phone.
+const VIEWPORTS: [Viewport; 4] = [
+    Viewport { size: (1_440.0, 690.0), is_slide: false },
+    Viewport { size: (1_280.0, 510.0), is_slide: false },
+    Viewport { size: (1_280.0, 500.0), is_slide: true },
+    Viewport { size: (390.0, 480.0), is_slide: false },
+];
+
+pub(super) fn pictures(player: &mut Player) -> [Picture; 4] {
+    install_rows();
+    let playground = PlaygroundCue::of(&player.report());
+    let (scenario, session, locale) = (&player.scenario, &player.session, player.locale);
+    let outline = &Outline::of(session, player.now_ms).left_open(&playground.orders);
+    let (world, cue) = (session.world(), &Cue::playground(outline, &playground));
+    let (mut history, mut processed) = (History::default(), Processed::default());
+    history.update(session.facts(), 0, &|id| world.clients.get(id.index()).map(|c| c.group()));
+    processed.feed(session);
+    let subscriptions = world.shared.names.groups.first().map(|group| &group.subscriptions);
+    let topic = subscriptions.and_then(|all| Some(all.first()?.topic));
+    let (history, processed, now_ms) = (&history, &processed, player.now_ms);
+    let scene = Scene::of(&Source {
+        scenario,
+        session,
+        world,
+        now_ms,
+        history,
+        processed,
+        outline,
+        cue,
+        group: 0,
+        topic,
+        legs: &[],
+        locale,
+    });
+    VIEWPORTS.map(|viewport| Picture::of(&scene, cue, viewport, locale))
+}
+
+/// Returns the controls that cover another control, a text or a token.
+pub(super) fn covering_controls(picture: &Picture) -> Vec<String> {
+    // The button of a count is transparent.
+    let mut slots = picture.slots();
+    slots.retain(|(slot, _)| !matches!(slot, Slot::More { .. }));
+    let mut found = Vec::new();
+    for (index, (slot, rect)) in slots.iter().enumerate() {
+        let is_content = |shape: &Shape| matches!(shape, Shape::Text(..) | Shape::Token(_));
+        let content = picture.items.iter().filter(|item| is_content(&item.shape));
+        let mut others =
+            content.map(|item| item.rect).chain(slots[..index].iter().map(|(_, rect)| *rect));
+        if others.any(|other| other.overlap(rect) > 0.5) {
+            found.push(format!("{slot:?} covers something"));
+        }
+    }
+    found
+}
+
+#[test]
+#[ignore = "slow"]
+fn nothing_overlaps() {
+    let mut found = Vec::new();
+    for seed in 0..60 {
+        play_randomly(seed, |player| {
+            for (picture, viewport) in pictures(player).iter().zip(VIEWPORTS) {
+                let faults = faults(picture).into_iter().chain(covering_controls(picture));
+                found.extend(
+                    faults.map(|fault| format!("seed {seed} {:?}: {fault}", viewport.size)),
+                );
+            }
+        });
+    }
+    found.dedup();
+    assert!(found.is_empty(), "{} faults:\n{}", found.len(), found.join("\n"));
+}
+
+#[test]
+fn what_if_keeps_the_parts_of_its_step() {
+    let source = "topic orders\nbeat 1s One.\nbeat 2s Two.\nshow offsets, repeats, no locks\n";
+    let scenario = Scenario::read("", source).unwrap();
+    let program = &scenario.program;
+    let session = Session::new(program.seed, program.model.clone(), program.journal());
+    let outline = Outline::of(&session, program.until_ms);
+
+    for (step, is_shown) in [(0, false), (1, true)] {
+        let playground =
+            PlaygroundCue { lesson_stop: Some(Stop::Step(step)), ..PlaygroundCue::default() };
+        let parts =
+            Cue::playground(&outline, &playground).with_lesson_parts(&scenario, &outline).parts;
+        assert_eq!((parts.offsets, parts.repeats, parts.locks), (is_shown, is_shown, true));
+    }
+}
