@@ -7,6 +7,7 @@
 #[cfg_attr(doc, doc(hidden))]
 pub mod app;
 mod compat;
+mod diagram;
 #[cfg(target_arch = "wasm32")]
 #[cfg_attr(doc, doc(hidden))]
 pub mod measure;

@@ -13,8 +13,8 @@ use yew::prelude::*;
 use yew::virtual_dom::{AttributeOrProperty, Attributes, Key, VNode, VTag};
 
 use super::stage::alternatives::Alternatives;
-use super::stage::layout::Rect;
-use super::stage::svg::{num, subject_id, translate, Path};
+use crate::diagram::geometry::Rect;
+use crate::diagram::svg::{num, subject_id, translate, Path};
 use crate::platform::paint;
 
 /// One or more CSS classes.

@@ -8,7 +8,7 @@ use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::Side;
 
-use super::stage::svg::subject_id;
+use crate::diagram::svg::subject_id;
 
 /// Custom properties read by highlighted shapes: outline colour and width, name underline, and a
 /// lock halo that keeps the lease ring visible.

@@ -9,6 +9,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::diagram::layout::{install_rows, Picture};
 use crate::i18n::offline::OfflineText;
 use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
@@ -18,9 +19,7 @@ use crate::state::msg::Msg;
 use crate::ui::actions::{ActionsDialog, LastActionNote};
 use crate::ui::comparison::{CompareMenu, ComparisonView};
 use crate::ui::course::{Challenges, SearchProps, SearchResults};
-use crate::ui::focus_view::{
-    install_rows, marks, Controls, ControlsProps, Exercise, Overlay, Picture, Takeaway,
-};
+use crate::ui::focus_view::{marks, Controls, ControlsProps, Exercise, Overlay, Takeaway};
 use crate::ui::keys::Legend;
 use crate::ui::picker::Picker;
 use crate::ui::presenter::{PresenterStage, SlidePicker};

@@ -26,11 +26,7 @@ pub(crate) mod embed;
 pub(crate) mod export;
 #[cfg(target_arch = "wasm32")]
 pub mod focus;
-#[cfg(any(target_arch = "wasm32", test))]
-#[cfg_attr(
-    not(target_arch = "wasm32"),
-    allow(dead_code, unused_imports, reason = "used in the page, tested here")
-)]
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod focus_view;
 #[cfg(target_arch = "wasm32")]
 pub mod focused_queue;
@@ -51,8 +47,6 @@ pub mod labels;
 pub(crate) mod lazy;
 #[cfg(target_arch = "wasm32")]
 mod lesson_form;
-#[cfg(any(target_arch = "wasm32", test))]
-mod missing;
 #[cfg(target_arch = "wasm32")]
 pub mod notice;
 #[cfg(target_arch = "wasm32")]

@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use super::draw::Draw;
-use super::stage::layout::Rect;
-use super::stage::svg::Path;
+use crate::diagram::geometry::Rect;
+use crate::diagram::svg::Path;
 
 /// Palette index from 0 to 7; any other value is the neutral colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -31,7 +31,7 @@ const ANALYSIS_LAYERS: [&str; 17] = [
 ];
 const NODE_KINDS: [&str; 4] = ["broker", "proxy", "producer", "consumer"];
 /// Modules of the page. Each may import only those before it.
-const PAGE_LAYERS: [&str; 4] = ["platform", "state", "ui", "app"];
+const PAGE_LAYERS: [&str; 5] = ["platform", "state", "diagram", "ui", "app"];
 
 /// A path used by a source file.
 struct Import {

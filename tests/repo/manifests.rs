@@ -14,6 +14,7 @@ const PACKAGES: [(&str, &[&str]); 15] = [
         &[
             "src/platform",
             "src/state",
+            "src/diagram",
             "src/ui",
             "src/app",
             "src/main.rs",

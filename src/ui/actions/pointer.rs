@@ -9,11 +9,11 @@ use lockstep_view::compare::Side;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::diagram::svg::{subject_id, subject_of};
 use crate::platform::viewport;
 use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::ui::stage::svg::{subject_id, subject_of};
 
 /// Returns the action target represented by an element or its nearest ancestor.
 pub fn on_thing(element: &Element) -> Option<ActionTarget> {

@@ -7,8 +7,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{CssStyleDeclaration, Element, HtmlElement, Node, SvgElement};
 
 use super::svg::{pattern_id, plain_value, Sheet, Theme, Writer};
+use crate::diagram::svg::num;
 use crate::platform::viewport::{client_rect, svg_length_correction, text_measurer, Rect};
-use crate::ui::stage::svg::num;
 
 /// Properties of shapes and text, with the values that need no attribute.
 const PAINT: [(&str, &str); 9] = [

@@ -4,9 +4,9 @@
 use lockstep_view::sequence::Line;
 
 use super::svg::{Sheet, Theme, Writer};
+use crate::diagram::svg::num;
 use crate::i18n::clock;
 use crate::i18n::sequence::{Diagram, Step};
-use crate::ui::stage::svg::num;
 use crate::ui::stage::text_width::{cut, width_at};
 
 const TIME_W: f64 = 68.0;

@@ -1,7 +1,7 @@
 //! Writing of SVG documents. All text and attribute values pass through [`Writer`], which escapes
 //! them.
 
-use crate::ui::stage::svg::num;
+use crate::diagram::svg::num;
 
 /// A buffer of SVG markup.
 #[derive(Default)]

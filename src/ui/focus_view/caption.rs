@@ -7,8 +7,8 @@ use yew::prelude::*;
 
 use super::navigation::Navigation;
 use super::prose::{chips, with_code};
-use super::scene::Callout;
-use super::text::DiagramText;
+use crate::diagram::scene::Callout;
+use crate::diagram::text::DiagramText;
 use crate::i18n::focus_view::FocusText;
 use crate::state::focus_view::{use_focus_view, FocusView, Request};
 use crate::state::frame::Frame;

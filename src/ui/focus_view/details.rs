@@ -11,7 +11,7 @@ use super::lifecycle::LifecycleStrip;
 use super::look_inside::OpenButton;
 use super::playground::CardActions;
 use super::prose::producer_name;
-use super::scene::Node;
+use crate::diagram::scene::Node;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::live::LiveText;
 use crate::platform::embed::is_embedded;

@@ -9,12 +9,14 @@ use yew::prelude::*;
 
 use super::clicks::{select_by_arrow, use_clicks};
 use super::drawing::{picture, Drawing, Shapes};
-use super::layout::{Anchor, Detail, Picture};
 use super::overlay::{locate, Overlay};
 use super::playground::{on_escape, ControlsProps};
-use super::scene::{inside, Cue, Outline, PlaygroundCue, Target};
 use super::scrolling::{use_scroll_to, use_size, use_visible};
 use super::shapes;
+use crate::diagram::geometry::Rect;
+use crate::diagram::layout::{Anchor, Detail, Picture};
+use crate::diagram::scene::{inside, Cue, Outline, PlaygroundCue, Target};
+use crate::diagram::svg::num;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::stage::StageText;
 use crate::platform::paint::use_painter;
@@ -26,8 +28,6 @@ use crate::state::teaching::context::{use_teaching, Dialog};
 use crate::ui::actions;
 use crate::ui::focus;
 use crate::ui::lazy::{lazy, Part};
-use crate::ui::stage::layout::Rect;
-use crate::ui::stage::svg::num;
 use crate::ui::stage::{skipping, use_travellers};
 
 #[derive(PartialEq, Properties)]

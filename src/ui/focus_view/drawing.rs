@@ -10,13 +10,13 @@ use lockstep_view::itinerary::{Leg, Station};
 use lockstep_view::stage::NO_HUE;
 use yew::prelude::*;
 
-use super::layout::{passed_tokens, token_path, Item, Metrics, Picture, Shape, Viewport};
-use super::scene::{named, Chip, Cue, Face, Outline, Scene, Source};
 use super::shapes;
+use crate::diagram::geometry::Point;
+use crate::diagram::layout::{passed_tokens, token_path, Item, Metrics, Picture, Shape, Viewport};
+use crate::diagram::scene::{named, Chip, Cue, Face, Outline, Scene, Source};
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
 use crate::state::run::RunData;
-use crate::ui::stage::route::Point;
 use crate::ui::stage::{travelling_state, Traveller};
 use crate::ui::token::Look;
 

@@ -8,8 +8,8 @@ use lockstep_scenario::{load, solution, solution_with, Lang, Part, Text};
 use lockstep_sim::base::ids::Ms;
 use yew::prelude::*;
 
-use super::contrast::{Contrast, Outcome, Outcomes};
 use super::prose::{chip, with_code};
+use crate::diagram::contrast::{Contrast, Outcome, Outcomes};
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::span;
 use crate::state::focus_view::{use_focus_view, FocusView, Request};

@@ -9,9 +9,9 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::lifecycle::{Lifecycle, State, Visit};
 use yew::prelude::*;
 
-use super::scene::inside::InsideText;
-use super::scene::named;
-use super::text::state_name;
+use crate::diagram::scene::inside::InsideText;
+use crate::diagram::scene::named;
+use crate::diagram::text::state_name;
 use crate::i18n::clock;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;

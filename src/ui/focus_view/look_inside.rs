@@ -5,8 +5,8 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
-use super::layout::{Anchor, Area as _, Picture, Shape};
-use super::scene::inside::InsideText;
+use crate::diagram::layout::{Anchor, Area as _, Picture, Shape};
+use crate::diagram::scene::inside::InsideText;
 use crate::i18n::focus_view::{FocusText, SceneText};
 use crate::i18n::Locale;
 use crate::state::focus_view::{use_focus_view, Request};

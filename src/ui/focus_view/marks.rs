@@ -3,11 +3,11 @@
 use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 
-use super::layout::{Anchor, Area as _, Picture, Shape};
+use crate::diagram::layout::{Anchor, Area as _, Picture, Shape};
+use crate::diagram::svg::{num, Path};
 use crate::state::flow::Flow;
 use crate::state::frame::Frame;
 use crate::ui::draw::Draw;
-use crate::ui::stage::svg::{num, Path};
 use crate::ui::token::radius;
 
 /// Space between a shape and its mark.

@@ -9,20 +9,20 @@ use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
 use super::details::{Details, HostDetails};
-use super::layout::{Anchor, Picture};
 use super::lifecycle::{LifecycleBar, LifecycleStrip};
 use super::look_inside::{in_words, CloseButton};
-use super::scene::inside::InsideText;
-use super::scene::{Cue, Node, Outline, Scene, Target};
-use super::text::DiagramText;
 use super::{scrolling, time_chart};
+use crate::diagram::geometry::Rect;
+use crate::diagram::layout::{Anchor, Picture};
+use crate::diagram::scene::inside::InsideText;
+use crate::diagram::scene::{Cue, Node, Outline, Scene, Target};
+use crate::diagram::svg::num;
+use crate::diagram::text::DiagramText;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::processed::ProcessedText;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::focus;
-use crate::ui::stage::layout::Rect;
-use crate::ui::stage::svg::num;
 
 pub(crate) struct Overlay<'a> {
     pub scene: &'a Scene,

@@ -4,13 +4,13 @@ use std::ops::Range;
 
 use lockstep_view::actions::ActionTarget;
 
-use super::layout::{
+use crate::diagram::geometry::Rect;
+use crate::diagram::layout::{
     truncated, width, Align, Area as _, Detail, Glyph, Item, Metrics, Picture, Shape, Style,
 };
-use super::scene::{Chip, Face, Tone};
+use crate::diagram::scene::{Chip, Face, Tone};
+use crate::diagram::svg::num;
 use crate::ui::draw::{classes, Draw, Timed};
-use crate::ui::stage::layout::Rect;
-use crate::ui::stage::svg::num;
 use crate::ui::stage::{resting, token_state};
 use crate::ui::token::{shape_lettered, Hue, Lettering, Look, TokenState};
 

@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use super::scene::{Choice, Tab};
-use super::text::DiagramText;
+use crate::diagram::scene::{Choice, Tab};
+use crate::diagram::text::DiagramText;
 use crate::state::msg::Msg;
 
 pub(super) fn tabs(

@@ -3,12 +3,12 @@
 use lockstep_analysis::explain::Run;
 use yew::prelude::*;
 
-use super::layout::Picture;
-use super::scene::time_chart::{ChartSource, TimeChart};
-use super::scene::{Cue, Outline, Scene};
 use super::shapes;
+use crate::diagram::layout::Picture;
+use crate::diagram::scene::{Cue, Outline, Scene};
+use crate::diagram::svg::num;
+use crate::diagram::time_chart::{ChartSource, TimeChart};
 use crate::state::frame::Frame;
-use crate::ui::stage::svg::num;
 
 /// A wider chart is drawn scaled up, like the diagram.
 const MAX_WIDTH: f64 = 1_440.0;

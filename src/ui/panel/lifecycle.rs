@@ -4,13 +4,13 @@ use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_view::lifecycle::{Lifecycle, State, Visit};
 use yew::prelude::*;
 
+use crate::diagram::svg::Path;
+use crate::diagram::text::state_name;
 use crate::i18n::lifecycle::LifecycleText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::{clock, span, Locale};
 use crate::state::msg::Msg;
 use crate::ui::draw::Draw;
-use crate::ui::focus_view::state_name;
-use crate::ui::stage::svg::Path;
 
 /// Size of a state and of the gaps between states, in the units of the view box. The ratios must
 /// equal those in lifecycle.css.

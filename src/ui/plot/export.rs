@@ -3,7 +3,7 @@
 use lockstep_view::charts::ChartsView;
 
 use super::svg_backend::escape;
-use crate::ui::stage::svg::num;
+use crate::diagram::svg::num;
 
 /// Chart style sheet, embedded in exported SVG files.
 const STYLE: &str = include_str!("../../../www/styles/plot.css");

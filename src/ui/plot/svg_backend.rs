@@ -8,7 +8,7 @@ use plotters_backend::{
     BackendColor, BackendCoord, BackendStyle, BackendTextStyle, DrawingErrorKind,
 };
 
-use crate::ui::stage::svg::num;
+use crate::diagram::svg::num;
 
 /// Backend units per pixel. plotters uses integer coordinates, so this gives quarter-pixel
 /// precision.

@@ -10,7 +10,7 @@ use lockstep_view::stage::{
 };
 use yew::prelude::*;
 
-use super::svg::{subject_id, subject_of};
+use crate::diagram::svg::{subject_id, subject_of};
 use crate::i18n::compare::CompareText;
 use crate::i18n::stage::StageText;
 use crate::state::frame::Frame;
@@ -206,7 +206,7 @@ fn folded(topic: &FoldedView, text: StageText, on: &Callback<Msg>) -> Html {
 }
 
 fn fold_note(topic: &FoldedView, text: StageText) -> String {
-    let kind = super::type_name(topic.kind);
+    let kind = crate::diagram::text::type_name(topic.kind);
     let queues = text.queues(topic.queues);
     let number = |count: u32| crate::i18n::number(i64::from(count));
     let state = match (topic.stored, topic.waiting) {

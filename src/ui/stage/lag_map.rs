@@ -11,15 +11,16 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::component::subject_at;
-use super::layout::{Rect, MAX_LANES};
-use super::svg::{subject_id, Path};
+use super::layout::MAX_LANES;
+use crate::diagram::geometry::Rect;
+use crate::diagram::svg::{subject_id, Path};
+use crate::diagram::text::DiagramText;
 use crate::i18n::number;
 use crate::i18n::stage::StageText;
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, Tab};
 use crate::ui::actions;
 use crate::ui::draw::Draw;
-use crate::ui::focus_view::DiagramText;
 use crate::ui::focused_queue::bring;
 
 /// The CSS class of each of [`STEPS`], followed by that of a stall.

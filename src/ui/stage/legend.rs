@@ -7,10 +7,10 @@ use lockstep_view::legend_states::States;
 use lockstep_view::stage::SlotState;
 use yew::prelude::*;
 
+use crate::diagram::text::DiagramText;
 use crate::i18n::stage::StageText;
 use crate::state::frame::Frame;
 use crate::state::run::RunHandle;
-use crate::ui::focus_view::DiagramText;
 use crate::ui::token::{size, Hue, Look, Token, TokenState};
 
 /// Properties of [`Legend`].

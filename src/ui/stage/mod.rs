@@ -8,15 +8,8 @@ pub mod alternatives;
 pub mod keyboard;
 pub mod layout;
 pub mod route;
-pub mod svg;
 
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
-mod topic_type;
-#[cfg_attr(
-    not(target_arch = "wasm32"),
-    allow(unused_imports, reason = "used in the page, tested here")
-)]
-pub(crate) use topic_type::type_name;
+pub use crate::diagram::svg;
 
 #[cfg(target_arch = "wasm32")]
 mod accessible_list;

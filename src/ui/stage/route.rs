@@ -4,13 +4,12 @@
 use lockstep_sim::base::ids::ClientId;
 use lockstep_view::stage::{HoldState, HoldView, StageView, TokenLocation};
 
-use super::layout::{Density, GrpcCard, Layout, Rect};
+use super::layout::{Density, GrpcCard, Layout};
+use crate::diagram::geometry::Rect;
+pub use crate::diagram::geometry::{along, length, Point};
 
 /// Number of in-flight messages that fit in a consumer's row; the rest are stacked under the last.
 pub const IN_ROW: usize = 2;
-
-/// The centre of a token.
-pub type Point = (f64, f64);
 
 /// Geometry of one view.
 pub struct Routes<'a> {
@@ -280,25 +279,6 @@ pub fn hold_tokens(view: &HoldView, layout: &Layout) -> usize {
     }
 }
 
-/// Returns the length of a path.
-pub fn length(way: &[Point]) -> f64 {
-    way.windows(2).map(|w| (w[1].0 - w[0].0).hypot(w[1].1 - w[0].1)).sum()
-}
-
-/// Returns the point at a fraction of a path, and the index of its segment.
-pub fn along(way: &[Point], share: f64) -> (Point, usize) {
-    let mut left = length(way) * share.clamp(0.0, 1.0);
-    for (leg, w) in way.windows(2).enumerate() {
-        let step = (w[1].0 - w[0].0).hypot(w[1].1 - w[0].1);
-        if left <= step && step > 0.0 {
-            let t = left / step;
-            return ((w[0].0 + (w[1].0 - w[0].0) * t, w[0].1 + (w[1].1 - w[0].1) * t), leg);
-        }
-        left -= step;
-    }
-    (way.last().copied().unwrap_or_default(), way.len().saturating_sub(2))
-}
-
 /// Returns an animation's duration in ms. It grows with the path length, within bounds, and shrinks
 /// at higher playback speeds.
 pub fn travel_ms(length: f64, speed: f64) -> f64 {
@@ -335,17 +315,6 @@ fn bezier(x: f64, x1: f64, y1: f64, x2: f64, y2: f64) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_way_is_walked_by_its_length() {
-        let way = [(0.0, 0.0), (10.0, 0.0), (10.0, 30.0)];
-        assert_eq!(length(&way), 40.0);
-        assert_eq!(along(&way, 0.0), ((0.0, 0.0), 0));
-        assert_eq!(along(&way, 0.25), ((10.0, 0.0), 0));
-        assert_eq!(along(&way, 0.5), ((10.0, 10.0), 1));
-        assert_eq!(along(&way, 1.0), ((10.0, 30.0), 1));
-        assert_eq!(along(&[], 0.5), ((0.0, 0.0), 0));
-    }
 
     #[test]
     fn travels_take_300_to_600_ms_and_less_when_fast() {

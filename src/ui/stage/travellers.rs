@@ -7,9 +7,8 @@ use lockstep_view::itinerary::{Leg, Station};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::layout::Rect;
-use super::route::{along, Point};
-use super::svg::{num, subject_id, translate};
+use crate::diagram::geometry::{along, Point, Rect};
+use crate::diagram::svg::{num, subject_id, translate};
 use crate::platform::media::prefers_reduced_motion;
 use crate::platform::paint::use_painter;
 use crate::state::frame::Frame;

@@ -16,6 +16,7 @@ use super::row::{Row, Sheet};
 use super::rows::{Arrangement, Projection};
 use super::ruler::{Lines, Ruler};
 use super::{comparison, paint, pointer, size, SharedView};
+use crate::diagram::svg::subject_id;
 use crate::i18n::timeline::TimelineText;
 use crate::i18n::{clock, number};
 use crate::platform::paint::use_painter;
@@ -25,7 +26,6 @@ use crate::ui::actions::use_long_press;
 use crate::ui::focused_queue::{bring, use_concern};
 use crate::ui::icon::{broken_mark, icon, Icon};
 use crate::ui::select::{Choice, Select};
-use crate::ui::stage::svg::subject_id;
 
 /// Storage key of the row arrangement.
 const ROWS: &str = "lockstep.rows";

@@ -12,10 +12,10 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::SharedView;
+use crate::diagram::svg::subject_of;
 use crate::platform::viewport;
 use crate::state::msg::{Msg, Tab};
 use crate::ui::actions;
-use crate::ui::stage::svg::subject_of;
 
 /// Pointer movement below this distance counts as a click.
 const CLICK_PX: i32 = 4;

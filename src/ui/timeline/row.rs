@@ -11,7 +11,7 @@ use lockstep_view::timeline::{
 use yew::prelude::*;
 
 use super::geometry::{free, label_px, Px, View};
-use crate::ui::stage::svg::subject_id;
+use crate::diagram::svg::subject_id;
 use crate::ui::token::Hue;
 
 /// Height of a row.

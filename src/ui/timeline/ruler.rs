@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use super::geometry::{label_px, tick_text, Px, View};
 use super::row::Sheet;
-use crate::ui::stage::layout::Rect;
-use crate::ui::stage::svg::{num, Path};
+use crate::diagram::geometry::Rect;
+use crate::diagram::svg::{num, Path};
 
 /// Half-width of the divergence marker including its padding, in px.
 const DIVERGENCE_PX: f64 = 12.0;

@@ -9,11 +9,11 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
-use super::super::layout::is_vertical;
 use super::super::prose::producer_name;
 use super::action_label::action_label;
 use super::controls::power_button;
 use super::on_escape;
+use crate::diagram::layout::is_vertical;
 use crate::i18n::live::LiveText;
 use crate::i18n::setup::SetupText;
 use crate::state::actions::{ActionMenu, MenuKind};

@@ -9,11 +9,13 @@ use lockstep_view::actions::ActionTarget;
 use lockstep_view::compare::Side;
 use yew::prelude::*;
 
-use super::super::layout::{Metrics, Slot};
 use super::super::look_inside::OpenButton;
 use super::super::tabs::tabs;
-use super::super::text::DiagramText;
 use super::sending::{order_button, Sending};
+use crate::diagram::geometry::Rect;
+use crate::diagram::layout::{Metrics, Slot};
+use crate::diagram::svg::num;
+use crate::diagram::text::DiagramText;
 use crate::i18n::commit_log::CommitLogText;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::live::LiveText;
@@ -24,8 +26,6 @@ use crate::state::msg::Msg;
 use crate::state::playground::context::{use_playground, Playground, Request};
 use crate::state::playground::{Control, MAX_CONSUMERS, MAX_QUEUES};
 use crate::ui::icon::{icon, Icon};
-use crate::ui::stage::layout::Rect;
-use crate::ui::stage::svg::num;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

@@ -17,8 +17,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::diagram::Diagram;
-use super::layout::is_vertical;
-use super::scene::PlaygroundCue;
+use crate::diagram::layout::is_vertical;
+use crate::diagram::scene::PlaygroundCue;
 use crate::state::frame::Frame;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;

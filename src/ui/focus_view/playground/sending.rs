@@ -8,8 +8,8 @@ use lockstep_sim::world::subject::Subject;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::super::layout::is_vertical;
 use super::super::prose::producer_name;
+use crate::diagram::layout::is_vertical;
 use crate::i18n::actions::DeedText;
 use crate::i18n::live::LiveText;
 use crate::state::frame::Frame;

@@ -6,11 +6,11 @@ use lockstep_view::order::{Cell, GroupStrips, Link, Strip};
 use yew::prelude::*;
 
 use super::{strip_name, strip_note};
+use crate::diagram::geometry::Rect;
+use crate::diagram::svg::fall;
 use crate::i18n::views::OrderText;
 use crate::state::frame::Frame;
 use crate::ui::draw::{classes, Draw};
-use crate::ui::stage::layout::Rect;
-use crate::ui::stage::svg::fall;
 use crate::ui::token::{radius, shape, size, Hue, Look, TokenState};
 
 /// Width of a card's frame and padding, in pixels.

@@ -12,12 +12,12 @@ use yew::prelude::*;
 
 use super::throttle::{use_throttled_frame, use_width};
 use super::views::{fits_two_columns, table, TableCell};
+use crate::diagram::svg::subject_of;
 use crate::i18n::views::{OrderText, ViewsText};
 use crate::i18n::{clock, number};
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, Tab};
 use crate::ui::icon::{broken_mark, sized, Icon};
-use crate::ui::stage::svg::subject_of;
 use crate::ui::token::{Hue, Look, Token, TokenState};
 
 mod draw;

@@ -7,9 +7,9 @@ use yew::prelude::*;
 
 use super::super::views;
 use super::View;
+use crate::diagram::geometry::Rect;
+use crate::diagram::svg::wire;
 use crate::ui::draw::{classes, Draw};
-use crate::ui::stage::layout::Rect;
-use crate::ui::stage::svg::wire;
 use crate::ui::token::{shape, Hue, Look, TokenState};
 
 /// Up to this count all queues are drawn; above it, only those that hold a listed group.

@@ -3,7 +3,8 @@
 use lockstep_view::stage::StageView;
 
 use super::plan::Plan;
-use super::{Rect, GUTTER};
+use super::GUTTER;
+use crate::diagram::geometry::Rect;
 
 /// Height of the empty dead-letter tray.
 pub(super) const TRAY_H: f64 = 112.0;

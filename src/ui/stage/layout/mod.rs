@@ -15,6 +15,8 @@ use plan::{ports, producers, Plan};
 pub use side::{GrpcCard, OtherGroup, Side, WAITING_PITCH};
 pub use strips::{StripColumn, FIRST_STRIP_Y};
 
+pub use crate::diagram::geometry::Rect;
+
 /// Level of detail at which lanes are drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Density {
@@ -26,41 +28,6 @@ pub enum Density {
     Strips,
     /// Full width, with the lock in the lane header.
     Phone,
-}
-
-/// A rectangle.
-#[derive(Clone, Copy, Debug, PartialEq, Default)]
-pub struct Rect {
-    /// Left edge.
-    pub x: f64,
-    /// Upper edge.
-    pub y: f64,
-    /// Width.
-    pub w: f64,
-    /// Height.
-    pub h: f64,
-}
-
-impl Rect {
-    /// Right edge.
-    pub fn right(&self) -> f64 {
-        self.x + self.w
-    }
-
-    /// Lower edge.
-    pub fn bottom(&self) -> f64 {
-        self.y + self.h
-    }
-
-    /// Returns the rectangle expanded by `by` on each side.
-    pub fn grown(&self, by: f64) -> Self {
-        Self { x: self.x - by, y: self.y - by, w: self.w + 2.0 * by, h: self.h + 2.0 * by }
-    }
-
-    /// Vertical centre.
-    pub fn middle(&self) -> f64 {
-        self.y + self.h / 2.0
-    }
 }
 
 /// Distance from one slot to the next.

@@ -2,7 +2,8 @@
 
 use lockstep_view::stage::StageView;
 
-use super::{choice_h, lane_ys, list_h, Density, Layout, Rect, Side, FOLD_H, PHONE};
+use super::{choice_h, lane_ys, list_h, Density, Layout, Side, FOLD_H, PHONE};
+use crate::diagram::geometry::Rect;
 
 /// Computes the phone layout.
 pub(super) fn layout(view: &StageView, width: f64) -> Layout {

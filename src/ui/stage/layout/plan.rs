@@ -2,7 +2,8 @@
 
 use lockstep_view::stage::StageView;
 
-use super::{Rect, GUTTER, NARROW_WIDTH, TOP, ZOOM_FROM_W};
+use super::{GUTTER, NARROW_WIDTH, TOP, ZOOM_FROM_W};
+use crate::diagram::geometry::Rect;
 
 /// Column positions of the desktop layout, from left to right.
 pub(super) struct Plan {

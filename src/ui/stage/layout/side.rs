@@ -4,7 +4,7 @@
 use lockstep_view::stage::{ConsumerKind, ConsumerView, StageView};
 
 use super::plan::Plan;
-use super::Rect;
+use crate::diagram::geometry::Rect;
 
 /// Height of a card header.
 const HEAD_H: f64 = 30.0;

@@ -2,7 +2,8 @@
 
 use lockstep_view::stage::StageView;
 
-use super::{Density, Layout, Rect, Side, BROKER_H, FULL, GUTTER, PHONE_WIDTH};
+use super::{Density, Layout, Side, BROKER_H, FULL, GUTTER, PHONE_WIDTH};
+use crate::diagram::geometry::Rect;
 
 /// Upper edge of the first strip.
 pub const FIRST_STRIP_Y: f64 = 77.0;

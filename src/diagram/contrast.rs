@@ -1,0 +1,154 @@
+//! The processed order of a lesson before and after a change, around their first difference.
+
+use lockstep_analysis::processed::{Entry, Mark, Processed};
+use lockstep_scenario::Program;
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
+use lockstep_sim::session::Session;
+
+use crate::diagram::missing::place_missing;
+
+/// Most events of a run that are compared.
+const MAX_EVENTS: u32 = 30_000;
+/// Most entries of a row that are compared, and the number that is shown.
+const MAX_ENTRIES: usize = 500;
+const SHOWN: usize = 3;
+/// A smaller change in timing is a side effect, and is not shown.
+const MIN_SHIFT_MS: u64 = 100;
+
+/// One outcome of a message.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Outcome {
+    pub label: String,
+    pub mark: Mark,
+    pub at_ms: Ms,
+}
+
+impl Outcome {
+    /// Returns what is compared. The message ids in a mark differ between runs.
+    fn key(&self) -> (&str, std::mem::Discriminant<Mark>) {
+        (&self.label, std::mem::discriminant(&self.mark))
+    }
+}
+
+/// The Processed column of a finished run: the outcomes by consumer group and series. A series
+/// that sends no message has no row.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Outcomes(Vec<(String, Vec<Outcome>)>);
+
+impl Outcomes {
+    /// Runs a program to its end.
+    pub(crate) fn of(program: &Program) -> Self {
+        let session = Session::new(program.seed, program.model.clone(), program.journal());
+        let mut session = session.with_event_limit(MAX_EVENTS);
+        session.run_until(program.until_ms);
+        let mut processed = Processed::default();
+        processed.feed(&session);
+        let (world, mut rows) = (session.world(), Vec::new());
+        let names = &world.shared.names;
+        let mut has_sent = vec![false; names.series.len()];
+        for msg in (0..world.shared.messages.len() as u32).map(MsgId) {
+            has_sent[names.order_of(world.shared.message(msg).series).index()] = true;
+        }
+        for (index, group) in names.groups.iter().enumerate() {
+            let id = GroupId(index as u16);
+            let mut is_unstored = has_sent.clone();
+            for row in processed.rows(world, id, 0) {
+                is_unstored[row.series_id.index()] = false;
+                let entries = processed.window(world, id, &row, 0, MAX_ENTRIES);
+                let is_missing = |entry: &Entry| entry.mark == Mark::Missing;
+                let entries = place_missing(world, entries, |entry| entry.msg, is_missing);
+                let outcomes = entries.into_iter().map(|entry| Outcome {
+                    label: world.shared.label(entry.msg).to_string(),
+                    mark: entry.mark,
+                    at_ms: entry.at_ms,
+                });
+                rows.push((format!("{} {}", group.name, row.series), outcomes.collect()));
+            }
+            let unstored =
+                names.series.iter().zip(is_unstored).filter(|(_, is_unstored)| *is_unstored);
+            rows.extend(
+                unstored.map(|(series, _)| (format!("{} {}", group.name, series.name), Vec::new())),
+            );
+        }
+        Self(rows)
+    }
+
+    /// Joins the rows of all consumer groups by series. A message that an earlier group has
+    /// processed counts as repeated.
+    pub(crate) fn merged(self) -> Self {
+        let mut rows: Vec<(String, Vec<Outcome>)> = Vec::new();
+        for (name, outcomes) in self.0 {
+            let series = name.rsplit(' ').next().unwrap_or_default();
+            let Some((_, row)) = rows.iter_mut().find(|(other, _)| other == series) else {
+                rows.push((series.to_owned(), outcomes));
+                continue;
+            };
+            for outcome in outcomes {
+                let is_repeat = row.iter().any(|other| other.label == outcome.label);
+                row.push(Outcome {
+                    mark: if is_repeat { Mark::Repeated } else { outcome.mark },
+                    ..outcome
+                });
+            }
+        }
+        Self(rows)
+    }
+
+    fn row(&self, name: &str) -> Option<&[Outcome]> {
+        self.0.iter().find(|row| row.0 == name).map(|row| &row.1[..])
+    }
+}
+
+/// The same positions of one row in two runs.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Contrast {
+    pub before: Vec<Outcome>,
+    pub after: Vec<Outcome>,
+    /// Whether the shown outcomes follow earlier ones.
+    pub is_excerpt: bool,
+    /// Whether further outcomes follow, before and after the change.
+    pub continues: [bool; 2],
+    /// The times of the last shown outcomes, if the messages are the same in both.
+    pub times: Option<[Ms; 2]>,
+}
+
+impl Contrast {
+    /// Chooses the part that shows the change best: the row of `series` if it differs, else the
+    /// first row whose order differs, else the first whose timing does. Returns `None` if no row that
+    /// both runs have differs.
+    pub(crate) fn of(before: &Outcomes, after: &Outcomes, series: Option<&str>) -> Option<Self> {
+        let difference = |name: &str, by_time: bool| {
+            let (a, b) = (before.row(name)?, after.row(name)?);
+            let differs = |at: &usize| match (a.get(*at), b.get(*at)) {
+                (Some(a), Some(b)) => a.key() != b.key() || by_time && is_retimed(a, b),
+                _ => true,
+            };
+            Some((a, b, (0..a.len().max(b.len())).find(differs)?))
+        };
+        let names = || before.0.iter().map(|row| row.0.as_str());
+        let is_named =
+            |name: &&str| series.is_some_and(|series| name.rsplit(' ').next() == Some(series));
+        let first = |by_time| names().find_map(|name| difference(name, by_time));
+        let named = |by_time| names().filter(is_named).find_map(|name| difference(name, by_time));
+        let (a, b, at) = named(false)
+            .or_else(|| named(true))
+            .or_else(|| first(false))
+            .or_else(|| first(true))?;
+        let from = (at + 1).saturating_sub(SHOWN);
+        let [mut before, mut after] =
+            [a, b].map(|row| row.iter().skip(from).take(SHOWN).cloned().collect::<Vec<_>>());
+        let is_same = before.iter().map(Outcome::key).eq(after.iter().map(Outcome::key));
+        let retimed = before.iter().zip(&after).rposition(|(a, b)| is_retimed(a, b));
+        let times = retimed.filter(|_| is_same).map(|last| {
+            before.truncate(last + 1);
+            after.truncate(last + 1);
+            [before[last].at_ms, after[last].at_ms]
+        });
+        let continues = [a.len() > from + before.len(), b.len() > from + after.len()];
+        Some(Self { before, after, is_excerpt: from > 0, continues, times })
+    }
+}
+
+fn is_retimed(before: &Outcome, after: &Outcome) -> bool {
+    before.at_ms.abs_diff(after.at_ms) >= MIN_SHIFT_MS
+}

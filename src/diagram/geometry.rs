@@ -1,0 +1,74 @@
+//! Points, rectangles and polylines.
+
+/// The centre of a token.
+pub type Point = (f64, f64);
+
+/// A rectangle.
+#[derive(Clone, Copy, Debug, PartialEq, Default)]
+pub struct Rect {
+    /// Left edge.
+    pub x: f64,
+    /// Upper edge.
+    pub y: f64,
+    /// Width.
+    pub w: f64,
+    /// Height.
+    pub h: f64,
+}
+
+impl Rect {
+    /// Right edge.
+    pub fn right(&self) -> f64 {
+        self.x + self.w
+    }
+
+    /// Lower edge.
+    pub fn bottom(&self) -> f64 {
+        self.y + self.h
+    }
+
+    /// Returns the rectangle expanded by `by` on each side.
+    pub fn grown(&self, by: f64) -> Self {
+        Self { x: self.x - by, y: self.y - by, w: self.w + 2.0 * by, h: self.h + 2.0 * by }
+    }
+
+    /// Vertical centre.
+    pub fn middle(&self) -> f64 {
+        self.y + self.h / 2.0
+    }
+}
+
+/// Returns the length of a path.
+pub fn length(path: &[Point]) -> f64 {
+    path.windows(2).map(|w| (w[1].0 - w[0].0).hypot(w[1].1 - w[0].1)).sum()
+}
+
+/// Returns the point at a fraction of a path, and the index of its segment.
+pub fn along(path: &[Point], share: f64) -> (Point, usize) {
+    let mut left = length(path) * share.clamp(0.0, 1.0);
+    for (leg, w) in path.windows(2).enumerate() {
+        let step = (w[1].0 - w[0].0).hypot(w[1].1 - w[0].1);
+        if left <= step && step > 0.0 {
+            let t = left / step;
+            return ((w[0].0 + (w[1].0 - w[0].0) * t, w[0].1 + (w[1].1 - w[0].1) * t), leg);
+        }
+        left -= step;
+    }
+    (path.last().copied().unwrap_or_default(), path.len().saturating_sub(2))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_path_is_walked_by_its_length() {
+        let path = [(0.0, 0.0), (10.0, 0.0), (10.0, 30.0)];
+        assert_eq!(length(&path), 40.0);
+        assert_eq!(along(&path, 0.0), ((0.0, 0.0), 0));
+        assert_eq!(along(&path, 0.25), ((10.0, 0.0), 0));
+        assert_eq!(along(&path, 0.5), ((10.0, 10.0), 1));
+        assert_eq!(along(&path, 1.0), ((10.0, 30.0), 1));
+        assert_eq!(along(&[], 0.5), ((0.0, 0.0), 0));
+    }
+}

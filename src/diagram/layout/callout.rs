@@ -1,0 +1,162 @@
+//! The mark on a step's subject, and its callout.
+
+use lockstep_view::stage::TokenState;
+
+use super::boxes::Area as _;
+use super::picture::{Align, Anchor, Item, Picture, Shape, Style};
+use super::room::{Room, POINTER, STEP};
+use super::text::{halves, width};
+use super::{Context, Detail};
+use crate::diagram::geometry::Rect;
+use crate::diagram::scene::{Callout, Face};
+
+/// Most steps by which a callout moves away from its subject.
+const MAX_STEPS: u32 = 30;
+/// Most steps by which it moves to stay off the cards of other clients.
+const NEAR_STEPS: u32 = 6;
+/// The distance within which a callout without a pointer is better than one that covers a wire.
+const NEAR_EM: f64 = 4.0;
+
+/// Outlines the first target that is in the picture, and points the callout at it.
+pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
+    let cue = context.cue;
+    if let Some((queue, text)) =
+        cue.playground.as_ref().and_then(|playground| playground.held_lock.as_ref())
+    {
+        if let Some(lock) = picture.at(&Anchor::Lock(*queue)) {
+            point(picture, text, None, lock, false);
+        }
+    }
+    let mut drawn =
+        cue.targets.iter().enumerate().filter_map(|(rank, t)| Some((rank, picture.locate(*t)?)));
+    let Some((rank, subject)) = drawn.next().filter(|_| cue.is_settled) else { return };
+    let is_subject = |item: &&Item| item.rect == subject;
+    let shapes = || picture.items.iter().filter(is_subject).map(|item| &item.shape);
+    let is_alert = shapes().any(|shape| matches!(shape, Shape::Token(chip) if chip.is_alert));
+    let radius = shapes().find_map(|shape| match shape {
+        Shape::Panel(_, radius) => Some((*radius, 0.0)),
+        Shape::Token(_) | Shape::Sending(_) => Some((subject.h * 0.17, 2.5)),
+        _ => None,
+    });
+    (picture.subject, picture.is_dim) = (None, false);
+    if let Some((radius, away)) = radius.filter(|_| !is_alert) {
+        // Behind the tokens, whose badges reach beyond them.
+        let outline = Item {
+            shape: Shape::Panel("outline", radius + away),
+            rect: subject.grown(away),
+            subject: None,
+            related: None,
+            is_dim: false,
+        };
+        let panel = picture.items.iter().position(|item| item.rect == subject).unwrap_or(0);
+        picture.items.insert(panel + usize::from(away == 0.0), outline);
+    }
+    if let Some(Callout { text, with_name, .. }) = cue.callout.as_ref().filter(|_| rank == 0) {
+        let token = picture.items.iter().rfind(|item| item.rect == subject);
+        point(picture, text, Some(with_name), token.map_or(subject, extent), is_alert);
+    }
+}
+
+/// Draws a callout at the nearest place where neither it nor its pointer covers anything. If there
+/// is none, it draws `with_name`, which needs no pointer, at the nearest free place.
+fn point(
+    picture: &mut Picture,
+    text: &str,
+    with_name: Option<&str>,
+    subject: Rect,
+    is_alert: bool,
+) {
+    let metrics = picture.metrics;
+    let (px, line) = (Style::Callout.measuring_px(metrics.px), metrics.line() + 2.0);
+    let content = picture.items.iter().filter(|item| is_content(&item.shape)).map(extent);
+    let controls =
+        picture.slots().into_iter().map(|(_, rect)| rect).chain(picture.at(&Anchor::Close));
+    // In an open broker, the arrows are the path that the step is about.
+    let is_broker_open = picture.at(&Anchor::Log).is_some();
+    let arrows = picture.anchors().filter(|(anchor, _)| is_broker_open && *anchor == Anchor::Arrow);
+    let content = content.chain(arrows.map(|(_, rect)| *rect));
+    let room = Room {
+        whole: Rect { x: 2.0, y: 2.0, w: metrics.width - 4.0, h: metrics.height - 4.0 },
+        taken: content.chain(controls).chain([subject]).collect(),
+        subject,
+    };
+    let size = |lines: &[&str]| {
+        let w = lines.iter().map(|line| width(line, px)).fold(0.0, f64::max) + metrics.px * 1.2;
+        (w, lines.len() as f64 * line + metrics.px * 0.6)
+    };
+    let point_within = |room: &Room, most_steps: u32| {
+        let mut attempts = (0..=most_steps).flat_map(|steps| forms(text).map(move |f| (steps, f)));
+        attempts.find_map(|(steps, lines)| {
+            let (w, h) = size(&lines);
+            let place = room.place(w, h, POINTER + f64::from(steps) * STEP)?;
+            Some((place.rect, Some(place.pointer()), lines))
+        })
+    };
+
+    // On the card of another client, it would seem to describe that one.
+    let clear_room = |avoids_arrows: bool, wires: &[Rect]| {
+        let avoided = picture.anchors().filter(|(anchor, rect)| match anchor {
+            Anchor::Consumer(_) | Anchor::Producer(_) => rect.overlap(&subject) == 0.0,
+            Anchor::Arrow => avoids_arrows,
+            _ => false,
+        });
+        let taken = avoided.map(|(_, rect)| rect).chain(&room.taken).chain(wires);
+        Room { taken: taken.copied().collect(), ..room }
+    };
+    let detached = |room: &Room| {
+        let places = forms(with_name?).filter_map(|lines| {
+            let (w, h) = size(&lines);
+            Some((room.nearest(w, h)?, None, lines))
+        });
+        places.min_by_key(|(rect, ..)| room.distance(*rect))
+    };
+
+    let off_wires = clear_room(true, &picture.wires);
+    let is_near = |rect: Rect| f64::from(room.distance(rect)) <= NEAR_EM * metrics.px;
+    let placed = point_within(&off_wires, NEAR_STEPS)
+        .or_else(|| detached(&off_wires).filter(|(rect, ..)| is_near(*rect)))
+        .or_else(|| point_within(&clear_room(true, &[]), NEAR_STEPS))
+        .or_else(|| point_within(&clear_room(false, &[]), NEAR_STEPS))
+        .or_else(|| point_within(&room, MAX_STEPS))
+        .or_else(|| detached(&room));
+
+    // A picture that scrolls can grow instead.
+    let appended = || {
+        let mut forms =
+            forms(with_name.filter(|_| metrics.is_vertical || metrics.detail != Detail::Tiles)?);
+        let lines = forms.find(|lines| size(lines).0 <= room.whole.w)?;
+        let (w, h) = size(&lines);
+        Some((Rect { y: metrics.height, h, ..room.whole }.centred(w, h), None, lines))
+    };
+    let Some((rect, pointer, lines)) = placed.or_else(appended) else { return };
+    picture.metrics.height = metrics.height.max((rect.bottom() + 2.0).floor());
+    let class = if is_alert { "callout is-alert" } else { "callout" };
+    picture.add(Shape::Panel(class, metrics.px * 0.55), rect);
+    if let Some(pointer) = pointer {
+        picture.add(Shape::Path(class, pointer.z()), Rect::default());
+    }
+    let mut rest = rect.centred(rect.w, lines.len() as f64 * line);
+    for text in lines {
+        picture.label(rest.take_top(line), Style::Callout, Align::Middle, text);
+    }
+}
+
+/// Returns a text on one line, and on two if it can be broken.
+fn forms(text: &str) -> impl Iterator<Item = Vec<&str>> {
+    [vec![text], halves(text).to_vec()].into_iter().filter(|lines| !lines.contains(&""))
+}
+
+/// Whether a shape must stay visible.
+fn is_content(shape: &Shape) -> bool {
+    matches!(shape, Shape::Panel("number", _))
+        || !matches!(shape, Shape::Panel(..) | Shape::Host(..) | Shape::Path(..) | Shape::Sliver(_))
+}
+
+/// Returns an item's rectangle, including the badge above a token.
+fn extent(item: &Item) -> Rect {
+    let Shape::Token(chip) = &item.shape else { return item.rect };
+    let has_badge =
+        chip.badge.is_some() || matches!(chip.face, Face::Token(TokenState::Retry(1..)));
+    let above = if has_badge { item.rect.h * 0.2 } else { 0.0 };
+    Rect { y: item.rect.y - above, h: item.rect.h + above, ..item.rect }
+}

@@ -1,0 +1,189 @@
+//! The places of the controls. The controls themselves are HTML elements over the picture.
+
+use lockstep_scenario::PlaygroundControl;
+use lockstep_sim::base::ids::{ClientId, ProducerId};
+use lockstep_view::actions::ActionTarget;
+
+use super::boxes::Area as _;
+use super::picture::{Align, Anchor, Picture, Style};
+use super::text::width;
+use super::{Context, Metrics};
+use crate::diagram::geometry::Rect;
+use crate::diagram::scene::{Consumer, Tab};
+use crate::i18n::live::LiveText;
+use crate::i18n::processed::ProcessedText;
+
+/// The part of a phone's width that the queues' stepper takes; the consumers have a longer name.
+const QUEUE_STEPPER_FRACTION: f64 = 0.47;
+const POINTER_TARGET: f64 = 24.0;
+const PHONE_SWITCH_EM: f64 = 12.5;
+
+/// The place of a control.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Slot {
+    /// The send button of a series at a producer.
+    Order(String, ProducerId),
+    /// New order, the delay and the traffic.
+    Sending,
+    Queues,
+    Consumers,
+    Listener,
+    Crash(ClientId),
+    Restart(ClientId),
+    /// The button that stops or starts a broker or a proxy.
+    Host {
+        id: ActionTarget,
+        name: String,
+        is_up: bool,
+    },
+    /// The button that opens a node, with its name.
+    Open(ActionTarget, String),
+    Topics(Vec<Tab>),
+    Groups(Vec<Tab>),
+    /// The transparent button on a count of hidden items.
+    More {
+        hidden: usize,
+        label: String,
+    },
+}
+
+impl Metrics {
+    /// Height of a control. On a phone it is that of a touch target.
+    pub(crate) fn control(&self) -> f64 {
+        if self.is_vertical {
+            44.0
+        } else {
+            (self.px * 2.3).round()
+        }
+    }
+
+    /// Least width and height of anything that can be pressed.
+    pub(super) fn least_target(&self) -> f64 {
+        if self.is_vertical {
+            self.control()
+        } else {
+            POINTER_TARGET
+        }
+    }
+
+    fn stepper_width(&self) -> f64 {
+        2.0 * self.control() + self.px * 1.7
+    }
+}
+
+impl Context<'_> {
+    /// Whether this is the playground, and it offers a control.
+    pub(super) fn allows(&self, control: PlaygroundControl) -> bool {
+        self.cue.playground.as_ref().is_some_and(|playground| playground.allowed.has(control))
+    }
+
+    /// Draws the heading of the queues or the consumers with its stepper, and returns the rest of
+    /// the band.
+    pub(super) fn heading(&self, picture: &mut Picture, mut band: Rect, slot: Slot) -> Rect {
+        let metrics = picture.metrics;
+        let (title, control) = match slot {
+            Slot::Queues => (self.text.queues(), PlaygroundControl::Queues),
+            _ => (self.stage.consumers(), PlaygroundControl::Consumers),
+        };
+        let stepper_w = if self.allows(control) { metrics.stepper_width() } else { 0.0 };
+        (picture.subject, picture.is_dim) = (None, false);
+        let room = Rect { w: band.w - stepper_w - metrics.gap(), ..band };
+        let fits =
+            width(title, Style::Title.measuring_px(metrics.px)) <= room.w && !metrics.is_vertical;
+        let used = picture.label(
+            room,
+            if fits { Style::Title } else { Style::Strong },
+            Align::Start,
+            title,
+        );
+        band.take_left(used + metrics.gap());
+        if self.allows(control) {
+            let stepper = band.take_left(stepper_w);
+            picture.anchor(Anchor::Control(slot), stepper.centred(stepper.w, metrics.control()));
+        }
+        band
+    }
+
+    /// Places the steppers of a phone at the top of an area, outside the flow of messages.
+    pub(super) fn steppers(&self, picture: &mut Picture, area: &mut Rect) {
+        let has_queues = self.allows(PlaygroundControl::Queues);
+        let has_consumers = self.allows(PlaygroundControl::Consumers);
+        if !has_queues && !has_consumers {
+            return;
+        }
+
+        let mut band = area.take_top(picture.metrics.control());
+        if has_queues {
+            self.heading(picture, band.take_left(band.w * QUEUE_STEPPER_FRACTION), Slot::Queues);
+        }
+        if has_consumers {
+            self.heading(picture, band, Slot::Consumers);
+        }
+    }
+
+    fn has_switch_below(&self, metrics: Metrics) -> bool {
+        metrics.is_vertical
+            && self.cue.playground.as_ref().is_some_and(|playground| playground.has_listener)
+    }
+
+    pub(super) fn processed_heading_height(&self, metrics: Metrics) -> f64 {
+        metrics.gap()
+            + if self.has_switch_below(metrics) { metrics.control() } else { metrics.title() }
+    }
+
+    /// Places the heading of Processed at the top of an area, with a phone's listener switch below its
+    /// consumers. Returns the rest of that line.
+    pub(super) fn processed_heading(&self, picture: &mut Picture, area: &mut Rect) -> Rect {
+        let metrics = picture.metrics;
+        let mut line = area.take_top(self.processed_heading_height(metrics));
+        line.take_bottom(metrics.gap());
+
+        picture.start_decoration();
+        picture.lead(&mut line, Style::Strong, ProcessedText(self.text.0).title());
+        if self.has_switch_below(metrics) {
+            picture.anchor(
+                Anchor::Control(Slot::Listener),
+                line.take_right(PHONE_SWITCH_EM * metrics.px),
+            );
+        }
+        line
+    }
+
+    /// Returns the height of the controls for a new order, the delay and the traffic.
+    pub(super) fn sending_height(&self, metrics: Metrics) -> f64 {
+        let rows = [
+            (PlaygroundControl::NewOrder, metrics.control()),
+            (PlaygroundControl::Delay, metrics.control() + metrics.gap()),
+            (PlaygroundControl::Traffic, metrics.control() + metrics.line() + metrics.gap()),
+        ];
+        rows.into_iter()
+            .filter(|(control, _)| self.allows(*control))
+            .map(|(_, height)| height)
+            .sum()
+    }
+
+    /// Returns the button of a consumer, if the playground offers one.
+    pub(super) fn consumer_slot(&self, consumer: &Consumer) -> Option<Slot> {
+        let id = consumer.id?;
+        if consumer.has_ended {
+            self.allows(PlaygroundControl::Restart).then_some(Slot::Restart(id))
+        } else {
+            self.allows(PlaygroundControl::Crash).then_some(Slot::Crash(id))
+        }
+    }
+
+    /// Says in a line that messages have a card, if that is allowed and fits.
+    pub(super) fn message_hint(&self, picture: &mut Picture, line: Rect) {
+        let text = LiveText(self.text.0);
+        let (can_fail, can_slow) =
+            (self.allows(PlaygroundControl::Fail), self.allows(PlaygroundControl::Slow));
+        let hints = [
+            (can_fail && can_slow, text.message_hint()),
+            (can_fail || can_slow, text.message_hint_short()),
+        ];
+        let fits = |hint| width(hint, Style::Note.measuring_px(picture.metrics.px)) <= line.w;
+        if let Some((_, hint)) = hints.into_iter().find(|(applies, hint)| *applies && fits(hint)) {
+            picture.label(line, Style::Note, Align::End, hint);
+        }
+    }
+}

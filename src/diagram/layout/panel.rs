@@ -1,0 +1,85 @@
+//! The parts that all kinds of node share: the panel, its title and its signs.
+
+use lockstep_sim::world::subject::Subject;
+
+use super::{width, Align, Area as _, Context, Glyph, Metrics, Picture, Shape, Style};
+use crate::diagram::geometry::Rect;
+use crate::diagram::scene::{Status, Tone, Words, TROUBLED};
+
+impl Metrics {
+    /// Height of a panel with a title and tokens.
+    pub(crate) fn strip_height(&self) -> f64 {
+        self.title() + self.token.1 + self.gap() + 4.0
+    }
+}
+
+impl Context<'_> {
+    /// Starts an item: sets its entity and emphasis, and draws its panel.
+    pub(super) fn panel(
+        &self,
+        picture: &mut Picture,
+        class: &'static str,
+        rect: Rect,
+        subject: Option<Subject>,
+        rank: u32,
+    ) {
+        // Items that follow from a target rank just behind it.
+        let has_subject = self.cue.is_settled && !self.cue.targets.is_empty();
+        picture.is_dim = has_subject && !self.cue.is_detailed && rank >= TROUBLED;
+        picture.subject = subject;
+        picture.add(Shape::Panel(class, (picture.metrics.px * 0.8).min(rect.h / 3.0)), rect);
+    }
+
+    /// Draws a title with a status at the other end of its line. The status has priority.
+    pub(super) fn title(picture: &mut Picture, line: Rect, title: &str, status: &Status) {
+        let (px, gap) = (picture.metrics.px, picture.metrics.px * 0.6);
+        let least = picture.least_width(status);
+        let room = (line.w - least - if least > 0.0 { gap } else { 0.0 }).max(px * 2.0);
+        let is_large = width(title, Style::Title.measuring_px(px)) <= room.min(px * 6.0);
+        let style = if is_large { Style::Title } else { Style::Strong };
+        let used = picture.label(Rect { w: room, ..line }, style, Align::Start, title);
+        let mut rest = line;
+        rest.take_left(if used > 0.0 { used + gap } else { 0.0 });
+        picture.status(rest, Align::End, status);
+    }
+
+    /// Puts a node's role before its name where a simple scene has no headings.
+    pub(super) fn with_role(&self, metrics: Metrics, role: &str, name: &str) -> String {
+        let is_alone = self.scene.producers.len() <= 1 && self.scene.consumers.len() <= 1;
+        if metrics.is_vertical && self.is_simple && is_alone {
+            self.stage.joined(role, name)
+        } else {
+            name.to_owned()
+        }
+    }
+}
+
+/// Draws a status behind the sign of its tone.
+pub(crate) fn verdict(picture: &mut Picture, mut line: Rect, status: &Status, may_be_large: bool) {
+    let glyph = match status.tone {
+        Tone::Quiet => None,
+        Tone::Good => Some(Glyph::Check),
+        Tone::Waiting => Some(Glyph::Hourglass),
+        Tone::Alert => Some(Glyph::Alert),
+    };
+    if let Some(glyph) = glyph {
+        let side = picture.metrics.px * 1.15;
+        picture.add(Shape::Glyph(glyph, status.tone), line.take_left(side).centred(side, side));
+        line.take_left(picture.metrics.gap());
+    }
+    let large = if status.tone == Tone::Alert { Style::LargeAlert } else { Style::Title };
+    let fits = |words: &Words| width(&words.text, large.measuring_px(picture.metrics.px)) <= line.w;
+    let is_large = may_be_large && glyph.is_some() && status.words.first().is_some_and(fits);
+    picture.text(
+        line,
+        if is_large { large } else { status.tone.into() },
+        Align::Start,
+        &status.words,
+    );
+}
+
+/// Draws a glyph inside a ring that drains over a time span.
+pub(super) fn ringed(picture: &mut Picture, rect: Rect, span: Option<(i64, i64)>, glyph: Glyph) {
+    picture.add(Shape::Ring(span), rect);
+    picture.add(Shape::Glyph(glyph, Tone::Waiting), rect.centred(rect.w * 0.5, rect.h * 0.5));
+}

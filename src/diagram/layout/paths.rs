@@ -1,0 +1,302 @@
+//! The paths of travelling tokens.
+
+use lockstep_sim::base::ids::{MessageQueue, MsgId};
+use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::nodes::consumer::process::Process;
+use lockstep_sim::protocol::fact::{Fact, FactRecord, SendFailure};
+use lockstep_sim::runtime::names::TopicUse;
+use lockstep_sim::world::World;
+use lockstep_view::itinerary::{Leg, Station};
+
+use super::boxes::Area as _;
+use super::picture::{Anchor, Item, Picture, Shape};
+use super::transit;
+use crate::diagram::geometry::{Point, Rect};
+use crate::diagram::scene::ShelfKind;
+
+/// Number of segments that approximate a curve.
+const SEGMENTS: u32 = 10;
+/// The distance at which a token passes the others of a row, in token heights.
+const ROW_CLEARANCE: f64 = 0.6;
+
+/// Returns the path of a leg inside an open node, with the arguments of [`leg_path`].
+pub(super) type InnerPath = fn(&Leg, &str, &Picture, &Picture) -> Option<Vec<Point>>;
+
+/// Returns the points of a leg of a run, from the picture `before` it to the picture `after` it.
+/// `world` must contain the message of the leg.
+pub(crate) fn token_path(
+    leg: &Leg,
+    world: &World,
+    facts: &[FactRecord],
+    before: &Picture,
+    after: &Picture,
+) -> Vec<Point> {
+    let record = facts.get(leg.fact as usize);
+    if record
+        .is_some_and(|record| is_unanswered(record.fact) || is_in_sent_batch(world, record.fact))
+        || is_late_ack(leg, facts)
+    {
+        return Vec::new();
+    }
+    // The token of an earlier attempt is on its way already.
+    if matches!(leg.from, Station::Producer(_)) && before.at(&Anchor::Sending(leg.msg)).is_some() {
+        return Vec::new();
+    }
+    if record.is_some_and(|record| stays_in_cache(world, record.fact)) {
+        if let Some(path) = retry_path(leg, before, after) {
+            return path;
+        }
+    }
+
+    let mut path = leg_path(leg, &world.shared.label(leg.msg).series, before, after);
+    if let Station::Queue { queue, .. } = leg.from {
+        if leg.group.is_some_and(|group| before.is_other_group(group)) {
+            start_at_edge(&mut path, before, queue);
+        } else {
+            pass_row(&mut path, before, ROW_CLEARANCE);
+        }
+    }
+    let is_received = matches!(leg.to, Station::Consumer { client, .. } if after.at(&Anchor::Cached(client, leg.msg)).is_some());
+    if is_received
+        || matches!(leg.to, Station::Queue { .. } | Station::Cache { .. } | Station::Acked { .. })
+    {
+        path.reverse();
+        pass_row(&mut path, after, -ROW_CLEARANCE);
+        path.reverse();
+    }
+    path
+}
+
+/// Returns the centres of the resting tokens that a token on a path may cover. The places at its ends
+/// are its own.
+pub(crate) fn passed_tokens(path: &[Point], picture: &Picture) -> Vec<Point> {
+    let (Some(start), Some(end)) = (path.first(), path.last()) else { return Vec::new() };
+    let (w, h) = picture.metrics.token;
+    let is_near = |(x, y): &Point| {
+        path.windows(2).any(|ends| {
+            let [(from_x, from_y), (to_x, to_y)] = [ends[0], ends[1]];
+            (from_x.min(to_x) - w..from_x.max(to_x) + w).contains(x)
+                && (from_y.min(to_y) - h..from_y.max(to_y) + h).contains(y)
+        })
+    };
+    let is_at = |(x, y): &Point, (own_x, own_y): &Point| (x - own_x).hypot(y - own_y) < w / 4.0;
+
+    let tokens = picture.items.iter().filter(|item| matches!(item.shape, Shape::Token(_)));
+    let centres = tokens.map(|item| item.rect.centre());
+    centres.filter(|one| !is_at(one, start) && !is_at(one, end) && is_near(one)).collect()
+}
+
+/// Shortens a path to begin where it leaves its queue, whose tokens show the states of another
+/// consumer group.
+fn start_at_edge(path: &mut Vec<Point>, picture: &Picture, queue: MessageQueue) {
+    let Some(lane) = picture.at(&Anchor::Lane(queue)) else { return };
+    let is_inside = |(x, y): &Point| {
+        (lane.x..=lane.right()).contains(x) && (lane.y..=lane.bottom()).contains(y)
+    };
+
+    let inside = path.iter().take_while(|point| is_inside(point)).count();
+    if (1..path.len()).contains(&inside) {
+        let (x, y) = path[inside];
+        let edge = (x.clamp(lane.x, lane.right()), y.clamp(lane.y, lane.bottom()));
+        path.splice(..inside, [edge]);
+    }
+}
+
+/// Moves the start of a path beside the other tokens of its row, by `shift` token heights. On top of
+/// one of them, the travelling message would seem to have taken its place.
+fn pass_row(path: &mut Vec<Point>, picture: &Picture, shift: f64) {
+    let [(x, y), (next_x, next_y), ..] = path[..] else { return };
+    let (w, h) = picture.metrics.token;
+    if (next_y - y).abs() >= (next_x - x).abs() {
+        return;
+    }
+
+    // Distances count in the direction of the path. A row ends at its first gap.
+    let sign = (next_x - x).signum();
+    let end = (path[path.len() - 1].0 - x) * sign;
+    let has_token = |distance: f64| {
+        picture.items.iter().any(|Item { shape, rect, .. }| {
+            matches!(shape, Shape::Token(_))
+                && (rect.x..=rect.right()).contains(&(x + distance * sign))
+                && (rect.y..=rect.bottom()).contains(&y)
+        })
+    };
+    let pitch = w + picture.metrics.gap();
+    let mut length = 0.0;
+    while length + pitch + w <= end && has_token(length + pitch) {
+        length += pitch;
+    }
+    if length == 0.0 {
+        return;
+    }
+
+    let beyond = length + w / 2.0;
+    let passed = path.iter().take_while(|point| (point.0 - x) * sign <= beyond).count();
+    let beside = y + shift * h;
+    path.splice(1..passed, [(x, beside), (x + beyond * sign, beside)]);
+}
+
+/// Whether a send failed without a response, so that nothing returns to its producer.
+fn is_unanswered(fact: Fact) -> bool {
+    matches!(fact, Fact::SendFailed { reason: SendFailure::TimedOut, .. })
+}
+
+/// Whether a message is first seen at its proxy. It left a gRPC producer with the first of its batch.
+fn is_in_sent_batch(world: &World, fact: Fact) -> bool {
+    let Fact::SendStarted { producer, .. } = fact else { return false };
+    world.producers.get(producer.index()).is_some_and(|own| own.is_grpc(&world.shared))
+}
+
+/// Whether a leg acknowledges a message that was processed earlier, and so is in its row already.
+fn is_late_ack(leg: &Leg, facts: &[FactRecord]) -> bool {
+    if !matches!(leg.to, Station::Acked { .. }) {
+        return false;
+    }
+
+    let earlier = facts.iter().take(leg.fact as usize).rev();
+    let mut simultaneous = earlier.take_while(|record| record.at_ms == leg.at_ms);
+    !simultaneous
+        .any(|record| matches!(record.fact, Fact::HandlingEnded { msg, .. } if msg == leg.msg))
+}
+
+/// Whether the leg that a fact ends stays within its consumer. An orderly listener retries the copy
+/// in its cache, and a discarded result reaches no broker.
+fn stays_in_cache(world: &World, fact: Fact) -> bool {
+    match fact {
+        Fact::HandlingEnded { .. } | Fact::QueueSuspended { .. } | Fact::ResultDiscarded { .. } => {
+            true
+        }
+        Fact::HandlingStarted { client, queue, attempt: 2.., .. } => {
+            let consumer = world.clients.get(client.index()).and_then(Process::classic);
+            consumer.is_some_and(|own| own.listener == ListenerKind::Orderly)
+                && world.shared.names.topics[queue.topic.index()].usage == TopicUse::User
+        }
+        _ => false,
+    }
+}
+
+/// Returns the points of a leg of a message of `series`. The path is empty if one of its stations is
+/// not drawn. An acknowledged message travels on to the Processed column.
+fn leg_path(leg: &Leg, series: &str, before: &Picture, after: &Picture) -> Vec<Point> {
+    if let Some(path) = before.inner_path.and_then(|inner| inner(leg, series, before, after)) {
+        return path;
+    }
+
+    let end = match (leg.to, leg.group) {
+        (Station::Acked { .. }, Some(group)) => after.at(&Anchor::Processed(group, leg.msg)),
+        (Station::Queue { queue, .. }, _) => station(after, leg.to, leg.msg, series)
+            .or_else(|| after.at(&Anchor::Topic(queue.topic))),
+        _ => station(after, leg.to, leg.msg, series),
+    };
+    let Some((start, end)) = station(before, leg.from, leg.msg, series).zip(end) else {
+        return Vec::new();
+    };
+
+    // No token crosses a cut wire: the message moves between the consumer's cache and its thread.
+    let cache = |client, queue: MessageQueue, thread: Rect| {
+        let card = before.at(&Anchor::Cache(client, queue.broker))?;
+        Some((card.centre().0, thread.middle()))
+    };
+    match (leg.from, leg.to) {
+        (Station::Queue { queue, .. }, Station::Consumer { client, .. }) => {
+            if let Some(cache) = cache(client, queue, end) {
+                return vec![cache, end.centre()];
+            }
+        }
+        (Station::Consumer { client, .. }, Station::Queue { queue, .. }) => {
+            if let Some(cache) = cache(client, queue, start) {
+                return vec![start.centre(), cache];
+            }
+        }
+        _ => {}
+    }
+
+    if !before.channels.is_empty() {
+        return through_channel(&before.channels, start.centre(), end.centre());
+    }
+
+    let lock = match (leg.from, leg.to) {
+        (Station::Queue { queue, .. }, Station::Consumer { .. }) => before.at(&Anchor::Lock(queue)),
+        _ => None,
+    };
+    let stops: Vec<Point> =
+        [Some(start), lock, Some(end)].into_iter().flatten().map(|rect| rect.centre()).collect();
+    stops.windows(2).flat_map(|pair| curve(pair[0], pair[1], before.metrics.is_vertical)).collect()
+}
+
+/// Returns the path of a failed message to its consumer's cache, or of its retry from there. It is
+/// `None` for an open consumer, which draws that cache.
+fn retry_path(leg: &Leg, before: &Picture, after: &Picture) -> Option<Vec<Point>> {
+    let (client, queue, picture) = match (leg.from, leg.to) {
+        (Station::Consumer { client, queue, .. }, Station::Queue { .. }) => (client, queue, before),
+        (Station::Queue { .. }, Station::Consumer { client, queue, .. }) => (client, queue, after),
+        _ => return None,
+    };
+    if picture.at(&Anchor::PullsInto(client, queue)).is_some() {
+        return None;
+    }
+
+    let card = picture.at(&Anchor::Consumer(client));
+    let thread = picture.at(&Anchor::Held(client, leg.msg)).or(card);
+    Some(thread.map_or_else(Vec::new, |thread| vec![thread.centre(); 2]))
+}
+
+/// Returns a path along the wires of rows, which changes its height in a channel.
+fn through_channel(channels: &[f64], from: Point, to: Point) -> Vec<Point> {
+    let between = from.0.min(to.0) - 1.0..=from.0.max(to.0) + 1.0;
+    let x = channels.iter().copied().find(|x| between.contains(x)).unwrap_or(to.0);
+
+    let mut path = vec![from, (x, from.1), (x, to.1), to];
+    path.dedup();
+    path
+}
+
+pub(super) fn station(
+    picture: &Picture,
+    station: Station,
+    msg: MsgId,
+    series: &str,
+) -> Option<Rect> {
+    let shelf = |kind| {
+        let shelf = picture.at(&Anchor::Shelf(kind))?;
+        Some(picture.at(&Anchor::Shelved(msg)).unwrap_or(shelf))
+    };
+    let slot = |queue: MessageQueue, offset: i64| {
+        picture.at(&Anchor::Slot(queue, offset as usize)).or_else(|| {
+            // A hidden position lies at one end of the window.
+            let lane = picture.at(&Anchor::Lane(queue))?;
+            let before = picture.find(
+                |a| matches!(a, Anchor::Slot(own, at) if *own == queue && *at < offset as usize),
+            );
+            let w = picture.metrics.token.0;
+            let beyond = before.map(|last| Rect { x: last.right() - w / 2.0, ..last });
+            Some(beyond.unwrap_or(Rect { x: lane.x - w / 2.0, w, ..lane }))
+        })
+    };
+    match station {
+        Station::Producer(id) => {
+            picture.button(series, id).or_else(|| picture.at(&Anchor::Producer(id)))
+        }
+        Station::Routing(id) => {
+            picture.at(&Anchor::Sending(msg)).or_else(|| transit::area(picture, series, id))
+        }
+        Station::Half(_) => shelf(ShelfKind::Half),
+        Station::Delay(level) => shelf(ShelfKind::Delay(level)),
+        Station::DeadLetter => shelf(ShelfKind::Dead),
+        Station::Queue { queue, offset } | Station::Acked { queue, offset } => slot(queue, offset),
+        Station::Consumer { client, .. } => {
+            picture.at(&Anchor::Held(client, msg)).or_else(|| picture.at(&Anchor::Consumer(client)))
+        }
+        _ => None,
+    }
+}
+
+/// Samples an S-curve that starts and ends in the direction of the flow.
+fn curve(from: Point, to: Point, is_vertical: bool) -> impl Iterator<Item = Point> {
+    (0..=SEGMENTS).map(move |segment| {
+        let t = f64::from(segment) / f64::from(SEGMENTS);
+        let across = t * t * (3.0 - 2.0 * t);
+        let (x, y) = if is_vertical { (across, t) } else { (t, across) };
+        (from.0 + (to.0 - from.0) * x, from.1 + (to.1 - from.1) * y)
+    })
+}

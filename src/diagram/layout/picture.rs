@@ -1,0 +1,423 @@
+//! The picture: positioned shapes, and the anchors that wires, callouts and travelling tokens use.
+
+use lockstep_sim::base::ids::{
+    BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId, RecordId, TopicId,
+};
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::actions::ActionTarget;
+
+use super::boxes::Area as _;
+use super::controls::Slot;
+use super::metrics::Metrics;
+use super::paths::InnerPath;
+use super::text::{truncated, width};
+use crate::diagram::geometry::Rect;
+use crate::diagram::scene::{Chip, Link, ShelfKind, Status, Target, Tone, Words};
+
+/// A laid-out scene.
+#[derive(Clone, Debug)]
+pub(crate) struct Picture {
+    pub metrics: Metrics,
+    /// From back to front.
+    pub items: Vec<Item>,
+    anchors: Vec<(Anchor, Rect)>,
+    /// Rectangles that together cover the wires.
+    pub(super) wires: Vec<Rect>,
+    /// The x of each gap between columns in which wires and tokens turn; empty for tiles.
+    pub(super) channels: Vec<f64>,
+    /// Set while a node is open. It is a pointer because its code is in the chunk.
+    pub(super) inner_path: Option<InnerPath>,
+    /// The consumer group whose rows are preferred as targets.
+    group: Option<GroupId>,
+    /// The message that every window includes, if its sequence has it.
+    pub(super) pinned: Option<MsgId>,
+    /// The entity and emphasis of the items that are added next.
+    pub(super) subject: Option<Subject>,
+    pub(super) is_dim: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Item {
+    pub shape: Shape,
+    pub rect: Rect,
+    /// The entity that a click on it selects.
+    pub subject: Option<Subject>,
+    /// The node that holds a token, or the queue of a consumer's task.
+    pub related: Option<Subject>,
+    pub is_dim: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Shape {
+    /// A rounded rectangle with its CSS class and corner radius.
+    Panel(&'static str, f64),
+    /// A panel that selects a broker or a proxy, with its CSS class.
+    Host(ActionTarget, &'static str),
+    Text(Style, Align, Words),
+    Token(Chip),
+    /// A token in transit, which may cover other shapes.
+    Sending(Chip),
+    /// The label of a processed message on a tint of its colour.
+    SmallToken(String, u8),
+    /// A bar of the time chart on a tint of a colour.
+    Period(u8),
+    /// The edge of a hidden token, by colour.
+    Sliver(u8),
+    /// The number of tokens that are hidden on one side, as a badge on the last visible one.
+    Overflow(String),
+    /// The letter of a message group on its colour.
+    Letter(String, u8),
+    /// A path with its CSS class.
+    Path(&'static str, String),
+    /// A ring that drains from one time to another; `None` draws only its track.
+    Ring(Option<(Ms, Ms)>),
+    Glyph(Glyph, Tone),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Glyph {
+    Producer,
+    Locked,
+    Unlocked,
+    Pause,
+    Clock,
+    Hourglass,
+    Check,
+    Cross,
+    Alert,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Style {
+    Title,
+    Strong,
+    Note,
+    Alert,
+    LargeAlert,
+    Callout,
+    /// On a dark marker.
+    Inverse,
+}
+
+impl Style {
+    /// Returns the font size, given the smallest.
+    pub(crate) fn px(self, smallest: f64) -> f64 {
+        match self {
+            Self::Title | Self::LargeAlert => (smallest * 1.2).round(),
+            Self::Callout => (smallest * 1.1).round(),
+            Self::Strong | Self::Note | Self::Alert | Self::Inverse => smallest,
+        }
+    }
+
+    /// Returns the font size at which [`width`] gives the width in this style's weight.
+    pub(crate) fn measuring_px(self, smallest: f64) -> f64 {
+        self.px(smallest) * if self == Self::Note { 0.97 } else { 1.02 }
+    }
+}
+
+impl From<Tone> for Style {
+    fn from(tone: Tone) -> Self {
+        match tone {
+            Tone::Quiet => Self::Note,
+            Tone::Good | Tone::Waiting => Self::Strong,
+            Tone::Alert => Self::Alert,
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Align {
+    Start,
+    Middle,
+    End,
+}
+
+/// A named position in the picture.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Anchor {
+    Producer(ProducerId),
+    /// The route of a series to a queue; `None` for round robin.
+    Route(String, Option<MessageQueue>),
+    /// The gap between the producers and the broker.
+    Transit,
+    /// The line below a phone's consumers.
+    Note,
+    /// The tip of an arrow, or another part of it that a callout should leave visible.
+    Arrow,
+    /// The extent of a wire from a consumer to a row.
+    Result,
+    /// The line above which the producers' wires end on a phone, if not at the queues.
+    Entrance,
+    Shelf(ShelfKind),
+    /// The tab of a topic whose queues are not drawn.
+    Topic(TopicId),
+    Lane(MessageQueue),
+    /// A position in a queue, by offset.
+    Slot(MessageQueue, usize),
+    Lock(MessageQueue),
+    /// The owner and the time beside a lock's ring.
+    LockText(MessageQueue),
+    /// The marker of a queue's committed offset.
+    Committed(MessageQueue),
+    /// The panel of a broker or proxy, and its title line.
+    Zone(ActionTarget),
+    Host(ActionTarget),
+    /// A node that is down, hangs or is partitioned, or a stalled queue.
+    Fault,
+    Consumer(ClientId),
+    /// The end of the wire from a queue to a consumer.
+    Inlet(ClientId, MessageQueue, Link),
+    /// A consumer that cannot reach a broker, and so takes that broker's messages from its cache.
+    Cache(ClientId, BrokerId),
+    /// A consumer's task, by its index in the scene.
+    Task(ClientId, usize),
+    /// A row of the Processed column, by its index in the scene.
+    Row(usize),
+    /// The place of one of the playground's controls.
+    Control(Slot),
+    /// The tokens of a message.
+    Sending(MsgId),
+    Held(ClientId, MsgId),
+    Shelved(MsgId),
+    Stored(MsgId),
+    Processed(GroupId, MsgId),
+    /// The panel of the open node, and the button that closes it.
+    Open,
+    Close,
+    /// A message inside its producer.
+    Built(MsgId),
+    /// The commit log, one of its records, and the index entry that points to a record.
+    Log,
+    Record(RecordId, MsgId),
+    Entry(RecordId),
+    /// The cache into which a classic consumer pulls from a queue, and a message in a cache.
+    PullsInto(ClientId, MessageQueue),
+    Cached(ClientId, MsgId),
+    /// A consumer's offset in memory, with its value.
+    LocalOffset(ClientId, MessageQueue, i64),
+}
+
+impl Picture {
+    /// Whether the queues show the states of another consumer group than this one.
+    pub(super) fn is_other_group(&self, group: GroupId) -> bool {
+        self.group.is_some_and(|shown| shown != group)
+    }
+
+    pub(super) fn new(metrics: Metrics, group: Option<GroupId>) -> Self {
+        Self {
+            metrics,
+            items: Vec::new(),
+            anchors: Vec::new(),
+            wires: Vec::new(),
+            channels: Vec::new(),
+            inner_path: None,
+            group,
+            pinned: None,
+            subject: None,
+            is_dim: false,
+        }
+    }
+
+    pub(super) fn add(&mut self, shape: Shape, rect: Rect) {
+        self.items.push(Item {
+            shape,
+            rect,
+            subject: self.subject,
+            related: None,
+            is_dim: self.is_dim,
+        });
+    }
+
+    /// Sets [`Item::related`] of the last item.
+    pub(super) fn relate(&mut self, related: Option<Subject>) {
+        if let Some(item) = self.items.last_mut() {
+            item.related = related;
+        }
+    }
+
+    /// Makes the items that are added next belong to no entity.
+    pub(super) fn start_decoration(&mut self) {
+        self.subject = None;
+        self.is_dim = false;
+    }
+
+    /// Records the place of a node if its status is an alert.
+    pub(super) fn mark_fault(&mut self, status: &Status, rect: Rect) {
+        if status.tone == Tone::Alert {
+            self.anchor(Anchor::Fault, rect);
+        }
+    }
+
+    pub(crate) fn anchors(&self) -> impl Iterator<Item = &(Anchor, Rect)> {
+        self.anchors.iter()
+    }
+
+    /// Removes shapes of a kind that a rectangle would cover in part.
+    pub(super) fn remove_below(&mut self, rect: Rect, is_of_kind: fn(&Shape) -> bool) {
+        self.items.retain(|item| !is_of_kind(&item.shape) || item.rect.overlap(&rect) == 0.0);
+    }
+
+    pub(super) fn forget(&mut self, is_unwanted: fn(&Anchor) -> bool) {
+        self.anchors.retain(|(anchor, _)| !is_unwanted(anchor));
+    }
+
+    pub(super) fn anchor(&mut self, anchor: Anchor, rect: Rect) {
+        self.anchors.push((anchor, rect));
+    }
+
+    /// Adds the first alternative that fits a line, or else the last one truncated. Returns the
+    /// width that it takes.
+    pub(super) fn text(&mut self, line: Rect, style: Style, align: Align, words: &[Words]) -> f64 {
+        let px = style.measuring_px(self.metrics.px);
+        let fitting = words.iter().find(|words| width(&words.text, px) <= line.w).cloned();
+        let shortened = || {
+            let last = words.last().filter(|last| last.countdown.is_none())?;
+            Some(truncated(&last.text, px, line.w).into())
+        };
+        let Some(words) = fitting.or_else(shortened).filter(|words| !words.text.is_empty()) else {
+            return 0.0;
+        };
+        let (w, h) = (width(&words.text, px), style.px(self.metrics.px) * 1.15);
+        let x = match align {
+            Align::Start => line.x,
+            Align::Middle => line.x + (line.w - w) / 2.0,
+            Align::End => line.right() - w,
+        };
+        self.add(Shape::Text(style, align, words), Rect { x, y: line.middle() - h / 2.0, w, h });
+        w
+    }
+
+    pub(super) fn label(&mut self, line: Rect, style: Style, align: Align, text: &str) -> f64 {
+        self.text(line, style, align, &[text.into()])
+    }
+
+    /// Like [`Self::text`], but adds nothing if no alternative fits.
+    pub(super) fn optional_text(
+        &mut self,
+        line: Rect,
+        style: Style,
+        align: Align,
+        words: &[Words],
+    ) -> f64 {
+        let fits = words.iter().any(|words| self.metrics.measure(style, &words.text) <= line.w);
+        if fits {
+            self.text(line, style, align, words)
+        } else {
+            0.0
+        }
+    }
+
+    /// Adds a text at the start of a line, and removes its room from the line.
+    pub(super) fn lead(&mut self, line: &mut Rect, style: Style, text: &str) {
+        let used = self.label(*line, style, Align::Start, text);
+        line.take_left(used + self.metrics.pad());
+    }
+
+    /// Adds the number of hidden items, unless it is 0, with the control that opens them.
+    pub(super) fn count(&mut self, line: Rect, hidden: usize, label: String) {
+        if hidden == 0 {
+            return;
+        }
+
+        let words = [label.as_str().into(), format!("+{hidden}").into()];
+        let used = self.text(line, Style::Note, Align::Middle, &words);
+        let underline = line.centred(used, self.metrics.line()).take_bottom(1.0);
+        self.add(Shape::Panel("underline", 0.0), underline);
+
+        let side = self.metrics.least_target();
+        let mut button = line.centred(used.max(side), side);
+        button.x = button.x.min(self.metrics.width - button.w);
+        self.anchor(Anchor::Control(Slot::More { hidden, label }), button);
+    }
+
+    pub(super) fn status(&mut self, line: Rect, align: Align, status: &Status) -> f64 {
+        self.text(line, status.tone.into(), align, &status.words)
+    }
+
+    /// Adds one line for each status that fits an area.
+    pub(super) fn lines(&mut self, mut area: Rect, all: &[Status]) {
+        let line_h = self.metrics.line();
+        for status in all {
+            if area.h + 0.5 >= line_h && self.least_width(status) <= area.w {
+                self.status(area.take_top(line_h), Align::Start, status);
+            }
+        }
+    }
+
+    /// Returns the width of a status in its shortest form.
+    pub(super) fn least_width(&self, status: &Status) -> f64 {
+        let px = Style::from(status.tone).measuring_px(self.metrics.px);
+        status.words.last().map_or(0.0, |words| width(&words.text, px))
+    }
+
+    /// Returns the last anchor that `is_it` accepts.
+    pub(crate) fn find(&self, is_it: impl Fn(&Anchor) -> bool) -> Option<Rect> {
+        self.anchors.iter().rfind(|(anchor, _)| is_it(anchor)).map(|(_, rect)| *rect)
+    }
+
+    pub(crate) fn at(&self, anchor: &Anchor) -> Option<Rect> {
+        self.find(|other| other == anchor)
+    }
+
+    pub(crate) fn all_at<'a>(&'a self, anchor: &'a Anchor) -> impl Iterator<Item = Rect> + 'a {
+        self.anchors.iter().filter(move |(other, _)| other == anchor).map(|(_, rect)| *rect)
+    }
+
+    /// Returns the places of the playground's controls.
+    pub(crate) fn slots(&self) -> Vec<(Slot, Rect)> {
+        let slot = |(anchor, rect): &(Anchor, Rect)| match anchor {
+            Anchor::Control(slot) => Some((slot.clone(), *rect)),
+            _ => None,
+        };
+        self.anchors.iter().filter_map(slot).collect()
+    }
+
+    /// Returns the place of a message on a shelf or in the Processed column.
+    pub(crate) fn locate_outcome(&self, msg: MsgId) -> Option<Rect> {
+        self.at(&Anchor::Shelved(msg)).or_else(|| self.locate(Target::Processed(msg)))
+    }
+
+    /// Returns the send button of a series, from which its messages start in the playground.
+    pub(super) fn order(&self, series: &str) -> Option<Rect> {
+        self.find(|anchor| matches!(anchor, Anchor::Control(Slot::Order(own, _)) if own == series))
+    }
+
+    /// Like [`Self::order`], at one producer.
+    pub(super) fn button(&self, series: &str, producer: ProducerId) -> Option<Rect> {
+        self.at(&Anchor::Control(Slot::Order(series.to_owned(), producer)))
+    }
+
+    /// Returns where a target is drawn. A message is where it is most active.
+    pub(crate) fn locate(&self, target: Target) -> Option<Rect> {
+        let processed = |msg| {
+            let preferred = self.group.and_then(|group| self.at(&Anchor::Processed(group, msg)));
+            preferred
+                .or_else(|| self.find(|a| matches!(a, Anchor::Processed(_, own) if *own == msg)))
+        };
+        match target {
+            Target::Processed(msg) => processed(msg),
+            Target::Entity(Subject::Message(msg)) => self
+                .find(|anchor| matches!(anchor, Anchor::Held(_, own) if *own == msg))
+                .or_else(|| self.at(&Anchor::Sending(msg)))
+                .or_else(|| self.at(&Anchor::Shelved(msg)))
+                .or_else(|| self.at(&Anchor::Stored(msg)))
+                .or_else(|| self.at(&Anchor::Built(msg)))
+                .or_else(|| {
+                    self.find(|anchor| matches!(anchor, Anchor::Record(_, own) if *own == msg))
+                })
+                .or_else(|| processed(msg)),
+            Target::Entity(Subject::Queue(queue)) => self.at(&Anchor::Lane(queue)),
+            Target::Entity(Subject::Lock(queue)) => {
+                self.at(&Anchor::Lock(queue)).or_else(|| self.at(&Anchor::Lane(queue)))
+            }
+            Target::Entity(Subject::Client(id)) => self.at(&Anchor::Consumer(id)),
+            Target::Entity(Subject::Producer(id)) => self.at(&Anchor::Producer(id)),
+            Target::Entity(Subject::Level(level)) => {
+                self.at(&Anchor::Shelf(ShelfKind::Delay(level)))
+            }
+            Target::Entity(group @ Subject::MessageGroup(_)) => {
+                self.items.iter().find(|item| item.subject == Some(group)).map(|item| item.rect)
+            }
+        }
+    }
+}

@@ -1,0 +1,287 @@
+//! The column of the brokers: the proxies around them, and the queues, shelves and slaves in each.
+
+use lockstep_view::actions::ActionTarget;
+
+use super::sizes::SECTION_GAP;
+use super::{queue, shelf};
+use crate::diagram::geometry::Rect;
+use crate::diagram::layout::boxes::strongest;
+use crate::diagram::layout::{
+    ruler, Align, Area as _, Context, Detail, Metrics, Picture, Shape, Style,
+};
+use crate::diagram::scene::{Host, Shelf};
+
+/// The greatest distance between the tops of two rows.
+const MAX_PITCH: f64 = 72.0;
+const MAX_PHONE_PITCH: f64 = 56.0;
+/// Up to this many rows scroll instead of becoming strips.
+const ALWAYS_ROWS: usize = 4;
+/// Space in a strip above and below its tokens, together.
+const STRIP_PADDING: f64 = 6.0;
+/// Width of the proxy's frame on each side of the brokers.
+const PROXY_FRAME_EM: f64 = 1.0;
+/// Space below a separate proxy, for its wire to the brokers.
+const PROXY_GAP_EM: f64 = 1.2;
+
+/// The positions that the other columns align with.
+pub(super) struct Placed {
+    /// The card of each queue, in the order of the scene.
+    pub lanes: Vec<Rect>,
+    pub bottom: f64,
+}
+
+/// A line inside a broker.
+enum Line<'a> {
+    /// By its index in the scene.
+    Queue(usize),
+    Shelf(&'a Shelf),
+    Slave(&'a Shelf),
+}
+
+/// A master with its lines. The shelves of several masters have a section without a host.
+struct Section<'a> {
+    host: Option<&'a Host>,
+    lines: Vec<Line<'a>>,
+}
+
+impl Context<'_> {
+    /// Whether the proxies are above the brokers instead of around them. A lesson about a producer
+    /// shows that a send can stop at the proxy, or bypass it.
+    pub(super) fn has_separate_proxies(&self) -> bool {
+        self.cue.is_lesson && self.scene.inside.is_some() && !self.scene.proxies.is_empty()
+    }
+}
+
+pub(super) fn place(context: &Context<'_>, picture: &mut Picture, mut column: Rect) -> Placed {
+    let scene = context.scene;
+    let pitch = choose_pitch(context, picture, column.h);
+    let metrics = picture.metrics;
+    let header_h = context.host_height(metrics);
+    let cells = queue::Widths::new(context, metrics, column.w);
+
+    let line_height = |line: &Line<'_>| match line {
+        Line::Queue(index) if context.cue.is_lesson && !scene.lanes[*index].is_used() => {
+            metrics.strip_pitch()
+        }
+        Line::Slave(_) if !context.cue.is_lesson => metrics.strip_pitch(),
+        _ => pitch,
+    };
+    let height = |section: &Section<'_>| {
+        header_h + section.lines.iter().map(line_height).sum::<f64>() + bottom_padding(metrics)
+    };
+    let sections = sections(context);
+
+    let mut area = column;
+    if context.has_separate_proxies() {
+        for proxy in &scene.proxies {
+            let line = area.take_top(header_h);
+            area.take_top(PROXY_GAP_EM * metrics.px);
+            context.host_panel(picture, proxy, line);
+            context.host_line(picture, proxy, line);
+        }
+    } else if let Some(first) = scene.proxies.first() {
+        let inner_h: f64 = sections.iter().map(|section| height(section) + SECTION_GAP).sum();
+        let frame = Rect { h: scene.proxies.len() as f64 * header_h + inner_h, ..area };
+        context.host_panel(picture, first, frame);
+        for proxy in &scene.proxies {
+            context.host_line(picture, proxy, area.take_top(header_h));
+        }
+        let frame_w = if metrics.is_vertical { metrics.gap() } else { PROXY_FRAME_EM * metrics.px };
+        area = area.inner(frame_w, 0.0);
+    }
+
+    let mut lanes = vec![Rect::default(); scene.lanes.len()];
+    for section in &sections {
+        let mut zone = area.take_top(height(section));
+        area.take_top(SECTION_GAP);
+
+        // The frame of an outage does not include the slaves.
+        if section.host.is_some_and(|host| !host.is_up) {
+            let slaves = section.lines.iter().filter(|line| matches!(line, Line::Slave(_)));
+            let slaves_h: f64 = slaves.map(line_height).sum();
+            if slaves_h > 0.0 {
+                zone.take_bottom(slaves_h + SECTION_GAP / 2.0);
+            }
+        }
+        header(context, picture, section, &mut zone);
+
+        for line in &section.lines {
+            let mut rect = zone.take_top(line_height(line)).inner(metrics.gap(), 0.0);
+            rect.take_bottom(metrics.row_gap());
+            match line {
+                Line::Queue(index) => {
+                    lanes[*index] =
+                        queue::draw(context, picture, &scene.lanes[*index], rect, &cells)
+                }
+                Line::Shelf(own) | Line::Slave(own) => shelf::draw(context, picture, own, rect),
+            }
+        }
+    }
+
+    column = column.below(area.y);
+    footer(context, picture, &mut column);
+    Placed { lanes, bottom: column.y - SECTION_GAP }
+}
+
+fn bottom_padding(metrics: Metrics) -> f64 {
+    SECTION_GAP - metrics.row_gap()
+}
+
+fn header(context: &Context<'_>, picture: &mut Picture, section: &Section<'_>, zone: &mut Rect) {
+    let metrics = picture.metrics;
+    let whole = *zone;
+    let line = zone.take_top(context.host_height(metrics));
+
+    if let Some(host) = section.host {
+        context.host_panel(picture, host, whole);
+        context.host_line(picture, host, line);
+    } else {
+        picture.start_decoration();
+        picture.add(Shape::Panel("zone", metrics.px), whole);
+        picture.label(
+            line.inner(metrics.inset(), 0.0),
+            Style::Note,
+            Align::Start,
+            context.diagram.all_brokers(),
+        );
+    }
+}
+
+/// Returns the distance between rows at which the whole run fits a height. If that is too small for
+/// two lines of text, the picture changes to strips.
+fn choose_pitch(context: &Context<'_>, picture: &mut Picture, height: f64) -> f64 {
+    let extent = context.scene.extent;
+    let metrics = &mut picture.metrics;
+
+    // A lesson shows what a slave has copied, and needs no room in the queues that stay empty.
+    let shelves = extent.shelves + usize::from(context.scene.dead_letters.is_some());
+    let (optional_rows, thin_lines) = if context.cue.is_lesson {
+        (extent.slaves, extent.empty_queues)
+    } else {
+        (extent.empty_queues, extent.slaves)
+    };
+    let rows = (extent.used_queues + shelves + optional_rows).max(1);
+    let sections = extent.masters + usize::from(extent.masters > 1 && shelves > 0);
+
+    let fixed = (sections + extent.proxies) as f64 * context.host_height(*metrics)
+        + sections as f64 * SECTION_GAP
+        + thin_lines as f64 * metrics.strip_pitch()
+        + legend_height(context, *metrics);
+    let pitch = ((height - fixed) / rows as f64).floor();
+
+    let least = metrics.two_lines() + metrics.row_gap();
+    let has_few_queues = extent.used_queues + extent.empty_queues <= ALWAYS_ROWS;
+    let keeps_rows = context.cue.is_detailed && has_few_queues;
+    // The workbench scrolls on a phone anyway, so its rows keep their offsets.
+    if keeps_rows && metrics.is_vertical {
+        return queue::height_with_offsets(*metrics) + metrics.row_gap();
+    }
+    if pitch >= least || rows <= ALWAYS_ROWS || keeps_rows {
+        let is_tight = metrics.is_vertical && context.cue.playground.is_some();
+        return pitch.clamp(least, if is_tight { MAX_PHONE_PITCH } else { MAX_PITCH });
+    }
+
+    metrics.detail = Detail::Strips;
+    let pitch = pitch.max(metrics.strip_pitch());
+    metrics.token.1 = metrics.token.1.min(pitch - STRIP_PADDING);
+    pitch
+}
+
+fn sections<'a>(context: &Context<'a>) -> Vec<Section<'a>> {
+    let scene = context.scene;
+    let mut shelves = shelves(context);
+
+    let mut sections = Vec::new();
+    for host in &scene.brokers {
+        let is_host = |broker| host.id == ActionTarget::Broker(broker);
+        let queues =
+            (0..scene.lanes.len()).filter(|index| is_host(scene.lanes[*index].queue.broker));
+        let slaves = scene.slaves.iter().filter(|slave| slave.master.is_some_and(is_host));
+
+        let mut lines: Vec<_> = queues.map(Line::Queue).collect();
+        if scene.brokers.len() == 1 {
+            lines.append(&mut shelves);
+        }
+        lines.extend(slaves.map(Line::Slave));
+        sections.push(Section { host: Some(host), lines });
+    }
+
+    if !shelves.is_empty() {
+        sections.push(Section { host: None, lines: shelves });
+    }
+    sections
+}
+
+/// Returns every shelf that has messages, and empty ones in the room that the run will need.
+fn shelves<'a>(context: &Context<'a>) -> Vec<Line<'a>> {
+    let scene = context.scene;
+    let cue = context.cue;
+
+    let mut lines = Vec::new();
+    if cue.parts.delay_levels {
+        let shown = strongest(scene.shelves.iter().map(|shelf| shelf.rank), scene.extent.shelves);
+        lines.extend(shown.into_iter().map(|index| Line::Shelf(&scene.shelves[index])));
+    }
+    if cue.parts.dead_letters || !cue.is_lesson {
+        lines.extend(scene.dead_letters.as_ref().map(Line::Shelf));
+    }
+    lines
+}
+
+fn legend_height(context: &Context<'_>, metrics: Metrics) -> f64 {
+    // The workbench has a legend of its own.
+    if context.cue.is_lesson || context.cue.is_detailed || metrics.is_vertical {
+        0.0
+    } else {
+        metrics.title()
+    }
+}
+
+/// Draws the legend, or in a lesson the table of delay levels if it fits.
+fn footer(context: &Context<'_>, picture: &mut Picture, area: &mut Rect) {
+    let scene = context.scene;
+    let metrics = picture.metrics;
+    picture.start_decoration();
+
+    let legend_h = legend_height(context, metrics);
+    if legend_h > 0.0 {
+        legend(context, picture, area.take_top(legend_h).inner(metrics.inset(), 0.0));
+        area.take_top(SECTION_GAP);
+    }
+
+    let ruler_h = ruler::height(metrics, &scene.ruler, area.w);
+    let has_delays = context.cue.parts.delay_levels && scene.delaying_producer.is_some();
+    if has_delays && (context.cue.is_detailed || context.cue.is_lesson && ruler_h <= area.h) {
+        ruler::draw(picture, &scene.ruler, area.take_top(ruler_h));
+        if context.cue.is_detailed {
+            area.take_top(SECTION_GAP);
+        }
+    }
+}
+
+fn legend(context: &Context<'_>, picture: &mut Picture, mut line: Rect) {
+    let metrics = picture.metrics;
+    context.offset_legend(picture, &mut line);
+
+    // The messages of a broker that is down are grey too, whatever their state.
+    let mut chips = context.scene.lanes.iter().flat_map(|lane| &lane.strip.chips);
+    if chips.any(|chip| chip.is_offline) {
+        return;
+    }
+
+    let states = [
+        ("sample is-done", context.stage.acknowledged()),
+        ("sample is-away", context.stage.in_flight()),
+        ("sample", context.stage.ready()),
+    ];
+    for (class, name) in states {
+        if metrics.title() + metrics.gap() + metrics.measure(Style::Note, name) > line.w {
+            return;
+        }
+
+        let sample = line.take_left(metrics.title()).centred(metrics.title(), metrics.line());
+        picture.add(Shape::Panel(class, sample.h / 3.0), sample);
+        line.take_left(metrics.gap());
+        picture.lead(&mut line, Style::Note, name);
+    }
+}

@@ -1,0 +1,206 @@
+//! The row of a queue: its name, messages, offset and lag, and its lock.
+
+use lockstep_sim::world::subject::Subject;
+
+use crate::diagram::geometry::Rect;
+use crate::diagram::layout::offsets::{label_offsets, OVERHANG};
+use crate::diagram::layout::{
+    strip, Align, Anchor, Area as _, Context, Detail, Metrics, Picture, Style,
+};
+use crate::diagram::scene::{Lane, Lock, Tone, Words};
+
+/// Width of a lock with its owner and time, and of its short form in a narrow column.
+const LOCK_EM: f64 = 9.4;
+const SHORT_LOCK_EM: f64 = 5.6;
+const NARROW_COLUMN_EM: f64 = 30.0;
+const MIN_OWNER_EM: f64 = 3.0;
+const RING_EM: f64 = 2.4;
+const SMALL_RING_EM: f64 = 1.8;
+/// Width of the lag, and of the longer status in a lesson.
+const LAG_EM: f64 = 3.0;
+const STATUS_EM: f64 = 8.0;
+/// The status moves below the name if fewer tokens than this would fit beside both.
+const MIN_TOKENS: usize = 4;
+/// More tokens would make the frames of many queues slow.
+const MAX_STRIP_TOKENS: usize = 6;
+
+/// The widths that all queues share, so that their tokens line up.
+pub(super) struct Widths {
+    name: f64,
+    status: f64,
+    lock: f64,
+}
+
+impl Widths {
+    pub(super) fn new(context: &Context<'_>, metrics: Metrics, column_w: f64) -> Self {
+        let names = context.scene.lanes.iter().filter_map(|lane| lane.names.first());
+        let widest =
+            names.map(|name| metrics.measure(Style::Strong, &name.text)).fold(0.0, f64::max);
+        let has_long_status = context.cue.is_lesson && !is_narrow(metrics, column_w);
+
+        // A name may also take the room of the tokens that no queue ever has.
+        let lock = lock_width(context, metrics, column_w);
+        let most_tokens = context.scene.lanes.iter().map(|lane| lane.strip.final_len).max();
+        let unused =
+            column_w - lock - metrics.pad() - metrics.strip_width(most_tokens.unwrap_or(0));
+
+        Self {
+            name: widest.ceil().min(unused.max(column_w / 3.0)),
+            status: metrics.px * if has_long_status { STATUS_EM } else { LAG_EM },
+            lock,
+        }
+    }
+}
+
+/// Returns the least height of a card that has the offsets below its tokens.
+pub(super) fn height_with_offsets(metrics: Metrics) -> f64 {
+    metrics.token.1 + 2.0 * OVERHANG + metrics.line()
+}
+
+fn is_narrow(metrics: Metrics, column_w: f64) -> bool {
+    column_w < NARROW_COLUMN_EM * metrics.px
+}
+
+pub(super) fn lock_width(context: &Context<'_>, metrics: Metrics, column_w: f64) -> f64 {
+    let scene = context.scene;
+    let has_locks = if context.cue.is_lesson {
+        context.cue.reserved.locks && scene.can_lock
+    } else {
+        scene.lanes.iter().any(|lane| lane.lock.is_some())
+    };
+
+    if !has_locks {
+        0.0
+    } else if is_narrow(metrics, column_w) {
+        SHORT_LOCK_EM * metrics.px
+    } else {
+        LOCK_EM * metrics.px
+    }
+}
+
+/// Draws a queue and its lock, and returns the queue's card.
+pub(super) fn draw(
+    context: &Context<'_>,
+    picture: &mut Picture,
+    lane: &Lane,
+    mut card: Rect,
+    widths: &Widths,
+) -> Rect {
+    let metrics = picture.metrics;
+    let lock_cell = card.take_right(widths.lock);
+    let is_stalled = lane.lag.tone == Tone::Waiting;
+    let class = if is_stalled && !context.cue.is_lesson { "card is-stalled" } else { "card" };
+    context.panel(picture, class, card, Some(Subject::Queue(lane.queue)), lane.rank);
+    picture.anchor(Anchor::Lane(lane.queue), card);
+    if is_stalled {
+        picture.anchor(Anchor::Fault, card);
+    }
+
+    let mut band = labels(context, picture, lane, card, widths);
+    if card.h >= metrics.token.1 {
+        let most = if metrics.detail == Detail::Strips { MAX_STRIP_TOKENS } else { usize::MAX };
+        band.w = band.w.min(metrics.strip_width(most));
+
+        let has_offsets = context.cue.is_detailed && band.h >= height_with_offsets(metrics);
+        if has_offsets {
+            band = band.centred(band.w, height_with_offsets(metrics));
+        }
+        let line = band.take_bottom(if has_offsets { metrics.line() } else { 0.0 });
+
+        let cells = strip::window(picture, &lane.strip, band, strip::ONE_LINE);
+        context.stored_messages(picture, lane, &cells);
+        if has_offsets {
+            label_offsets(picture, lane, &cells, line);
+        }
+    }
+
+    if let Some(lock) = lane.lock.as_ref().filter(|_| widths.lock > 0.0) {
+        draw_lock(context, picture, lane, lock, lock_cell);
+    }
+    card
+}
+
+/// Draws the name and the status, and returns the room for the tokens.
+fn labels(
+    context: &Context<'_>,
+    picture: &mut Picture,
+    lane: &Lane,
+    mut rest: Rect,
+    widths: &Widths,
+) -> Rect {
+    let metrics = picture.metrics;
+    let status = if context.cue.is_lesson { &lane.status } else { &lane.lag };
+    rest.take_left(metrics.pad());
+
+    if context.cue.is_lesson && !lane.is_used() && status.tone == Tone::Alert {
+        let name_w =
+            picture.text(Rect { w: widths.name, ..rest }, Style::Strong, Align::Start, &lane.names);
+        rest.take_left(name_w);
+        picture.status(rest.inner(metrics.pad(), 0.0), Align::End, status);
+        return Rect { w: 0.0, ..rest };
+    }
+
+    let stays_empty = context.cue.is_lesson && !lane.is_used();
+    let room = rest.w - if stays_empty { 0.0 } else { metrics.strip_width(1) };
+    let needed = picture.least_width(status).ceil();
+    let is_crowded =
+        rest.w < widths.name + metrics.strip_width(MIN_TOKENS) + widths.status + metrics.pad();
+    if is_crowded && rest.h >= metrics.two_lines() {
+        let cell = rest.take_left(widths.name.max(needed).min(room));
+        let mut lines = cell.centred(cell.w, 2.0 * metrics.line());
+        picture.text(lines.take_top(metrics.line()), Style::Strong, Align::Start, &lane.names);
+        picture.status(lines, Align::Start, status);
+        return rest;
+    }
+
+    let name = rest.take_left(widths.name.min(room));
+    picture.text(name, Style::Strong, Align::Start, &lane.names);
+
+    // The status takes the room of the tokens that the queue never has.
+    let wanted = if is_crowded { needed } else { widths.status.max(needed) };
+    let unused = rest.w - metrics.strip_width(lane.strip.final_len);
+    let mut cell = rest.take_right((wanted + metrics.pad()).max(unused).min(room - name.w));
+    cell.take_right(metrics.pad());
+    picture.status(cell, Align::End, status);
+    rest
+}
+
+fn draw_lock(
+    context: &Context<'_>,
+    picture: &mut Picture,
+    lane: &Lane,
+    lock: &Lock,
+    mut cell: Rect,
+) {
+    let metrics = picture.metrics;
+    let is_short = cell.w < LOCK_EM * metrics.px;
+    let side = (metrics.px * if is_short { SMALL_RING_EM } else { RING_EM }).min(cell.h - 2.0);
+    let gap = if is_short { metrics.gap() / 2.0 } else { metrics.gap() };
+
+    cell.take_left(2.0 * gap);
+    context.lock_ring(picture, lane, lock, cell.take_left(side).centred(side, side));
+    cell.take_left(gap);
+
+    let owner = lock.names.last().map_or("", |words| &words.text);
+    let start = cell.x;
+    let used = if lock.lease.is_none() {
+        let open = [context.diagram.not_blocked().into()];
+        let words: &[Words] = if lock.is_order_block { &open } else { &lock.left.words };
+        picture.optional_text(cell, Style::Note, Align::Start, words)
+    } else if cell.h >= metrics.two_lines() {
+        let mut lines = cell.centred(cell.w + gap, 2.0 * metrics.line());
+        lines.x = start;
+        let first =
+            picture.text(lines.take_top(metrics.line()), Style::Strong, Align::Start, &lock.names);
+        first.max(picture.status(lines, Align::Start, &lock.left))
+    } else {
+        // A long name leaves room for the time.
+        let time_w =
+            if is_short { 0.0 } else { picture.least_width(&lock.left) + metrics.pad() + 1.0 };
+        let name = Rect { w: (cell.w - time_w).max(MIN_OWNER_EM * metrics.px).min(cell.w), ..cell };
+        cell.take_left(picture.label(name, Style::Strong, Align::Start, owner) + metrics.pad());
+        cell.x - start
+            + picture.optional_text(cell, lock.left.tone.into(), Align::Start, &lock.left.words)
+    };
+    picture.anchor(Anchor::LockText(lane.queue), Rect { x: start, w: used, ..cell });
+}

@@ -1,0 +1,168 @@
+//! The sizes of rows, and the division of the width into columns. A size in `EM` is a multiple of the
+//! font size.
+
+use crate::diagram::geometry::Rect;
+use crate::diagram::layout::{Area as _, Context, Detail, Metrics};
+
+/// Space between brokers, and between other sections.
+pub(super) const SECTION_GAP: f64 = 6.0;
+/// Width of the gap between two columns, in which wires turn.
+const CHANNEL: f64 = 24.0;
+const PHONE_CHANNEL: f64 = 12.0;
+const MARGIN: f64 = 20.0;
+const SMALL_MARGIN: f64 = 6.0;
+
+const TOKEN: (f64, f64) = (40.0, 32.0);
+const SLIDE_TOKEN: (f64, f64) = (48.0, 40.0);
+const SMALL_TOKEN: (f64, f64) = (29.0, 30.0);
+const TEXT_PX: f64 = 14.0;
+const SLIDE_TEXT_PX: f64 = 18.0;
+
+/// The least width at which Processed is a column. In a narrower diagram it is below the rest.
+const FOUR_COLUMNS_EM: f64 = 60.0;
+const FOUR_COLUMNS_WITH_CONTROLS_EM: f64 = 70.0;
+const FOUR_COLUMNS_WITH_DETAILS_EM: f64 = 104.0;
+/// The least width at which the workbench has room for the details of producers, and for keys.
+const WIDE_EM: f64 = 68.0;
+
+const PRODUCERS: Share = Share { fraction: 0.08, least_em: 6.0, most_em: 8.5 };
+const WIDE_PRODUCERS: Share = Share { fraction: 0.115, least_em: 9.8, most_em: 11.5 };
+const CONSUMERS: Share = Share { fraction: 0.25, least_em: 15.0, most_em: 25.0 };
+const WIDE_CONSUMERS: Share = Share { least_em: 20.5, ..CONSUMERS };
+const PHONE_CONSUMERS: Share = Share { fraction: 0.29, least_em: 7.5, most_em: 14.0 };
+const PROCESSED: Share = Share { fraction: 0.225, least_em: 12.0, most_em: 23.0 };
+const SLIDE_PROCESSED: Share = Share { fraction: 0.19, least_em: 13.4, most_em: 15.0 };
+/// Width of a route that shows its key and hash.
+pub(super) const KEY_EM: f64 = 10.2;
+/// With more queues, the rows of the workbench are too low for keys.
+const MAX_KEYED_QUEUES: usize = 6;
+/// Most letters of message groups beside a queue.
+pub(super) const MAX_LETTERS: usize = 2;
+
+/// The width of a column: a fraction of the diagram's, within limits.
+struct Share {
+    fraction: f64,
+    least_em: f64,
+    most_em: f64,
+}
+
+impl Share {
+    fn of(&self, metrics: Metrics) -> f64 {
+        (metrics.width * self.fraction).clamp(self.least_em * metrics.px, self.most_em * metrics.px)
+    }
+}
+
+/// Returns the text and token sizes of rows, given those of tiles in the same area.
+pub(super) fn row_metrics(tiles: Metrics) -> Metrics {
+    let (px, token) = if tiles.px >= SLIDE_TEXT_PX {
+        (SLIDE_TEXT_PX, SLIDE_TOKEN)
+    } else if tiles.px >= TEXT_PX {
+        (TEXT_PX, TOKEN)
+    } else {
+        (tiles.px, SMALL_TOKEN)
+    };
+    Metrics { px, token, has_events: false, detail: Detail::Rows, ..tiles }
+}
+
+impl Metrics {
+    /// Space between two rows.
+    pub(super) fn row_gap(&self) -> f64 {
+        if self.detail == Detail::Strips {
+            2.0
+        } else {
+            6.0
+        }
+    }
+
+    /// Least height of a card with two lines of text.
+    pub(super) fn two_lines(&self) -> f64 {
+        2.0 * self.line() + 4.0
+    }
+
+    /// Least distance between the tops of two strips.
+    pub(super) fn strip_pitch(&self) -> f64 {
+        self.line() + 8.0
+    }
+}
+
+/// The horizontal extents of the columns.
+pub(super) struct Columns {
+    pub whole: Rect,
+    /// These two have no width on a phone, whose producers are above the brokers.
+    pub producers: Rect,
+    pub routing: Rect,
+    pub brokers: Rect,
+    pub consumers: Rect,
+    pub processed: Option<Rect>,
+}
+
+impl Columns {
+    pub(super) fn new(context: &Context<'_>, metrics: Metrics) -> Self {
+        let is_playground = context.cue.playground.is_some();
+        let margin = if metrics.px >= TEXT_PX { MARGIN } else { SMALL_MARGIN };
+        let whole = metrics.whole().inner(margin, SMALL_MARGIN);
+        let mut rest = whole;
+
+        if metrics.is_vertical {
+            let nothing = rest.take_left(0.0);
+            let consumers = rest.take_right(PHONE_CONSUMERS.of(metrics));
+            rest.take_right(PHONE_CHANNEL);
+            return Self {
+                whole,
+                producers: nothing,
+                routing: nothing,
+                brokers: rest,
+                consumers,
+                processed: None,
+            };
+        }
+
+        let producers_share = if is_playground || context.cue.is_detailed && is_wide(metrics) {
+            WIDE_PRODUCERS
+        } else {
+            PRODUCERS
+        };
+        let producers = rest.take_left(producers_share.of(metrics));
+        let routing = rest.take_left(metrics.token.0 + routes_width(context, metrics));
+
+        let least_em = if is_playground {
+            FOUR_COLUMNS_WITH_CONTROLS_EM
+        } else if context.cue.is_detailed {
+            FOUR_COLUMNS_WITH_DETAILS_EM
+        } else {
+            FOUR_COLUMNS_EM
+        };
+        let mut processed = None;
+        if metrics.width >= least_em * metrics.px {
+            let share = if metrics.px >= SLIDE_TEXT_PX { SLIDE_PROCESSED } else { PROCESSED };
+            processed = Some(rest.take_right(share.of(metrics)));
+            rest.take_right(CHANNEL);
+        }
+
+        let has_details = context.cue.is_detailed && is_wide(metrics);
+        let consumers =
+            rest.take_right(if has_details { WIDE_CONSUMERS } else { CONSUMERS }.of(metrics));
+        rest.take_right(CHANNEL);
+        Self { whole, producers, routing, brokers: rest, consumers, processed }
+    }
+}
+
+fn is_wide(metrics: Metrics) -> bool {
+    metrics.width >= WIDE_EM * metrics.px
+}
+
+/// Returns the width of the routes beside the queues.
+fn routes_width(context: &Context<'_>, metrics: Metrics) -> f64 {
+    let cue = context.cue;
+    let queues = context.scene.extent.used_queues + context.scene.extent.empty_queues;
+    let has_room_for_keys = is_wide(metrics) && queues <= MAX_KEYED_QUEUES;
+
+    if !cue.has_routes() || context.scene.routes.is_empty() || cue.is_lesson && metrics.px < TEXT_PX
+    {
+        0.0
+    } else if cue.reserved.keys && (cue.is_lesson || has_room_for_keys) {
+        KEY_EM * metrics.px
+    } else {
+        MAX_LETTERS as f64 * (metrics.title() + metrics.gap())
+    }
+}

@@ -1,0 +1,121 @@
+//! The layout of small systems, with one large tile for each node.
+
+mod consumer;
+mod horizontal;
+mod processed;
+mod producer;
+mod queue;
+mod route;
+mod shelf;
+mod vertical;
+mod wires;
+
+use super::{Anchor, Area as _, Context, Metrics, Picture, Shape};
+use crate::diagram::geometry::Rect;
+use crate::diagram::scene::{Host, Status};
+
+/// In a lower diagram, such as a small player, rows would scroll. A lesson keeps its tiles and counts
+/// the nodes that have no room.
+const PLAYER_HEIGHT: f64 = 280.0;
+
+/// The space between the proxy and the broker.
+const PROXY_GAP: f64 = 3.0;
+
+/// Whether tiles can show the whole run. A lesson may count the queues that stay empty.
+pub(super) fn fits(context: &Context<'_>, metrics: Metrics) -> bool {
+    let scene = context.scene;
+    let extent = scene.extent;
+    let has_tabs = !scene.topic_tabs.is_empty() || !scene.group_tabs.is_empty();
+    if has_tabs || extent.masters > 1 || extent.proxies > 1 {
+        return false;
+    }
+
+    // Only a lesson puts slaves and several delay levels side by side.
+    if !context.cue.is_lesson && (extent.slaves > 0 || extent.shelves > 1) {
+        return false;
+    }
+    if context.cue.playground.is_some() && extent.producers > 1 {
+        return false;
+    }
+
+    if metrics.is_vertical {
+        !context.cue.is_detailed && vertical::fits(context)
+    } else {
+        let is_player = context.cue.is_lesson && metrics.height < PLAYER_HEIGHT;
+        let has_only_queues =
+            scene.shelves.is_empty() && extent.slaves == 0 && !extent.has_host_fault;
+        is_player && has_only_queues || horizontal::fits(context, metrics)
+    }
+}
+
+/// Returns the height of the lines that name the proxy and the broker. A lesson has them only if one of
+/// the two fails.
+fn hosts_height(context: &Context<'_>, metrics: Metrics) -> f64 {
+    let extent = context.scene.extent;
+    if context.cue.is_lesson && !extent.has_host_fault {
+        return 0.0;
+    }
+    (1 + extent.proxies) as f64 * context.host_height(metrics)
+}
+
+/// Draws the broker's panel below the proxy's line, and returns the room for its queues.
+fn hosts(context: &Context<'_>, picture: &mut Picture, mut zone: Rect) -> Rect {
+    let scene = context.scene;
+    let metrics = picture.metrics;
+    let line_h = context.host_height(metrics);
+
+    if let Some(proxy) = scene.proxies.first() {
+        let mut line = zone.take_top(line_h);
+        line.take_bottom(PROXY_GAP);
+        context.host_panel(picture, proxy, line);
+        context.host_line(picture, proxy, line);
+    }
+
+    let Some(broker) = scene.brokers.first() else { return zone };
+    context.host_panel(picture, broker, zone);
+    if hosts_height(context, metrics) > 0.0 {
+        // The first marker of a committed offset replaces the topic with its legend.
+        let has_marker = !context.cue.is_lesson
+            && !context.cue.parts.offsets
+            && scene.lanes.iter().any(|lane| lane.strip.len > 0 && lane.committed.is_some());
+        if has_marker && broker.is_up {
+            let bare = Host { status: Status::default(), ..broker.clone() };
+            let mut rest = context.host_line(picture, &bare, zone.take_top(line_h));
+            context.offset_legend(picture, &mut rest);
+        } else {
+            context.host_line(picture, broker, zone.take_top(line_h));
+        }
+    }
+    zone
+}
+
+/// Keeps the slaves, which are below the queues, out of their master's frame.
+fn end_master_above_slaves(context: &Context<'_>, picture: &mut Picture) {
+    let scene = context.scene;
+    let Some(master) = scene.brokers.first() else { return };
+    let Some(slave) = scene.slaves.iter().find_map(|slave| picture.at(&Anchor::Shelf(slave.kind)))
+    else {
+        return;
+    };
+
+    let bottom = slave.y - picture.metrics.gap() / 2.0;
+    for item in &mut picture.items {
+        if matches!(item.shape, Shape::Host(id, _) if id == master.id) {
+            item.rect.h = bottom - item.rect.y;
+        }
+    }
+}
+
+pub(super) fn place(context: &Context<'_>, picture: &mut Picture) {
+    if !picture.metrics.is_vertical {
+        horizontal::place(context, picture);
+        end_master_above_slaves(context, picture);
+    } else if context.cue.playground.is_some() {
+        vertical::place_playground(context, picture);
+    } else {
+        vertical::place(context, picture);
+    }
+
+    wires::draw(context, picture);
+    vertical::count_hidden_consumers(context, picture);
+}

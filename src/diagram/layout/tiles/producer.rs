@@ -1,0 +1,114 @@
+//! The tile of a producer.
+
+use lockstep_sim::world::subject::Subject;
+
+use crate::diagram::geometry::Rect;
+use crate::diagram::layout::{
+    width, Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Slot, Style,
+};
+use crate::diagram::scene::{Producer, SendLine, SendState, Tone};
+use crate::i18n::live::LiveText;
+
+/// The lines of a producer's details, and the width that they need.
+const DETAIL_LINES: f64 = 3.0;
+pub(super) const DETAILS_EM: f64 = 9.5;
+
+impl Context<'_> {
+    pub(crate) fn producer_details_height(&self, metrics: Metrics, card_w: f64) -> f64 {
+        if self.cue.is_detailed && card_w >= DETAILS_EM * metrics.px {
+            DETAIL_LINES * metrics.line()
+        } else {
+            0.0
+        }
+    }
+
+    pub(crate) fn producer(&self, picture: &mut Picture, producer: &Producer, rect: Rect) {
+        let metrics = picture.metrics;
+        self.producer_panel(picture, producer, rect);
+        let mut inner = rect.inner(metrics.pad().min(8.0), metrics.gap());
+        let title = self.with_role(metrics, self.text.producer(), &producer.name);
+        if inner.h + 0.5 < metrics.title() + metrics.line() {
+            return Self::title(picture, inner, &title, &producer.status);
+        }
+        if self.producer_details_height(metrics, rect.w) > 0.0 {
+            picture.label(inner.take_top(metrics.title()), Style::Strong, Align::Start, &title);
+            picture.status(inner.take_top(metrics.line()), Align::Start, &producer.status);
+            return picture.lines(inner, &producer.details);
+        }
+
+        let list_h = producer.lines.len() as f64 * metrics.title();
+        let has_list =
+            list_h > 0.0 && inner.h >= list_h + 3.0 * metrics.title() && inner.w > metrics.px * 8.0;
+        if has_list && inner.h >= list_h + 6.0 * metrics.title() {
+            inner = inner.inner(0.0, metrics.pad());
+        }
+        let icon = metrics.px * 2.0;
+        if has_list || inner.h + 0.5 >= metrics.title() + metrics.line() + icon + metrics.gap() {
+            let band = inner.take_top(icon + metrics.gap());
+            picture.add(Shape::Glyph(Glyph::Producer, Tone::Quiet), band.centred(icon, icon));
+        }
+        let name = inner.take_top(metrics.title()).inner(-metrics.gap() / 2.0, 0.0);
+        let is_large = width(&title, Style::Title.measuring_px(metrics.px)) <= name.w;
+        picture.label(
+            name,
+            if is_large { Style::Title } else { Style::Strong },
+            Align::Middle,
+            &title,
+        );
+        picture.status(inner.take_bottom(metrics.line()), Align::Middle, &producer.status);
+        let pitch = (inner.h / producer.lines.len().max(1) as f64).min(metrics.px * 3.4);
+        let mut list = inner.centred(inner.w - metrics.pad(), pitch * producer.lines.len() as f64);
+        for entry in producer.lines.iter().filter(|_| has_list) {
+            let mut line = list.take_top(pitch);
+            let (text, state) = match entry {
+                SendLine::Thread(name) => {
+                    picture.label(line, Style::Note, Align::Start, name);
+                    continue;
+                }
+                SendLine::Message(text, state) => (text, state),
+            };
+            let mark = line.take_left(metrics.px * 1.6).centred(metrics.px, metrics.px);
+            let (glyph, style) = match state {
+                SendState::Unsent => (None, Style::Note),
+                SendState::Sent => (Some(Shape::Glyph(Glyph::Check, Tone::Quiet)), Style::Strong),
+                SendState::InTransit | SendState::Awaiting => {
+                    (Some(Shape::Glyph(Glyph::Hourglass, Tone::Waiting)), Style::Strong)
+                }
+                SendState::Failed => (Some(Shape::Glyph(Glyph::Alert, Tone::Alert)), Style::Alert),
+            };
+            if let Some(glyph) = glyph {
+                picture.add(glyph, mark);
+            }
+            picture.label(line, style, Align::Start, text);
+        }
+    }
+
+    /// Draws the playground's only producer, which holds the send buttons.
+    pub(crate) fn shop(&self, picture: &mut Picture, orders: &[String], rect: Rect) {
+        let (metrics, producers) = (picture.metrics, &self.scene.producers);
+        let Some(first) = producers.first() else { return };
+        (picture.subject, picture.is_dim) = (Some(Subject::Producer(first.id)), false);
+        picture.add(Shape::Panel("card", metrics.px * 0.8), rect);
+        picture.anchor(Anchor::Producer(first.id), rect);
+        let mut rest = rect.inner(metrics.pad(), metrics.gap());
+        let mut title = rest.take_top(metrics.title());
+        let sign = title.take_left(metrics.title()).centred(metrics.px * 1.2, metrics.px * 1.2);
+        picture.add(Shape::Glyph(Glyph::Producer, Tone::Quiet), sign);
+        picture.label(title, Style::Title, Align::Start, &first.name);
+        let sending_h = self.sending_height(metrics);
+        if sending_h > 0.0 {
+            picture.anchor(Anchor::Control(Slot::Sending), rest.take_bottom(sending_h));
+        }
+        if first.status.tone == Tone::Alert {
+            picture.status(rest.take_top(metrics.line()), Align::Start, &first.status);
+        } else if rest.h >= metrics.px * 14.0 && !orders.is_empty() {
+            let hint = LiveText(self.text.0).click_to_send();
+            picture.label(rest.take_top(metrics.line()), Style::Note, Align::Start, hint);
+        }
+        let pitch = (rest.h / orders.len().max(1) as f64).min(metrics.px * 6.0);
+        for series in orders {
+            let button = rest.take_top(pitch).inner(0.0, metrics.gap() * 0.75);
+            picture.anchor(Anchor::Control(Slot::Order(series.clone(), first.id)), button);
+        }
+    }
+}

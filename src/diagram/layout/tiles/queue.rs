@@ -1,0 +1,144 @@
+//! The tile of a queue, and its lock.
+
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::stage::{SlotState, TokenState};
+
+use crate::diagram::geometry::Rect;
+use crate::diagram::layout::offsets::label_offsets;
+use crate::diagram::layout::strip::Cell;
+use crate::diagram::layout::{
+    strip, width, Align, Anchor, Area as _, Context, Metrics, Picture, Style,
+};
+use crate::diagram::scene::{Chip, Face, Lane, Lock, Status, Tone};
+
+impl Metrics {
+    /// Height of a queue's panel, without the line below its tokens.
+    pub(crate) fn lane_height(&self, lane: &Lane) -> f64 {
+        let tokens = self.token.1 + 2.0 * self.rail();
+        self.title() + self.gap() + if lane.strip.final_len > 0 { tokens } else { 0.0 }
+    }
+}
+
+impl Context<'_> {
+    pub(crate) fn lane(&self, picture: &mut Picture, lane: &Lane, rect: Rect) {
+        let metrics = picture.metrics;
+        let class =
+            if self.cue.is_detailed && lane.is_stalled { "card is-stalled" } else { "card" };
+        self.panel(picture, class, rect, Some(Subject::Queue(lane.queue)), lane.rank);
+        picture.anchor(Anchor::Lane(lane.queue), rect);
+        let is_slim = lane.strip.final_len == 0;
+        let has_line = !is_slim && rect.h + 0.5 >= metrics.lane_height(lane) + metrics.line();
+        let content_h = metrics.lane_height(lane) + if has_line { metrics.line() } else { 0.0 };
+        let spare = (rect.h - content_h).max(0.0) / 3.0;
+        let mut rest =
+            rect.inner(0.0, metrics.gap() / 2.0 + if is_slim { spare * 1.5 } else { spare });
+        Self::title(
+            picture,
+            rest.take_top(metrics.title()).inner(metrics.inset(), 0.0),
+            &lane.title,
+            &self.lane_status(lane),
+        );
+        let below = rest.take_bottom(if has_line { metrics.line() } else { 0.0 });
+        let cells = strip::window(picture, &lane.strip, rest, strip::ONE_LINE);
+        self.stored_messages(picture, lane, &cells);
+        if self.cue.is_detailed && has_line {
+            return label_offsets(picture, lane, &cells, below);
+        }
+
+        for Cell { position, rect, chip } in &cells {
+            let line =
+                Rect { x: rect.x, w: rect.w, ..below }.inner(-metrics.gap() / 2.0 + 1.0, 0.0);
+            let words = match chip {
+                _ if self.cue.parts.offsets && *position < lane.strip.len => {
+                    vec![position.to_string().into()]
+                }
+                Some(Chip { is_offline: true, .. }) => vec![self.diagram.stored().into()],
+                Some(Chip { face: Face::Slot(SlotState::Done), .. }) => {
+                    // Neighbouring words must not run together.
+                    let px = Style::Note.measuring_px(metrics.px);
+                    let has_room = width(self.text.slot_done(), px) + metrics.gap() <= line.w;
+                    vec![if has_room { self.text.slot_done() } else { self.text.slot_done_short() }
+                        .into()]
+                }
+                Some(chip) => vec![self.state_word(lane, chip).into()],
+                None => continue,
+            };
+            // Small tokens have room for an offset, but not for the usual states.
+            let word_w = width(self.text.slot_away(), Style::Note.measuring_px(metrics.px));
+            if has_line && (self.cue.parts.offsets || word_w <= line.w) {
+                picture.text(line, Style::Note, Align::Middle, &words);
+            }
+        }
+    }
+
+    /// A queue that stays empty has no wire, so its status says which of several consumers has it.
+    fn lane_status(&self, lane: &Lane) -> Status {
+        let consumers = &self.scene.consumers;
+        let mut status = lane.status.clone();
+        if lane.is_used()
+            || status.tone != Tone::Quiet
+            || consumers.len() < 2 && !self.cue.is_detailed
+        {
+            return status;
+        }
+
+        let holder = consumers.iter().find(|consumer| consumer.holds(lane));
+        if let (Some(holder), Some(state)) = (holder, lane.status.words.first()) {
+            let owner = if !holder.has_ended || self.cue.is_detailed {
+                self.diagram.owned_by(&holder.name)
+            } else if lane.lock.as_ref().is_some_and(|lock| lock.owner.is_some()) {
+                self.diagram.locked_by(&holder.name)
+            } else {
+                return status;
+            };
+            status.words.insert(0, self.stage.joined(&state.text, &owner).into());
+        }
+        status
+    }
+
+    /// Returns the lifecycle state of an unprocessed message in one word.
+    fn state_word(&self, lane: &Lane, chip: &Chip) -> &'static str {
+        match chip.face {
+            Face::Slot(SlotState::Dead) => self.text.slot_dead(),
+            Face::Slot(SlotState::Passed) => self.stage.passed_over(),
+            Face::Slot(_) => self.text.slot_away(),
+            Face::Token(TokenState::Retry(_)) | Face::Failed => self.text.slot_retry(),
+            Face::Token(TokenState::Blocked) => self.stage.blocked(),
+            // Until the broker revives the message, the projection extends its time by 1 ms.
+            Face::Token(TokenState::Invisible { until_ms, .. })
+                if until_ms <= self.scene.now_ms + 1 =>
+            {
+                self.text.lock_expired()
+            }
+            Face::Token(TokenState::Invisible { .. }) => self.stage.invisible(),
+            Face::Token(_) if self.was_processed(lane, chip) => self.diagram.to_repeat(),
+            Face::Token(_) if lane.is_held_back => self.text.queued(),
+            Face::Token(_) => self.text.slot_ready(),
+        }
+    }
+
+    /// Whether the Processed column has a message that its queue will deliver.
+    fn was_processed(&self, lane: &Lane, chip: &Chip) -> bool {
+        let rows = self.scene.rows.iter().filter(|row| Some(row.group) == lane.group);
+        let mut processed = rows.flat_map(|row| &row.strip.chips).filter(|other| !other.is_gap());
+        lane.has_offset && processed.any(|other| other.name.msg == chip.name.msg)
+    }
+
+    /// Draws a lock as a ring, with its lease and owner in `text`.
+    pub(crate) fn lock(
+        &self,
+        picture: &mut Picture,
+        (lane, lock): (&Lane, &Lock),
+        ring: Rect,
+        mut text: Rect,
+        align: Align,
+    ) {
+        self.lock_ring(picture, lane, lock, ring);
+        let line = picture.metrics.line();
+        for status in [&lock.left, &lock.note] {
+            if text.h + 0.5 >= line {
+                picture.status(text.take_top(line), align, status);
+            }
+        }
+    }
+}

@@ -1,0 +1,81 @@
+//! The tile of a delay level, of half messages, of dead letters or of a slave.
+
+use crate::diagram::geometry::Rect;
+use crate::diagram::layout::panel::ringed;
+use crate::diagram::layout::{width, Align, Area as _, Context, Glyph, Metrics, Picture, Style};
+use crate::diagram::scene::{Shelf, ShelfKind, Status, Tone};
+
+impl Metrics {
+    /// Least width of a delay level's panel: a token and its countdown.
+    pub(crate) fn shelf_width(&self) -> f64 {
+        (self.px * 10.0).max(self.strip_width(1) + self.px * 4.6)
+    }
+}
+
+impl Context<'_> {
+    pub(crate) fn shelf(&self, picture: &mut Picture, shelf: &Shelf, rect: Rect) {
+        let metrics = picture.metrics;
+        self.shelf_panel(picture, shelf, "card", rect);
+        let mut rest = rect.inner(0.0, 2.0);
+        let title = rest.take_top(metrics.title()).inner(metrics.inset(), 0.0);
+        rest.take_bottom(metrics.gap() / 2.0);
+        // The title has priority over any status but a slave's.
+        let fits = |text: &str, status: &Status| {
+            let status_w = picture.least_width(status) + metrics.px * 0.6;
+            width(text, Style::Strong.measuring_px(metrics.px)) + status_w <= title.w
+        };
+        let is_slave = matches!(shelf.kind, ShelfKind::Slave(_));
+        let is_crowded = !is_slave && !fits(&shelf.titles[0], &shelf.status);
+        // A countdown takes the room of further tokens, so the title counts them.
+        let count = (shelf.strip.len > 1).then(|| self.text.messages(shelf.strip.len));
+        let count = Status::new(Tone::Quiet, count);
+        let status = match shelf.wait {
+            Some(_) if fits(&shelf.titles[0], &count) => &count,
+            None if !is_crowded => &shelf.status,
+            _ => &self.no_status,
+        };
+        let text = shelf.titles.iter().find(|text| fits(text, status)).or(shelf.titles.last());
+        Self::title(picture, title, text.map_or("", String::as_str), status);
+        if shelf.wait.is_some() {
+            rest = self.countdown(picture, shelf, rest);
+        }
+        self.shelved_messages(picture, shelf, rest);
+    }
+
+    /// Draws a delay level's countdown at the right of a band, and returns the room for its tokens.
+    fn countdown(&self, picture: &mut Picture, shelf: &Shelf, mut band: Rect) -> Rect {
+        let metrics = picture.metrics;
+        let side = metrics.token.1 * 0.7;
+        let wide = side + metrics.gap() + metrics.px * 7.5;
+        if band.w >= metrics.strip_width(1) + wide {
+            let count = metrics.capacity(band.w - wide).min(shelf.strip.final_len);
+            let tokens = band.take_left(metrics.strip_width(count));
+            ringed(picture, band.take_left(side).centred(side, side), shelf.wait, Glyph::Clock);
+
+            let mut text = band.inner(metrics.gap(), 0.0);
+            if let Some(due) = shelf
+                .strip
+                .chips
+                .get(shelf.strip.anchor)
+                .filter(|_| count > 1 && text.h >= 2.0 * metrics.line())
+            {
+                text = text.centred(text.w, 2.0 * metrics.line());
+                picture.label(
+                    text.take_top(metrics.line()),
+                    Style::Note,
+                    Align::Start,
+                    &due.name.label,
+                );
+            }
+            picture.status(text, Align::Start, &shelf.status);
+            return tokens;
+        }
+        let tokens = band.take_left(metrics.strip_width(1));
+        let mut lines = band.centred(band.w, 2.0 * metrics.line());
+        let bare = shelf.status.words.last().map(std::slice::from_ref).unwrap_or_default();
+        if picture.text(lines.take_top(metrics.line()), Style::Strong, Align::Start, bare) > 0.0 {
+            picture.label(lines, Style::Note, Align::Start, self.text.time_left());
+        }
+        tokens
+    }
+}

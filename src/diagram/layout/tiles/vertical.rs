@@ -1,0 +1,404 @@
+//! The layout for phones: bands from the producer at the top to Processed at the bottom. A band has
+//! two columns, so that a queue, its lock and its owner can share one.
+
+use lockstep_sim::base::compact_sort::CompactSort as _;
+
+use super::{hosts, hosts_height};
+use crate::diagram::geometry::Rect;
+use crate::diagram::layout::boxes::{strongest, Area as _};
+use crate::diagram::layout::picture::{Align, Anchor, Picture, Shape, Style};
+use crate::diagram::layout::{ruler, Context};
+use crate::diagram::scene::{
+    Consumer, Lane, Rank, Row, Scene, Shelf, ShelfKind, Words, IN_USE, TROUBLED,
+};
+use crate::i18n::processed::ProcessedText;
+
+const COLUMNS: usize = 2;
+/// The number of rows of the Processed column in the playground.
+const PLAYGROUND_ROWS: usize = 3;
+const MARGIN: f64 = 8.0;
+/// Heights of the bands for the producers, for routes, for locks and for bare wires.
+const PRODUCER_H: f64 = 32.0;
+const ROUTING_H: f64 = 40.0;
+const LOCK_H: f64 = 46.0;
+const WIRE_H: f64 = 18.0;
+/// Width of a route with its key.
+const KEY_EM: f64 = 11.0;
+
+/// Whether every node of the run has a column.
+pub(super) fn fits(context: &Context<'_>) -> bool {
+    let scene = context.scene;
+    let extent = scene.extent;
+    let shelves = extent.shelves + extent.slaves + usize::from(scene.dead_letters.is_some());
+    if context.cue.is_lesson {
+        return extent.used_queues.max(extent.producers).max(shelves) <= COLUMNS
+            && extent.consumers <= COLUMNS + 1;
+    }
+
+    let queues = extent.used_queues + extent.empty_queues;
+    context.cue.playground.is_some() && shelves == 0 && queues.max(extent.consumers) <= COLUMNS
+}
+
+/// Places everything. If the bands need more height than the area has, the picture grows.
+pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
+    let (scene, cue, metrics) = (context.scene, context.cue, picture.metrics);
+    let (gap, line) = (metrics.gap(), metrics.line());
+    let when = |is_needed: bool, h: f64| if is_needed { h } else { 0.0 };
+    let shelves: Vec<_> =
+        scene.shelves.iter().chain(&scene.slaves).chain(&scene.dead_letters).collect();
+    // Above the queues, their messages would seem to come from the producer.
+    let are_shelves_last = scene.delaying_producer.is_none();
+    let is_wanted = |shelf: &&Shelf| match shelf.kind {
+        ShelfKind::Delay(_) => cue.parts.delay_levels,
+        ShelfKind::Dead => cue.parts.dead_letters,
+        ShelfKind::Half | ShelfKind::Slave(_) => true,
+    };
+    let shows_shelves = shelves.iter().any(is_wanted);
+    let routing_h = if scene.routes.is_empty() { WIRE_H } else { ROUTING_H };
+    let shelf_h = when(!shelves.is_empty(), metrics.strip_height() + 3.0 * gap);
+    let lane_h = metrics.title()
+        + gap
+        + metrics.token.1
+        + 2.0 * metrics.rail()
+        + when(cue.reserved.offsets, line);
+    let lock_h = if cue.reserved.locks && scene.can_lock { LOCK_H } else { WIRE_H };
+    let shown_consumers = shown_consumers(context, COLUMNS + 1);
+    let has_one_task = scene.consumers.iter().all(|c| c.final_tasks == 1)
+        && fits_beside(picture, shown_consumers.len());
+    let task_h =
+        if has_one_task { metrics.task_height() } else { metrics.token.1 + 2.0 * line + gap };
+    let consumer_h = metrics.title() + 2.0 * gap + task_h;
+    let row_h = metrics.strip_height() + line;
+    let broker_h = hosts_height(context, metrics)
+        + when(!are_shelves_last, shelf_h)
+        + line
+        + lane_h
+        + 2.0 * gap;
+    let least = 2.0 * MARGIN
+        + PRODUCER_H
+        + routing_h
+        + broker_h
+        + lock_h
+        + consumer_h
+        + WIRE_H
+        + line
+        + row_h
+        + when(are_shelves_last, shelf_h);
+    // Messages in transit and the table of delay levels get their room only if it is free.
+    let wanted = when(scene.shows_transit, metrics.token.1 + 2.0 * gap - routing_h);
+    let transit_h = wanted.min(metrics.height - least).max(0.0);
+    let wanted = line + ruler::height(metrics, &scene.ruler, metrics.width - 2.0 * (MARGIN + gap));
+    let has_ruler = scene.delaying_producer.is_some() && !scene.ruler.is_empty();
+    let free = metrics.height - least - transit_h;
+    let ruler_h = when(has_ruler && free >= 3.0 * line + gap, wanted.min(free));
+    let least = least + transit_h + ruler_h;
+    let has_row_per_group = scene.rows.len() == shown_consumers.len() && scene.group_name.is_none();
+    let per_line = if has_row_per_group { scene.rows.len().max(COLUMNS) } else { COLUMNS };
+    let has_two_lines = scene.rows.len() > per_line && least + row_h + gap <= metrics.height;
+    let needed = least + when(has_two_lines, row_h + gap);
+    let extra = ((metrics.height - needed) / 6.0).clamp(0.0, 26.0);
+    picture.metrics.height = metrics.height.max(needed);
+    let mut area = Rect { x: MARGIN, y: MARGIN, w: metrics.width - 2.0 * MARGIN, h: needed };
+
+    let band = area.take_top(PRODUCER_H + extra / 2.0);
+    for (index, rect) in cells(scene.producers.iter().map(|p| p.rank), band, gap) {
+        context.producer(picture, &scene.producers[index], rect);
+    }
+    let routing = area.take_top(routing_h + transit_h + extra);
+    picture.anchor(Anchor::Transit, routing);
+    let mut broker = area.take_top(broker_h + ruler_h + extra / 2.0);
+    let entrance = broker;
+    broker = hosts(context, picture, broker).inner(gap, gap);
+    let mut table = broker.take_top(ruler_h);
+    if ruler_h > 0.0 && cue.parts.delay_levels {
+        let title = table.take_top(line).inner(gap, 0.0);
+        picture.label(title, Style::Strong, Align::Start, context.stage.delay_levels());
+        ruler::draw(picture, &scene.ruler, table);
+        picture.anchor(Anchor::Entrance, title);
+    }
+    let band = broker.take_top(when(!are_shelves_last, shelf_h));
+    if !are_shelves_last && shows_shelves {
+        shelf_band(context, picture, &shelves, band);
+    }
+    let note = broker.take_top(line);
+    let locks = area.take_top(lock_h + extra);
+    lanes(context, picture, [note, broker, locks]);
+    if hosts_height(context, metrics) > 0.0 {
+        picture.anchor(Anchor::Entrance, entrance);
+    }
+    routes(context, picture, routing);
+    consumers(context, picture, &shown_consumers, area.take_top(consumer_h + extra / 2.0));
+    let below = area.take_top(WIRE_H + extra / 2.0);
+    picture.anchor(Anchor::Note, below);
+    let heading = area.take_top(line);
+    let count = if has_two_lines { 2 * per_line } else { per_line };
+    let mut shown = strongest(scene.rows.iter().map(|row| row.rank), count);
+
+    // The rows of two consumer groups go below their consumers.
+    if let [first, second, third, _] = shown[..] {
+        let group = |index: usize| scene.rows[index].group;
+        if group(first) == group(second) && group(second) != group(third) {
+            shown.swap(1, 2);
+        }
+    }
+
+    let hidden =
+        Some(scene.rows.len() - shown.len()).filter(|n| *n > 0).map(|n| (n, context.more_rows(n)));
+    let title = [ProcessedText(context.text.0).title().into()];
+    band_heading(picture, heading, &title, hidden, shown.len());
+    for indices in shown.chunks(per_line) {
+        let rects = area.take_top(row_h + extra / 2.0).columns(shown.len().min(per_line), gap);
+        area.take_top(gap);
+        for (index, rect) in indices.iter().zip(rects) {
+            context.row(picture, *index, &scene.rows[*index], rect);
+        }
+    }
+
+    if are_shelves_last && shows_shelves {
+        let zone = area.take_top(shelf_h - gap);
+        picture.start_decoration();
+        picture.add(Shape::Panel("zone", metrics.px), zone);
+        shelf_band(context, picture, &shelves, zone.inner(gap, gap));
+    }
+}
+
+fn shelf_band(context: &Context<'_>, picture: &mut Picture, shelves: &[&Shelf], area: Rect) {
+    let metrics = picture.metrics;
+    let band = Rect { h: metrics.strip_height(), ..area };
+    for (index, rect) in cells(shelves.iter().map(|shelf| shelf.rank), band, metrics.gap()) {
+        context.shelf(picture, shelves[index], rect);
+    }
+}
+
+/// Counts the consumers that a phone leaves out, at a place that the wires have left free.
+pub(crate) fn count_hidden_consumers(context: &Context<'_>, picture: &mut Picture) {
+    let all = &context.scene.consumers;
+    let is_hidden = |consumer: &&Consumer| {
+        consumer.ids.iter().all(|id| picture.at(&Anchor::Consumer(*id)).is_none())
+    };
+    let hidden = all.iter().filter(is_hidden).count();
+    let Some(line) = picture.at(&Anchor::Note).filter(|_| hidden > 0) else { return };
+    let mut edges: Vec<f64> = vec![line.x, line.right()];
+    for wire in picture.all_at(&Anchor::Result) {
+        edges.extend([wire.x - MARGIN, wire.right() + MARGIN]);
+    }
+    let is_free = |span: &Rect| {
+        picture.all_at(&Anchor::Result).all(|wire| wire.x >= span.right() || wire.right() <= span.x)
+    };
+    let spans = edges.iter().flat_map(|from| edges.iter().map(move |to| (*from, to - from)));
+    let free = spans.map(|(x, w)| Rect { x, w, ..line }).filter(is_free);
+    let widest = free.max_by_key(|span| span.w as i64).unwrap_or(line);
+    picture.count(widest, hidden, context.text.more_consumers(hidden));
+}
+
+/// Places the playground's diagram. Its send buttons are below it, and its rows are compact.
+pub(crate) fn place_playground(context: &Context<'_>, picture: &mut Picture) {
+    let (scene, metrics) = (context.scene, picture.metrics);
+    let (gap, line) = (metrics.gap(), metrics.line());
+    let whole = Rect { x: 0.0, y: 0.0, w: metrics.width, h: metrics.height };
+    let mut area = whole.inner(MARGIN, 2.0);
+    context.steppers(picture, &mut area);
+    area.take_top(gap);
+
+    let routing_h = metrics.letter() + 3.0 * gap;
+    let lane_h = metrics.title() + gap + metrics.token.1 + 2.0 * metrics.rail();
+    let zone = area.take_top(hosts_height(context, metrics) + routing_h + lane_h + gap);
+    let mut zone = hosts(context, picture, zone).inner(gap, 0.0);
+    let routing = zone.take_top(routing_h);
+    picture.anchor(Anchor::Transit, routing);
+    let band = zone.take_top(lane_h);
+    let locks = area.take_top(LOCK_H + 2.0 * gap);
+    lanes(context, picture, [Rect { w: 0.0, ..band }, band, locks]);
+    routes(context, picture, Rect { h: metrics.letter(), ..routing });
+
+    let shown_consumers = shown_consumers(context, COLUMNS);
+    let task_h = if fits_beside(picture, shown_consumers.len()) {
+        metrics.task_height()
+    } else {
+        metrics.token.1 + 2.0 * line + gap
+    };
+    consumers(
+        context,
+        picture,
+        &shown_consumers,
+        area.take_top(context.consumer_title_height(metrics) + 2.0 * gap + task_h),
+    );
+
+    area.take_top(gap);
+    let heading = context.processed_heading(picture, &mut area);
+    let height =
+        |row: &Row| metrics.small_strip() * if row.earlier.is_some() { 2.0 } else { 1.0 } + gap;
+    let shown = strongest(scene.rows.iter().map(|row| row.rank), PLAYGROUND_ROWS);
+    for index in &shown {
+        context.compact_row(
+            picture,
+            *index,
+            &scene.rows[*index],
+            area.take_top(height(&scene.rows[*index])),
+        );
+        area.take_top(2.0);
+    }
+    let hidden = scene.rows.len() - shown.len();
+    picture.count(heading, hidden, context.more_rows(hidden));
+
+    picture.metrics.height = metrics.height.max(area.y);
+    let below = Rect { y: metrics.height, h: 0.0, ..whole };
+    scene
+        .producers
+        .iter()
+        .for_each(|producer| picture.anchor(Anchor::Producer(producer.id), below));
+}
+
+/// Whether a consumer's card is wide enough for a task with its text beside the token.
+fn fits_beside(picture: &Picture, columns: usize) -> bool {
+    let (metrics, count) = (picture.metrics, columns.max(1));
+    let card_w = (metrics.width - 2.0 * MARGIN + metrics.gap()) / count as f64 - metrics.gap();
+    card_w - 2.0 * metrics.gap() >= metrics.task_width()
+}
+
+/// Gives the strongest items a column each.
+fn cells(ranks: impl Iterator<Item = Rank>, band: Rect, gap: f64) -> Vec<(usize, Rect)> {
+    let shown = strongest(ranks, COLUMNS);
+    let rects = band.columns(shown.len(), gap);
+    shown.into_iter().zip(rects).collect()
+}
+
+/// Draws the name of a band, and the number of its items that were left out. The middle of each
+/// column stays free for wires.
+fn band_heading(
+    picture: &mut Picture,
+    line: Rect,
+    names: &[Words],
+    hidden: Option<(usize, String)>,
+    columns: usize,
+) {
+    (picture.subject, picture.is_dim) = (None, false);
+    let line = line.inner(picture.metrics.gap(), 0.0);
+    let w = if columns == 1 { line.w / 2.0 - MARGIN } else { line.w / 4.0 - MARGIN / 2.0 };
+    picture.text(Rect { w, ..line }, Style::Strong, Align::Start, names);
+    let area = match columns {
+        1 => Rect { x: line.centre().0 + MARGIN, w: line.w / 2.0 - MARGIN, ..line },
+        _ => line.centred(line.w / 2.0 - MARGIN, line.h),
+    };
+    if let Some((count, label)) = hidden {
+        picture.count(area, count, label);
+    }
+}
+
+/// Returns the queues that get a column. One that stays empty does only if the step names it.
+fn shown_lanes(all: &[Lane]) -> Vec<usize> {
+    let mut shown = strongest(all.iter().map(|lane| lane.rank), COLUMNS);
+    if shown.iter().any(|index| all[*index].rank <= IN_USE) {
+        shown.retain(|index| all[*index].rank <= IN_USE);
+    }
+    shown
+}
+
+/// Returns the consumers that get a column: the strongest, and the owners of the drawn locks. They
+/// take more than the usual number of columns if they need them, up to `most`.
+fn shown_consumers(context: &Context<'_>, most: usize) -> Vec<usize> {
+    let Scene { lanes, consumers, .. } = context.scene;
+    let locks = shown_lanes(lanes).into_iter().filter_map(|index| lanes[index].lock.as_ref());
+    let owners: Vec<_> = locks.filter_map(|lock| lock.owner).collect();
+    let first = strongest(consumers.iter().map(|consumer| consumer.rank), 1);
+    let ranks = consumers.iter().enumerate().map(|(index, consumer)| {
+        if first.contains(&index) && (most > COLUMNS || consumer.rank < TROUBLED) {
+            0
+        } else if consumer.ids.iter().any(|id| owners.contains(id)) {
+            1
+        } else {
+            consumer.rank + 2
+        }
+    });
+    let groups = consumers.chunk_by(|one, other| one.group == other.group).count();
+    let needed = ranks.clone().filter(|rank| *rank < 2).count().max(groups);
+    strongest(ranks, needed.clamp(COLUMNS, most))
+}
+
+fn lanes(context: &Context<'_>, picture: &mut Picture, [heading, band, locks]: [Rect; 3]) {
+    let (all, metrics) = (&context.scene.lanes, picture.metrics);
+    let shown = shown_lanes(all);
+    let rects = band.columns(shown.len(), metrics.gap());
+    let hidden =
+        Some(all.len() - shown.len()).filter(|n| *n > 0).map(|n| (n, context.text.more_queues(n)));
+    // Wires that converge on a single column leave its heading less room.
+    let Scene { routes, shelves, dead_letters, .. } = context.scene;
+    if routes.len() > 4 && picture.find(|a| matches!(a, Anchor::Shelf(_))).is_none() {
+        picture.anchor(Anchor::Entrance, heading);
+    }
+    let is_converging = shelves.len() + usize::from(dead_letters.is_some()) > 1;
+    let columns = if is_converging { COLUMNS } else { shown.len() };
+    band_heading(picture, heading, &context.scene.queue_headings, None, columns);
+    band_heading(picture, heading, &[], hidden, shown.len());
+    for (lane, rect) in shown.into_iter().map(|index| &all[index]).zip(rects) {
+        context.lane(picture, lane, rect);
+        if let Some(lock) = lane.lock.as_ref().filter(|_| locks.h >= LOCK_H) {
+            let ring = Rect { x: rect.x, w: rect.w, ..locks }.centred(34.0, 34.0);
+            let text = Rect { x: ring.right() + 4.0, w: rect.right() - ring.right(), ..ring };
+            context.lock(
+                picture,
+                (lane, lock),
+                ring,
+                text.centred(text.w, 2.0 * metrics.line()),
+                Align::Start,
+            );
+        }
+    }
+}
+
+/// Places the letters of the message groups above their queues.
+fn routes(context: &Context<'_>, picture: &mut Picture, band: Rect) {
+    let (all, side) = (&context.scene.routes, picture.metrics.letter());
+    if context.cue.parts.keys && all.len() <= COLUMNS && band.h >= ROUTING_H {
+        return routes_with_keys(context, picture, band);
+    }
+
+    let mut taken: Vec<Rect> = Vec::new();
+    for route in all {
+        let siblings = || all.iter().filter(|other| other.queue == route.queue);
+        let nth = siblings().position(|other| other.series == route.series).unwrap_or(0);
+        let above = route.queue.map_or(Some(band), |queue| picture.at(&Anchor::Lane(queue)));
+        let Some(above) = above else { continue };
+        let count = siblings().count().min((above.w / (side + 8.0)) as usize);
+        let x = above.centre().0 + (nth as f64 - (count - 1) as f64 / 2.0) * (side + 8.0);
+        let rect = Rect { x, w: 0.0, ..band }.centred(side, side);
+        if nth < count && taken.iter().all(|other| other.overlap(&rect) == 0.0) {
+            taken.push(rect);
+            context.route(picture, route, rect);
+        }
+    }
+}
+
+/// Gives each message group a column, with its key and the selector's arithmetic.
+fn routes_with_keys(context: &Context<'_>, picture: &mut Picture, band: Rect) {
+    let metrics = picture.metrics;
+    let mut routes: Vec<_> = context.scene.routes.iter().collect();
+    routes.order_by_key(|route| (route.queue.is_none(), route.queue));
+
+    for (route, cell) in routes.iter().zip(band.columns(routes.len(), metrics.gap())) {
+        let w = cell.w.min(KEY_EM * metrics.px);
+        context.route(picture, route, cell.centred(w, 2.0 * metrics.line()));
+    }
+}
+
+fn consumers(context: &Context<'_>, picture: &mut Picture, shown: &[usize], band: Rect) {
+    let (all, metrics) = (&context.scene.consumers, picture.metrics);
+    for (index, rect) in shown.iter().zip(band.columns(shown.len(), metrics.gap())) {
+        let consumer = &all[*index];
+        let (gap, tasks_h) =
+            (metrics.gap(), rect.h - context.consumer_title_height(metrics) - 2.0 * metrics.gap());
+        let is_low = tasks_h < metrics.token.1 + 2.0 * metrics.line();
+        let least_w =
+            if is_low { metrics.task_width() } else { metrics.token.0.max(metrics.px * 6.3) };
+        let count = (((rect.w - gap) / (least_w + gap)) as usize).max(1);
+        let Some((area, id)) = context.consumer(picture, consumer, rect, count).zip(consumer.id)
+        else {
+            continue;
+        };
+        let tasks = strongest(consumer.tasks.iter().map(|task| task.rank), count);
+        let rects = area.columns(tasks.len(), metrics.gap());
+        for (task, rect) in tasks.into_iter().zip(rects) {
+            context.task(picture, (id, task), &consumer.tasks[task], rect);
+        }
+    }
+}

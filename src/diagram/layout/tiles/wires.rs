@@ -1,0 +1,476 @@
+//! The wires between tiles. An end bar means that a lock was refused.
+
+use lockstep_sim::base::ids::ClientId;
+use lockstep_view::stage::SlotState;
+
+use crate::diagram::geometry::{Point, Rect};
+use crate::diagram::layout::boxes::Area as _;
+use crate::diagram::layout::panel::ringed;
+use crate::diagram::layout::picture::{Anchor, Glyph, Picture};
+use crate::diagram::layout::wire::{class, HEAD};
+use crate::diagram::layout::Context;
+use crate::diagram::scene::{Chip, Consumer, Face, Lane, Link};
+use crate::diagram::svg::Path;
+
+/// Draws all wires between the items that are in the picture.
+pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
+    (picture.subject, picture.is_dim) = (None, false);
+    let mut wires = Wires { context, picture };
+    wires.sends();
+    for lane in &context.scene.lanes {
+        wires.deliveries(lane);
+    }
+    if !(wires.is_vertical() && context.cue.playground.is_some()) {
+        wires.results();
+    }
+}
+
+struct Wires<'a> {
+    context: &'a Context<'a>,
+    picture: &'a mut Picture,
+}
+
+/// The end of a wire.
+#[derive(Clone, Copy, PartialEq)]
+enum End {
+    Plain,
+    Arrow,
+    /// An outage or a partition interrupts the wire.
+    Cut,
+}
+
+impl Wires<'_> {
+    fn is_vertical(&self) -> bool {
+        self.picture.metrics.is_vertical
+    }
+
+    fn exit(&self, rect: Rect) -> Point {
+        if self.is_vertical() {
+            (rect.centre().0, rect.bottom())
+        } else {
+            (rect.right(), rect.middle())
+        }
+    }
+
+    fn entry(&self, rect: Rect) -> Point {
+        if self.is_vertical() {
+            (rect.centre().0, rect.y)
+        } else {
+            (rect.x, rect.middle())
+        }
+    }
+
+    /// Draws a curve in the direction of the flow.
+    fn curve(&mut self, class: &'static str, from: Point, to: Point, end: End) {
+        let short = if end == End::Arrow { HEAD - 1.0 } else { 0.0 };
+        let start = Path::at(from.0, from.1);
+        let path = match self.is_vertical() {
+            true => start.fall(from.1, from.0, to.0, to.1 - short),
+            false => start.wire(from.0, from.1, to.0 - short, to.1),
+        };
+        self.picture.path(if end == End::Cut { "wire is-stopped" } else { class }, path);
+        if end == End::Arrow {
+            let link = if class.contains("is-active") { Link::Active } else { Link::Idle };
+            self.picture.arrow(link, to, self.is_vertical());
+        }
+        if end == End::Cut {
+            self.picture.cut(((from.0 + to.0) / 2.0, (from.1 + to.1) / 2.0));
+        }
+    }
+
+    /// Returns the last drawn position of a queue up to `position`.
+    fn slot(&self, lane: &Lane, position: usize) -> Option<Rect> {
+        self.picture.find(
+            |a| matches!(a, Anchor::Slot(queue, at) if *queue == lane.queue && *at <= position),
+        )
+    }
+
+    /// Returns the point at which wires enter a queue. In a row, that is its write rail.
+    fn write_point(&self, lane: &Lane) -> Option<Point> {
+        let rect = self.picture.at(&Anchor::Lane(lane.queue))?;
+        let slot = self.slot(lane, usize::MAX).filter(|_| !self.is_vertical());
+        Some(
+            slot.map_or(self.entry(rect), |slot| {
+                (rect.x, slot.y - self.picture.metrics.rail() + 1.0)
+            }),
+        )
+    }
+
+    fn sends(&mut self) {
+        let scene = self.context.scene;
+        // On a phone, a lesson's delay levels lie between the producer and the queues.
+        let shelf = || {
+            self.picture
+                .find(|a| matches!(a, Anchor::Shelf(_)))
+                .filter(|_| scene.delaying_producer.is_some())
+        };
+        let top = self.picture.at(&Anchor::Entrance).or_else(shelf);
+        let top = top.filter(|_| self.is_vertical() && self.context.cue.playground.is_none());
+        let entry = |wires: &Self, lane: &Lane| {
+            let (x, y) = wires.write_point(lane)?;
+            Some((x, top.map_or(y, |shelf| shelf.y - wires.picture.metrics.gap())))
+        };
+        let end = if self.is_vertical() { End::Arrow } else { End::Plain };
+        let mut connections: Vec<(&'static str, Point, Point, End)> = Vec::new();
+        let source = |wires: &Self, id, to: Point| {
+            // The playground's send buttons on a phone are below the diagram.
+            let is_below = wires.is_vertical() && wires.context.cue.playground.is_some();
+            let rect = wires.picture.at(&Anchor::Producer(id)).filter(|_| !is_below)?;
+            let straight =
+                (to.0.clamp(rect.x + HEAD * 2.0, rect.right() - HEAD * 2.0), rect.bottom());
+            Some(if wires.is_vertical() { straight } else { wires.exit(rect) })
+        };
+        let end_of = |id, usual| {
+            let is_cut = scene.producers.iter().any(|p| p.id == id && !p.unreachable.is_empty());
+            if is_cut {
+                End::Cut
+            } else {
+                usual
+            }
+        };
+        for route in &scene.routes {
+            let Some(rect) = self.picture.at(&Anchor::Route(route.series.clone(), route.queue))
+            else {
+                continue;
+            };
+            let to = self.entry(rect);
+            let sources =
+                route.producers.iter().filter_map(|id| Some((*id, source(self, *id, to)?)));
+            let button = self.picture.order(&route.series);
+            let start = |from: Point| (from.0, button.map_or(from.1, |button| button.middle()));
+            connections.extend(
+                sources.map(|(id, from)| ("wire", start(from), to, end_of(id, End::Plain))),
+            );
+            let is_target = |lane: &&Lane| match route.queue {
+                Some(queue) => queue == lane.queue,
+                None if route.is_invalid => false,
+                None => lane.queue.topic == route.topic && lane.strip.final_len > 0,
+            };
+            connections.extend(scene.lanes.iter().filter(is_target).filter_map(|lane| {
+                Some((write_class(lane), self.exit(rect), entry(self, lane)?, end))
+            }));
+        }
+        for lane in scene.lanes.iter().filter(|lane| lane.strip.final_len > 0) {
+            let Some(to) = entry(self, lane).filter(|_| !lane.is_only_delayed) else { continue };
+            let sources =
+                lane.producers.iter().filter_map(|id| Some((*id, source(self, *id, to)?)));
+            connections
+                .extend(sources.map(|(id, from)| (write_class(lane), from, to, end_of(id, end))));
+        }
+        for (class, from, to, end) in connections {
+            self.curve(class, from, to, end);
+        }
+        if self.is_vertical()
+            && (self.context.cue.playground.is_some() || scene.delaying_producer.is_none())
+        {
+            return;
+        }
+        if !self.is_vertical() {
+            scene.lanes.iter().for_each(|lane| self.write_rail(lane));
+        }
+        self.delays();
+    }
+
+    /// Draws the rail above a queue's tokens, up to the newest one.
+    fn write_rail(&mut self, lane: &Lane) {
+        let newest = self.slot(lane, lane.strip.len.saturating_sub(1));
+        if let Some(((x, y), slot)) = self.write_point(lane).zip(newest) {
+            // If the newest message is beyond the window, the rail ends at its edge.
+            let tail = Anchor::Slot(lane.queue, lane.strip.len.saturating_sub(1));
+            let is_drawn = self.picture.at(&tail).is_some();
+            let tip =
+                (if is_drawn { slot.centre().0 } else { slot.right() + HEAD / 2.0 }, slot.y - 1.0);
+            let x = if lane.is_only_delayed { tip.0 } else { x };
+            self.picture.path(write_class(lane), Path::at(x, y).h(tip.0).v(tip.1 - HEAD + 1.0));
+            self.picture.arrow(Link::Idle, tip, true);
+        }
+    }
+
+    /// Connects the producers with the delay levels, and a level with the queue of its next message.
+    fn delays(&mut self) {
+        let scene = self.context.scene;
+        let are_all_empty = scene.shelves.iter().all(|shelf| shelf.strip.len == 0);
+        let mut has_wire = !self.is_vertical();
+        let first =
+            scene.shelves.iter().find_map(|shelf| self.picture.at(&Anchor::Shelf(shelf.kind)));
+        for shelf in &scene.shelves {
+            let Some(rect) = self.picture.at(&Anchor::Shelf(shelf.kind)) else { continue };
+            // One wire stands for all of them.
+            let sender =
+                shelf.sender.filter(|_| has_wire && (shelf.strip.len > 0 || are_all_empty));
+            has_wire &= sender.is_none();
+            if let Some(producer) = sender.and_then(|id| self.picture.at(&Anchor::Producer(id))) {
+                // In the playground, the middle of the producer's card belongs to one order.
+                let (x, middle) = self.exit(producer);
+                let beside_name = producer.y + self.picture.metrics.title();
+                let y = if self.context.cue.playground.is_some() { beside_name } else { middle };
+                self.lead_to_shelf((x, y), first.unwrap_or(rect), rect);
+            }
+            let lane = scene.lanes.iter().find(|lane| Some(lane.queue) == shelf.destination);
+            let Some((lane, to)) = lane.and_then(|lane| Some((lane, self.write_point(lane)?)))
+            else {
+                continue;
+            };
+            if self.is_vertical() {
+                self.curve("wire is-pending", self.exit(rect), to, End::Arrow);
+            } else {
+                // Down the margin of the broker, past the queues in between.
+                let x = to.0 - self.picture.metrics.gap() / 2.0;
+                let is_pending = shelf.wait.is_some();
+                let slot = self.slot(lane, lane.strip.len.saturating_sub(usize::from(!is_pending)));
+                let end = slot.map_or(to.0, |slot| slot.centre().0);
+                let path = Path::at(rect.x + HEAD * 4.0, rect.bottom()).dv(HEAD).h(x).v(to.1);
+                self.picture.path("wire is-pending", path.h(end));
+                if let Some(slot) = slot {
+                    self.picture.arrow(Link::Idle, (end, slot.y - 1.0), true);
+                }
+            }
+        }
+    }
+
+    /// Draws a wire to a shelf. It passes below the first, unless that is its target.
+    fn lead_to_shelf(&mut self, from: Point, first: Rect, shelf: Rect) {
+        if shelf.x <= first.x {
+            return self.curve("wire", from, self.entry(shelf), End::Arrow);
+        }
+
+        let y = shelf.bottom() + 2.0;
+        let tip = (shelf.x + HEAD, shelf.middle());
+        self.curve("wire", from, (first.x, y), End::Plain);
+        self.picture.path("wire", Path::at(first.x, y).h(shelf.x - HEAD / 2.0).v(tip.1).h(shelf.x));
+        self.picture.arrow(Link::Idle, tip, false);
+    }
+
+    fn deliveries(&mut self, lane: &Lane) {
+        let Some(rect) =
+            self.picture.at(&Anchor::Lane(lane.queue)).filter(|_| lane.strip.final_len > 0)
+        else {
+            return;
+        };
+        let mut ends: Vec<(Rect, Link, ClientId)> = Vec::new();
+        for consumer in &self.context.scene.consumers {
+            let Some(id) = consumer.id else { continue };
+            let own = || {
+                consumer
+                    .tasks
+                    .iter()
+                    .enumerate()
+                    .filter(|(_, task)| task.sources.contains(&lane.queue))
+            };
+            let drawn = own().filter_map(|(index, task)| {
+                Some((self.picture.at(&Anchor::Task(id, index))?, task))
+            });
+            // Idle threads could take any queue, so they share one wire to their card.
+            let (shared, single): (Vec<_>, Vec<_>) =
+                drawn.partition(|(_, task)| task.sources.len() > 1);
+            ends.extend(single.iter().map(|(rect, task)| (*rect, task.link, id)));
+            let is_owner = consumer
+                .ids
+                .iter()
+                .any(|id| lane.lock.as_ref().is_some_and(|l| l.owner == Some(*id)));
+            if single.is_empty() && (!shared.is_empty() || is_owner || own().count() > 0) {
+                let link = if consumer.has_ended { Link::Stopped } else { Link::Idle };
+                ends.extend(self.picture.at(&Anchor::Consumer(id)).map(|rect| (rect, link, id)));
+            }
+        }
+        let lock = self.picture.at(&Anchor::Lock(lane.queue));
+        let is_foreign = |id: ClientId| {
+            let mut consumers = self.context.scene.consumers.iter();
+            consumers.any(|c| c.id == Some(id) && Some(c.group) != lane.group)
+        };
+        let has_rail =
+            lock.is_some() || !self.is_vertical() && ends.iter().any(|end| !is_foreign(end.2));
+        let mut foreign: Vec<_> =
+            ends.extract_if(.., |end| has_rail && is_foreign(end.2)).collect();
+        // On a phone, they would merge with the wires of the lock's own consumer group.
+        foreign.retain(|end| !self.is_vertical() || end.1 == Link::Active);
+        let is_active = ends
+            .iter()
+            .any(|end| end.1 == Link::Active && !is_foreign(end.2) && !self.is_cut(end.2, lane));
+        let link = if is_active {
+            Link::Active
+        } else if lane.is_stalled {
+            Link::Stopped
+        } else {
+            Link::Idle
+        };
+        // The rail starts at the position of the consumer group whose states the queue shows.
+        let has_only_foreign = !ends.is_empty() && ends.iter().all(|end| is_foreign(end.2));
+        let mut from = if has_only_foreign {
+            self.exit(rect)
+        } else {
+            self.read_rail(lane, rect, lock, class(link))
+        };
+        if let Some(lock) = lock {
+            self.curve(class(link), from, self.entry(lock), End::Plain);
+            from = self.exit(lock);
+            if !self.is_vertical() && !ends.is_empty() {
+                // Pass the texts below the lock before turning.
+                let beyond = (from.0 + lock.x - rect.right(), from.1);
+                self.curve(class(link), std::mem::replace(&mut from, beyond), beyond, End::Plain);
+            }
+        }
+        self.fan_out(lane, from, ends);
+        // The lock belongs to one consumer group. The wires of the others pass beside it.
+        if let Some(lock) = lock.filter(|_| !foreign.is_empty()) {
+            let (start, beyond) = match self.is_vertical() {
+                true => {
+                    ((rect.x + 3.0 * HEAD, rect.bottom()), (rect.x + 3.0 * HEAD, lock.bottom()))
+                }
+                false => {
+                    let y = rect.bottom() - HEAD / 2.0;
+                    ((rect.right() - HEAD / 2.0, y), (lock.right() + lock.x - rect.right(), y))
+                }
+            };
+            let has_own_lock = foreign.iter().any(|end| lane.other_owners.contains(&end.2));
+            self.curve("wire", start, beyond, End::Plain);
+            self.fan_out(lane, beyond, foreign);
+
+            if has_own_lock && !self.is_vertical() {
+                let side = self.picture.metrics.line();
+                let ring = Rect { x: beyond.0 - side, y: beyond.1 - side / 2.0, w: side, h: side };
+                ringed(self.picture, ring, None, Glyph::Locked);
+            }
+        } else {
+            self.fan_out(lane, self.exit(rect), foreign);
+        }
+    }
+
+    fn is_cut(&self, id: ClientId, lane: &Lane) -> bool {
+        self.picture.at(&Anchor::Cache(id, lane.queue.broker)).is_some()
+    }
+
+    /// Connects a point with tasks or cards of consumers.
+    fn fan_out(&mut self, lane: &Lane, from: Point, ends: Vec<(Rect, Link, ClientId)>) {
+        for (rect, link, id) in ends {
+            let mut to = self.entry(rect);
+            if self.is_vertical() {
+                to.1 = self.picture.at(&Anchor::Consumer(id)).map_or(to.1, |top| top.y);
+            }
+            match link {
+                _ if self.is_cut(id, lane) => self.curve(class(link), from, to, End::Cut),
+                Link::Refused => self.refusal(from, to),
+                Link::Stopped => self.curve(class(link), from, to, End::Plain),
+                _ => self.curve(class(link), from, to, End::Arrow),
+            }
+        }
+    }
+
+    /// Draws the rail below a queue's tokens, from the one being consumed. Returns its end.
+    fn read_rail(
+        &mut self,
+        lane: &Lane,
+        rect: Rect,
+        lock: Option<Rect>,
+        class: &'static str,
+    ) -> Point {
+        let is_away = |chip: &&Chip| chip.face == Face::Slot(SlotState::Away);
+        let away = lane
+            .strip
+            .chips
+            .iter()
+            .find(is_away)
+            .and_then(|chip| lane.strip.position(chip.name.msg));
+        let position = away.unwrap_or(lane.next).min(lane.strip.len.saturating_sub(1));
+        let Some(last) = self.slot(lane, usize::MAX).filter(|_| !self.is_vertical()) else {
+            return self.exit(rect);
+        };
+        let y = last.bottom() + self.picture.metrics.rail() - 3.0;
+        let start = match self.picture.at(&Anchor::Slot(lane.queue, position)) {
+            Some(slot) => Path::at(slot.centre().0, slot.bottom() + 2.0).v(y),
+            None if self.slot(lane, position).is_none() => Path::at(rect.x + HEAD, y),
+            None => Path::at(last.centre().0, y),
+        };
+        let end = lock.map_or((rect.right(), y), |lock| (rect.right() - 3.0, lock.middle()));
+        self.picture.path(class, start.h(end.0).v(end.1));
+        end
+    }
+
+    /// Draws a request that ends at a bar before it reaches the lock.
+    fn refusal(&mut self, lock: Point, task: Point) {
+        let (bar, end) = match self.is_vertical() {
+            true => {
+                let end = (lock.0 + HEAD * 2.0 * (task.0 - lock.0).signum(), lock.1);
+                (Path::at(end.0 - HEAD, end.1).dh(2.0 * HEAD), end)
+            }
+            false => {
+                let end = (lock.0, lock.1 + HEAD * 2.0 * (task.1 - lock.1).signum());
+                (Path::at(end.0 - HEAD, end.1).dh(2.0 * HEAD), end)
+            }
+        };
+        match self.is_vertical() {
+            true => self.curve("wire is-pending", end, task, End::Plain),
+            false => {
+                self.picture.path("wire is-pending", Path::at(end.0, end.1).v(task.1).h(task.0))
+            }
+        }
+        self.picture.path("wire is-bar", bar);
+    }
+
+    /// Connects each row of the Processed column with the consumer that last added to it.
+    fn results(&mut self) {
+        let scene = self.context.scene;
+        let rows = scene.rows.iter().enumerate();
+        let rows: Vec<_> =
+            rows.filter_map(|(i, row)| Some((row, self.picture.at(&Anchor::Row(i))?))).collect();
+
+        // If the rows of some consumers are hidden, the others would seem to do all the work.
+        let is_drawn = |id| rows.iter().any(|(row, _)| row.consumer == Some(id));
+        let has_many = scene.rows.len() > 2 * rows.len();
+        if has_many && !scene.rows.iter().filter_map(|row| row.consumer).all(is_drawn) {
+            return;
+        }
+
+        let top = rows.iter().map(|(_, rect)| rect.y).fold(f64::MAX, f64::min);
+        for (row, rect) in rows {
+            let members = || scene.consumers.iter().filter(|consumer| consumer.group == row.group);
+            let last = members()
+                .find(|consumer| row.consumer.is_some_and(|id| consumer.ids.contains(&id)));
+            let only = members().next().filter(|_| members().count() == 1);
+            let Some(consumer) = last.or(only).filter(|consumer| !consumer.has_ended) else {
+                continue;
+            };
+
+            // After a handover, the wire would name the wrong consumer as the row's source.
+            let newest = row.strip.chips.last().map(|chip| chip.name.msg);
+            let lane = newest
+                .and_then(|msg| scene.lanes.iter().find(|lane| lane.strip.position(msg).is_some()));
+            let serves = |one: &Consumer| {
+                lane.is_some_and(|lane| one.tasks.iter().any(|task| task.sources == [lane.queue]))
+            };
+            let has_left = members().any(serves) || lane.is_some_and(|lane| lane.is_removed);
+            if has_left && !serves(consumer) {
+                continue;
+            }
+
+            let card = consumer.id.and_then(|id| self.picture.at(&Anchor::Consumer(id)));
+            // Below tasks that are side by side, an arrow would seem to leave one of them.
+            let is_clear = rect.y == top && (consumer.tasks.len() < 2 || scene.rows.len() == 1);
+            let Some(card) = card.filter(|_| !self.is_vertical() || is_clear) else {
+                continue;
+            };
+            let to = self.entry(rect);
+            // Leave the card opposite the row where possible.
+            let from = match self.is_vertical() {
+                true => (to.0.clamp(card.x + 3.0 * HEAD, card.right() - 3.0 * HEAD), card.bottom()),
+                false => (
+                    card.right(),
+                    to.1.clamp(
+                        card.y + 3.0 * HEAD,
+                        (card.bottom() - 3.0 * HEAD).max(card.y + 3.0 * HEAD),
+                    ),
+                ),
+            };
+            let to =
+                if self.is_vertical() { (to.0, to.1 - self.picture.metrics.line()) } else { to };
+            self.curve("wire", from, to, End::Arrow);
+            let (w, h) = ((to.0 - from.0).abs(), (to.1 - from.1).abs());
+            let extent = Rect { x: from.0.min(to.0), y: from.1.min(to.1), w, h };
+            self.picture.anchor(Anchor::Result, extent.grown(1.0));
+        }
+    }
+}
+
+fn write_class(lane: &Lane) -> &'static str {
+    class(if lane.is_removed { Link::Stopped } else { Link::Idle })
+}

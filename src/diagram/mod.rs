@@ -1,0 +1,26 @@
+//! The diagram of every screen, without a browser.
+//!
+//! `scene` decides what a state of the run shows, and `layout` turns that into positioned shapes.
+//! The page's components render those.
+#![cfg_attr(
+    not(target_arch = "wasm32"),
+    allow(dead_code, unused_imports, reason = "used in the page, tested here")
+)]
+
+pub(crate) mod geometry;
+pub mod svg;
+
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod contrast;
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod layout;
+#[cfg(any(target_arch = "wasm32", test))]
+mod missing;
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod scene;
+#[cfg(test)]
+mod tests;
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod text;
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod time_chart;

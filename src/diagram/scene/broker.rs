@@ -1,0 +1,577 @@
+//! The broker's side of a scene: queues and their locks.
+
+use lockstep_sim::base::compact_sort::CompactSort as _;
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party, ProducerId};
+use lockstep_sim::protocol::fact::SendFailure;
+use lockstep_sim::runtime::names::TopicUse;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::itinerary::{Leg, Station};
+use lockstep_view::stage::{
+    LaneView, LockView, SlotState, SlotView, StageView, StallCause, TokenState,
+};
+
+use super::inside::InsideText;
+use super::{
+    group_of, slaves, Chip, Face, Lane, Lock, Source, Status, Strip, Target, Tone, Words, IN_USE,
+    TROUBLED, UNUSED,
+};
+use crate::diagram::text::type_name;
+
+/// Returns the queues of all views. One that several groups read has the states of the first.
+pub(crate) fn lanes(source: &Source<'_>, views: &[StageView]) -> Vec<Lane> {
+    let topic_of = |view: &StageView| view.topic.as_ref().map(|topic| topic.name.clone());
+    let has_topics = views.iter().any(|view| topic_of(view) != topic_of(&views[0]));
+    let type_of = |view: &StageView| view.topic.as_ref().map(|topic| topic.kind);
+    let has_types = views.iter().any(|view| type_of(view) != type_of(&views[0]));
+    let mut lanes: Vec<Lane> = Vec::new();
+    for (index, view) in views.iter().enumerate() {
+        let is_new_topic = views[..index].iter().all(|other| topic_of(other) != topic_of(view));
+        let is_new = |lane: &&LaneView| is_new_topic || lane.retry;
+        for lane_view in view.lanes.iter().filter(is_new) {
+            let mut lane = lane(source, view, lane_view);
+            if let Some(topic) = view.topic.as_ref().filter(|_| has_topics && !lane_view.retry) {
+                let name = format!("{} {}", topic.name, lane.title);
+                let typed = has_types.then(|| format!("{name} ({})", type_name(topic.kind)));
+                lane.names = typed.into_iter().chain([name]).map(Words::from).collect();
+            }
+
+            let names = &source.world.shared.names;
+            if names.master_count() > 1 {
+                lane.title = format!("{} {}", names.brokers[lane.queue.broker.index()], lane.title);
+            } else if names.has_slaves() && source.cue.is_lesson {
+                lane.title = source.text().master_queue(&lane.title);
+            }
+            if let Some(topic) = view.topic.as_ref().filter(|_| has_topics && !lane_view.retry) {
+                lane.title = match has_types {
+                    true => format!("{} {} ({})", topic.name, lane.title, type_name(topic.kind)),
+                    false => format!("{} {}", topic.name, lane.title),
+                };
+            }
+            lane.other_owners = lock_owners(&views[index + 1..], lane.queue);
+            lanes.push(lane);
+        }
+    }
+    // Clients sort the queues of a topic by the name of their broker.
+    let names = &source.world.shared.names;
+    lanes.order_by_key(|Lane { queue, .. }| {
+        let is_system = names.topics[queue.topic.index()].usage != TopicUse::User;
+        (is_system, queue.topic, names.brokers[queue.broker.index()].as_str(), queue.id)
+    });
+    mark_unstored(source, views, &mut lanes);
+    // A topic or broker whose queues all stay empty is represented by the first of them.
+    let place = |lane: &Lane| (lane.queue.topic, lane.queue.broker);
+    for siblings in lanes.chunk_by_mut(|a, b| place(a) == place(b)) {
+        if siblings.iter().all(|lane| lane.rank == UNUSED) {
+            siblings[0].rank = UNUSED - 1;
+        }
+    }
+    lanes
+}
+
+fn lock_owners(views: &[StageView], queue: MessageQueue) -> Vec<ClientId> {
+    let lanes = views.iter().flat_map(|view| &view.lanes).filter(|lane| lane.queue == queue);
+    let owner = |lane: &LaneView| match lane.lock {
+        LockView::Held { owner, .. } => Some(owner),
+        _ => None,
+    };
+    lanes.filter_map(owner).collect()
+}
+
+/// Says at its queue that a message of the step did not get there.
+fn mark_unstored(source: &Source<'_>, views: &[StageView], lanes: &mut [Lane]) {
+    for unstored in source.unstored().into_iter().filter(|_| source.cue.is_settled) {
+        let Some(rank) = source.cue.rank(|target| target.message() == Some(unstored.msg)) else {
+            continue;
+        };
+        let topic = source.world.shared.message(unstored.msg).topic;
+        let conflict = match unstored.reason {
+            Some(SendFailure::TypeConflict { expected: Some(expected), actual, .. }) => {
+                Some(format!("{} ≠ {}", type_name(actual), type_name(expected)))
+            }
+            _ => None,
+        };
+        let is_by_proxy = unstored.reason.is_some_and(SendFailure::is_by_proxy);
+        let is_rejected = unstored.is_rejected();
+
+        // What the SDK rejects is a matter of its producer alone, and an open one lists both kinds.
+        let sender = Party::Producer(source.world.shared.message(unstored.msg).producer);
+        if is_rejected && (!is_by_proxy || source.cue.open_node(source.world) == Some(sender)) {
+            continue;
+        }
+
+        let routed = || routed_queue(source, views, unstored.msg);
+        let queue = unstored.queue.or_else(|| routed().filter(|_| is_rejected));
+        let is_target = |lane: &&mut Lane| {
+            let is_refused_here = is_rejected && lane.queue.topic == topic;
+            queue.map_or(is_refused_here, |queue| queue == lane.queue)
+        };
+        let Some(lane) =
+            lanes.iter_mut().find(is_target).filter(|lane| lane.status.tone != Tone::Alert)
+        else {
+            continue;
+        };
+        let (text, label) = (source.text(), source.name(unstored.msg).label);
+        let outcome =
+            if is_by_proxy { text.rejected_by_proxy(&label) } else { text.not_stored(&label) };
+        let mut words = Vec::new();
+        if let Some(conflict) = &conflict {
+            words =
+                vec![text.about(&outcome, conflict), outcome.clone(), text.about(&label, conflict)];
+        }
+        words.extend([outcome, text.not_stored(&label)]);
+        lane.status = Status::new(Tone::Alert, words);
+        lane.rank = lane.rank.min(rank);
+    }
+}
+
+/// Returns the queue to which the route of a message's producer leads.
+fn routed_queue(source: &Source<'_>, views: &[StageView], msg: MsgId) -> Option<MessageQueue> {
+    let message = source.world.shared.message(msg);
+    views.iter().find_map(|view| {
+        let producer = view.producers.iter().find(|producer| producer.id == message.producer)?;
+        let mut ports = producer.wires.iter().map(|(port, _)| &view.ports[*port]);
+        let lane = ports.find(|port| port.group == Some(message.series))?.lane?;
+        Some(view.lanes[lane].queue).filter(|queue| queue.topic == message.topic)
+    })
+}
+
+/// Names the queues' column, with their topic if they have only one.
+pub(crate) fn queue_headings(
+    source: &Source<'_>,
+    views: &[StageView],
+    lanes: &[Lane],
+) -> Vec<Words> {
+    let text = source.text();
+    let plain = if lanes.len() == 1 { text.queue() } else { text.queues() };
+    let topic = views.first().and_then(|view| view.topic.as_ref());
+    let is_only_topic = views.iter().all(|view| view.topic.as_ref() == topic);
+    let has_retries = lanes
+        .iter()
+        .any(|lane| lane.queue.topic != lanes[0].queue.topic && lane.strip.final_len > 0);
+    let longer = topic.filter(|_| lanes.len() > 1 && is_only_topic && !has_retries).into_iter();
+    let longer = longer.flat_map(|topic| [text.queues_of(&topic.name), text.topic(&topic.name)]);
+    headings(source, views, longer.collect(), plain)
+}
+
+pub(crate) fn broker_headings(source: &Source<'_>, views: &[StageView]) -> Vec<Words> {
+    headings(source, views, Vec::new(), source.stage_text().broker())
+}
+
+/// Returns the names of a column, longest first. If several consumer groups read its queues, they
+/// say whose states it shows.
+fn headings(
+    source: &Source<'_>,
+    views: &[StageView],
+    mut names: Vec<String>,
+    plain: &str,
+) -> Vec<Words> {
+    names.push(plain.to_owned());
+    let Some(group) = viewers(source, views) else {
+        return names.into_iter().map(Words::from).collect();
+    };
+    let seen = names.iter().map(|name| source.text().seen_by(name, &group));
+    seen.chain([source.diagram_text().view_of(&group), group.clone(), plain.to_owned()])
+        .map(Words::from)
+        .collect()
+}
+
+/// Names the consumer groups whose states the queues show, if others read them too.
+pub(super) fn viewers(source: &Source<'_>, views: &[StageView]) -> Option<String> {
+    let is_first = |(index, view): &(usize, &StageView)| {
+        views[..*index].iter().all(|other| other.topic != view.topic)
+    };
+    let shown = views.iter().enumerate().filter(is_first);
+    if shown.clone().count() == views.len() {
+        return None;
+    }
+
+    // In the order of the queues.
+    let mut shown: Vec<_> = shown.collect();
+    shown.order_by_key(|(_, view)| view.lanes.first().map(|lane| lane.queue.topic));
+    let mut groups: Vec<String> = shown
+        .into_iter()
+        .filter_map(|(_, view)| Some(source.display_name(&view.group.as_ref()?.name)))
+        .collect();
+    groups.dedup();
+    (!groups.is_empty()).then(|| groups.join(", "))
+}
+
+fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
+    let queue = lane.queue;
+    // The last slot lies beyond a gap if some are hidden.
+    let slots =
+        &lane.slots[..lane.slots.len() - usize::from(lane.hidden > 0).min(lane.slots.len())];
+    let (group, event) = (group_of(view), source.world.event());
+    let is_held_back = matches!(lane.lock, LockView::Block { .. }) && source.blocks_queue();
+    let chip = |slot: &SlotView| {
+        let has_failed = |group| source.history.has_failed(group, queue, slot.offset, event);
+        let is_left_behind = slot.state == SlotState::Passed && group.is_some_and(has_failed);
+        let chip = source.chip(&slot.name, if is_left_behind { Face::Failed } else { face(slot) });
+        Chip { is_offline: source.is_offline(queue.broker), ..chip }
+    };
+    let chips = slots.iter().map(chip).collect();
+    let first = slots.first().map_or(lane.max, |slot| slot.offset) as usize;
+    let len = lane.max as usize;
+    let final_len = source.outline.depth(queue).max(len);
+    let mut strip =
+        Strip { chips, first, deleted: lane.min as usize, len, final_len, ..Strip::default() };
+    let (next, reset) = (lane.next as usize, lane.reset.map(|offset| offset as usize));
+    let named = source.cue.messages().find_map(|msg| strip.position(msg));
+    strip.anchor = named.or(reset).unwrap_or(next);
+    let is_arriving = |leg: &&Leg| leg.to == Station::Queue { queue, offset: lane.max };
+    strip.expect(source.legs.iter().filter(is_arriving).count());
+
+    let rank = source.cue.rank(|target| match target {
+        Target::Entity(Subject::Queue(own) | Subject::Lock(own)) => own == queue,
+        _ if source.cue.playground.is_some() => false,
+        _ => target.message().and_then(|msg| strip.position(msg)).is_some(),
+    });
+    let is_stalled = lane.stands.is_some() || !lane.up;
+    let usual = if final_len > 0 { IN_USE } else { UNUSED };
+    let has_routes = !view.ports.is_empty() && view.lanes.iter().filter(|l| !l.retry).count() > 1;
+    let writes = |producer: &&lockstep_view::stage::ProducerView| {
+        !lane.retry && (producer.portless || !has_routes && !producer.wires.is_empty())
+    };
+    let producers: Vec<ProducerId> = view.producers.iter().filter(writes).map(|p| p.id).collect();
+    let pull = group.and_then(|group| pull_position(source, group, lane));
+    let committed =
+        group.and_then(|group| source.world.serving(queue)?.offsets.get(&(group, queue)).copied());
+    // What a slave is told does not reach a master that is down.
+    let on_master = || {
+        let master = &source.world.brokers[queue.broker.index()];
+        master.offsets.get(&(group?, queue)).map(|offset| (*offset).max(0) as usize)
+    };
+    let is_frozen = !lane.up && source.cue.is_lesson && source.world.shared.names.has_slaves();
+    let next = on_master().filter(|_| is_frozen).unwrap_or(next);
+    let holder = match (&lane.lock, &lane.rows[..]) {
+        (LockView::Held { owner, .. }, _) => Some(*owner),
+        (_, [only]) => Some(only.client),
+        _ => None,
+    };
+
+    Lane {
+        queue,
+        names: vec![source.stage_text().lane(lane).into()],
+        committed: committed.map(|offset| offset.max(0) as usize),
+        lag: lag(source, lane, group, committed),
+        holder,
+        group,
+        title: source.stage_text().lane(lane).to_owned(),
+        status: status(source, lane, group, pull),
+        strip,
+        next,
+        reset,
+        pull: pull.map(|offset| offset as usize),
+        has_offset: group.is_none_or(|group| has_offset(source, group, lane)),
+        other_offsets: lane.others.clone(),
+        is_stalled,
+        is_removed: !lane.retry && !lane.writable,
+        is_held_back,
+        is_only_delayed: source.outline.is_only_delayed(queue),
+        producers,
+        lock: if source.cue.parts.locks || !source.cue.is_lesson {
+            lock(source, view, lane)
+        } else {
+            None
+        },
+        other_owners: Vec::new(),
+        rank: rank.unwrap_or(if is_stalled { TROUBLED } else { usual }),
+    }
+}
+
+/// Returns the lag behind the committed offset, unless something else about the queue matters more.
+fn lag(
+    source: &Source<'_>,
+    lane: &LaneView,
+    group: Option<GroupId>,
+    committed: Option<i64>,
+) -> Status {
+    let stage = source.stage_text();
+    let Some(group) = group else {
+        return Status::new(
+            Tone::Quiet,
+            [stage.stored(&lane.max.to_string()), lane.max.to_string()],
+        );
+    };
+    if let Some(offset) = lane.reset {
+        return Status::new(Tone::Alert, [stage.reset(&offset.to_string())]);
+    }
+
+    // Broadcasting consumers keep their offsets themselves. The workbench agrees with its timeline.
+    let broadcasts = source.world.shared.names.group_broadcasts(group);
+    let offset = if broadcasts || source.cue.is_detailed {
+        lane.next
+    } else {
+        committed.unwrap_or(lane.min)
+    };
+    let lag = source.text().lag((lane.max - offset).max(0));
+    let uncommitted = if broadcasts { 0 } else { offset - committed.unwrap_or(lane.min) };
+    let tone = if lane.stands.is_some() { Tone::Waiting } else { Tone::Quiet };
+    match stage.limits(lane) {
+        Some(note) => Status::new(tone, [stage.joined(note, &lag), note.to_owned()]),
+        None if uncommitted > 0 => Status::new(
+            tone,
+            [stage.joined(&lag, &source.diagram_text().uncommitted(uncommitted)), lag],
+        ),
+        None => Status::new(tone, [lag]),
+    }
+}
+
+/// Returns the offset from which the queue's consumer pulls next, if it is not the consumer offset,
+/// and the step is about it or the consumer skips a message.
+fn pull_position(source: &Source<'_>, group: GroupId, lane: &LaneView) -> Option<i64> {
+    let parts = source.cue.parts;
+    let clients = source.world.clients.iter().filter_map(|process| process.classic());
+    let own = clients.filter(|client| client.group == group && client.is_running());
+    let mut caches = own.filter_map(|client| client.process_queue(lane.queue));
+    let offset = caches.find(|cache| !cache.dropped)?.next_offset;
+    let skips = lane.slots.iter().any(|s| s.offset == lane.next && s.state == SlotState::Passed);
+    let is_wanted = parts.offsets && (parts.pulls || skips);
+    (is_wanted && offset >= 0 && offset != lane.next).then_some(offset)
+}
+
+/// Whether a consumer group has an offset for a queue, or is consuming it from offset 0.
+fn has_offset(source: &Source<'_>, group: GroupId, lane: &LaneView) -> bool {
+    // Each broadcasting consumer has an offset of its own.
+    if source.world.shared.names.group_broadcasts(group) {
+        return false;
+    }
+
+    let broker = &source.world.brokers[lane.queue.broker.index()];
+    lane.next != lane.min
+        || broker.offsets.contains_key(&(group, lane.queue))
+        || lane.min == 0 && source.world.clients.iter().any(|process| process.group() == group)
+}
+
+/// Whether a queue delivers nothing.
+fn is_stopped(source: &Source<'_>, lane: &LaneView) -> bool {
+    lane.stands.as_ref().is_some_and(|cause| {
+        source.blocks_queue() || matches!(cause, StallCause::OwnerGone | StallCause::NoOwner)
+    })
+}
+
+fn face(slot: &SlotView) -> Face {
+    match slot.state {
+        SlotState::Ready => Face::Token(TokenState::Ready),
+        SlotState::Retry(failures) => Face::Token(TokenState::Retry(failures)),
+        SlotState::Blocked => Face::Token(TokenState::Blocked),
+        SlotState::Invisible { from_ms, until_ms } => {
+            Face::Token(TokenState::Invisible { from_ms, until_ms })
+        }
+        state => Face::Slot(state),
+    }
+}
+
+fn status(
+    source: &Source<'_>,
+    lane: &LaneView,
+    group: Option<GroupId>,
+    pull: Option<i64>,
+) -> Status {
+    let (text, stage) = (source.text(), source.stage_text());
+    let is_taken = |slot: &&SlotView| slot.state == SlotState::Away || slot.state.is_over();
+    let taken = lane.slots.iter().filter(|slot| slot.offset >= lane.next).filter(is_taken).count();
+    let is_busy = lane
+        .slots
+        .iter()
+        .any(|slot| matches!(slot.state, SlotState::Away | SlotState::Invisible { .. }));
+    let waiting = ((lane.max - lane.next.max(lane.min)) as usize).saturating_sub(taken);
+    let owners = group
+        .filter(|_| source.cue.is_lesson)
+        .map(|group| owners(source, group, lane.queue))
+        .unwrap_or_default();
+    let members_disagree = group.is_some_and(|group| {
+        source.world.mixed_strategies(group).is_some()
+            || source.world.same_client_id(group).is_some()
+    });
+    let is_unassigned = source.cue.is_lesson && members_disagree && lane.rows.is_empty();
+
+    let (tone, words) = match (lane.up, lane.reset, waiting) {
+        (false, ..) => {
+            let note = slaves::read_elsewhere(source, lane.queue);
+            let long = note.map(|note| stage.joined(stage.down(), &note));
+            return Status::new(Tone::Alert, long.into_iter().chain([stage.down().to_owned()]));
+        }
+        (_, Some(offset), _) => {
+            return Status::new(Tone::Alert, [stage.reset(&offset.to_string())])
+        }
+        _ if owners.len() > 1 => (
+            Tone::Waiting,
+            vec![source.diagram_text().owned_by(&owners.join(", ")), owners.join(", ")],
+        ),
+        _ if is_unassigned => (Tone::Waiting, vec![source.diagram_text().unassigned().to_owned()]),
+        _ if lane.max == 0 => (Tone::Quiet, vec![text.empty().to_owned()]),
+        _ if group.is_none() => (Tone::Quiet, vec![stage.stored(&lane.max.to_string())]),
+        (.., 0) if is_busy => (Tone::Quiet, Vec::new()),
+        (.., 0) => (Tone::Quiet, vec![text.up_to_date().to_owned()]),
+        _ if is_stopped(source, lane) => {
+            (Tone::Waiting, vec![text.stalled_with(waiting), text.waiting(waiting)])
+        }
+        _ => (Tone::Quiet, vec![text.waiting(waiting)]),
+    };
+    if let Some(note) = stage.limits(lane) {
+        let joined = words.iter().map(|words| stage.joined(note, words));
+        return Status::new(tone, joined.chain([note.to_owned()]));
+    }
+    if let Some(group) = group.filter(|_| source.cue.parts.offsets && lane.max > 0) {
+        return Status::new(tone, offsets(source, group, lane, pull));
+    }
+    invisible_time(source, lane).unwrap_or_else(|| Status::new(tone, words))
+}
+
+/// Returns the names of the consumers that take a queue to be theirs alone.
+fn owners(source: &Source<'_>, group: GroupId, queue: MessageQueue) -> Vec<String> {
+    let clients = source.world.clients.iter().filter_map(|process| process.classic());
+    let owners = clients.filter(|client| {
+        client.group == group
+            && client.is_running()
+            && !client.broadcasts()
+            && !client.locks_queues()
+            && client.process_queue(queue).is_some_and(|cache| !cache.dropped)
+    });
+    owners
+        .map(|client| source.display_name(&source.world.shared.names.clients[client.id.index()]))
+        .collect()
+}
+
+/// Counts down to the end of the first invisible time, if the queue has no order block that does.
+fn invisible_time(source: &Source<'_>, lane: &LaneView) -> Option<Status> {
+    if !matches!(lane.lock, LockView::None) {
+        return None;
+    }
+
+    // Until the broker revives a message, the projection extends its time by 1 ms.
+    let until_ms = lane.slots.iter().find_map(|slot| match slot.state {
+        SlotState::Invisible { until_ms, .. } if until_ms > source.now_ms + 1 => Some(until_ms),
+        _ => None,
+    })?;
+    Some(source.countdown(
+        Tone::Waiting,
+        InsideText(source.locale).message_invisible_for(),
+        until_ms,
+    ))
+}
+
+/// Describes the committed offset if it is behind the one in the consumer, and a step's chart can show
+/// that.
+fn older_committed(source: &Source<'_>, group: GroupId, lane: &LaneView) -> Option<String> {
+    let broker = &source.world.brokers[lane.queue.broker.index()];
+    let committed = broker.offsets.get(&(group, lane.queue)).copied();
+    let is_classic =
+        source.world.clients.iter().any(|one| one.group() == group && one.classic().is_some());
+
+    let is_behind = committed.unwrap_or(lane.min) < lane.next;
+    (source.cue.chart.is_some() && is_classic && is_behind).then(|| match committed {
+        Some(offset) => source.diagram_text().committed(offset),
+        None => source.diagram_text().not_committed().to_owned(),
+    })
+}
+
+/// Returns the consumer offset with the pull position or the lag, longest form first.
+fn offsets(source: &Source<'_>, group: GroupId, lane: &LaneView, pull: Option<i64>) -> Vec<String> {
+    let (text, stage, next) = (source.text(), source.stage_text(), lane.next.to_string());
+    if source.world.shared.names.group_broadcasts(group) {
+        return vec![
+            source.diagram_text().offsets_in_consumers().to_owned(),
+            stage.stored(&lane.max.to_string()),
+        ];
+    }
+
+    let has_offset = has_offset(source, group, lane);
+    let committed = older_committed(source, group, lane).filter(|_| has_offset);
+    let is_stored =
+        source.world.brokers[lane.queue.broker.index()].offsets.contains_key(&(group, lane.queue));
+    let names = if committed.is_some() && is_stored {
+        let local = match &lane.rows[..] {
+            [only] => {
+                let name = &source.world.shared.names.clients[only.client.index()];
+                source.diagram_text().offset_in(&source.display_name(name), lane.next)
+            }
+            _ => source.diagram_text().local_offset(lane.next),
+        };
+        vec![local]
+    } else if has_offset {
+        vec![text.consumer_offset(&next), text.offset(&next)]
+    } else {
+        vec![text.no_consumer_offset().to_owned(), text.no_offset().to_owned()]
+    };
+    let lag = text.lag(lane.lag());
+    let stalled = is_stopped(source, lane).then(|| stage.joined(&lag, text.stalled_briefly()));
+    let notes = match pull {
+        Some(offset) => vec![text.next_pull(offset), text.next_pull_briefly(offset)],
+        None if has_offset => stalled.into_iter().chain(committed).chain([lag]).collect(),
+        None => Vec::new(),
+    };
+    let joined = notes.iter().flat_map(|note| names.iter().map(|name| stage.joined(name, note)));
+    // Without room for both, a step about the pull keeps that.
+    joined.chain(if pull.is_some() { notes.clone() } else { names.clone() }).collect()
+}
+
+fn lock(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Option<Lock> {
+    let lock = &lane.lock;
+    let is_order_block = matches!(lock, LockView::Open | LockView::Block { .. });
+    let text = source.text();
+    let (lease, owner, note) = match lock {
+        LockView::None => return None,
+        LockView::Free | LockView::Open => {
+            let serving = source.world.serving(lane.queue);
+            let is_served =
+                serving.is_some_and(|broker| broker.serves_lock(&source.world.shared, lane.queue));
+            let word = if is_served { text.lock_free() } else { text.lock_unavailable() };
+            let left = Status::new(Tone::Quiet, (!is_order_block).then_some(word));
+            return Some(Lock {
+                names: Vec::new(),
+                lease: None,
+                owner: None,
+                is_order_block,
+                left,
+                note: Status::default(),
+            });
+        }
+        LockView::Held { owner, name, from_ms, until_ms, .. } => {
+            let names = &source.world.shared.names;
+            // The broker cannot tell two processes with one client ID apart.
+            let process = source.world.clients.get(owner.index());
+            let twins = process.and_then(|process| source.world.same_client_id(process.group()));
+            let twins = twins.map(<[_; 2]>::from).filter(|twins| twins.contains(owner));
+            let name = twins.map_or_else(
+                || source.display_name(name),
+                |twins| twins.map(|id| source.display_name(&names.clients[id.index()])).join(", "),
+            );
+            let holder = if *until_ms < source.now_ms { name.clone() } else { text.held_by(&name) };
+            ((*from_ms, *until_ms), Some(*owner), [holder, name])
+        }
+        LockView::Block { name, from_ms, until_ms } => {
+            let label = name.label.to_string();
+            let has_expired = *until_ms < source.now_ms;
+            let long = if has_expired { label.clone() } else { text.invisible(&label) };
+            let since_ms = source.invisible_since(group_of(view)?, name.msg, *from_ms);
+            ((since_ms, *until_ms), None, [long, label])
+        }
+    };
+    let left = match lease.1 < source.now_ms {
+        true => Status::new(Tone::Waiting, [text.lock_expired()]),
+        false => source.time_left(Tone::Quiet, lease.1),
+    };
+
+    let mut names = vec![Words::from(&note[1])];
+    if let LockView::Block { name, until_ms, .. } = lock {
+        let receiver = view.consumers.iter().find(|consumer| {
+            let mut held = consumer.holds.iter().flat_map(|hold| &hold.messages);
+            held.any(|held| held.name.msg == name.msg && held.until_ms == *until_ms)
+        });
+        if let Some(receiver) = receiver {
+            let consumer = source.display_name(&receiver.name);
+            names.insert(0, source.diagram_text().held_at(&name.label, &consumer).into());
+        }
+    }
+
+    Some(Lock {
+        names,
+        lease: Some(lease),
+        owner,
+        is_order_block,
+        left,
+        note: Status::new(Tone::Quiet, note),
+    })
+}

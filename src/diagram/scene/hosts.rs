@@ -1,0 +1,203 @@
+//! The brokers and proxies of a scene, and the clients' connections to them.
+
+use lockstep_sim::base::compact_sort::CompactSort as _;
+use lockstep_sim::base::ids::{BrokerId, Party, ProxyId};
+use lockstep_sim::protocol::pop::GrpcKind;
+use lockstep_sim::world::World;
+use lockstep_view::actions::ActionTarget;
+use lockstep_view::stage::StageView;
+
+use super::{broker, slaves, Lane, Source, Status, Tone};
+use crate::diagram::text::type_name;
+
+/// A master or a proxy.
+#[derive(Clone, Debug)]
+pub(crate) struct Host {
+    pub id: ActionTarget,
+    pub name: String,
+    pub status: Status,
+    pub is_up: bool,
+}
+
+/// Returns the masters, in the order in which clients sort their queues.
+pub(super) fn brokers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> Vec<Host> {
+    let names = &source.world.shared.names;
+    let mut masters: Vec<BrokerId> = names.masters().collect();
+    masters.order_by_key(|id| names.brokers[id.index()].as_str());
+
+    let host = |id: BrokerId| {
+        let is_up = source.world.brokers[id.index()].up;
+        Host {
+            id: ActionTarget::Broker(id),
+            name: source.display_name(&names.brokers[id.index()]),
+            status: if is_up { role(source, views, id) } else { outage(source, lanes, id) },
+            is_up,
+        }
+    };
+    masters.into_iter().map(host).collect()
+}
+
+/// Says whether a broker has slaves, to which topic its drawn queues belong, and how full its disk is.
+fn role(source: &Source<'_>, views: &[StageView], id: BrokerId) -> Status {
+    let text = source.diagram_text();
+    let mut words = Vec::new();
+    if let Some(topic) = views.first().and_then(|view| view.topic.as_ref()) {
+        if views.iter().all(|view| view.topic.as_ref() == Some(topic)) {
+            words = vec![text.topic(&topic.name, type_name(topic.kind)), topic.name.to_string()];
+        }
+    }
+
+    if source.world.shared.names.slaves_of(id).next().is_some() {
+        let config = source.world.brokers[id.index()].replica_config(&source.world.shared);
+        if source.cue.is_lesson && config.required_slaves > 0 {
+            words = vec![text.sync_master().to_owned(), "SYNC_MASTER".to_owned()];
+        } else {
+            let as_master = |topic: &String| source.stage_text().joined(text.master(), topic);
+            words = words.iter().map(as_master).collect();
+            words.push(text.master().to_owned());
+        }
+    }
+
+    // What a node does inside depends on the release. No release blocks only a message group.
+    let has_release = source.cue.is_lesson && source.cue.open.is_some() && source.blocks_queue();
+    if let Some(longest) = words.first().filter(|_| has_release) {
+        let release = source.world.shared.model.version.to_string();
+        words.insert(0, source.stage_text().joined(longest, &release));
+    }
+
+    // A phone and an open consumer have no heading that says whose states the queues show.
+    let viewers = broker::viewers(source, views).filter(|_| source.cue.is_lesson);
+    let viewers = viewers.and_then(|all| match source.cue.open_node(source.world) {
+        Some(Party::Broker(_)) => None,
+        Some(Party::Client(_)) => Some(source.display_name(&views[0].group.as_ref()?.name)),
+        _ => Some(all),
+    });
+    if let Some(view) = viewers.map(|groups| text.view_of(&groups)) {
+        words = words.iter().map(|role| source.stage_text().joined(role, &view)).collect();
+        words.push(view);
+    }
+
+    let broker = &source.world.brokers[id.index()];
+    if broker.disk_used_percent == 0 {
+        return Status::new(Tone::Quiet, words);
+    }
+
+    let disk = text.disk_used(broker.disk_used_percent);
+    let tone = if broker.disk_full { Tone::Alert } else { Tone::Waiting };
+    let long = words.iter().map(|role| source.stage_text().joined(role, &disk));
+    Status::new(tone, long.chain([disk.clone()]))
+}
+
+fn outage(source: &Source<'_>, lanes: &[Lane], id: BrokerId) -> Status {
+    let stage = source.stage_text();
+    let mut own = lanes.iter().filter(|lane| lane.queue.broker == id);
+    let reads = own.clone().find_map(|lane| slaves::read_elsewhere(source, lane.queue));
+    let failover = reads.or_else(|| slaves::offsets_elsewhere(source, own.next()?.queue));
+    let long = failover.map(|note| stage.joined(stage.down(), &note));
+    Status::new(Tone::Alert, long.into_iter().chain([stage.down().to_owned()]))
+}
+
+/// Returns the proxies that the drawn clients use. A lesson has them only if one fails, or beside an
+/// open consumer or producers that use one.
+pub(super) fn proxies(source: &Source<'_>, views: &[StageView]) -> Vec<Host> {
+    let world = source.world;
+    let of_open_node = match source.cue.open_node(world) {
+        Some(Party::Producer(_)) => {
+            world.producers.iter().find_map(|producer| producer.speaks_to(&world.shared))
+        }
+        node => node.and_then(|node| proxy_of(world, node)),
+    };
+    if source.cue.is_lesson && !source.outline.has_proxy_outage && of_open_node.is_none() {
+        return Vec::new();
+    }
+
+    let text = source.diagram_text();
+    let stage = source.stage_text();
+    let mut hosts = Vec::new();
+    for proxy in source.world.proxies.iter() {
+        let name = &source.world.shared.names.proxies[proxy.id.index()];
+        let mut used = views.iter().flat_map(|view| &view.proxies);
+        let Some(view) = used.find(|view| *view.name == **name) else { continue };
+
+        let status = if !proxy.up {
+            Status::new(Tone::Alert, [stage.down()])
+        } else if let Some(status) = partition(source, Party::Proxy(proxy.id)) {
+            status
+        } else {
+            let mut words = invisible_time(source, proxy.id);
+            if view.sends && view.receives {
+                words.push(stage.joined(text.proxy_sends(), text.proxy_receives()));
+            }
+            let role = if view.receives { text.proxy_receives() } else { text.proxy_sends() };
+            let short = if view.sends { text.proxy_sends() } else { text.running() };
+            words.extend([role, short].map(str::to_owned));
+            Status::new(Tone::Quiet, words)
+        };
+        hosts.push(Host {
+            id: ActionTarget::Proxy(proxy.id),
+            name: name.clone(),
+            status,
+            is_up: proxy.up,
+        });
+    }
+    hosts
+}
+
+/// Says what a proxy does for an open `PushConsumer`, in a step about its invisible time. The longest
+/// wording comes first.
+fn invisible_time(source: &Source<'_>, proxy: ProxyId) -> Vec<String> {
+    let Some(Party::Client(id)) = source.cue.open_node(source.world) else { return Vec::new() };
+    let is_push = source.world.clients[id.index()]
+        .grpc()
+        .is_some_and(|client| client.proxy == proxy && client.kind == GrpcKind::Push);
+    if !is_push || !source.cue.parts.locks {
+        return Vec::new();
+    }
+
+    let model = &source.world.shared.model;
+    let text = source.diagram_text();
+    let time = format!("{} s", model.default_invisible_time_ms / 1_000);
+    let renews = model.proxy_renews().then(|| text.proxy_renews(&time));
+    let mut words: Vec<String> = renews.into_iter().chain([text.proxy_sets(&time)]).collect();
+    words.insert(0, source.stage_text().joined(&model.version.to_string(), &words[0]));
+    words
+}
+
+/// Returns the proxy through which a client connects.
+pub(super) fn proxy_of(world: &World, party: Party) -> Option<ProxyId> {
+    match party {
+        Party::Client(id) => Some(world.clients[id.index()].grpc()?.proxy),
+        Party::Producer(id) => world.producers[id.index()].speaks_to(&world.shared),
+        Party::Broker(_) | Party::Proxy(_) => None,
+    }
+}
+
+/// Returns the masters from which an outage or a partition separates a client.
+pub(super) fn unreachable(world: &World, client: Party) -> Vec<BrokerId> {
+    let net = &world.shared.net;
+    let proxy = proxy_of(world, client);
+    let last_hop = proxy.map_or(client, Party::Proxy);
+    let lacks_proxy =
+        proxy.is_some_and(|id| !world.proxies[id.index()].up || net.is_cut(client, last_hop));
+
+    let is_cut = |id: &BrokerId| {
+        lacks_proxy || !world.brokers[id.index()].up || net.is_cut(last_hop, Party::Broker(*id))
+    };
+    world.shared.names.masters().filter(is_cut).collect()
+}
+
+/// Returns the first node that a party connects to and is partitioned from.
+pub(super) fn partitioned_from(world: &World, party: Party) -> Option<Party> {
+    let is_cut = |peer: &Party| world.shared.net.is_cut(party, *peer);
+    match proxy_of(world, party) {
+        Some(proxy) => Some(Party::Proxy(proxy)).filter(is_cut),
+        None => world.shared.names.masters().map(Party::Broker).find(is_cut),
+    }
+}
+
+/// Returns the status of a party that is partitioned.
+pub(super) fn partition(source: &Source<'_>, party: Party) -> Option<Status> {
+    let peer = partitioned_from(source.world, party)?;
+    let long = source.diagram_text().cut_from(source.world.shared.names.party_name(peer));
+    Some(Status::new(Tone::Alert, [long, source.stage_text().cut_off().to_owned()]))
+}

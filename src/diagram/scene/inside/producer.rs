@@ -1,0 +1,410 @@
+//! The inside of a producer: its threads, its lists of queues and its latest sends.
+
+use lockstep_sim::base::ids::{MessageQueue, MsgId, Party, ProducerId};
+use lockstep_sim::nodes::producer::{selected_index, Producer, PublishInfo};
+use lockstep_sim::protocol::command::{Command, Selector, SendMode};
+use lockstep_sim::protocol::fact::{Fact, SendFailure};
+use lockstep_sim::protocol::pop::{PopCommand, PopFact};
+use lockstep_view::itinerary::Station;
+use lockstep_view::stage::TokenState;
+
+use super::{quiet, waiting, Excerpt, Timer, AWAY};
+use crate::diagram::scene::{Chip, Face, SendState, Source, Status, Tone, Words};
+use crate::diagram::text::{duration, type_name};
+
+/// The number of sends that are listed, and the most if a followed one is older.
+const USUAL_SENDS: usize = 4;
+const MAX_SENDS: usize = 6;
+/// Most threads that are drawn until the user opens the count of the others.
+const MAX_THREADS: usize = 4;
+
+const INITIALIZED: Face = Face::Token(TokenState::Initialised);
+
+#[derive(Clone, Debug)]
+pub(crate) struct ProducerInside {
+    pub id: ProducerId,
+    pub name: String,
+    pub mode: Status,
+    pub is_grpc: bool,
+    pub threads: Vec<SendThread>,
+    pub hidden_threads: usize,
+    /// One for each topic that it has sent to.
+    pub lists: Vec<QueueList>,
+    /// The next poll of the name server.
+    pub refresh: Timer,
+    /// Oldest first.
+    pub sends: Vec<Send>,
+    /// Whether a token is leaving it. The lists follow once that has arrived.
+    pub is_sending: bool,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct SendThread {
+    /// The messages that await a response, followed by those that await their turn.
+    pub messages: Excerpt<Chip>,
+    pub status: Status,
+}
+
+/// The cached route of a topic.
+#[derive(Clone, Debug)]
+pub(crate) struct QueueList {
+    pub topic: String,
+    /// Each queue with its name.
+    pub queues: Excerpt<(MessageQueue, String)>,
+    pub status: Status,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Send {
+    pub chip: Chip,
+    /// The queue of its latest attempt, once that is selected.
+    pub queue: Option<MessageQueue>,
+    /// Its key, with its batch or its thread, longest form first.
+    pub details: Vec<Words>,
+    /// The way from the key to the queue, longest form first.
+    pub selection: Vec<Words>,
+    pub status: Status,
+}
+
+/// What the recent facts say about one send.
+struct Recorded {
+    msg: MsgId,
+    attempt: Option<(MessageQueue, u8)>,
+    failure: Option<SendFailure>,
+    /// Whether the list of queues is still the one that it used.
+    has_same_route: bool,
+}
+
+impl ProducerInside {
+    pub(super) fn of(source: &Source<'_>, id: ProducerId) -> Self {
+        let text = source.inside_text();
+        let shared = &source.world.shared;
+        let producer = &*source.world.producers[id.index()];
+
+        let total = producer.threads.len();
+        let count = if source.cue.expansions == 0 { total.min(MAX_THREADS) } else { total };
+        let sends: Vec<Send> =
+            recorded(source, id).iter().rev().map(|own| send(source, producer, own)).collect();
+
+        // The engine schedules only the polls that find a change.
+        let period_ms = shared.model.poll_name_server_interval_ms.max(1);
+        let first_ms = producer.created_ms + shared.model.route_poll_initial_delay_ms;
+        let polls = ((source.now_ms - first_ms).div_euclid(period_ms) + 1).max(0);
+        let refresh_ms = producer.route_poll_ms.unwrap_or(first_ms + polls * period_ms);
+
+        Self {
+            id,
+            name: source.display_name(&shared.names.producers[id.index()]),
+            is_grpc: producer.is_grpc(shared),
+            mode: match producer.mode {
+                SendMode::Sync if total > 1 => {
+                    Status::new(Tone::Quiet, [text.sync_threads(), text.sync_send()])
+                }
+                SendMode::Sync => quiet(text.sync_send()),
+                _ => quiet(text.async_send()),
+            },
+            threads: (0..count).map(|index| thread(source, producer, index)).collect(),
+            hidden_threads: total - count,
+            lists: producer
+                .routes
+                .iter()
+                .map(|info| list(source, producer, info, sends.last()))
+                .collect(),
+            refresh: source.timer(text.refresh_in(), refresh_ms, period_ms),
+            sends,
+            is_sending: source.legs.iter().any(|leg| leg.from == Station::Producer(id)),
+        }
+    }
+}
+
+fn thread(source: &Source<'_>, producer: &Producer, index: usize) -> SendThread {
+    let text = source.inside_text();
+    let own = producer.sending.iter().filter(|sending| usize::from(sending.thread) == index);
+    let sent: Vec<MsgId> = own.map(|sending| sending.msg).collect();
+    let unsent = &producer.threads[index].waiting;
+
+    let leaves = |from| from == Station::Producer(producer.id);
+    let messages = Excerpt::around(0..(sent.len() + unsent.len()) as i64, &[0], |at| {
+        Some(match sent.get(at as usize) {
+            Some(msg) => source.token(*msg, AWAY),
+            None => {
+                let msg = unsent[at as usize - sent.len()];
+                source.token(msg, if source.is_leaving(msg, leaves) { AWAY } else { INITIALIZED })
+            }
+        })
+    });
+    let status = if !sent.is_empty() && producer.mode == SendMode::Sync {
+        waiting(text.awaiting())
+    } else if let Some((_, end_ms)) = producer.local_transaction(&source.world.shared, index as u8)
+    {
+        source.countdown(Tone::Waiting, text.transaction_ends_in(), end_ms)
+    } else if unsent.is_empty() && !source.legs.iter().any(|leg| leaves(leg.from)) {
+        quiet(text.idle())
+    } else {
+        Status::default()
+    };
+    SendThread { messages, status }
+}
+
+fn list(
+    source: &Source<'_>,
+    producer: &Producer,
+    info: &PublishInfo,
+    latest: Option<&Send>,
+) -> QueueList {
+    let text = source.inside_text();
+    let shared = &source.world.shared;
+
+    let listed = shared.name_server.route(&shared.names, info.topic).write_list(info.topic).len();
+    let status = if producer.is_grpc(shared) {
+        quiet(text.proxy_selects())
+    } else if listed != info.queues.len() {
+        waiting(text.route_outdated(listed))
+    } else if info.queues.is_empty() {
+        waiting(text.no_queues())
+    } else {
+        Status::default()
+    };
+
+    let selected =
+        info.queues.iter().position(|queue| Some(*queue) == latest.and_then(|send| send.queue));
+    let queues =
+        Excerpt::around(0..info.queues.len() as i64, &[selected.unwrap_or(0) as i64], |at| {
+            let queue = info.queues[at as usize];
+            Some((queue, queue_name(source, queue)))
+        });
+    QueueList { topic: shared.names.topics[info.topic.index()].name.clone(), queues, status }
+}
+
+fn queue_name(source: &Source<'_>, queue: MessageQueue) -> String {
+    let names = &source.world.shared.names;
+    if names.master_count() > 1 {
+        format!("{} q{}", names.brokers[queue.broker.index()], queue.id)
+    } else {
+        format!("q{}", queue.id)
+    }
+}
+
+/// Returns the latest sends of a producer and those that the cue follows, newest first.
+fn recorded(source: &Source<'_>, id: ProducerId) -> Vec<Recorded> {
+    let mut sends: Vec<Recorded> = Vec::new();
+    let mut has_same_route = true;
+
+    for record in source.recent() {
+        let (producer, msg, attempt) = match record.fact {
+            Fact::RouteChanged { party, .. } => {
+                has_same_route &= party != Party::Producer(id);
+                continue;
+            }
+            Fact::SendStarted { producer, msg, queue, attempt } => {
+                (producer, msg, Some((queue, attempt)))
+            }
+            Fact::SendFailed { producer, msg, .. }
+            | Fact::Pop(PopFact::EndpointChosen { producer, msg, .. }) => (producer, msg, None),
+            _ => continue,
+        };
+        if producer != id {
+            continue;
+        }
+
+        if let Some(known) = sends.iter_mut().find(|send| send.msg == msg) {
+            known.attempt = known.attempt.or(attempt);
+            known.has_same_route = has_same_route;
+        } else if sends.len() < MAX_SENDS || source.cue.followed().any(|followed| followed == msg) {
+            let failure = match record.fact {
+                Fact::SendFailed { reason, .. } => Some(reason),
+                _ => None,
+            };
+            sends.push(Recorded { msg, attempt, failure, has_same_route });
+        }
+    }
+
+    // The oldest of the others make room for the followed sends.
+    while sends.len() > MAX_SENDS {
+        let is_other = |send: &Recorded| source.cue.followed().all(|msg| msg != send.msg);
+        let Some(oldest) = sends.iter().rposition(is_other) else { break };
+        sends.remove(oldest);
+    }
+
+    let oldest_followed =
+        sends.iter().rposition(|send| source.cue.followed().any(|msg| msg == send.msg));
+    sends.truncate(oldest_followed.map_or(0, |index| index + 1).max(USUAL_SENDS));
+    sends
+}
+
+fn send(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Send {
+    let text = source.inside_text();
+    let shared = &source.world.shared;
+    let msg = recorded.msg;
+    let series = &shared.names.series[shared.message(msg).series.index()];
+
+    let request = request(source, producer, msg);
+    let size = request.map_or(1, |(_, size)| size);
+
+    // The queue of a batch need not follow from the key of each of its messages.
+    let mut steps = if source.cue.parts.hash && size == 1 {
+        arithmetic(source, producer, recorded)
+    } else {
+        Vec::new()
+    };
+    if let Some((queue, attempt)) = recorded.attempt {
+        if producer.is_grpc(shared) && !source.cue.parts.hash {
+            steps.push(text.proxy_choice().to_owned());
+        } else if producer.is_grpc(shared)
+            && (size == 1 || shared.model.multi_message_keeps_group == 0)
+        {
+            let is_hashed = size == 1 && shared.message_group(msg).is_some();
+            steps.retain(|_| is_hashed);
+            steps.push(text.by_proxy(if is_hashed {
+                text.consistent_hash()
+            } else {
+                text.round_robin()
+            }));
+        }
+        let has_selector = !producer.is_grpc(shared) && producer.selector != Selector::RoundRobin;
+        if has_selector && steps.is_empty() && !shared.message(msg).transaction {
+            steps.push(text.selector().to_owned());
+        }
+        if attempt > 1 {
+            steps.push(text.attempt(attempt.into()));
+        }
+        steps.push(queue_name(source, queue));
+    }
+
+    match recorded.failure {
+        Some(SendFailure::TypeConflict { expected: Some(expected), actual, .. }) => {
+            let topic = &shared.names.topics[shared.message(msg).topic.index()].name;
+            let conflict = text.type_conflict(type_name(actual), type_name(expected), topic);
+            // The queue that a selector chose does not change the type.
+            steps.retain(|_| !producer.is_grpc(shared));
+            steps.push(conflict);
+        }
+        Some(SendFailure::GroupWithDelay) => {
+            steps = vec![source.diagram_text().group_with_delay().to_owned()]
+        }
+        _ => {}
+    }
+
+    let (face, status) = if producer.sending.iter().any(|sending| producer.is_in(sending, msg)) {
+        if source.is_request_lost(msg) {
+            (AWAY, Status::new(Tone::Alert, [source.diagram_text().request_lost()]))
+        } else {
+            (AWAY, waiting(pending(source, msg)))
+        }
+    } else if let Some(failure) = recorded.failure {
+        let word = match failure {
+            SendFailure::TimedOut => text.timed_out(),
+            _ if failure.is_by_proxy() => text.rejected_by_proxy(),
+            SendFailure::TypeConflict { .. } | SendFailure::GroupWithDelay => text.never_sent(),
+            _ => text.send_failed(),
+        };
+        (Face::Failed, Status::new(Tone::Alert, [word]))
+    } else {
+        (AWAY, quiet(text.answered()))
+    };
+
+    let mut details = Vec::from_iter(series.key.as_ref().map(|key| {
+        if producer.speaks_to(shared).is_some() {
+            text.message_group(key)
+        } else {
+            source.diagram_text().key(key)
+        }
+    }));
+    if details.is_empty() {
+        details.push(text.no_message_group().to_owned());
+    }
+    let message = shared.message(msg);
+    if message.transaction {
+        details.push(text.transactional().to_owned());
+    }
+    if producer.is_grpc(shared) && message.delay_level > 0 {
+        details.push(text.delivery_timestamp().to_owned());
+    } else if message.timer_delay_ms > 0 {
+        details.push(text.delayed_by(&duration(message.timer_delay_ms)));
+    } else if message.delay_level > 0 {
+        details.push(text.with_delay_level(message.delay_level));
+    }
+    if source.outline.sends.is_resend(&source.outline.world, msg) {
+        details.push(text.resent().to_owned());
+    }
+    if size > 1 {
+        details.push(source.text().batch(size));
+    } else if producer.threads.len() > 1 {
+        details.extend(request.map(|(thread, _)| text.thread(usize::from(thread) + 1)));
+    }
+
+    Send {
+        chip: source.token(msg, face),
+        queue: recorded.attempt.map(|(queue, _)| queue),
+        details: (0..details.len()).map(|first| details[first..].join(" · ").into()).collect(),
+        selection: (0..steps.len()).map(|first| steps[first..].join(" → ").into()).collect(),
+        status,
+    }
+}
+
+/// Says why a send has no response yet.
+fn pending(source: &Source<'_>, msg: MsgId) -> String {
+    let text = source.inside_text();
+    let sends = &source.outline.sends;
+    let is_in_transit = sends.state(msg, source.world) == SendState::InTransit;
+
+    match sends.transit_ms(msg) {
+        _ if source.world.awaits_slaves(msg) => text.awaits_slave().to_owned(),
+        Some(transit_ms) if is_in_transit => text.in_transit(&duration(transit_ms)),
+        _ => text.unanswered().to_owned(),
+    }
+}
+
+/// Returns the thread that sent a message, and the number of messages in its request.
+fn request(source: &Source<'_>, producer: &Producer, msg: MsgId) -> Option<(u8, usize)> {
+    let shared = &source.world.shared;
+    let label = shared.label(msg);
+    let name = &shared.names.producers[producer.id.index()];
+    let past = source.session.journal().iter().filter(|(at_ms, _)| *at_ms <= source.now_ms);
+
+    for (_, command) in past.rev() {
+        let (sender, thread, messages, size) = match command {
+            Command::Send { producer, thread, messages, .. } => (producer, thread, messages, 1),
+            Command::Pop(PopCommand::SendTogether { producer, thread, messages, .. }) => {
+                (producer, thread, messages, messages.len())
+            }
+            _ => continue,
+        };
+        if sender == name && messages.iter().any(|one| one.label == label) {
+            return Some((*thread, size));
+        }
+    }
+    None
+}
+
+/// Returns the steps by which a selector turned the key of a message into a position in the list.
+fn arithmetic(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Vec<String> {
+    let text = source.inside_text();
+    let shared = &source.world.shared;
+    let message = shared.message(recorded.msg);
+    let series = &shared.names.series[message.series.index()];
+
+    let key = match (producer.selector, &series.key) {
+        (Selector::Queue(_), _) => return Vec::new(),
+        (selector, Some(key)) if selector != Selector::RoundRobin && !message.transaction => key,
+        _ => return vec![text.round_robin().to_owned()],
+    };
+    let number = key.parse::<i64>().ok().filter(|_| producer.selector == Selector::Modulo);
+    let mut steps = if number.is_some() { Vec::new() } else { vec![text.hash(series.hash)] };
+
+    let info = producer.publish_info(message.topic).filter(|_| recorded.has_same_route);
+    let Some(count @ 1..) = info.map(|info| info.queues.len()) else {
+        return steps;
+    };
+    let Some(index) = selected_index(producer.selector, series, count) else { return steps };
+
+    steps.extend(match (producer.selector, number) {
+        (_, Some(number)) => Some(format!("{number} % {count} = {index}")),
+        (Selector::Hash, _) => Some(format!("abs(hash % {count}) = {index}")),
+        (Selector::AbsHash, _) => Some(format!("abs(hash) % {count} = {index}")),
+        (Selector::Modulo, _) => Some(format!("hash % {count} = {index}")),
+        // The proxy uses its own list.
+        _ => None,
+    });
+    steps
+}

@@ -1,0 +1,273 @@
+//! Projection of a state of the run onto the [`Scene`] of the focus view.
+//!
+//! It builds on the stage projection, once for each topic and consumer group.
+
+mod broker;
+mod consumers;
+mod cue;
+pub(super) mod details;
+mod extent;
+mod gaps;
+mod hosts;
+pub(crate) mod inside;
+mod model;
+mod nodes;
+mod outline;
+mod passing;
+mod producers;
+mod receives;
+mod rows;
+mod send_path;
+mod sends;
+mod settings;
+mod shelves;
+mod slaves;
+mod tabs;
+mod views;
+
+use lockstep_analysis::processed::Processed;
+use lockstep_sim::base::ids::{BrokerId, GroupId, Ms, MsgId, Party, TopicId};
+use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::model::Blocking;
+use lockstep_sim::protocol::fact::{Fact, FactRecord};
+use lockstep_sim::protocol::pop::PopFact;
+use lockstep_sim::session::Session;
+use lockstep_sim::world::World;
+use lockstep_view::history::History;
+use lockstep_view::itinerary::Leg;
+use lockstep_view::stage::{hue, Named};
+
+pub(crate) use cue::{Callout, ChartCue, Cue, Parts, PlaygroundCue, Target};
+pub(crate) use extent::Extent;
+pub(crate) use hosts::Host;
+pub(crate) use model::*;
+pub(crate) use nodes::Node;
+pub(crate) use outline::{Outline, OPEN_ROOM};
+pub(crate) use rows::row_limit;
+pub(crate) use send_path::SendPath;
+pub(crate) use tabs::{Choice, Tab};
+use views::{by_group, group_of};
+
+use super::text::DiagramText;
+use crate::i18n::focus_view::SceneText;
+use crate::i18n::stage::StageText;
+use crate::i18n::{left, left_seconds, Locale};
+use crate::state::lesson::scenario::{lang, Scenario};
+
+/// Most messages whose business events are measured, and whose failed sends are followed.
+const MAX_EVENTS: u32 = 200;
+
+/// Number of recent facts that are searched, for example for a refused lock.
+const LOOK_BACK: usize = 1_500;
+
+/// The inputs of a scene.
+#[derive(Clone, Copy)]
+pub(crate) struct Source<'a> {
+    pub scenario: &'a Scenario,
+    pub session: &'a Session,
+    /// The state to show; at or before the session's.
+    pub world: &'a World,
+    pub now_ms: Ms,
+    pub history: &'a History,
+    pub processed: &'a Processed,
+    pub outline: &'a Outline,
+    pub cue: &'a Cue,
+    /// The consumer group and topic that come first.
+    pub group: usize,
+    pub topic: Option<TopicId>,
+    /// The legs in progress, whose tokens have left their stations.
+    pub legs: &'a [Leg],
+    pub locale: Locale,
+}
+
+impl Scene {
+    pub(crate) fn of(source: &Source<'_>) -> Self {
+        let source = &source.with_group_of_open_consumer();
+        let views = source.views();
+        let lanes = broker::lanes(source, &views);
+        let consumers = consumers::consumers(source, &views, &lanes);
+        let routes = producers::routes(source, &views);
+        let ids = (0..source.outline.world.shared.messages.len() as u32).take(MAX_EVENTS as usize);
+        let label = |id| source.outline.world.shared.label(MsgId(id)).to_string();
+        let orders = source.cue.playground.iter().flat_map(|playground| &playground.orders);
+        let upcoming =
+            orders.flat_map(|series| (1..=OPEN_ROOM).map(move |n| format!("{series}{n}")));
+        let program = &source.scenario.program;
+        let beats = program.beats.iter().map(|beat| beat.at_ms);
+        let mut steps = beats.chain(program.asks.iter().map(|ask| ask.at_ms));
+        let producer_names = source.outline.world.shared.names.producers.iter();
+        let shelves = shelves::shelves(source, &views);
+        let groups: Vec<_> = by_group(source, &views).map(|(group, _)| group).collect();
+        let group_name = match groups[..] {
+            [only] => Some(source.display_name(&source.world.shared.group(only).name)),
+            _ => None,
+        };
+
+        let mut scene = Self {
+            inside: None,
+            group: views.first().and_then(group_of),
+            group_name,
+            topic_tabs: tabs::topics(source, &views),
+            group_tabs: tabs::groups(source, &views),
+            extent: Extent::of(source, &lanes, &consumers, &shelves),
+            brokers: hosts::brokers(source, &views, &lanes),
+            proxies: hosts::proxies(source, &views),
+            send_path: SendPath::of(source, &routes, &lanes),
+            shows_transit: source.cue.playground.is_none()
+                && steps.any(|at_ms| source.outline.sends.has_transit_at(at_ms)),
+            queue_headings: broker::queue_headings(source, &views, &lanes),
+            broker_headings: broker::broker_headings(source, &views),
+            queue_view: broker::viewers(source, &views)
+                .map(|group| source.diagram_text().view_of(&group).into()),
+            now_ms: source.now_ms,
+            producer_names: producer_names.map(|name| source.display_name(name)).collect(),
+            producers: producers::producers(source, &views),
+            sending: producers::sending(source, &views),
+            ruler: shelves::ruler(source, &views),
+            shelves,
+            dead_letters: shelves::dead_letters(source, &views),
+            slaves: slaves::slaves(source, &lanes),
+            rows: rows::rows(source, &views, &lanes),
+            delaying_producer: source.outline.shelf_senders.first().map(|(_, producer)| *producer),
+            can_lock: source
+                .outline
+                .world
+                .shared
+                .names
+                .groups
+                .iter()
+                .any(|group| group.listener == ListenerKind::Orderly || group.pop.orderly),
+            final_lanes: source.outline.queue_total().max(lanes.len()),
+            longest_row: source.outline.streams().map(|stream| stream.size).max().unwrap_or(0),
+            events: ids
+                .map(label)
+                .chain(upcoming)
+                .filter_map(|label| source.event(&label))
+                .collect(),
+            routes,
+            lanes,
+            consumers,
+        };
+        rows::mark_unfinished(source, &groups, &mut scene.rows);
+        details::add(source, &views, &mut scene);
+        scene.inside = inside::Inside::of(source, &views, &scene);
+        scene
+    }
+}
+
+impl Source<'_> {
+    /// The queues beside an open consumer have the offsets and locks of its own group.
+    fn with_group_of_open_consumer(&self) -> Self {
+        let Some(Party::Client(id)) = self.cue.open_node(self.world) else { return *self };
+        let group = self.world.clients[id.index()].group();
+        let subscriptions = &self.world.shared.group(group).subscriptions;
+        let topic = self.topic.filter(|topic| subscriptions.iter().any(|own| own.topic == *topic));
+        Self { group: group.index(), topic, ..*self }
+    }
+
+    fn text(&self) -> SceneText {
+        SceneText(self.locale)
+    }
+
+    fn diagram_text(&self) -> DiagramText {
+        DiagramText(self.locale)
+    }
+
+    /// Returns the latest state that is known: that of the outline, unless the run has passed it.
+    fn furthest_world(&self) -> &World {
+        let outlined = &self.outline.world;
+        if outlined.event() > self.world.event() {
+            outlined
+        } else {
+            self.world
+        }
+    }
+
+    fn stage_text(&self) -> StageText {
+        StageText(self.locale)
+    }
+
+    /// Whether a message blocks its whole queue, and not only its message group.
+    fn blocks_queue(&self) -> bool {
+        self.world.shared.model.blocking == Blocking::Queue
+    }
+
+    /// Returns the display name that the scenario gives to a node or series.
+    fn label(&self, name: &str) -> Option<String> {
+        Some(self.scenario.presentation().label(name)?.get(lang(self.locale)).to_owned())
+    }
+
+    fn display_name(&self, name: &str) -> String {
+        self.label(name).unwrap_or_else(|| name.to_owned())
+    }
+
+    fn event(&self, label: &str) -> Option<String> {
+        Some(self.scenario.presentation().event(label)?.get(lang(self.locale)).to_owned())
+    }
+
+    fn chip(&self, name: &Named, face: Face) -> Chip {
+        let event = self.event(&name.label);
+        Chip { name: name.clone(), face, event, is_alert: false, is_offline: false, badge: None }
+    }
+
+    /// Whether a broker's messages are drawn without their states. The workbench keeps those.
+    fn is_offline(&self, broker: BrokerId) -> bool {
+        !self.cue.is_detailed && !self.world.brokers[broker.index()].up
+    }
+
+    /// Returns the recent facts up to the shown state, newest first.
+    fn recent(&self) -> impl Iterator<Item = &FactRecord> {
+        let (facts, event) = (self.session.facts(), self.world.event());
+        facts[..facts.partition_point(|record| record.event <= event)].iter().rev().take(LOOK_BACK)
+    }
+
+    /// Returns the messages whose sends have failed without storing them, if the run is small.
+    fn unstored(&self) -> Vec<sends::Unstored> {
+        let is_small = self.outline.world.shared.messages.len() <= MAX_EVENTS as usize;
+        if is_small {
+            self.outline.sends.unstored(self.world).collect()
+        } else {
+            Vec::new()
+        }
+    }
+
+    /// Returns the start of a message's invisible time in a consumer group. A renewal restarts it.
+    fn invisible_since(&self, own_group: GroupId, own: MsgId, popped_ms: Ms) -> Ms {
+        let mut since = self.recent().take_while(|record| record.at_ms > popped_ms);
+        let renewal = since.find(|record| match record.fact {
+            Fact::Pop(PopFact::InvisibleChanged { group, msg, .. }) => {
+                (group, msg) == (own_group, own)
+            }
+            _ => false,
+        });
+        renewal.map_or(popped_ms, |record| record.at_ms)
+    }
+
+    fn name(&self, msg: MsgId) -> Named {
+        named(self.session.world(), msg)
+    }
+
+    /// Returns a countdown between two texts, and the bare countdown as its shorter form.
+    fn countdown(&self, tone: Tone, [before, after]: [&'static str; 2], until_ms: Ms) -> Status {
+        let left_ms = until_ms - self.now_ms;
+        let is_in_seconds = (5_000..100_000).contains(&left_ms);
+        let time = if is_in_seconds { left_seconds(left_ms) } else { left(left_ms) };
+        let words = |(before, after)| Words {
+            text: format!("{before}{time}{after}"),
+            countdown: Some(Countdown { before, until_ms, after, is_in_seconds }),
+        };
+        Status::new(tone, [(before, after), ("", "")].map(words))
+    }
+
+    fn time_left(&self, tone: Tone, until_ms: Ms) -> Status {
+        let text = self.stage_text();
+        self.countdown(tone, [text.left_before(), text.left_after()], until_ms)
+    }
+}
+
+/// Returns a message with its label and colour.
+pub(crate) fn named(world: &World, msg: MsgId) -> Named {
+    let shared = &world.shared;
+    let hue = hue(&shared.names, shared.message(msg).series);
+    Named { msg, label: shared.label(msg).to_string().into(), hue }
+}

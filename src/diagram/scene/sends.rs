@@ -1,0 +1,194 @@
+//! The progress of every send of a run.
+
+use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId, Party};
+use lockstep_sim::protocol::fact::{Fact, SendFailure};
+use lockstep_sim::protocol::pop::PopFact;
+use lockstep_sim::world::World;
+
+use super::outline::entry;
+use super::{SendState, Source};
+
+/// Number of later messages among which the resend of a failed one is searched.
+const RESEND_SEARCH: usize = 64;
+
+/// The sends, by message.
+#[derive(Default)]
+pub(crate) struct Sends(Vec<SendLog>);
+
+#[derive(Clone, Copy)]
+struct Instant {
+    event: u32,
+    at_ms: Ms,
+}
+
+#[derive(Clone, Default)]
+struct SendLog {
+    /// The first attempt.
+    start: Option<Instant>,
+    is_repeated: bool,
+    /// The queue that the producer chose, unless a proxy chooses it.
+    queue: Option<MessageQueue>,
+    /// Its arrival in the broker's store.
+    arrival: Option<Instant>,
+    /// The time at which the producer got a successful response.
+    response_ms: Option<Ms>,
+    /// Its failure, unless it is sent again.
+    failure: Option<Instant>,
+    reason: Option<SendFailure>,
+}
+
+/// A message whose send has failed without storing it.
+pub(crate) struct Unstored {
+    pub msg: MsgId,
+    pub queue: Option<MessageQueue>,
+    pub reason: Option<SendFailure>,
+}
+
+impl Unstored {
+    /// Whether a proxy or the producer's own SDK refused it.
+    pub(super) fn is_rejected(&self) -> bool {
+        self.reason.is_some_and(|reason| {
+            reason.is_by_proxy()
+                || matches!(reason, SendFailure::TypeConflict { .. } | SendFailure::GroupWithDelay)
+        })
+    }
+}
+
+fn has_happened(instant: Option<Instant>, world: &World) -> bool {
+    instant.is_some_and(|instant| instant.event <= world.event())
+}
+
+fn has_same_label(world: &World, one: MsgId, other: MsgId) -> bool {
+    let (one, other) = (world.shared.message(one), world.shared.message(other));
+    (one.series, one.number) == (other.series, other.number)
+}
+
+impl Sends {
+    pub(super) fn read(&mut self, fact: Fact, at_ms: Ms, event: u32) {
+        let now = Instant { event, at_ms };
+        match fact {
+            Fact::SendStarted { msg, .. } | Fact::Pop(PopFact::EndpointChosen { msg, .. }) => {
+                let send = self.log(msg);
+                send.start.get_or_insert(now);
+                send.failure = None;
+                if let Fact::SendStarted { queue, .. } = fact {
+                    send.is_repeated |= send.queue.replace(queue).is_some();
+                }
+            }
+            Fact::SendCompleted { msg, .. } => self.log(msg).response_ms = Some(at_ms),
+            Fact::SendFailed { msg, reason, .. } => {
+                let send = self.log(msg);
+                send.failure = Some(now);
+                send.reason = Some(reason);
+            }
+            Fact::MessageStored { msg, .. }
+            | Fact::MessageScheduled { msg, .. }
+            | Fact::TransactionPrepared { msg, .. } => {
+                self.log(msg).arrival.get_or_insert(now);
+            }
+            _ => {}
+        }
+    }
+
+    fn log(&mut self, msg: MsgId) -> &mut SendLog {
+        entry(&mut self.0, msg.index(), SendLog::default())
+    }
+
+    fn all(&self) -> impl DoubleEndedIterator<Item = (MsgId, &SendLog)> {
+        self.0.iter().enumerate().map(|(index, send)| (MsgId(index as u32), send))
+    }
+
+    /// Returns the queue of the last attempt to send a message.
+    pub(crate) fn queue(&self, msg: MsgId) -> Option<MessageQueue> {
+        self.0.get(msg.index())?.queue
+    }
+
+    /// Returns the time that a message takes to reach the broker, unless that is no time.
+    pub(crate) fn transit_ms(&self, msg: MsgId) -> Option<Ms> {
+        let send = self.0.get(msg.index()).filter(|send| !send.is_repeated)?;
+        Some(send.arrival?.at_ms - send.start?.at_ms).filter(|transit_ms| *transit_ms > 0)
+    }
+
+    /// Returns the state of a message's send in a state of the run.
+    pub(crate) fn state(&self, msg: MsgId, world: &World) -> SendState {
+        let Some(send) = self.0.get(msg.index()) else { return SendState::Unsent };
+        let is_open = || {
+            let producer = world.producers.get(world.shared.message(msg).producer.index());
+            send.response_ms.is_none_or(|at_ms| at_ms > world.now_ms())
+                && producer.is_some_and(|own| own.sending.iter().any(|open| open.msg == msg))
+        };
+        if has_happened(send.failure, world) {
+            SendState::Failed
+        } else if !has_happened(send.start, world) {
+            SendState::Unsent
+        } else if !is_open() {
+            SendState::Sent
+        } else if has_happened(send.arrival, world) {
+            SendState::Awaiting
+        } else {
+            SendState::InTransit
+        }
+    }
+
+    /// Returns the message that is sent with the same label after the send of `msg` has failed.
+    /// `world` has all messages.
+    pub(crate) fn resend(&self, world: &World, msg: MsgId) -> Option<MsgId> {
+        self.0.get(msg.index())?.failure?;
+        let later = (msg.0 + 1..world.shared.messages.len() as u32).take(RESEND_SEARCH);
+        later.map(MsgId).find(|other| has_same_label(world, msg, *other))
+    }
+
+    /// Whether the application sends a message again after its send has failed.
+    pub(crate) fn is_resend(&self, world: &World, msg: MsgId) -> bool {
+        let earlier = (0..msg.0).rev().take(RESEND_SEARCH);
+        earlier.map(MsgId).any(|other| self.resend(world, other) == Some(msg))
+    }
+
+    /// Returns the messages whose sends have failed, unless a message with that label is stored.
+    pub(crate) fn unstored<'a>(&'a self, world: &'a World) -> impl Iterator<Item = Unstored> + 'a {
+        let is_stored = |msg| {
+            self.all().any(|(other, send)| {
+                has_happened(send.arrival, world) && has_same_label(world, msg, other)
+            })
+        };
+        self.all()
+            .filter(move |(msg, send)| has_happened(send.failure, world) && !is_stored(*msg))
+            .map(|(msg, send)| Unstored { msg, queue: send.queue, reason: send.reason })
+    }
+
+    /// Returns the message that a label means at a time: the last one with the label of `msg` that
+    /// has been sent, or else `msg`. `world` has all messages.
+    pub(crate) fn latest(&self, world: &World, msg: MsgId, at_ms: Ms) -> MsgId {
+        let is_sent = |send: &SendLog| send.start.is_some_and(|start| start.at_ms <= at_ms);
+        let sent = self.all().filter(|(_, send)| is_sent(send)).map(|(other, _)| other);
+        sent.rev().find(|other| has_same_label(world, msg, *other)).unwrap_or(msg)
+    }
+
+    /// Whether a message is between its producer and the broker at a time.
+    pub(crate) fn has_transit_at(&self, at_ms: Ms) -> bool {
+        let is_past = |instant: Option<Instant>| instant.is_some_and(|past| past.at_ms <= at_ms);
+        self.0.iter().any(|s| is_past(s.start) && !is_past(s.arrival) && !is_past(s.failure))
+    }
+}
+
+impl Source<'_> {
+    /// Whether the network dropped the latest send request of a message as it left its producer.
+    pub(super) fn is_request_lost(&self, msg: MsgId) -> bool {
+        let producer = Party::Producer(self.world.shared.message(msg).producer);
+        let mut precedes_loss = false;
+
+        for record in self.recent() {
+            match record.fact {
+                Fact::SendStarted { msg: own, .. }
+                | Fact::Pop(PopFact::EndpointChosen { msg: own, .. })
+                    if own == msg =>
+                {
+                    return precedes_loss
+                }
+                Fact::PacketLost { from, .. } => precedes_loss = from == producer,
+                _ => precedes_loss = false,
+            }
+        }
+        false
+    }
+}

@@ -1,0 +1,256 @@
+//! SVG helpers: number formatting, path data and `data-subject` attributes.
+
+use lockstep_sim::base::ids::{
+    BrokerId, ClientId, MessageGroupId, MessageQueue, MsgId, ProducerId, TopicId,
+};
+use lockstep_sim::world::subject::Subject;
+
+use crate::diagram::geometry::{Point, Rect};
+
+/// Formats a number with at most two decimals. Uses integer arithmetic, because float formatting
+/// would add considerably to the binary size.
+pub fn num(value: f64) -> String {
+    let mut out = String::new();
+    push_num(&mut out, value);
+    out
+}
+
+fn push_num(out: &mut String, value: f64) {
+    // Coordinates stay within a few thousand pixels, so this cannot overflow.
+    let hundredths = (value * 100.0).round() as i64;
+    let size = hundredths.unsigned_abs();
+    if hundredths < 0 {
+        out.push('-');
+    }
+    push_digits(out, size / 100);
+    let rest = size % 100;
+    if rest > 0 {
+        out.push('.');
+        out.push(char::from(b'0' + (rest / 10) as u8));
+        if !rest.is_multiple_of(10) {
+            out.push(char::from(b'0' + (rest % 10) as u8));
+        }
+    }
+}
+
+/// Appends digits without allocating, since a frame formats hundreds of numbers.
+fn push_digits(out: &mut String, whole: u64) {
+    if whole >= 10 {
+        push_digits(out, whole / 10);
+    }
+    out.push(char::from(b'0' + (whole % 10) as u8));
+}
+
+/// Formats a `translate(x y)` transform.
+pub fn translate(x: f64, y: f64) -> String {
+    let mut out = String::with_capacity(32);
+    out.push_str("translate(");
+    push_num(&mut out, x);
+    out.push(' ');
+    push_num(&mut out, y);
+    out.push(')');
+    out
+}
+
+/// Builder for SVG path data. Parameters `x` and `y` are absolute; `dx` and `dy` are relative.
+#[derive(Default)]
+pub struct Path {
+    data: String,
+    pen: Point,
+    /// Rectangles that together cover its lines.
+    extents: Vec<Rect>,
+}
+
+impl Path {
+    /// Starts a path at a point.
+    pub fn at(x: f64, y: f64) -> Self {
+        Self::default().m(x, y)
+    }
+
+    fn put(mut self, command: char, values: &[f64]) -> Self {
+        self.data.push(command);
+        for (i, value) in values.iter().enumerate() {
+            if i > 0 {
+                self.data.push(' ');
+            }
+            push_num(&mut self.data, *value);
+        }
+        self
+    }
+
+    /// Notes that the path goes on to a point.
+    fn reach(mut self, x: f64, y: f64) -> Self {
+        let (from_x, from_y) = self.pen;
+        let (w, h) = ((x - from_x).abs(), (y - from_y).abs());
+        self.extents.push(Rect { x: x.min(from_x), y: y.min(from_y), w, h });
+        self.pen = (x, y);
+        self
+    }
+
+    fn reach_by(self, dx: f64, dy: f64) -> Self {
+        let (x, y) = self.pen;
+        self.reach(x + dx, y + dy)
+    }
+
+    /// Notes that an S-curve goes on to a point, through the middle.
+    fn bend(self, x: f64, y: f64) -> Self {
+        let (from_x, from_y) = self.pen;
+        self.reach(from_x.midpoint(x), from_y.midpoint(y)).reach(x, y)
+    }
+
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub(crate) fn extents(&self) -> &[Rect] {
+        &self.extents
+    }
+
+    /// Moves to a point without drawing.
+    pub fn m(mut self, x: f64, y: f64) -> Self {
+        self.pen = (x, y);
+        self.put('M', &[x, y])
+    }
+
+    /// Adds a horizontal line to `x`.
+    pub fn h(self, x: f64) -> Self {
+        let y = self.pen.1;
+        self.reach(x, y).put('H', &[x])
+    }
+
+    /// Adds a relative horizontal line.
+    pub fn dh(self, dx: f64) -> Self {
+        self.reach_by(dx, 0.0).put('h', &[dx])
+    }
+
+    /// Adds a vertical line to `y`.
+    pub fn v(self, y: f64) -> Self {
+        let x = self.pen.0;
+        self.reach(x, y).put('V', &[y])
+    }
+
+    /// Adds a relative vertical line.
+    pub fn dv(self, dy: f64) -> Self {
+        self.reach_by(0.0, dy).put('v', &[dy])
+    }
+
+    /// Adds a relative line.
+    pub fn l(self, dx: f64, dy: f64) -> Self {
+        self.reach_by(dx, dy).put('l', &[dx, dy])
+    }
+
+    /// Adds a relative clockwise quarter circle.
+    pub fn arc(self, r: f64, dx: f64, dy: f64) -> Self {
+        self.reach_by(dx, dy).put('a', &[r, r, 0.0, 0.0, 1.0, dx, dy])
+    }
+
+    /// Adds a cubic Bézier curve with horizontal tangents and control points at half the distance.
+    pub fn wire(self, from_x: f64, from_y: f64, x: f64, y: f64) -> Self {
+        let middle = (from_x + x) / 2.0;
+        self.bend(x, y).put('C', &[middle, from_y, middle, y, x, y])
+    }
+
+    /// Adds a cubic Bézier curve with vertical tangents and control points at half the distance.
+    pub fn fall(self, from_y: f64, from_x: f64, x: f64, y: f64) -> Self {
+        let middle = (from_y + y) / 2.0;
+        self.bend(x, y).put('C', &[from_x, middle, x, middle, x, y])
+    }
+
+    /// Adds a rectangle for filling, unless it has no width.
+    pub fn rect(self, Rect { x, y, w, h }: Rect) -> Self {
+        match w > 0.0 {
+            true => self.m(x, y).dh(w).dv(h).dh(-w),
+            false => self,
+        }
+    }
+
+    /// Returns the path data.
+    pub fn done(self) -> String {
+        self.data
+    }
+
+    /// Closes the path and returns its data.
+    pub fn z(mut self) -> String {
+        self.data.push('z');
+        self.data
+    }
+}
+
+/// Returns a vertical S-curve between two points.
+pub fn fall((x1, y1): (f64, f64), (x2, y2): (f64, f64)) -> String {
+    Path::at(x1, y1).fall(y1, x1, x2, y2).done()
+}
+
+/// Returns a horizontal S-curve between two points.
+pub fn wire((x1, y1): (f64, f64), (x2, y2): (f64, f64)) -> String {
+    Path::at(x1, y1).wire(x1, y1, x2, y2).done()
+}
+
+/// Encodes a subject as a `data-subject` attribute value.
+pub fn subject_id(subject: Subject) -> String {
+    match subject {
+        Subject::Message(id) => format!("m{}", id.0),
+        Subject::Queue(q) => format!("q{}.{}.{}", q.topic.0, q.broker.0, q.id),
+        Subject::Lock(q) => format!("k{}.{}.{}", q.topic.0, q.broker.0, q.id),
+        Subject::Client(id) => format!("c{}", id.0),
+        Subject::Producer(id) => format!("p{}", id.0),
+        Subject::MessageGroup(id) => format!("g{}", id.0),
+        Subject::Level(level) => format!("l{level}"),
+    }
+}
+
+/// Parses a `data-subject` attribute value.
+pub fn subject_of(id: &str) -> Option<Subject> {
+    let (kind, rest) = id.split_at_checked(1)?;
+    Some(match kind {
+        "m" => Subject::Message(MsgId(rest.parse().ok()?)),
+        "c" => Subject::Client(ClientId(rest.parse().ok()?)),
+        "p" => Subject::Producer(ProducerId(rest.parse().ok()?)),
+        "g" => Subject::MessageGroup(MessageGroupId(rest.parse().ok()?)),
+        "l" => Subject::Level(rest.parse().ok()?),
+        "q" => Subject::Queue(queue_of(rest)?),
+        "k" => Subject::Lock(queue_of(rest)?),
+        _ => return None,
+    })
+}
+
+fn queue_of(id: &str) -> Option<MessageQueue> {
+    let mut parts = id.split('.');
+    Some(MessageQueue {
+        topic: TopicId(parts.next()?.parse().ok()?),
+        broker: BrokerId(parts.next()?.parse().ok()?),
+        id: parts.next()?.parse().ok()?,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn subjects_survive_the_attribute() {
+        let queue = MessageQueue { topic: TopicId(2), broker: BrokerId(1), id: 63 };
+        for subject in [
+            Subject::Message(MsgId(12)),
+            Subject::Queue(queue),
+            Subject::Lock(queue),
+            Subject::Client(ClientId(1)),
+            Subject::Producer(ProducerId(0)),
+            Subject::MessageGroup(MessageGroupId(3)),
+            Subject::Level(18),
+        ] {
+            assert_eq!(subject_of(&subject_id(subject)), Some(subject));
+        }
+        assert_eq!(subject_of(""), None);
+        assert_eq!(subject_of("mx"), None);
+        assert_eq!(subject_of("q1.2"), None);
+    }
+
+    #[test]
+    fn numbers_are_short() {
+        assert_eq!(num(12.0), "12");
+        assert_eq!(num(1.0 / 3.0), "0.33");
+        assert_eq!(num(-0.05), "-0.05");
+        assert_eq!(num(-0.001), "0");
+        assert_eq!(translate(3.5, -2.0), "translate(3.5 -2)");
+        assert_eq!(Path::at(1.0, 2.0).h(3.25).dv(-4.0).z(), "M1 2H3.25v-4z");
+        assert_eq!(wire((0.0, 0.0), (10.0, 4.0)), "M0 0C5 0 5 4 10 4");
+    }
+}

@@ -1,0 +1,179 @@
+//! Pictures, token paths and sentences as text, one on each line, for comparing two versions.
+//!
+//! `LOCKSTEP_DUMP=FOLDER` writes those of all lessons, generated systems and playground runs.
+
+use std::fmt::Write as _;
+use std::path::Path;
+use std::{env, fs};
+
+use fastrand::Rng;
+use lockstep_analysis::explain::Run;
+use lockstep_analysis::index::FactIndex;
+use lockstep_sim::base::hash::StableHasher;
+use lockstep_sim::base::ids::Ms;
+use lockstep_view::itinerary::waves;
+
+use super::generated::{system, END_MS};
+use super::inside::opened;
+use super::time_chart::chart;
+use super::{texts, Player, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS, WORKBENCH_VIEWPORTS};
+use crate::diagram::layout::{token_path, Picture, Viewport};
+use crate::diagram::scene::Cue;
+use crate::i18n::Locale;
+use crate::state::lesson::stops::{stops, Stop};
+use crate::state::playground::tests::play_randomly;
+
+const SYSTEMS: usize = 300;
+const PLAYGROUND_RUNS: usize = 20;
+/// The waves of a run whose token paths are included.
+const WAVES: usize = 30;
+
+#[test]
+fn lessons_are_reproducible() {
+    check("lessons", LESSONS.len(), |index, out| {
+        let (id, text) = LESSONS[index];
+        let mut player = Player::with_id(id, text);
+        let stops = stops(&player.scenario.program, true);
+
+        add_screens(out, id, &mut player, &stops, &Locale::ALL);
+        add_paths(out, id, &mut Player::with_id(id, text));
+    });
+}
+
+#[test]
+fn generated_systems_are_reproducible() {
+    check("systems", SYSTEMS, |seed, out| {
+        let mut rng = Rng::with_seed(seed as u64);
+        let mut player = Player::new(&system(&mut rng));
+        let stop = (Stop::Outcome, rng.i64(2_000..END_MS));
+
+        add_screens(out, &format!("seed-{seed}"), &mut player, &[stop], &[Locale::En]);
+    });
+}
+
+#[test]
+fn playground_runs_are_reproducible() {
+    check("playground", PLAYGROUND_RUNS, |seed, out| {
+        play_randomly(seed as u64, |player| {
+            let place = format!("seed-{seed} {}", player.now_ms);
+            let report = player.report();
+            let words = [report.lead, report.sentence.unwrap_or_default(), report.note];
+            writeln!(out, "{place}\t{:?}\t{}", report.counters, words.join("|")).unwrap();
+
+            for picture in super::playground::pictures(player) {
+                add_picture(out, &place, &picture);
+            }
+        });
+    });
+}
+
+/// Asserts that the first case gives the same text twice. If asked to, writes that of all cases.
+fn check(name: &str, cases: usize, add_case: impl Fn(usize, &mut String)) {
+    let dump = |count| {
+        let mut out = String::new();
+        (0..count).for_each(|case| add_case(case, &mut out));
+        out
+    };
+
+    let first = dump(1);
+    assert!(!first.is_empty());
+    assert_eq!(first, dump(1));
+
+    if let Some(folder) = env::var_os("LOCKSTEP_DUMP") {
+        fs::create_dir_all(&folder).unwrap();
+        fs::write(Path::new(&folder).join(name).with_extension("txt"), dump(cases)).unwrap();
+    }
+}
+
+/// Adds a hash of the shapes and their positions, and then the texts.
+fn add_picture(out: &mut String, place: &str, picture: &Picture) {
+    let shapes = format!("{:?}", (&picture.items, Vec::from_iter(picture.anchors())));
+    let hash = StableHasher::of(&shapes);
+    writeln!(out, "{place}\t{hash:016x}\t{}", texts(picture).join("|")).unwrap();
+}
+
+fn add_screens(
+    out: &mut String,
+    name: &str,
+    player: &mut Player,
+    stops: &[(Stop, Ms)],
+    locales: &[Locale],
+) {
+    let names = &player.outline.world.shared.names;
+    let nodes = [names.producers.first(), names.brokers.first(), names.clients.last()];
+    let nodes: Vec<String> = nodes.into_iter().flatten().cloned().collect();
+
+    let mut shots = Vec::new();
+    for &(stop, now_ms) in stops {
+        for &locale in locales {
+            let (scene, mut cue) = player.scene((stop, now_ms), locale);
+            let place = format!("{name} {stop:?} {locale:?}");
+            let group = scene.group.map_or(0, |group| group.index());
+            let shot = Shot { place, group, now_ms, locale };
+
+            shot.add(out, player, "lesson", &cue, &VIEWPORTS);
+            for node in &nodes {
+                shot.add(out, player, node, &opened(&cue, node), &VIEWPORTS[..1]);
+            }
+            if let (Stop::Step(step), Some(_)) = (stop, &cue.chart) {
+                let chart = chart(player, step, now_ms, locale).unwrap();
+                add_picture(out, &shot.place, &Picture::of_time_chart(&chart, VIEWPORTS[0].size.0));
+            }
+
+            cue.open = None;
+            cue.show_details(&player.outline, false);
+            shot.add(out, player, "workbench", &cue, &WORKBENCH_VIEWPORTS);
+            shots.push(shot);
+        }
+    }
+
+    let cue = player.open_playground();
+    for shot in shots {
+        shot.add(out, player, "playground", &cue, &PLAYGROUND_VIEWPORTS);
+    }
+}
+
+/// An instant of a run, for one consumer group and in one language.
+struct Shot {
+    place: String,
+    group: usize,
+    now_ms: Ms,
+    locale: Locale,
+}
+
+impl Shot {
+    fn add(
+        &self,
+        out: &mut String,
+        player: &mut Player,
+        screen: &str,
+        cue: &Cue,
+        viewports: &[Viewport],
+    ) {
+        let scene = player.scene_with(cue, (self.group, None), self.now_ms, self.locale);
+        for viewport in viewports {
+            let place = format!("{} {screen} {}", self.place, viewport.size.0);
+            add_picture(out, &place, &Picture::of(&scene, cue, *viewport, self.locale));
+        }
+    }
+}
+
+fn add_paths(out: &mut String, name: &str, player: &mut Player) {
+    let (_, cue) = player.scene((Stop::Outcome, player.scenario.program.until_ms), Locale::En);
+    let session = &player.session;
+    let index = FactIndex::of(session.facts());
+
+    for wave in waves(&Run::of(session, &index), 0).into_iter().take(WAVES) {
+        let [before, after] = [wave.before_event, wave.after_event].map(|event| {
+            let world = session.world_at(event, None);
+            let scene = player.scene_of(&world, &cue, (0, None), wave.at_ms, Locale::En);
+            Picture::of(&scene, &cue, VIEWPORTS[0], Locale::En)
+        });
+
+        add_picture(out, &format!("{name} event {}", wave.before_event), &before);
+        for leg in &wave.legs {
+            let path = token_path(leg, session.world(), session.facts(), &before, &after);
+            writeln!(out, "{name} leg {}\t\t{path:?}", leg.fact).unwrap();
+        }
+    }
+}

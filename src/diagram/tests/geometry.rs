@@ -1,0 +1,140 @@
+//! Positions: of every lesson at every step, and of the parts that have to stay clear of others.
+
+use super::super::layout::{Anchor, Area as _, Item, Picture, Shape, Style};
+use super::{assert_texts, one_queue, texts, Player, LESSONS, VIEWPORTS};
+use crate::diagram::geometry::Rect;
+use crate::i18n::Locale;
+use crate::state::lesson::stops::{stops, Stop};
+
+/// Returns the faults of a picture: content outside it, and content that overlaps.
+pub(super) fn faults(picture: &Picture) -> Vec<String> {
+    let is_content = |item: &&Item| match item.shape {
+        Shape::Panel(class, _) => class.starts_with("callout"),
+        Shape::Text(style, ..) => style != Style::Callout,
+        Shape::Token(_) | Shape::SmallToken(..) | Shape::Sending(_) => true,
+        Shape::Letter(..) | Shape::Ring(_) => true,
+        _ => false,
+    };
+    let content: Vec<&Item> = picture.items.iter().filter(is_content).collect();
+    let whole = Rect { x: 0.0, y: 0.0, w: picture.metrics.width, h: picture.metrics.height };
+    let name = |item: &Item| match &item.shape {
+        Shape::Text(_, _, words) => format!("{:?}", words.text),
+        Shape::Token(chip) | Shape::Sending(chip) => chip.name.label.to_string(),
+        Shape::Panel(class, _) => (*class).to_owned(),
+        shape => format!("{shape:?}"),
+    };
+    let mut faults = Vec::new();
+    for (index, item) in content.iter().enumerate() {
+        if whole.overlap(&item.rect) < item.rect.w * item.rect.h - 1.0 {
+            faults.push(format!("{} is outside", name(item)));
+        }
+        let covered = content[..index].iter().filter(|other| other.rect.overlap(&item.rect) > 0.5);
+        faults.extend(covered.map(|other| format!("{} overlaps {}", name(item), name(other))));
+    }
+    faults
+}
+
+#[test]
+fn every_step_of_every_lesson_shows_its_subject_and_nothing_overlaps() {
+    let (mut found, mut subjects) = (Vec::new(), 0);
+    for (id, text) in LESSONS {
+        let mut player = Player::with_id(id, text);
+        let mut columns = [[None; 2]; VIEWPORTS.len()];
+        for stop in stops(&player.scenario.program, true) {
+            for locale in Locale::ALL {
+                let (scene, cue) = player.scene(stop, locale);
+                for (index, viewport) in VIEWPORTS.into_iter().enumerate() {
+                    let picture = Picture::of(&scene, &cue, viewport, locale);
+                    let mut faults = faults(&picture);
+                    // A step may name a message or consumer that does not exist yet.
+                    let exists = |target: &&_| scene.has(**target);
+                    if let Some(subject) = cue.targets.iter().find(exists) {
+                        subjects += 1;
+                        faults.extend(
+                            picture
+                                .locate(*subject)
+                                .is_none()
+                                .then(|| format!("{subject:?} is not shown")),
+                        );
+                    }
+                    let last_column =
+                        picture.find(|anchor| matches!(anchor, Anchor::Row(_))).map(|rect| rect.x);
+                    // Opening a node narrows the columns.
+                    let is_compared = locale == Locale::En && !picture.metrics.is_vertical;
+                    if let Some(x) = last_column.filter(|_| is_compared) {
+                        faults.extend(
+                            (*columns[index][usize::from(scene.inside.is_some())].get_or_insert(x)
+                                != x)
+                                .then(|| "the columns moved".to_owned()),
+                        );
+                    }
+                    let place = format!("{id} {:?} {locale:?} {:?}", stop.0, viewport.size);
+                    found.extend(faults.into_iter().map(|fault| format!("{place}: {fault}")));
+                }
+            }
+        }
+    }
+    assert!(subjects > 3_000, "{subjects}");
+    assert!(found.is_empty(), "{} faults:\n{}", found.len(), found.join("\n"));
+}
+
+#[test]
+fn messages_in_transit_are_apart_and_can_have_a_callout() {
+    let mut player = Player::new(
+        "topic t FIFO 1 queue\nproducer p1 selects by hash, async\nat 1s p1 sends A1 A2 A3, travel 2s\n\
+         beat 2s Three sends.\ncallout message A2: Here\n",
+    );
+    let (scene, cue) = player.scene((Stop::Step(0), 2_000), Locale::En);
+    for viewport in &VIEWPORTS[..3] {
+        let picture = Picture::of(&scene, &cue, *viewport, Locale::En);
+        let tokens = picture.items.iter().filter(|item| matches!(item.shape, Shape::Sending(_)));
+        assert_eq!(tokens.clone().count(), 3);
+        let is_card = |item: &&Item| matches!(item.shape, Shape::Panel("card" | "zone", _));
+        for card in picture.items.iter().filter(is_card) {
+            assert!(tokens.clone().all(|token| token.rect.overlap(&card.rect) == 0.0));
+        }
+
+        // On a phone, only the wire leads to the middle token, so its callout names it instead.
+        let callout = if picture.metrics.is_vertical { "A2: Here" } else { "Here" };
+        assert_texts(&texts(&picture), &[callout, "3 of 3 sent"], &[]);
+    }
+}
+
+#[test]
+fn a_callout_breaks_between_words() {
+    for step in 0..6 {
+        let picture = Player::lesson("core-05-consumer-offsets").step(step);
+        let lines = picture.items.iter().filter_map(|item| match &item.shape {
+            Shape::Text(Style::Callout, _, words) => Some(words.text.as_str()),
+            _ => None,
+        });
+        let whole = lines.collect::<Vec<_>>().join(" ");
+        let lesson = Player::lesson("core-05-consumer-offsets").scenario.text;
+        assert!(!whole.is_empty() && lesson.contains(&whole), "{whole}");
+    }
+}
+
+#[test]
+fn a_tall_row_wraps() {
+    let picture =
+        one_queue("consumer c1 in g\nat 2s p1 sends A1..A8\n").picture(Stop::Outcome, 9_000);
+    assert_texts(&texts(&picture), &["1st", "8th"], &[]);
+}
+
+#[test]
+fn the_column_of_producers_fits_their_names() {
+    let text =
+        "topic t FIFO 2 queues\nproducer rocketmqctl selects by hash\nat 1s rocketmqctl sends A1\n";
+    assert_texts(&Player::new(text).texts(2_000), &["rocketmqctl"], &[]);
+}
+
+#[test]
+fn the_table_of_delay_levels_has_no_gaps() {
+    let mut player = Player::lesson("core-12-delay-levels");
+    let (scene, cue) = player.scene((Stop::Outcome, 6_000), Locale::En);
+    let levels: Vec<&str> = scene.ruler.iter().map(|level| level.delay.as_str()).collect();
+    assert_eq!(levels.len(), 18);
+    for viewport in &VIEWPORTS[..3] {
+        assert_texts(&texts(&Picture::of(&scene, &cue, *viewport, Locale::En)), &levels, &[]);
+    }
+}
