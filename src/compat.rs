@@ -1,5 +1,5 @@
-//! Paths and names of release 0.1.0 that have moved or been renamed, kept so that programs written
-//! against it still compile. Workspace code does not use them.
+//! Paths and names of earlier releases that have moved or been renamed, kept so that programs written
+//! against them still compile. Workspace code does not use them.
 #![allow(missing_docs, reason = "each item is documented where it is defined")]
 
 pub mod app {
@@ -93,6 +93,11 @@ pub mod app {
 }
 
 pub mod ui {
+    #[cfg(target_arch = "wasm32")]
+    pub use crate::ui::workbench::{
+        bottom_sheet, comparison, focused_queue, header, panel, splitter, transport, verdicts,
+    };
+    pub use crate::ui::workbench::{stage, timeline};
 
     pub mod light {
         pub use crate::ui::highlight::{rules, subjects};
@@ -107,20 +112,9 @@ pub mod ui {
         }
     }
 
-    pub mod stage {
-
-        pub mod arrows {
-            pub use crate::ui::stage::keyboard::{moved, Arrow};
-        }
-
-        pub mod shows {
-            pub use crate::ui::stage::alternatives::Alternatives as Shows;
-        }
-    }
-
     #[cfg(target_arch = "wasm32")]
     pub mod concern {
-        pub use crate::ui::focused_queue::{bring, use_concern};
+        pub use crate::ui::workbench::focused_queue::{bring, use_concern};
     }
 
     #[cfg(target_arch = "wasm32")]
@@ -143,21 +137,37 @@ pub mod ui {
 
     #[cfg(target_arch = "wasm32")]
     pub mod pair {
-        pub use crate::ui::comparison::{
+        pub use crate::ui::workbench::comparison::{
             counterpart, has_before, sign, CompareMenu, ComparisonView as PairView,
         };
     }
 
     #[cfg(target_arch = "wasm32")]
-    pub mod panel {
+    pub mod sheet {
+        pub use crate::ui::workbench::bottom_sheet::{Props, SheetHandle};
+    }
+}
 
-        pub mod ask {
-            pub use crate::ui::panel::question::{answer_by_key, answer_by_selection, ask_card};
-        }
+pub mod stage {
+    pub use crate::diagram::svg;
+    #[cfg(target_arch = "wasm32")]
+    pub use crate::ui::diagram::{resting, token_state};
+
+    pub mod arrows {
+        pub use crate::ui::workbench::stage::keyboard::{moved, Arrow};
     }
 
-    #[cfg(target_arch = "wasm32")]
-    pub mod sheet {
-        pub use crate::ui::bottom_sheet::{Props, SheetHandle};
+    pub mod shows {
+        pub use crate::ui::workbench::stage::alternatives::Alternatives as Shows;
+    }
+}
+
+#[cfg(target_arch = "wasm32")]
+pub mod panel {
+
+    pub mod ask {
+        pub use crate::ui::workbench::panel::question::{
+            answer_by_key, answer_by_selection, ask_card,
+        };
     }
 }

@@ -19,7 +19,7 @@ use crate::state::lesson::scenario::{lang, Scenario};
 use crate::state::run::{RunData, RunOwner};
 use crate::state::selected_violation::SelectedViolation;
 use crate::state::settings::Settings;
-use crate::ui::stage::layout::{Layout, MAX_LANES};
+use crate::ui::workbench::stage::layout::{Layout, MAX_LANES};
 
 /// Builds the frame for the current state, including the second run's frame in a comparison.
 pub(super) fn frame(

@@ -40,9 +40,9 @@ use crate::state::setup;
 use crate::state::teaching::context::{self as teaching, Teaching};
 use crate::ui::focus::{self, FocusKeeper};
 use crate::ui::keys::Keys;
-use crate::ui::splitter;
-use crate::ui::stage::layout::MAX_LANES;
 use crate::ui::storage::PageWarning;
+use crate::ui::workbench::splitter;
+use crate::ui::workbench::stage::layout::MAX_LANES;
 
 /// Stage size in the reference window, used until the stage is measured.
 const DEFAULT_SIZE: (u32, u32) = (1_064, 612);

@@ -13,8 +13,8 @@ use crate::ui::actions::LastActionNote;
 use crate::ui::icon::logo;
 use crate::ui::keys::Keys;
 use crate::ui::notice::notice;
-use crate::ui::stage::Stage;
 use crate::ui::token::Patterns;
+use crate::ui::workbench::stage::Stage;
 
 /// Startup phase.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

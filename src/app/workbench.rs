@@ -15,21 +15,21 @@ use crate::state::msg::Tab;
 use crate::state::setup::Setup;
 use crate::state::teaching::context::Teaching;
 use crate::ui::actions::{ActionsDialog, LastActionNote};
-use crate::ui::bottom_sheet::SheetHandle;
-use crate::ui::comparison::{CompareMenu, ComparisonView};
-use crate::ui::header::{leave_present, Header};
 use crate::ui::keys::{Keys, Legend};
 use crate::ui::notice::notice;
-use crate::ui::panel::Panel;
 use crate::ui::presenter::PresenterStage;
 use crate::ui::results::ResultsView;
 use crate::ui::setup::StageTools;
-use crate::ui::splitter::{Line, Splitter};
-use crate::ui::stage::Stage;
-use crate::ui::timeline::Timeline;
 use crate::ui::token::Patterns;
-use crate::ui::transport::Transport;
 use crate::ui::welcome::welcome;
+use crate::ui::workbench::bottom_sheet::SheetHandle;
+use crate::ui::workbench::comparison::{CompareMenu, ComparisonView};
+use crate::ui::workbench::header::{leave_present, Header};
+use crate::ui::workbench::panel::Panel;
+use crate::ui::workbench::splitter::{Line, Splitter};
+use crate::ui::workbench::stage::Stage;
+use crate::ui::workbench::timeline::Timeline;
+use crate::ui::workbench::transport::Transport;
 
 /// Returns the CSS classes of the page's root element.
 pub(super) fn shell(frame: &Frame) -> Classes {

@@ -12,10 +12,10 @@ use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 use yew::virtual_dom::{AttributeOrProperty, Attributes, Key, VNode, VTag};
 
-use super::stage::alternatives::Alternatives;
 use crate::diagram::geometry::Rect;
 use crate::diagram::svg::{num, subject_id, translate, Path};
 use crate::platform::paint;
+use crate::ui::workbench::stage::alternatives::Alternatives;
 
 /// One or more CSS classes.
 type Class = Cow<'static, str>;

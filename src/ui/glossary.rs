@@ -9,13 +9,13 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::focus;
-use super::panel::breakable;
 use super::token::{size, Hue, Look, Token, TokenState};
 use crate::i18n::glossary::{pieces, GlossaryText, Piece, Shape, Term, TERMS};
 use crate::i18n::Locale;
 use crate::platform::viewport;
 use crate::state::lesson::catalogue::{listed, LessonPosition};
 use crate::state::msg::Msg;
+use crate::ui::workbench::panel::breakable;
 
 /// Hover delay before the popover opens, and grace period before it closes, in ms.
 const HOVER_DELAY_MS: u32 = 250;

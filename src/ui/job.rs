@@ -13,7 +13,7 @@ use crate::platform::real_time;
 use crate::platform::worker::Worker;
 use crate::state::job::{Job, Report, Task};
 use crate::ui::focus;
-use crate::ui::panel::prose;
+use crate::ui::workbench::panel::prose;
 
 /// One result of a job.
 #[derive(Clone, Debug, Default, PartialEq)]

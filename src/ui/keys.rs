@@ -22,8 +22,8 @@ use crate::ui::focus;
 use crate::ui::glossary::{self, Reader};
 use crate::ui::icon::{icon, Icon};
 use crate::ui::lazy::cancel_pending_dialog;
-use crate::ui::panel::question::answer_by_key;
 use crate::ui::presenter::slide_key;
+use crate::ui::workbench::panel::question::answer_by_key;
 
 /// Properties of [`Keys`] and [`Legend`].
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -344,4 +344,16 @@ pub fn Legend(props: &Props) -> Html {
             { frame.help_open.then(|| glossary::list(&Reader { locale: frame.locale, lesson: None, on: on.clone() })) }
         </dialog>
     }
+}
+
+/// Returns a key handler that closes a card.
+pub(crate) fn on_escape(close: Callback<()>) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            // The page would take it for a second Escape, and end a presentation.
+            event.prevent_default();
+            event.stop_propagation();
+            close.emit(());
+        }
+    })
 }

@@ -17,15 +17,17 @@ use crate::state::frame::Frame;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
 use crate::ui::actions::{ActionsDialog, LastActionNote};
-use crate::ui::comparison::{CompareMenu, ComparisonView};
 use crate::ui::course::{Challenges, SearchProps, SearchResults};
-use crate::ui::focus_view::{marks, Controls, ControlsProps, Exercise, Overlay, Takeaway};
+use crate::ui::diagram::{marks, AccessibleList, Overlay};
 use crate::ui::keys::Legend;
+use crate::ui::lesson::{Exercise, Takeaway};
 use crate::ui::picker::Picker;
+use crate::ui::playground::{Controls, ControlsProps};
 use crate::ui::presenter::{PresenterStage, SlidePicker};
 use crate::ui::share::{ShareCard, Shared};
-use crate::ui::stage::{install_sentences, AccessibleList, Stage};
-use crate::ui::verdicts::Verdicts;
+use crate::ui::workbench::comparison::{CompareMenu, ComparisonView};
+use crate::ui::workbench::stage::{install_sentences, Stage};
+use crate::ui::workbench::verdicts::Verdicts;
 
 pub(crate) enum Part<'a> {
     /// The help, the action menu and the comparison menu.

@@ -4,15 +4,13 @@
 #[cfg(target_arch = "wasm32")]
 pub mod actions;
 #[cfg(target_arch = "wasm32")]
-pub mod bottom_sheet;
-#[cfg(target_arch = "wasm32")]
-pub mod comparison;
-#[cfg(target_arch = "wasm32")]
 mod copy;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod course;
 #[cfg(target_arch = "wasm32")]
 mod deferred;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod diagram;
 #[cfg(target_arch = "wasm32")]
 mod dialog;
 #[cfg(target_arch = "wasm32")]
@@ -27,13 +25,7 @@ pub(crate) mod export;
 #[cfg(target_arch = "wasm32")]
 pub mod focus;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod focus_view;
-#[cfg(target_arch = "wasm32")]
-pub mod focused_queue;
-#[cfg(target_arch = "wasm32")]
 pub mod glossary;
-#[cfg(target_arch = "wasm32")]
-pub mod header;
 pub mod highlight;
 #[cfg(target_arch = "wasm32")]
 pub mod icon;
@@ -46,17 +38,21 @@ pub mod labels;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod lazy;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod lesson;
+#[cfg(target_arch = "wasm32")]
 mod lesson_form;
 #[cfg(target_arch = "wasm32")]
 pub mod notice;
-#[cfg(target_arch = "wasm32")]
-pub mod panel;
 pub mod picker;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod playground;
 pub mod plot;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod presenter;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod progress;
+#[cfg(target_arch = "wasm32")]
+mod prose;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod results;
 #[cfg(target_arch = "wasm32")]
@@ -66,21 +62,14 @@ pub(crate) mod setup;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod share;
 #[cfg(target_arch = "wasm32")]
-pub mod splitter;
-pub mod stage;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod storage;
-pub mod timeline;
 #[cfg(target_arch = "wasm32")]
 pub mod token;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod track;
 #[cfg(target_arch = "wasm32")]
-pub mod transport;
-#[cfg(target_arch = "wasm32")]
-pub mod verdicts;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod welcome;
+pub(crate) mod workbench;
 
 #[doc(hidden)]
 pub use crate::compat::ui::*;

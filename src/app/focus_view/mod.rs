@@ -17,7 +17,7 @@ use crate::state::lesson::catalogue::next_of;
 use crate::state::lesson::stops::Stop;
 use crate::state::setup::Setup;
 use crate::state::teaching::context::{self as teaching, Teaching};
-use crate::ui::focus_view::FocusPage;
+use crate::ui::lesson::FocusPage;
 use crate::ui::token::Patterns;
 
 pub(super) use screen::{follow_course, is_playground_linked};

@@ -27,7 +27,7 @@ use crate::state::playground::{
 };
 use crate::state::setup;
 use crate::state::slice::{Slice, SLICE_MS};
-use crate::ui::focus_view::PlaygroundPage;
+use crate::ui::playground::PlaygroundPage;
 
 /// The time between two reports during playback, in real ms. While tokens travel, a report waits
 /// for them for up to the longer time, unless fast playback would leave it far behind.

@@ -16,7 +16,7 @@ use crate::state::lesson::scenario::Scenario;
 use crate::state::settings::Settings;
 use crate::state::teaching::context::Drawing;
 use crate::state::teaching::slides::Slide;
-use crate::ui::focus_view::still;
+use crate::ui::diagram::still;
 
 /// The diagram area of a 1280 x 720 slide, in px.
 const SLIDE_SIZE: (u32, u32) = (1_280, 480);

@@ -7,7 +7,7 @@ use super::super::scene::Face;
 use super::{Player, LESSONS};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::stops;
-use crate::ui::stage::layout::{Layout, MAX_LANES};
+use crate::ui::workbench::stage::layout::{Layout, MAX_LANES};
 
 /// Returns the state that a chip in a queue shows.
 fn state(face: Face) -> Option<SlotState> {

@@ -99,10 +99,10 @@ impl<'a> Writer<'a> {
     }
 
     fn setting(&self, key: SetupKey, value: &str) -> String {
-        let (playground, setup) = (LiveText(self.text.0), SetupText(self.text.0));
+        let (controls, setup) = (LiveText(self.text.0), SetupText(self.text.0));
         match (key, value) {
-            (SetupKey::Listener, "orderly") => playground.orderly().to_owned(),
-            (SetupKey::Listener, "concurrent") => playground.concurrent().to_owned(),
+            (SetupKey::Listener, "orderly") => controls.orderly().to_owned(),
+            (SetupKey::Listener, "concurrent") => controls.concurrent().to_owned(),
             _ => self.text.setting(setup.label(key).0, &setup.choice(key, value)),
         }
     }

@@ -14,7 +14,7 @@ use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::ui::focus_view::OpenButton;
+use crate::ui::diagram::OpenButton;
 use crate::ui::setup::Props;
 
 /// The number of actions that get a button. The menu has all of them.

@@ -16,9 +16,9 @@ use crate::state::lesson::catalogue::core_course;
 use crate::state::lesson::resume::ResumePoint;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
-use crate::ui::focus_view::Diagram;
+use crate::ui::diagram::Diagram;
 use crate::ui::icon::{sized, Icon};
-use crate::ui::panel::prose;
+use crate::ui::workbench::panel::prose;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {

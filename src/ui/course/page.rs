@@ -21,12 +21,12 @@ use crate::state::lesson::catalogue::core_course;
 use crate::state::msg::Msg;
 use crate::state::teaching::context::{self as teaching, use_teaching, Dialog};
 use crate::ui::focus;
-use crate::ui::header::preferences;
 use crate::ui::icon::{logo, sized, Icon};
 use crate::ui::keys::is_typing;
 use crate::ui::lazy::{lazy, Part};
 use crate::ui::notice::notice;
 use crate::ui::storage::use_stored;
+use crate::ui::workbench::header::preferences;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

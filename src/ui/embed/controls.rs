@@ -12,7 +12,7 @@ use crate::platform::paint::Timed;
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, StepSize};
 use crate::ui::icon::{icon, Icon};
-use crate::ui::transport::{room, use_slider};
+use crate::ui::workbench::transport::{room, use_slider};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub(super) struct Props {

@@ -15,11 +15,11 @@ use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::{Msg, Notice};
-use crate::ui::focus_view::Diagram;
+use crate::ui::diagram::Diagram;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::lazy::{lazy, Part};
 use crate::ui::notice::notice;
-use crate::ui::stage::Narration;
+use crate::ui::workbench::stage::Narration;
 use controls::Controls;
 
 #[derive(Clone, Debug, PartialEq, Properties)]

@@ -9,7 +9,7 @@ use crate::i18n::Locale;
 use crate::state::teaching::context::{use_teaching, Request};
 use crate::ui::dialog::use_dialog;
 use crate::ui::focus;
-use crate::ui::panel::prose;
+use crate::ui::workbench::panel::prose;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

@@ -10,10 +10,10 @@ use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::teaching::context::{use_teaching, Request};
 use crate::ui::focus;
-use crate::ui::focus_view::ScreenButton;
 use crate::ui::icon::{icon, Icon};
+use crate::ui::lesson::ScreenButton;
 use crate::ui::picker::Picker;
-use crate::ui::verdicts::Verdicts;
+use crate::ui::workbench::verdicts::Verdicts;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {

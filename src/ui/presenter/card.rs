@@ -15,7 +15,7 @@ use crate::state::playground::Challenge;
 use crate::state::teaching::context::{use_teaching, Request};
 use crate::state::teaching::position::{Interlude, Position};
 use crate::state::teaching::slides::SlideKind;
-use crate::ui::panel::prose;
+use crate::ui::workbench::panel::prose;
 
 #[derive(Clone, Default, PartialEq, Properties)]
 pub(super) struct Content {

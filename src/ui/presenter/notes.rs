@@ -23,7 +23,7 @@ use crate::state::teaching::context::{use_teaching, Request};
 use crate::state::teaching::position::{Interlude, Position};
 use crate::state::teaching::slides::SlideKind;
 use crate::ui::icon::{icon, Icon};
-use crate::ui::panel::prose;
+use crate::ui::workbench::panel::prose;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {

@@ -13,8 +13,8 @@ use crate::state::lesson::scenario::lang;
 use crate::state::teaching::context::{use_teaching, Request};
 use crate::state::teaching::position::Position;
 use crate::state::teaching::slides::SlideKind;
-use crate::ui::panel::prose;
 use crate::ui::token::Patterns;
+use crate::ui::workbench::panel::prose;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {

@@ -12,7 +12,7 @@ use crate::state::frame::Frame;
 use crate::state::msg::{Against, Msg};
 use crate::ui::copy::CopyButton;
 use crate::ui::focus;
-use crate::ui::panel::prose;
+use crate::ui::workbench::panel::prose;
 
 /// Returns a click handler that sends `messages`, which lead back to the diagram.
 fn leaving(on: &Callback<Msg>, messages: Vec<Msg>) -> Callback<MouseEvent> {

@@ -11,7 +11,7 @@ use crate::i18n::tools::ToolsText;
 use crate::i18n::{number, Locale};
 use crate::state::job::{Job, Task};
 use crate::ui::job::JobHandle;
-use crate::ui::panel::{prose, Field};
+use crate::ui::workbench::panel::{prose, Field};
 
 /// The user's choice. It outlives the card, like the job.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -17,13 +17,13 @@ use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::playground::ControlText;
 use crate::state::setup::use_setup;
-use crate::ui::comparison::sign;
 use crate::ui::download::save;
 use crate::ui::export::file_stem;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::job::use_job;
 use crate::ui::notice::notice;
-use crate::ui::panel::prose;
+use crate::ui::workbench::comparison::sign;
+use crate::ui::workbench::panel::prose;
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub(crate) struct Props {

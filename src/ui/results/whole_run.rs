@@ -11,7 +11,7 @@ use crate::i18n::tools::ToolsText;
 use crate::state::frame::Frame;
 use crate::state::setup::{use_setup, Request};
 use crate::ui::focus;
-use crate::ui::panel::prose;
+use crate::ui::workbench::panel::prose;
 
 /// Maximum number of figures. The Results view has all of them.
 const MAX_FIGURES: usize = 8;

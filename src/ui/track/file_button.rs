@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use crate::i18n::teaching_files::FileText;
 use crate::i18n::{input, Locale};
-use crate::ui::panel::files::{read_text, Opened};
-use crate::ui::panel::prose;
+use crate::ui::workbench::panel::files::{read_text, Opened};
+use crate::ui::workbench::panel::prose;
 
 /// File size limit. A track can hold many scenarios.
 const MAX_BYTES: u32 = 2_000_000;

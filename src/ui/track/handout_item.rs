@@ -12,8 +12,8 @@ use crate::state::playground::Challenge;
 use crate::state::teaching::context::Handout;
 use crate::state::teaching::slides::{notes, slides, slides_with, Ending, Slide, SlideKind};
 use crate::state::teaching::track::{Content, Item, NoteTarget, TextSlide};
-use crate::ui::panel::prose;
 use crate::ui::presenter::{challenge_address, slide_address, switched, Still};
+use crate::ui::workbench::panel::prose;
 
 /// Returns the slides that are printed with their diagram: each question, and the last step.
 pub(crate) fn illustrated(program: &Program) -> Vec<Slide> {

@@ -1,0 +1,63 @@
+//! Selection with the mouse and the arrow keys.
+
+use lockstep_view::actions::ActionTarget;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
+use crate::ui::actions::on_thing;
+use crate::ui::workbench::stage::keyboard::{moved, Arrow};
+
+#[derive(Default)]
+enum Press {
+    #[default]
+    None,
+    Down(Element, ActionTarget),
+    /// Its target is selected, so a click event that follows is ignored.
+    Handled,
+}
+
+/// Returns the handler for `mousedown`, `mouseup` and `click`. It selects what was pressed, even if
+/// that element has since been removed, for which the browser fires no click.
+#[hook]
+pub(super) fn use_clicks(select: Callback<Option<ActionTarget>>) -> Callback<MouseEvent> {
+    let press = use_mut_ref(Press::default);
+
+    Callback::from(move |event: MouseEvent| {
+        let element = event.target_dyn_into::<Element>().filter(|_| event.button() == 0);
+        let Some(element) = element else { return };
+
+        let next = match (&*event.type_(), press.take()) {
+            ("mousedown", _) => match on_thing(&element) {
+                Some(target) => Press::Down(element, target),
+                None => Press::None,
+            },
+            ("mouseup", Press::Down(pressed, target))
+                if !pressed.is_connected() || on_thing(&pressed) != Some(target) =>
+            {
+                select.emit(Some(target));
+                Press::Handled
+            }
+            ("mouseup", _) | (_, Press::Handled) => Press::None,
+            (_, unchanged) => {
+                select.emit(on_thing(&element));
+                unchanged
+            }
+        };
+        press.replace(next);
+    })
+}
+
+/// Moves the selection if the event is an arrow key without a modifier.
+pub(super) fn select_by_arrow(event: &KeyboardEvent, frame: &Frame, on: &Callback<Msg>) {
+    let is_plain = !(event.alt_key() || event.ctrl_key() || event.meta_key() || event.shift_key());
+    let turns_slide = frame.presenting && matches!(&*event.key(), "ArrowLeft" | "ArrowRight");
+    if let Some(arrow) = Arrow::of_key(&event.key()).filter(|_| is_plain && !turns_slide) {
+        // Keep the global arrow-key shortcuts from stepping through the run.
+        event.prevent_default();
+        if let Some(subject) = moved(&frame.stage, frame.selection, arrow) {
+            on.emit(Msg::Select(Some(subject)));
+        }
+    }
+}

@@ -1,0 +1,363 @@
+//! The [`Diagram`] component, which every screen uses.
+
+use std::rc::Rc;
+
+use lockstep_sim::base::ids::{MessageQueue, Party};
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::actions::ActionTarget;
+use yew::prelude::*;
+
+use super::clicks::{select_by_arrow, use_clicks};
+use super::drawing::{picture, Drawing, Shapes};
+use super::marker::skipping;
+use super::overlay::{locate, Overlay};
+use super::scrolling::{use_scroll_to, use_size, use_visible};
+use super::shapes;
+use super::travellers::use_travellers;
+use crate::diagram::geometry::Rect;
+use crate::diagram::layout::{Anchor, Detail, Picture};
+use crate::diagram::scene::{inside, Cue, Outline, PlaygroundCue, Target};
+use crate::diagram::svg::num;
+use crate::i18n::focus_view::SceneText;
+use crate::i18n::stage::StageText;
+use crate::platform::paint::use_painter;
+use crate::state::focus_view::{use_focus_view, Opened, Request};
+use crate::state::frame::Frame;
+use crate::state::lesson::stops::Stop;
+use crate::state::msg::{Msg, Tab};
+use crate::state::teaching::context::{use_teaching, Dialog};
+use crate::ui::actions;
+use crate::ui::focus;
+use crate::ui::keys::on_escape;
+use crate::ui::lazy::{lazy, Part};
+use crate::ui::playground::ControlsProps;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct Props {
+    pub frame: Rc<Frame>,
+    /// The throttled frame, for text.
+    pub calm: Rc<Frame>,
+    /// The stop that the caption shows.
+    pub stop: Stop,
+    /// The stop that playback is heading for, if it is on its way.
+    #[prop_or_default]
+    pub heading: Option<Stop>,
+    #[prop_or_default]
+    pub playground: Option<PlaygroundCue>,
+    #[prop_or_default]
+    pub workbench: Option<Workbench>,
+    pub on: Callback<Msg>,
+}
+
+/// The inputs of a diagram in the workbench, whose panel describes the selection.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Workbench {
+    /// The queue to keep in view.
+    pub queue: Option<MessageQueue>,
+    pub onscroll: Callback<Event>,
+    /// Content that scrolls below the picture.
+    pub footer: Option<Html>,
+}
+
+/// The diagram, with its text alternative and the details of the selection.
+#[component]
+pub(crate) fn Diagram(
+    Props { frame, calm, stop, heading, playground, workbench, on }: &Props,
+) -> Html {
+    let has_panel = workbench.is_some();
+    let host = use_node_ref();
+    use_size(&host, on);
+    let run = frame.core.read();
+    let travel = run.trail().travel();
+    let orders = playground.as_ref().map(|playground| playground.orders.clone());
+    // Each second run of a comparison counts its generations from the start.
+    let version = (frame.core.clone(), frame.generation);
+    let outline = use_memo((version.clone(), frame.until_ms, orders), |(.., orders)| {
+        let outline = Outline::of(&run.session, frame.until_ms);
+        match orders {
+            Some(orders) => outline.left_open(orders),
+            // As in the playground, any queue may receive a message.
+            None if has_panel && frame.scenario.program.beats.is_empty() => outline.left_open(&[]),
+            None => outline,
+        }
+    });
+    let is_settled = travel.is_none() && heading.is_none() && is_at(frame, *stop);
+    let cue_stop = heading.unwrap_or(*stop);
+    let topic = frame.stage.lanes.first().map(|lane| lane.queue.topic);
+
+    let view = use_focus_view();
+    let side = frame.side;
+    let selected_host = view.host.filter(|(_, own)| *own == side).map(|(host, _)| host);
+    let selection = calm.selection.map(ActionTarget::Subject).or(selected_host);
+    let expansions = use_state_eq(|| 0);
+    use_effect_with((frame.scenario.id.clone(), *stop), {
+        let expansions = expansions.setter();
+        move |_| expansions.set(0)
+    });
+
+    let selected = frame.selection.and_then(|subject| Target::Entity(subject).message());
+    let selected_route = match frame.selection {
+        Some(Subject::MessageGroup(id)) => Some(id),
+        _ => None,
+    };
+    let key = (version, cue_stop, is_settled, topic, frame.locale, playground.clone());
+    let cue = use_memo(
+        (key, selected, selected_route, *expansions, view.opened.clone(), frame.asked),
+        |_| {
+            let mut cue = match playground {
+                Some(playground) => Cue::playground(&outline, playground)
+                    .with_lesson_parts(&frame.scenario, &outline),
+                None => {
+                    Cue::new(&frame.scenario, &outline, (cue_stop, is_settled), topic, frame.locale)
+                }
+            };
+            match &view.opened {
+                Opened::ByStep => {}
+                Opened::Closed => cue.open = None,
+                Opened::Node(name) => cue.look_inside(Rc::clone(name)),
+            }
+            // A node that the step opens looks as it does in the lesson.
+            if has_panel && (cue.open.is_none() || view.opened != Opened::ByStep) {
+                cue.show_details(&outline, frame.asked.is_some());
+            }
+            Cue { selected, selected_route, keeps_scale: has_panel, expansions: *expansions, ..cue }
+        },
+    );
+
+    let open = cue.open_node(run.shown_world());
+    use_inner_legs(frame, open);
+
+    let inputs = (frame.revision, Rc::clone(&cue), inside::is_installed(), run.is_fed());
+    let drawing = use_memo(inputs, |_| Drawing::of(frame, &run, &outline, &cue));
+    let Drawing { scene, picture: shown, .. } = &*drawing;
+    let travellers = use_travellers(frame, drawing.travellers.clone());
+    let metrics = shown.metrics;
+    let scale = f64::from(frame.size.0) / metrics.width;
+
+    let notify = workbench.as_ref().map(|workbench| workbench.onscroll.clone());
+    let (visible, onscroll) = use_visible(frame.size.1, notify);
+    let queue = workbench.as_ref().and_then(|workbench| workbench.queue);
+    let opened = shown.at(&Anchor::Open).filter(|_| matches!(view.opened, Opened::Node(_)));
+    let subject = selection
+        .and_then(|selection| locate(shown, selection))
+        .or(opened)
+        .or_else(|| subject(shown, &cue, queue));
+    let occasion = (
+        cue_stop,
+        selection,
+        open,
+        queue,
+        scene.group,
+        frame.size,
+        metrics.detail,
+        playground.as_ref().map(|playground| playground.kind),
+    );
+    use_scroll_to(&host, occasion, subject.map(|rect| rect.y * scale..rect.bottom() * scale));
+
+    let inputs = (on.clone(), view.send.clone(), selected_host);
+    let select = use_callback(inputs, move |target, (on, send, selected_host)| {
+        let (subject, host) = match target {
+            Some(ActionTarget::Subject(subject)) => (Some(subject), None),
+            host => (None, host),
+        };
+        if host != *selected_host {
+            send.emit(Request::SelectHost(host.map(|host| (host, side))));
+        }
+
+        on.emit(Msg::Select(subject));
+        if has_panel && subject.is_some() {
+            on.emit(Msg::OpenTab(Tab::Why));
+        }
+    });
+    let onclick = use_clicks(select.clone());
+    // The focus may be in the lifecycle strip, which disappears with the selection.
+    let has_strip = scene.inside.is_some() && selected.is_some();
+    let deselect = (selected_host.is_some() || has_strip).then(|| {
+        on_escape(select.reform(|()| {
+            focus::first_seen(&[".diagram-scroll"]);
+            None
+        }))
+    });
+    let can_close = scene.inside.is_some() && selection.is_none() && !frame.presenting;
+    let close_node = can_close.then(|| {
+        on_escape(view.send.reform(|()| {
+            focus::first_seen(&[".diagram-scroll"]);
+            Request::LookInside(None)
+        }))
+    });
+    let arrow =
+        use_callback((on.clone(), frame.clone()), move |event: KeyboardEvent, (on, frame)| {
+            // Without a selection, left and right move through the lesson.
+            if has_panel
+                || frame.selection.is_some()
+                || matches!(&*event.key(), "ArrowUp" | "ArrowDown")
+            {
+                select_by_arrow(&event, frame, on);
+            }
+        });
+    let menu = use_callback(on.clone(), |event: MouseEvent, on| actions::asked(&event, on));
+    actions::use_long_press(&host, &menu);
+
+    let set_expansions = |count: usize| {
+        let expansions = expansions.setter();
+        Callback::from(move |_: MouseEvent| {
+            // The button disappears.
+            focus::first_seen(&[".diagram-scroll"]);
+            expansions.set(count);
+        })
+    };
+    let expand = use_memo(*expansions, |count| set_expansions(count + 1));
+    let controls = ControlsProps {
+        frame: calm.clone(),
+        slots: shown.slots(),
+        metrics,
+        is_playground: playground.is_some(),
+        expand: (*expand).clone(),
+        on: on.clone(),
+    };
+    let has_controls = !controls.slots.is_empty();
+
+    // One more screen on each side is drawn, so that scrolling shows no gap. An export copies what is drawn.
+    let is_exporting = use_teaching().dialog == Some(Dialog::Export);
+    let screen = if is_exporting { f64::INFINITY } else { f64::from(frame.size.1) };
+    let drawn = (visible.start - screen) / scale..(visible.end + screen) / scale;
+    use_repaint((drawn.clone(), *expansions));
+
+    let collapse = (*expansions > 0).then(|| set_expansions(0));
+    let overlay = Overlay {
+        scene,
+        cue: &cue,
+        outline: &outline,
+        has_panel,
+        picture: shown,
+        scroller: &host,
+        visible,
+        scale,
+        selection,
+        select,
+        collapse,
+    };
+
+    let detail = match metrics.detail {
+        _ if scene.inside.is_some() => "inside",
+        Detail::Tiles => "tiles",
+        Detail::Rows => "rows",
+        Detail::Strips => "strips",
+    };
+    let (width, height) = (num(metrics.width), num(metrics.height));
+    // Until a seek has indexed its facts, a processed message looks like a skipped one.
+    let class = classes!(
+        (!has_panel).then_some("stage"),
+        "diagram",
+        travel.is_some().then_some("is-travelling"),
+        (!run.is_fed()).then_some("is-incomplete")
+    );
+    let has_marks = has_panel || playground.is_some() && !run.trail().flow().is_empty();
+    let view_box = AttrValue::from(format!("0 0 {width} {height}"));
+    let font = AttrValue::from(format!("font-size:{}px", num(metrics.px)));
+    html! {
+        <div {class} data-detail={detail} onkeydown={deselect.or(close_node)}>
+            <div key="drawing" class="diagram-scroll" ref={&host} tabindex="0" role="group"
+                aria-label={StageText(frame.locale).arrows()} onkeydown={arrow} onmousedown={&onclick} onmouseup={&onclick} onclick={&onclick} {onscroll} oncontextmenu={menu}>
+                <div class="stage-canvas" style={format!("height:{}px", (metrics.height * scale) as u32)}>
+                    <svg viewBox={view_box.clone()} role="img" aria-label={SceneText(frame.locale).picture()}>
+                        <g class="scene" style={font.clone()}><Shapes drawing={Rc::clone(&drawing)} {selection} {drawn} /></g>
+                    </svg>
+                    // A separate element, so that moving tokens do not repaint the rest.
+                    <svg class="is-moving" viewBox={view_box} aria-hidden="true">
+                        <g class="marks">if has_marks { { lazy(Part::Marks(shown), frame, on) } }</g>
+                        <g class="scene" style={font}>{ travellers }</g>
+                    </svg>
+                    if has_controls { { lazy(Part::Controls(controls), calm, on) } }
+                </div>
+                <div>{ workbench.as_ref().and_then(|workbench| workbench.footer.clone()) }</div>
+            </div>
+            <div key="skipping" class="stage-viewport-end">{ skipping(frame) }</div>
+            <div key="overlay">{ lazy(Part::Overlay(overlay), calm, on) }</div>
+            <div key="list">{ lazy(Part::DiagramList, calm, on) }</div>
+        </div>
+    }
+}
+
+/// Paints the countdowns and rings that appear without a new frame, whenever `key` changes.
+#[hook]
+fn use_repaint<K>(key: K)
+where
+    K: PartialEq + 'static,
+{
+    let painter = use_painter();
+    use_effect_with(key, move |_| {
+        painter.renew();
+        painter.wake();
+    });
+}
+
+/// Lets the pulls and commits of an open consumer travel, for as long as the diagram is shown.
+#[hook]
+fn use_inner_legs(frame: &Frame, open: Option<Party>) {
+    let consumer = match open {
+        Some(Party::Client(id)) => Some(id),
+        _ => None,
+    };
+    use_effect_with((frame.core.clone(), frame.generation, consumer), |(run, _, consumer)| {
+        run.read().trail().open_consumer.set(*consumer);
+        let run = run.clone();
+        move || run.read().trail().open_consumer.set(None)
+    });
+}
+
+/// Draws a frame at rest at a stop, as an `svg` element without interaction.
+pub(crate) fn still(frame: &Frame, stop: Stop) -> Html {
+    let run = frame.core.read();
+    let outline = Outline::of(&run.session, frame.until_ms);
+    let topic = frame.stage.lanes.first().map(|lane| lane.queue.topic);
+    let cue = Cue::new(&frame.scenario, &outline, (stop, true), topic, frame.locale);
+    let (_, shown) = picture(frame, &run, (&outline, &cue), run.shown_world(), &[]);
+    let view_box = format!("0 0 {} {}", num(shown.metrics.width), num(shown.metrics.height));
+    html! {
+        <svg viewBox={view_box} role="img" aria-label={frame.scenario.title(frame.locale).to_owned()}>
+            <g class="scene" style={format!("font-size:{}px", num(shown.metrics.px))}>{ shapes::draw(&shown, None, 0.0..shown.metrics.height).finish() }</g>
+        </svg>
+    }
+}
+
+/// Returns the place of what the caption or the playground's sentence is about. Without either,
+/// it is `queue`, or else the first fault.
+fn subject(picture: &Picture, cue: &Cue, queue: Option<MessageQueue>) -> Option<Rect> {
+    let Some(playground) = &cue.playground else {
+        if !cue.is_lesson {
+            let shelved = cue.messages().next().and_then(|msg| picture.at(&Anchor::Shelved(msg)));
+            return shelved
+                .or_else(|| picture.at(&Anchor::Lane(queue?)))
+                .or_else(|| picture.all_at(&Anchor::Fault).next());
+        }
+        return if cue.is_settled {
+            cue.targets.iter().find_map(|target| picture.locate(*target))
+        } else {
+            None
+        };
+    };
+
+    if let Some(msg) = playground.distant_message {
+        return picture.locate_outcome(msg);
+    }
+    let subject = match &playground.held_lock {
+        Some((queue, _)) => Subject::Lock(*queue),
+        None => Subject::Message(cue.targets.first()?.message()?),
+    };
+    picture.locate(Target::Entity(subject))
+}
+
+/// Whether the run is at the instant that a stop describes.
+fn is_at(frame: &Frame, stop: Stop) -> bool {
+    let program = &frame.scenario.program;
+    match stop {
+        Stop::Step(index) => {
+            program.beats.get(index).is_some_and(|beat| beat.at_ms == frame.now_ms)
+        }
+        Stop::Question(index) => {
+            program.asks.get(index).is_some_and(|ask| ask.at_ms == frame.now_ms)
+        }
+        _ => !frame.playing,
+    }
+}

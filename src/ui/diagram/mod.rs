@@ -1,0 +1,27 @@
+//! The components that render the diagram, animate it and select in it.
+
+mod accessible_list;
+mod clicks;
+mod component;
+mod details;
+mod drawing;
+mod lifecycle;
+mod look_inside;
+mod marker;
+mod marks;
+mod overlay;
+mod scrolling;
+mod shapes;
+mod tabs;
+mod time_chart;
+mod tokens;
+mod travellers;
+
+pub(crate) use accessible_list::AccessibleList;
+pub(crate) use component::{still, Diagram, Workbench};
+pub(crate) use look_inside::OpenButton;
+pub(crate) use marker::marker;
+pub(crate) use marks::marks;
+pub(crate) use overlay::Overlay;
+pub(crate) use tabs::tabs;
+pub use tokens::{resting, state as token_state};

@@ -1,0 +1,229 @@
+//! Rendering of a [`Picture`] as SVG.
+
+use std::ops::Range;
+
+use lockstep_view::actions::ActionTarget;
+
+use super::{resting, token_state};
+use crate::diagram::geometry::Rect;
+use crate::diagram::layout::{
+    truncated, width, Align, Area as _, Detail, Glyph, Item, Metrics, Picture, Shape, Style,
+};
+use crate::diagram::scene::{Chip, Face, Tone};
+use crate::diagram::svg::num;
+use crate::ui::draw::{classes, Draw, Timed};
+use crate::ui::token::{shape_lettered, Hue, Lettering, Look, TokenState};
+
+/// Draws the items that reach into a range of heights. `selection` gets a ring.
+pub(crate) fn draw(picture: &Picture, selection: Option<ActionTarget>, range: Range<f64>) -> Draw {
+    draw_items(&picture.items, picture.metrics, selection, range)
+}
+
+/// Whether an item reaches into a range of heights. A wire without a rectangle may be anywhere.
+pub(super) fn reaches(item: &Item, range: &Range<f64>) -> bool {
+    item.rect == Rect::default() || item.rect.bottom() >= range.start && item.rect.y <= range.end
+}
+
+/// Like [`draw`], for a part of a picture.
+pub(super) fn draw_items(
+    items: &[Item],
+    metrics: Metrics,
+    selection: Option<ActionTarget>,
+    range: Range<f64>,
+) -> Draw {
+    let mut all = Draw::new();
+    for (index, item) in items.iter().enumerate() {
+        if !reaches(item, &range) {
+            continue;
+        }
+
+        let mut draw = Draw::new();
+        let class = shape(&mut draw, item, metrics);
+        if let Shape::Host(host, _) = item.shape {
+            let class = if selection == Some(host) { "is-chosen" } else { class };
+            match host {
+                ActionTarget::Broker(id) => all.machine(index, class, ('b', id.index()), draw),
+                ActionTarget::Proxy(id) => all.machine(index, class, ('p', id.index()), draw),
+                ActionTarget::Subject(_) => {}
+            }
+            continue;
+        }
+
+        let is_selectable = matches!(
+            item.shape,
+            Shape::Panel(..)
+                | Shape::Token(_)
+                | Shape::Sending(_)
+                | Shape::Ring(_)
+                | Shape::Letter(..)
+        );
+        let subject = item.subject.filter(|_| is_selectable);
+        let is_selected = subject.is_some() && subject.map(ActionTarget::Subject) == selection;
+        if is_selected
+            && !matches!(item.shape, Shape::Panel(class, _) if ["vacancy", "deleted", "pole", "repeat"].contains(&class) || class.starts_with("marker"))
+        {
+            draw.rect("ring", "ring", item.rect.grown(3.0), metrics.px);
+        }
+
+        let class = classes(class, &[(item.is_dim, "is-dim"), (is_selected, "is-selected")]);
+        let related = if is_selectable { item.related } else { item.subject };
+        all.item(index, class, subject, related, draw);
+    }
+    all
+}
+
+/// Draws one item and returns the class of its group.
+fn shape(draw: &mut Draw, Item { shape, rect, .. }: &Item, metrics: Metrics) -> &'static str {
+    match shape {
+        Shape::Panel(class, radius) => draw.rect("panel", *class, *rect, *radius),
+        Shape::Host(_, class) => draw.rect("panel", *class, *rect, metrics.px),
+        Shape::Path(class, d) => draw.path("path", *class, d.clone()),
+        Shape::Text(style, align, words) => {
+            let (x, anchor) = match align {
+                Align::Start => (rect.x, ""),
+                Align::Middle => (rect.centre().0, " at-middle"),
+                Align::End => (rect.right(), " at-end"),
+            };
+            let class = style_class(*style).to_owned() + anchor;
+            let at = (x, rect.middle() + style.px(metrics.px) * 0.36);
+            match words.countdown {
+                None => draw.text("text", class, at, words.text.clone()),
+                Some(countdown) => {
+                    let (before, after) = (countdown.before.into(), countdown.after.into());
+                    let (until_ms, seconds) = (countdown.until_ms, countdown.is_in_seconds);
+                    draw.timed(
+                        "timed",
+                        class,
+                        at,
+                        Timed { before, until_ms, after, seconds, past: None },
+                    );
+                }
+            }
+        }
+        Shape::Token(chip) | Shape::Sending(chip) => {
+            let (look, lettering) = appearance(chip, metrics);
+            shape_lettered(draw, &look, (rect.x, rect.y), Some(&lettering));
+            return "tok";
+        }
+        Shape::SmallToken(label, hue) => {
+            draw.rect("token", "small-token", *rect, rect.h * 0.26);
+            let at = (rect.centre().0, rect.middle() + metrics.px * 0.36);
+            draw.text("label", "is-strong at-middle", at, label.clone());
+            return Hue(*hue).class();
+        }
+        Shape::Period(hue) => {
+            draw.rect("period", "small-token", *rect, 3.0);
+            return Hue(*hue).class();
+        }
+        Shape::Sliver(hue) => {
+            draw.rect("sliver", "sliver", *rect, 2.0);
+            return Hue(*hue).class();
+        }
+        Shape::Overflow(text) => {
+            draw.rect("pill", "badge-pill", *rect, rect.h / 2.0);
+            draw.label("count", "badge-text", rect.centre(), text, Some(metrics.px), None);
+            return "badge-again";
+        }
+        Shape::Letter(series, hue) => {
+            draw.rect("letter", "letter", *rect, rect.h * 0.26);
+            let text = truncated(series, metrics.px, rect.w);
+            draw.label("series", "letter-text", rect.centre(), &text, None, None);
+            return Hue(*hue).class();
+        }
+        Shape::Ring(span) => {
+            let radius = rect.w / 2.0 - metrics.px * 0.17;
+            draw.circle("track", "dial", rect.centre(), radius);
+            if let Some(span) = span {
+                draw.ring("dial", "dial-left", rect.centre(), radius, *span);
+            }
+        }
+        Shape::Glyph(kind, tone) => glyph(draw, *kind, *tone, *rect),
+    }
+    ""
+}
+
+fn style_class(style: Style) -> &'static str {
+    match style {
+        Style::Title => "is-title",
+        Style::Strong => "is-strong",
+        Style::Note => "is-note",
+        Style::Alert => "is-strong is-alert",
+        Style::LargeAlert => "is-title is-alert",
+        Style::Callout => "is-callout",
+        Style::Inverse => "is-inverse",
+    }
+}
+
+/// A span that never begins, which keeps the progress band of a merely held message empty.
+const NOT_STARTED: (i64, i64) = (i64::MAX / 2, i64::MAX);
+
+/// Returns the look and the texts of a token.
+pub(crate) fn appearance(chip: &Chip, metrics: Metrics) -> (Look, Lettering) {
+    let state = match chip.face {
+        _ if chip.is_offline => TokenState::Acknowledged,
+        Face::Token(lockstep_view::stage::TokenState::Held) => {
+            TokenState::InFlight(Some(NOT_STARTED))
+        }
+        Face::Token(state) => token_state(state),
+        Face::Slot(state) => resting(state).unwrap_or(TokenState::Ready),
+        Face::Failed => TokenState::Passed,
+    };
+    // A strip has no room for the number of failures above a token.
+    let state = match state {
+        TokenState::Retry(_) if metrics.detail == Detail::Strips => TokenState::Retry(0),
+        state => state,
+    };
+    let (w, h) = metrics.token;
+    let label = &chip.name.label;
+    let fitting = ((w - 8.0) / width(label, 1.04)).floor();
+    let px = (h * 0.36).round().min(fitting).max(metrics.px);
+    let event = chip.event.as_ref().filter(|_| metrics.has_events);
+    let lettering = Lettering {
+        px,
+        width: (width(label, px) > w - 4.0).then_some(w - 4.0),
+        small_px: metrics.px,
+        event: event.map(|event| truncated(event, metrics.px, w - 6.0)),
+        badge: chip
+            .badge
+            .filter(|text| width(text, metrics.px) + metrics.px / 2.0 <= w)
+            .map(Into::into),
+    };
+    let look = Look {
+        label: label.clone().into(),
+        hue: if chip.is_offline { Hue::NONE } else { Hue(chip.name.hue) },
+        state,
+        size: metrics.token,
+        again: false,
+    };
+    (look, lettering)
+}
+
+/// Draws a glyph from a grid of 16 units.
+fn glyph(draw: &mut Draw, kind: Glyph, tone: Tone, rect: Rect) {
+    use crate::ui::icon::Icon;
+    let (lines, shapes) = match kind {
+        Glyph::Producer => Icon::Send.paths(),
+        Glyph::Locked => Icon::Lock.paths(),
+        Glyph::Unlocked => Icon::Unlock.paths(),
+        Glyph::Pause => Icon::Pause.paths(),
+        Glyph::Clock => Icon::Clock.paths(),
+        Glyph::Hourglass => Icon::Hourglass.paths(),
+        Glyph::Check => Icon::Check.paths(),
+        Glyph::Cross => ("M2 2l12 12M14 2L2 14", ""),
+        Glyph::Alert => (Icon::Octagon.paths().0, "M5 .4h6L15.6 5v6L11 15.6H5L.4 11V5z"),
+    };
+    let class = match tone {
+        Tone::Quiet => "glyph is-note",
+        Tone::Alert => "glyph is-alert",
+        Tone::Good | Tone::Waiting => "glyph",
+    };
+    // Large glyphs keep a thin line.
+    let scale = rect.w / 16.0;
+    let line = num(1.6 / scale.max(1.0).sqrt());
+    let transform = format!("translate({} {}) scale({})", num(rect.x), num(rect.y), num(scale));
+    draw.node(yew::html! {
+        <g key="glyph" {class} {transform} stroke-width={line}>
+            <path class="glyph-shape" d={shapes} /><path class="glyph-line" d={lines} />
+        </g>
+    });
+}

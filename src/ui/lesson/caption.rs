@@ -1,0 +1,157 @@
+//! The caption area: a step, a question, the exercise or the takeaway.
+
+use std::rc::Rc;
+
+use lockstep_scenario::{Ask, Choice};
+use yew::prelude::*;
+
+use super::navigation::Navigation;
+use crate::diagram::scene::Callout;
+use crate::diagram::text::DiagramText;
+use crate::i18n::focus_view::FocusText;
+use crate::state::focus_view::{use_focus_view, FocusView, Request};
+use crate::state::frame::Frame;
+use crate::state::lesson::catalogue::{next_of, LessonPosition};
+use crate::state::lesson::choices::shown_choices;
+use crate::state::lesson::question::told_by;
+use crate::state::lesson::scenario::lang;
+use crate::state::lesson::stops::Stop;
+use crate::state::msg::Msg;
+use crate::state::teaching::context::use_teaching;
+use crate::ui::focus;
+use crate::ui::glossary::Reader;
+use crate::ui::icon::{sized, Icon};
+use crate::ui::lazy::{lazy, Part};
+use crate::ui::prose::{chips, with_code};
+use crate::ui::workbench::panel::question::marks;
+use crate::ui::workbench::stage::drawn_sentence;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct Props {
+    pub frame: Rc<Frame>,
+    pub on: Callback<Msg>,
+}
+
+#[component]
+pub(crate) fn Caption(Props { frame, on }: &Props) -> Html {
+    let (view, is_in_track) = (use_focus_view(), use_teaching().course.is_some());
+    let (program, language) = (&frame.scenario.program, lang(frame.locale));
+    let place = LessonPosition::of_scenario(&frame.scenario);
+    let lesson = place.map(|place| (place.chapter_number, place.number));
+    let reader = Reader { locale: frame.locale, lesson, on: on.clone() };
+    let say = |heading: Html, lead: Html, body: &str| {
+        // Glossary terms are controls, which a projected slide does not need.
+        let body = match frame.presenting {
+            true => with_code(frame, body, false),
+            false => reader.render("caption", body, &|words| chips(frame, words, false)),
+        };
+        html! { <>{ lead }<h2 class="caption-heading">{ heading }</h2><p class="caption-text">{ body }</p></> }
+    };
+    let heading = |text: &str| with_code(frame, text, false);
+    let question = program.framing.question.get(language);
+    let (kind, content) = match view.stop {
+        Stop::Step(index) if index < program.beats.len() => {
+            let beat = &program.beats[index];
+            (
+                "step",
+                say(heading(beat.heading(language)), feedback(frame, index), beat.rest(language)),
+            )
+        }
+        Stop::Question(index) if index < program.asks.len() => {
+            ("question", ask(frame, &view, index, &program.asks[index]))
+        }
+        Stop::Exercise => ("exercise", lazy(Part::Exercise, frame, on)),
+        Stop::Takeaway => {
+            let text = FocusText(frame.locale);
+            let next = frame.scenario.lesson_id().and_then(next_of).filter(|_| !is_in_track);
+            let next = next.map(|next| {
+                // `C2` would read like the name of a message.
+                let number = if next.is_core() { String::new() } else { next.number_text() };
+                text.following(&number, next.lesson.title(frame.locale))
+            });
+            // The takeaway itself covers the diagram, and is announced from here.
+            let announced =
+                html! { <span class="visually-hidden">{ program.about.get(language) }</span> };
+            (
+                "takeaway",
+                html! { <>{ announced }<h2 class="caption-heading">{ text.end() }</h2><p class="caption-text">{ next }</p></> },
+            )
+        }
+        Stop::Intro if !question.is_empty() => {
+            ("intro", say(heading(question), Html::default(), ""))
+        }
+        _ => {
+            let sentence =
+                drawn_sentence(frame).filter(|_| frame.now_ms > 0 && !frame.is_welcome());
+            let body = sentence.as_deref().unwrap_or(program.about.get(language));
+            let title = frame.scenario.title(frame.locale);
+            ("outcome", say(title.into(), Html::default(), body))
+        }
+    };
+    // Events follow each other too fast to be read aloud.
+    let live = if kind == "outcome" && frame.playing { "off" } else { "polite" };
+
+    let watched =
+        view.heading().and_then(|stop| Callout::subject_name(&frame.scenario, stop, frame.locale));
+    let hint = watched.map(|name| DiagramText(frame.locale).watch(&name));
+    html! {
+        <section class="caption" data-kind={kind} aria-label={FocusText(frame.locale).caption()}>
+            <div class="caption-body" aria-live={live} aria-atomic="true" tabindex={(!frame.presenting).then_some("0")}>
+                <key={format!("{kind}{}", view.stops.iter().position(|stop| *stop == view.stop).unwrap_or(0))}>{ content }</>
+            </div>
+            <Navigation frame={frame.clone()} on={on.clone()} />
+            <p class="watch-hint" hidden={hint.is_none()}>{ hint }</p>
+        </section>
+    }
+}
+
+/// Renders the verdict on the question that a step answers.
+fn feedback(frame: &Frame, step: usize) -> Html {
+    let (program, text) = (&frame.scenario.program, FocusText(frame.locale));
+    let index = (0..program.asks.len()).rfind(|ask| told_by(program, *ask) == Some(step));
+    let Some(index) = index.filter(|_| !frame.presenting) else { return Html::default() };
+    let choices = &program.asks[index].choices;
+    let (sign, words) = match frame.given.answer(index).and_then(|option| choices.get(option)) {
+        Some(chosen) if chosen.right => (Icon::Check, text.correct().to_owned()),
+        Some(chosen) => {
+            let words = |choice: &Choice| choice.text.get(lang(frame.locale)).to_owned();
+            let right = choices.iter().find(|choice| choice.right).map(words).unwrap_or_default();
+            (Icon::Cross, text.wrong_answer(&words(chosen), &right))
+        }
+        None => return Html::default(),
+    };
+    html! { <p class="caption-feedback" data-testid="feedback">{ sized(sign, 16) }{ words }</p> }
+}
+
+/// Renders a question with its options. A learner sees the result before the right one is marked.
+fn ask(frame: &Frame, view: &FocusView, index: usize, ask: &Ask) -> Html {
+    let language = lang(frame.locale);
+    let chosen = frame.given.answer(index);
+    let is_revealed = chosen.is_some() && (frame.presenting || !view.is_moving);
+    let shown = shown_choices(&frame.scenario, index);
+    let options = shown.iter().copied().zip(marks(&shown)).map(|((option, choice), (mark, keys))| {
+        let is_chosen = chosen == Some(option);
+        let disc = match (is_revealed, choice.right) {
+            (true, true) => sized(Icon::Check, 16),
+            (true, false) if is_chosen => sized(Icon::Cross, 16),
+            _ => html! { { mark } },
+        };
+        let class = classes!("option", is_chosen.then_some("is-chosen"), (is_revealed && choice.right).then_some("is-right"));
+        let onclick = view.send.reform(move |_: MouseEvent| {
+            // Answering disables these buttons.
+            focus::first_seen(&[".caption-next"]);
+            Request::Answer(index, option)
+        });
+        html! {
+            <button {class} aria-pressed={is_chosen.to_string()} disabled={chosen.is_some()} {onclick}
+                data-option={(option + 1).to_string()} data-keys={keys}>
+                <span class="disc">{ disc }</span>
+                <span>{ chips(frame, choice.text.get(language), false) }</span>
+            </button>
+        }
+    });
+    html! {<>
+        <h2 class="caption-heading">{ chips(frame, ask.question.get(language), false) }</h2>
+        <div class="caption-options">{ for options }</div>
+    </>}
+}

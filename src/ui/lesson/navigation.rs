@@ -1,0 +1,167 @@
+//! The controls of the caption area: the step dots, Back, Replay and the primary button.
+
+use std::rc::Rc;
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::i18n::course::CourseText;
+use crate::i18n::focus_view::FocusText;
+use crate::i18n::presenter::PresenterText;
+use crate::i18n::shell::Shell;
+use crate::i18n::timeline::TransportText;
+use crate::platform::paint::Timed;
+use crate::state::focus_view::{use_focus_view, FocusView, Request};
+use crate::state::frame::Frame;
+use crate::state::lesson::catalogue::LessonPosition;
+use crate::state::lesson::stops::Stop;
+use crate::state::msg::{Msg, StepSize};
+use crate::state::teaching::context::use_teaching;
+use crate::state::teaching::slides::SlideKind;
+use crate::ui::icon::{sized, Icon};
+use crate::ui::presenter::WorkshopText;
+use crate::ui::workbench::transport::use_slider;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct Props {
+    pub frame: Rc<Frame>,
+    pub on: Callback<Msg>,
+}
+
+#[component]
+pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
+    let view = use_focus_view();
+    let (text, shell, transport) =
+        (FocusText(frame.locale), Shell(frame.locale), TransportText(frame.locale));
+    let emit = |msg: Msg| on.reform(move |_: MouseEvent| msg.clone());
+    let is_lesson = view.stops.iter().any(|stop| !matches!(stop, Stop::Intro | Stop::Outcome));
+    let has_steps = is_lesson && !frame.is_welcome() || frame.presenting;
+    let (play_icon, play) = if frame.playing {
+        (Icon::Pause, transport.pause())
+    } else {
+        (Icon::Play, transport.play())
+    };
+    let position = use_teaching().position;
+    let awaits_fix =
+        frame.presenting && position.as_ref().is_some_and(|position| position.awaits_fix);
+    // A run without steps is played like a video.
+    let (back, second, primary) = match has_steps {
+        true => {
+            let second = match frame.playing {
+                true => (sized(Icon::Pause, 18), transport.pause(), emit(Msg::Pause)),
+                false => (replay_icon(), text.replay(), view.on(Request::Replay)),
+            };
+            let label = if awaits_fix {
+                WorkshopText(frame.locale).show_fix()
+            } else {
+                onward(frame, &view)
+            };
+            let primary = (sized(Icon::Right, 18), label, view.on(Request::Next));
+            ((shell.previous_beat(), view.on(Request::Back)), second, primary)
+        }
+        false => (
+            (transport.back_decision(), emit(Msg::StepBack(StepSize::Decision))),
+            (
+                sized(Icon::Forward, 18),
+                transport.forward_decision(),
+                emit(Msg::StepForward(StepSize::Decision)),
+            ),
+            (sized(play_icon, 18), play, emit(Msg::Toggle)),
+        ),
+    };
+    // A track's fix slide uses the exercise's stop.
+    let is_fix = !awaits_fix && position.is_some_and(|position| position.kind() == SlideKind::Fix);
+    let slide = is_fix.then(|| PresenterText(frame.locale).fix().to_owned());
+    let is_first = frame.now_ms == 0 && view.stops.first() == Some(&view.stop) && !frame.presenting;
+    html! {
+        <nav class="caption-nav" aria-label={shell.beats()}>
+            <div class="caption-place">
+                if has_steps { { dots(frame, &view) } } else { <Scrubber frame={frame.clone()} on={on.clone()} /> }
+                <span class="caption-count">{ has_steps.then(|| slide.unwrap_or_else(|| name(frame, view.stop))) }</span>
+                <span class="clock" data-timed={Timed::Clock.value()}></span>
+            </div>
+            <button class="button caption-back" aria-label={back.0} title={back.0} aria-disabled={is_first.to_string()} onclick={back.1}>{ sized(Icon::Left, 18) }</button>
+            <button class="button caption-replay" aria-label={second.1} title={second.1} onclick={second.2}>
+                { second.0 }<span hidden={!has_steps}>{ second.1 }</span>
+            </button>
+            <button class="button primary caption-next" onclick={primary.2} data-testid="next"><span>{ primary.1 }</span>{ primary.0 }</button>
+        </nav>
+    }
+}
+
+pub(crate) fn replay_icon() -> Html {
+    html! {
+        <svg class="icon" width="18" height="18" viewBox="0 0 16 16" aria-hidden="true" focusable="false">
+            <path class="icon-line" d="M2.8 8a5.2 5.2 0 1 0 1.7-3.8M4.2 1.6v3h3" />
+        </svg>
+    }
+}
+
+/// Returns the label of the primary button, which names where it leads.
+fn onward(frame: &Frame, view: &FocusView) -> &'static str {
+    let (text, next) = (FocusText(frame.locale), Shell(frame.locale).next_beat());
+    let is_unfinished = frame.told_before(frame.now_ms) && frame.now_ms < frame.until_ms;
+    let is_core = || LessonPosition::of_scenario(&frame.scenario).is_some_and(|p| p.is_core());
+    match (view.stop, view.next_stop()) {
+        (Stop::Question(ask), _) if frame.given.answer(ask).is_none() && !view.is_moving => {
+            text.show_answer()
+        }
+        _ if view.is_moving || frame.presenting => next,
+        (Stop::Exercise | Stop::Outcome, _) if is_unfinished => TransportText(frame.locale).play(),
+        (Stop::Intro, _) => text.start(),
+        (_, Some(Stop::Exercise)) => text.to_exercise(),
+        (_, Some(Stop::Takeaway)) => text.to_takeaway(),
+        (_, Some(_)) => next,
+        (_, None) if view.has_sequel => text.next_lesson(),
+        (_, None) if is_core() => CourseText(frame.locale).finish(),
+        (_, None) => text.all_lessons(),
+    }
+}
+
+fn name(frame: &Frame, stop: Stop) -> String {
+    let text = FocusText(frame.locale);
+    let name = match stop {
+        Stop::Step(index) => {
+            return Shell(frame.locale).beat_of(index + 1, frame.scenario.program.beats.len())
+        }
+        Stop::Intro => text.intro(),
+        Stop::Question(_) => text.question(),
+        Stop::Outcome => text.outcome(),
+        Stop::Exercise => text.exercise(),
+        Stop::Takeaway => text.to_takeaway(),
+    };
+    name.to_owned()
+}
+
+/// Renders a dot for each stop. They are for the pointer; the keyboard has Back and Next.
+fn dots(frame: &Frame, view: &FocusView) -> Html {
+    let current = view.stops.iter().position(|stop| *stop == view.stop);
+    let shown = view
+        .stops
+        .iter()
+        .enumerate()
+        .filter(|(_, stop)| !frame.presenting || **stop != Stop::Takeaway);
+    let dot = |(index, stop): (usize, &Stop)| {
+        let state = current.and_then(|at| {
+            (index <= at).then_some(if index == at { "is-current" } else { "is-seen" })
+        });
+        html! { <i class={classes!(state)} title={name(frame, *stop)} onclick={view.on(Request::GoTo(*stop))}></i> }
+    };
+    html! { <span class="caption-dots" aria-hidden="true">{ for shown.map(dot) }</span> }
+}
+
+/// The time slider of a run without steps.
+#[component]
+fn Scrubber(Props { frame, on }: &Props) -> Html {
+    let slider = use_slider(frame.until_ms, true);
+    let on = on.clone();
+    let oninput = move |event: InputEvent| {
+        if let Ok(at_ms) = event.target_unchecked_into::<HtmlInputElement>().value().parse() {
+            on.emit(Msg::Scrub(at_ms));
+        }
+    };
+    html! {
+        <input ref={slider} class="transport-slider" type="range" min="0" max={frame.until_ms.to_string()} step="1"
+            aria-label={TransportText(frame.locale).clock()} {oninput} />
+    }
+}

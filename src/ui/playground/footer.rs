@@ -1,0 +1,170 @@
+//! The area below the playground's diagram: the sentence, the counters and the playback controls.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::super::prose::with_code;
+use super::sending::{order_button, producer_button, Sending};
+use super::timeline::Timeline;
+use crate::i18n::actions::DeedText;
+use crate::i18n::focus_view::FocusText;
+use crate::i18n::live::LiveText;
+use crate::i18n::number;
+use crate::i18n::timeline::TransportText;
+use crate::platform::embed::is_embedded;
+use crate::platform::paint::Timed;
+use crate::state::frame::Frame;
+use crate::state::lesson::catalogue::LessonPosition;
+use crate::state::msg::Msg;
+use crate::state::playground::context::{use_playground, Playground, Request};
+use crate::state::playground::{Counters, OutcomeText, Why};
+use crate::state::setup::use_setup;
+use crate::ui::focus;
+use crate::ui::icon::{icon, sized, Icon};
+use crate::ui::keys::on_escape;
+use crate::ui::lesson::replay_icon;
+use crate::ui::select::{Choice, Select};
+
+const SPEEDS: [f64; 6] = [0.25, 0.5, 1.0, 2.0, 5.0, 10.0];
+/// The longest text in large type, in Latin characters.
+const MAX_LARGE_WIDTH: usize = 110;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub frame: Rc<Frame>,
+    /// Whether the send buttons are here instead of in the diagram.
+    pub has_sending: bool,
+    pub on: Callback<Msg>,
+}
+
+#[component]
+pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
+    let (playground, text) = (use_playground().unwrap_or_default(), LiveText(frame.locale));
+    let report = &playground.report;
+    let sentence =
+        playground.error.as_ref().or(report.sentence.as_ref()).map_or("", String::as_str);
+    let lead = if playground.error.is_some() { "" } else { &report.lead };
+    let note = if playground.error.is_some() { "" } else { &report.note };
+    // Counts and times within one kind of sentence change too often to be read aloud.
+    let announced = use_memo(
+        (report.last_change.clone(), report.kind, playground.error.clone(), frame.locale),
+        |_| format!("{lead} {sentence} {note}"),
+    );
+    let skip = playground.send.reform(|_: MouseEvent| {
+        // The button disappears.
+        focus::first_seen(&["[data-testid=play]"]);
+        Request::SkipWait
+    });
+    let size = size_class(&[lead, sentence, note]);
+    // A phone has no room for the events behind the labels.
+    let has_events = !has_sending;
+    let can_undo = use_setup().can_undo;
+    html! {
+        <section class="live-footer" onkeydown={playground.why.is_some().then(|| on_escape(close_why(&playground)))} aria-label={text.consequence()}>
+            <p key="sentence" class={classes!("live-sentence", size)} tabindex={size.map(|_| "0")} data-kind={report.kind} data-testid="sentence">
+                <b>{ with_code(frame, lead, has_events) }</b>{ " " }<span>{ with_code(frame, sentence, has_events) }</span>{ " " }
+                <button hidden={!report.has_why} aria-expanded={playground.why.is_some().to_string()} onclick={playground.on(Request::ShowWhy(playground.why.is_none()))}>{ text.why() }</button>
+                <small>{ " " }{ with_code(frame, note, false) }</small>
+            </p>
+            <p key="status" class="visually-hidden" role="status">{ (*announced).clone() }</p>
+            <div key="why" aria-live="polite">{ playground.why.as_ref().map(|why| why_card(frame, &playground, why, on)) }</div>
+            <button key="skip" class="button primary live-skip" hidden={report.wait_until_ms.is_none()} onclick={skip}>{ icon(Icon::NextDue) }{ text.skip_wait() }</button>
+            { counters(report.counters, text) }
+            { transport(frame, &playground, can_undo, on) }
+            <div key="sending" class="live-phone-sending" hidden={!has_sending}>
+                if *has_sending {
+                    <Sending frame={frame.clone()}>{ producer_button(frame, &playground, on) }</Sending>
+                    <div class="live-orders" hidden={report.board.orders.is_empty()}>{ for report.board.orders.iter().map(|order| order_button(frame, &playground, order)) }</div>
+                }
+            </div>
+        </section>
+    }
+}
+
+/// Returns the class that makes long text fit the footer, whose height is fixed.
+fn size_class(texts: &[&str]) -> Option<&'static str> {
+    let characters = texts.iter().flat_map(|text| text.chars());
+    let width: usize = characters.map(|c| if c.is_ascii() { 1 } else { 2 }).sum();
+    (width > MAX_LARGE_WIDTH).then_some("is-long")
+}
+
+fn close_why(playground: &Playground) -> Callback<()> {
+    playground.send.reform(|()| {
+        focus::first_seen(&[".live-sentence > button"]);
+        Request::ShowWhy(false)
+    })
+}
+
+fn why_card(frame: &Frame, playground: &Playground, why: &Why, on: &Callback<Msg>) -> Html {
+    let (text, close) = (LiveText(frame.locale), FocusText(frame.locale).close());
+    let lesson =
+        why.lesson.and_then(LessonPosition::of).filter(|_| !is_embedded() && !frame.presenting);
+    let link = lesson.map(|LessonPosition { lesson, .. }| {
+        let open = on.reform(|_: MouseEvent| Msg::OpenScenario(lesson.id.into()));
+        html! { <button class="button" onclick={open}>{ text.lesson(lesson.title(frame.locale)) }{ icon(Icon::Right) }</button> }
+    });
+    let hide = close_why(playground).reform(drop);
+    html! {
+        <div class="details live-why" data-testid="why-card">
+            <header>
+                <h2>{ text.why() }</h2>
+                <button class="icon-button" aria-label={close} title={close} onclick={hide}>{ icon(Icon::Cross) }</button>
+            </header>
+            <p>{ with_code(frame, &why.cause, false) }</p>
+            <div>{ link }</div>
+        </div>
+    }
+}
+
+fn counters(counters: Counters, text: LiveText) -> Html {
+    // At-least-once delivery allows duplicates, so they are no alert.
+    let all = [
+        ("processed", counters.processed, text.processed(), false),
+        ("out-of-order", counters.out_of_order, text.out_of_order(), true),
+        ("duplicates", counters.duplicates, text.duplicates(), false),
+        ("dead-letters", counters.dead_letters, text.dead_letters(), false),
+    ];
+    let words = OutcomeText(text.0);
+    let (missing, failed) = (words.missing_count(), words.failed_count());
+    let rare = [
+        ("missing", counters.missing, missing.as_str(), true),
+        ("failed-sends", counters.failed_sends, failed.as_str(), true),
+    ];
+    let rare = rare.into_iter().filter(|(_, count, ..)| *count > 0);
+    let class = classes!("live-counters", (rare.clone().count() > 0).then_some("is-crowded"));
+
+    let items = all.into_iter().chain(rare).map(|(id, count, name, is_alert)| {
+        let class = (count > 0).then_some(if is_alert { "is-alert" } else { "is-counted" });
+        html! { <div {class}><dt>{ name }</dt><dd data-testid={id}>{ number(count as i64) }</dd></div> }
+    });
+    html! { <dl key="counters" {class}>{ for items }</dl> }
+}
+
+fn transport(
+    frame: &Rc<Frame>,
+    playground: &Playground,
+    can_undo: bool,
+    on: &Callback<Msg>,
+) -> Html {
+    let (text, undo) = (TransportText(frame.locale), DeedText(frame.locale).take_back());
+    let (sign, play) =
+        if frame.playing { (Icon::Pause, text.pause()) } else { (Icon::Play, text.play()) };
+    let speed =
+        |speed: &f64| Choice { text: format!("{speed}×").into(), chosen: *speed == frame.speed };
+    let choices: Vec<Choice> = SPEEDS.iter().map(speed).collect();
+    let onchoose = playground
+        .send
+        .reform(|index: usize| Request::SetSpeed(SPEEDS[index.min(SPEEDS.len() - 1)]));
+    let reset = LiveText(frame.locale).reset();
+    html! {
+        <div key="transport" class="live-transport">
+            <button class="button" aria-label={play} title={play} onclick={on.reform(|_| Msg::Toggle)} data-testid="play">{ sized(sign, 18) }</button>
+            <Select class="framed" label={text.speed()} {choices} {onchoose} />
+            <Timeline frame={frame.clone()} on={on.clone()} />
+            <span class="clock" data-timed={Timed::Clock.value()}></span>
+            <button class="button" aria-label={undo} aria-disabled={(!can_undo).to_string()} onclick={can_undo.then(|| on.reform(|_| Msg::TakeBack))}>{ icon(Icon::Left) }<span>{ undo }</span></button>
+            <button class="button" aria-label={reset} onclick={playground.on(Request::Reset)}>{ replay_icon() }<span>{ reset }</span></button>
+        </div>
+    }
+}

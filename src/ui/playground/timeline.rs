@@ -1,0 +1,92 @@
+//! The playground's timeline: a slider with a mark for each of the user's actions and of the
+//! scenario's commands.
+
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::StopKind;
+use lockstep_sim::protocol::pop::PopCommand;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::super::prose::chip;
+use super::Props;
+use crate::i18n::live::LiveText;
+use crate::i18n::span;
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
+use crate::state::playground::context::use_playground;
+use crate::state::playground::Mark;
+use crate::ui::icon::{icon, Icon};
+use crate::ui::workbench::transport::use_slider;
+
+/// The width of a mark, and that of the controls beside the timeline, in px. Of marks that would
+/// overlap, the last is drawn with their number.
+const MARK_PX: f64 = 34.0;
+const OTHER_CONTROLS_PX: f64 = 480.0;
+const LEAST_WIDTH_PX: f64 = 150.0;
+/// The least width of a skipped stretch that gets a label.
+const SKIPPED_PX: f64 = 190.0;
+
+#[component]
+pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
+    let playground = use_playground().unwrap_or_default();
+    let report = &playground.report;
+    let length_ms = report.timeline_ms.max(1);
+    let slider = use_slider(length_ms, true);
+    let oninput = on.reform(|event: InputEvent| {
+        Msg::Scrub(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as i64)
+    });
+    let width_px = (f64::from(frame.size.0) - OTHER_CONTROLS_PX).max(LEAST_WIDTH_PX);
+    let mark_ms = (MARK_PX / width_px * length_ms as f64) as i64;
+
+    let mut marks = Vec::new();
+    let mut rest = &report.marks[..];
+    while let Some(last) = rest.last() {
+        let apart = rest.partition_point(|mark| mark.at_ms < last.at_ms - mark_ms);
+        let count = rest.len() - apart;
+        rest = &rest[..apart];
+
+        let class = classes!(
+            (last.at_ms > frame.now_ms).then_some("is-future"),
+            last.is_scripted.then_some("is-scripted")
+        );
+        let style = format!("--at:{}", last.at_ms * 1_000 / length_ms);
+        marks.push(html! { <i {class} {style}>{ sign(frame, last) }if count > 1 { <sup>{ count }</sup> }</i> });
+    }
+
+    for skipped in &playground.skipped {
+        let [from, to] = [skipped.start, skipped.end].map(|ms| ms as f64 / length_ms as f64);
+        let is_free = report.marks.iter().all(|mark| !skipped.contains(&(mark.at_ms - 1)));
+        if (to - from) * width_px >= SKIPPED_PX && to <= 1.0 && is_free {
+            let time = span((skipped.end - skipped.start + 500) / 1_000 * 1_000);
+            let style = format!("--at:{}", ((from + to) * 500.0) as u32);
+            marks.push(html! { <i class="live-skipped" {style}>{ LiveText(frame.locale).skipped(&time) }</i> });
+        }
+    }
+    html! {
+        <div class="live-timeline">
+            <input ref={slider} class="transport-slider" type="range" min="0" max={length_ms.to_string()} step="100"
+                aria-label={LiveText(frame.locale).timeline()} {oninput} />
+            <div aria-hidden="true">{ for marks }</div>
+        </div>
+    }
+}
+
+fn sign(frame: &Frame, mark: &Mark) -> Html {
+    let sign = match &mark.command {
+        Command::Send { messages, .. } => {
+            let chip =
+                messages.first().and_then(|first| chip(frame, &first.label.to_string(), false));
+            return chip.unwrap_or_else(|| icon(Icon::Send));
+        }
+        Command::SendLoad { .. } | Command::SendTransaction { .. } => Icon::Send,
+        Command::StopConsumer { how: StopKind::Clean, .. } => Icon::Minus,
+        Command::StartConsumer { .. }
+        | Command::Pop(PopCommand::Start { .. })
+        | Command::AddBroker { .. } => Icon::Plus,
+        Command::UpdateTopic { .. } => Icon::Branch,
+        Command::Handle(rule) if rule.handle_ms.is_some() => Icon::Clock,
+        Command::Handle(_) => Icon::Warn,
+        _ => Icon::Bolt,
+    };
+    icon(sign)
+}

@@ -1,0 +1,99 @@
+//! [`ComparisonView`]: one stage per run, with the summary of differences below.
+
+use std::rc::Rc;
+
+use lockstep_view::compare::Side;
+use yew::prelude::*;
+
+use super::summary::Summary;
+use super::{sign, titles};
+use crate::i18n::compare::CompareText;
+use crate::state::comparison::ComparisonFrame;
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
+use crate::ui::workbench::panel::prose;
+use crate::ui::workbench::stage::{last_sentence, Narration, Stage};
+use crate::ui::workbench::verdicts::checked;
+
+/// Properties of [`ComparisonView`].
+#[derive(Clone, Debug, Properties)]
+pub struct Props {
+    /// Current frame of the first run, which includes the second; used for the stages.
+    pub frame: Rc<Frame>,
+    /// Throttled frame used for text; it may lag during playback.
+    pub calm: Rc<Frame>,
+    /// The second run and the comparison results.
+    pub pair: Rc<ComparisonFrame>,
+    /// Callback for application messages.
+    pub on: Callback<Msg>,
+    /// Callback for messages to the second run.
+    pub on_second: Callback<Msg>,
+}
+
+impl PartialEq for Props {
+    fn eq(&self, other: &Self) -> bool {
+        // `pair` is part of the frame, so it needs no comparison.
+        self.frame == other.frame && self.calm == other.calm
+    }
+}
+
+/// Two runs side by side.
+#[component]
+pub fn ComparisonView(props: &Props) -> Html {
+    let Props { frame, calm, pair, on, on_second } = props;
+    let moving = frame.pair.as_ref().unwrap_or(pair);
+    let texts = CompareText(frame.locale);
+    let titles = titles(frame, pair);
+    let run = |side: Side, title: &str| {
+        let (frame, calm, on) = match side {
+            Side::First => (frame, calm, on),
+            Side::Second => (&moving.second, &pair.second, on_second),
+        };
+        let label = texts.run(side.index() + 1, &title.replace('`', ""));
+        html! {
+            <section key={side.index()} class="pair-run" data-run={(side.index() + 1).to_string()} aria-label={label}>
+                <header key="head" class="pair-head">
+                    { sign(side) }
+                    <h2 title={title.replace('`', "")}>{ prose(title) }</h2>
+                    { checked(calm, on) }
+                </header>
+                <Stage key="stage" frame={frame.clone()} calm={calm.clone()} on={on.clone()} />
+            </section>
+        }
+    };
+    let has_beats = !frame.scenario.program.beats.is_empty();
+    html! {
+        <div class="pair" data-shown={(pair.shown.index() + 1).to_string()}>
+            <h1 key="title" class="visually-hidden">{ texts.title() }</h1>
+            <div key="switch" class="segment pair-switch" role="group" aria-label={texts.one_of()}>
+                { for Side::BOTH.into_iter().zip(&titles).map(|(side, title)| {
+                    let on = on.clone();
+                    let onclick = Callback::from(move |_: MouseEvent| on.emit(Msg::ShowRun(side)));
+                    html! {
+                        <button key={side.index()} aria-pressed={(pair.shown == side).to_string()} {onclick}>
+                            { sign(side) }<span>{ prose(title) }</span>
+                        </button>
+                    }
+                }) }
+            </div>
+            { for Side::BOTH.into_iter().zip(&titles).map(|(side, title)| run(side, title)) }
+            // Lesson narration describes the first run, and Next advances both.
+            { has_beats.then(|| html! { <Narration key="narration" frame={calm.clone()} on={on.clone()} /> }) }
+            <Summary key="told" frame={calm.clone()} calm={calm.clone()} pair={pair.clone()} on={on.clone()} on_second={on_second.clone()} />
+            <p key="step" class="visually-hidden" role="status">{ step(calm, pair) }</p>
+        </div>
+    }
+}
+
+/// Describes the latest event of either run for screen readers. `None` during playback.
+fn step(frame: &Rc<Frame>, pair: &ComparisonFrame) -> Option<String> {
+    if frame.playing {
+        return None;
+    }
+    let now = |frame: &Frame| frame.core.read().session.world().now_ms();
+    let (side, moved) = match now(frame) > now(&pair.second) {
+        true => (Side::First, frame),
+        false => (Side::Second, &pair.second),
+    };
+    Some(CompareText(frame.locale).side(side.index() + 1, &last_sentence(moved)?))
+}

@@ -1,0 +1,274 @@
+//! Side panel with the Lesson, Why, Inspect, Log, Charts and Scenario tabs.
+//!
+//! Only the active tab is mounted, so state that must outlive it (the editor draft, log filter and
+//! routing inputs) is kept here. The order strips and routing microscope are sub-views of Charts.
+
+use std::rc::Rc;
+
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+use crate::i18n::panel::PanelText;
+use crate::state::frame::Frame;
+use crate::state::msg::{Msg, Tab};
+use crate::state::setup::use_setup;
+use crate::ui::actions::SelectionActions;
+
+mod cause_chain;
+mod charts;
+mod completion;
+mod diagnostics;
+mod drafts;
+mod edited_lesson;
+mod editor;
+mod editor_bar;
+mod expectations;
+mod fields;
+pub(crate) mod files;
+mod fixes;
+mod inspect;
+mod inspect_fields;
+mod inspect_pop;
+mod lesson;
+mod lesson_intro;
+mod lifecycle;
+mod log;
+mod lookup;
+mod order;
+pub mod question;
+mod recent;
+mod recorded;
+mod reference;
+mod routing;
+mod scroll;
+mod sequence;
+mod setup;
+mod source_check;
+mod step_view;
+mod syntax_highlight;
+mod throttle;
+mod tools;
+mod views;
+mod violation;
+mod warnings;
+mod why;
+
+pub use editor::Draft;
+pub use lesson_intro::{breakable, prose};
+pub use log::Filter;
+pub use routing::Bench;
+pub(crate) use {expectations::goals_reached, lesson_intro::practice, setup::Field, why::summary};
+
+#[doc(hidden)]
+pub use crate::compat::panel::*;
+
+/// Properties of [`Panel`].
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub struct Props {
+    /// Frame to render.
+    pub frame: Rc<Frame>,
+    /// Callback for application messages.
+    pub on: Callback<Msg>,
+}
+
+/// Tabs in display order.
+const TABS: [Tab; 6] = [Tab::Lesson, Tab::Why, Tab::Inspect, Tab::Log, Tab::Charts, Tab::Scenario];
+
+/// Maps a sub-view to the tab whose button represents it.
+fn button(tab: Tab) -> Tab {
+    match tab {
+        Tab::Order | Tab::Routing => Tab::Charts,
+        tab => tab,
+    }
+}
+
+fn name(tab: Tab, texts: PanelText) -> &'static str {
+    match tab {
+        Tab::Lesson => texts.lesson(),
+        Tab::Why => texts.why(),
+        Tab::Inspect => texts.inspect(),
+        Tab::Log => texts.log(),
+        Tab::Charts | Tab::Order | Tab::Routing => texts.charts(),
+        Tab::Scenario => texts.scenario(),
+    }
+}
+
+/// The side panel.
+#[component]
+pub fn Panel(props: &Props) -> Html {
+    let Props { frame, on } = props;
+    let texts = PanelText(frame.locale);
+    let draft = use_state(|| None::<Draft>);
+    let edit = use_state(|| false);
+    let view = step_view::use_step_view(frame);
+    let bench = use_state(Bench::default);
+    // A view that a step opens starts narrow, so that the stage keeps its size.
+    let (own_wide, step_wide) = (use_state(|| true), use_state(|| false));
+    let wide = if view.is_some() { step_wide } else { own_wide };
+    let is_step_view = view.is_some();
+    let filter = step_view::use_log_filter(view);
+    let tools = tools::use_tools(frame, on);
+    let range = use_state(charts::Range::default);
+    let (list, body) = (use_node_ref(), use_node_ref());
+    let seen = use_mut_ref(fields::FieldHistory::default);
+    {
+        // Reset the routing inputs when the scenario changes.
+        let bench = bench.clone();
+        use_effect_with(Rc::as_ptr(&frame.scenario) as usize, move |_| bench.set(Bench::default()));
+    }
+    use_draft(frame, on, &draft);
+    let (input, on_tab) = (setup::use_input(frame), setup::use_tab_callback(on));
+    {
+        // Only a new selection answers a question, not one restored on mount or with a scenario.
+        let (on, frame) = (on.clone(), frame.clone());
+        let scenario = Rc::as_ptr(&frame.scenario) as usize;
+        let last = use_mut_ref(|| None);
+        use_effect_with((scenario, frame.chosen), move |(scenario, chosen)| {
+            if last.replace(Some(*scenario)) == Some(*scenario) {
+                question::answer_by_selection(&frame, *chosen, &on);
+            }
+        });
+    }
+    {
+        // Scroll to the top when the content changes. The Lesson tab manages its own scroll
+        // position.
+        let body = body.clone();
+        let selected = frame.selection.filter(|_| matches!(frame.tab, Tab::Why | Tab::Inspect));
+        let broken = frame.told.as_ref().map(|violation| Rc::as_ptr(violation) as usize);
+        use_effect_with((frame.tab, selected, broken), move |(tab, _, _)| {
+            if let Some(body) = body.cast::<HtmlElement>().filter(|_| *tab != Tab::Lesson) {
+                body.set_scroll_top(0);
+            }
+        });
+    }
+    let tab = frame.tab;
+    // A step that opens the log refers to its lines.
+    let shows_requests = use_setup().shows_requests && !is_step_view;
+    use_panel_width(tab, *wide && button(tab) == Tab::Charts, shows_requests);
+    html! {
+        <div class="panel" data-tab={tab.word()}>
+            { tabs(tab, texts, &list, &on_tab) }
+            <div key="body" ref={body} class="panel-body" id="panel-body" role="tabpanel" aria-labelledby={format!("tab-{}", button(tab).word())} tabindex="-1">
+                <div key="views" class="views-bar" hidden={button(tab) != Tab::Charts}>{ views::bar(tab, frame.locale, &wide, &range, on) }</div>
+                <div key={tab.word()} class={classes!("panel-tab", tab.word())}>
+                    { match tab {
+                        Tab::Lesson => html! { <lesson::Lesson frame={frame.clone()} on={on.clone()} {edit} /> },
+                        Tab::Why => tools.render(frame, on),
+                        Tab::Inspect => inspect::inspect(frame, on, &mut seen.borrow_mut()),
+                        Tab::Log => html! {<>
+                            <sequence::LogSwitch locale={frame.locale} {shows_requests} />
+                            if shows_requests { <sequence::Requests frame={frame.clone()} on={on.clone()} /> } else { <log::LogTab frame={frame.clone()} on={on.clone()} {filter} /> }
+                        </>},
+                        Tab::Charts => html! { <charts::ChartsTab frame={frame.clone()} on={on.clone()} range={*range} /> },
+                        Tab::Order => html! { <order::OrderTab frame={frame.clone()} on={on.clone()} /> },
+                        Tab::Routing => html! { <routing::RoutingTab frame={frame.clone()} on={on.clone()} {bench} /> },
+                        Tab::Scenario => html! { <setup::ScenarioTab frame={frame.clone()} on={on.clone()} {input} has_draft={draft.is_some()}><editor::Editor scenario={frame.scenario.clone()} running={frame.text().clone()} offered={frame.offered.clone()} hint={lesson::last_hint(frame).map(AttrValue::from)} before={frame.previous_text.is_some()} locale={frame.locale} core={frame.core.clone()} on={on.clone()} draft={draft.clone()} {edit} /></setup::ScenarioTab> },
+                    } }
+                </div>
+            </div>
+            <key="actions">if !frame.presenting && (frame.panel_open || !frame.has_drawer()) { <SelectionActions frame={frame.clone()} on={on.clone()} /> }</>
+        </div>
+    }
+}
+
+/// Restores the saved draft when a scenario opens.
+#[hook]
+fn use_draft(frame: &Rc<Frame>, on: &Callback<Msg>, draft: &UseStateHandle<Option<Draft>>) {
+    let opened = use_mut_ref(|| None::<usize>);
+    let keeps_draft = use_setup().keeps_input;
+    {
+        let (draft, on) = (draft.clone(), on.clone());
+        let lesson = Rc::clone(&frame.scenario);
+        let run = (Rc::as_ptr(&frame.scenario) as usize, frame.text().clone());
+        use_effect_with(run, move |(scenario, running)| {
+            let last = opened.borrow_mut().replace(*scenario);
+            if last == Some(*scenario) || keeps_draft {
+                // An action or the form changed the running source, so save the draft under its key too.
+                if let Some(draft) = &*draft {
+                    drafts::keep(running, Some(&draft.text));
+                }
+                return;
+            }
+            drafts::migrate(&lesson.id, &lesson.text);
+            draft.set(drafts::kept(running).map(|text| Draft { text: text.into() }));
+            if drafts::was_open(running) {
+                on.emit(Msg::OpenTab(Tab::Scenario));
+            } else if last.is_some() {
+                drafts::close();
+            }
+        });
+    }
+    // Invalid source from a link opens as a draft.
+    let draft = draft.clone();
+    use_effect_with(frame.offered.clone(), move |offered| {
+        if let Some(text) = offered.clone() {
+            let text = drafts::kept(&text).map_or(text, Rc::from);
+            draft.set(Some(Draft { text }));
+        }
+    });
+}
+
+/// Sets `data-panel` on the root element so that CSS can widen the panel for some tabs. A `:has`
+/// rule would be re-evaluated on every DOM change.
+#[hook]
+fn use_panel_width(tab: Tab, wide: bool, shows_requests: bool) {
+    let last = use_mut_ref(|| "");
+    let room = match tab {
+        Tab::Scenario => "scenario",
+        Tab::Log if shows_requests => "scenario",
+        // A click in the diagram opens these tabs, and must not move it under the pointer.
+        Tab::Why | Tab::Inspect if *last.borrow() == "scenario" => "scenario",
+        _ if wide => "wide",
+        _ => "",
+    };
+    last.replace(room);
+    use_effect_with(room, |room| {
+        if let Some(root) = web_sys::window().and_then(|w| w.document()?.document_element()) {
+            // This fails only for an invalid attribute name.
+            let _ = root.set_attribute("data-panel", room);
+        }
+    });
+}
+
+/// Renders the tab bar: a single tab stop, navigated with the arrow keys.
+fn tabs(tab: Tab, texts: PanelText, list: &NodeRef, on: &Callback<Msg>) -> Html {
+    let onkeydown = {
+        let (on, list) = (on.clone(), list.clone());
+        Callback::from(move |event: KeyboardEvent| {
+            let at = TABS.iter().position(|t| *t == button(tab)).unwrap_or(0);
+            let to = match event.key().as_str() {
+                "ArrowRight" => (at + 1) % TABS.len(),
+                "ArrowLeft" => (at + TABS.len() - 1) % TABS.len(),
+                "Home" => 0,
+                "End" => TABS.len() - 1,
+                _ => return,
+            };
+            event.prevent_default();
+            event.stop_propagation();
+            on.emit(Msg::OpenTab(TABS[to]));
+            let button = list
+                .cast::<HtmlElement>()
+                .and_then(|list| list.children().item(to as u32))
+                .and_then(|button| button.dyn_into::<HtmlElement>().ok());
+            if let Some(button) = button {
+                // This fails only if the element has been removed.
+                let _ = button.focus();
+            }
+        })
+    };
+    html! {
+        <div key="tabs" class="tabs" role="tablist" aria-label={texts.tabs()} ref={list} {onkeydown}>
+            { for TABS.into_iter().map(|each| {
+                let on = on.clone();
+                html! {
+                    <button key={each.word()} id={format!("tab-{}", each.word())} role="tab" aria-selected={(each == button(tab)).to_string()}
+                        aria-controls="panel-body" tabindex={if each == button(tab) { "0" } else { "-1" }}
+                        onclick={Callback::from(move |_: MouseEvent| on.emit(Msg::OpenTab(each)))}>
+                        { name(each, texts) }
+                    </button>
+                }
+            }) }
+        </div>
+    }
+}

@@ -1,0 +1,186 @@
+//! The lag of many queues at a glance: one heat map of the last minute for each queue.
+
+use std::rc::Rc;
+
+use lockstep_sim::base::ids::{MessageQueue, Ms};
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::history::STEPS;
+use lockstep_view::stage::{LaneView, STRIP_MS};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use super::component::subject_at;
+use super::layout::MAX_LANES;
+use crate::diagram::geometry::Rect;
+use crate::diagram::svg::{subject_id, Path};
+use crate::diagram::text::DiagramText;
+use crate::i18n::number;
+use crate::i18n::stage::StageText;
+use crate::state::frame::Frame;
+use crate::state::msg::{Msg, Tab};
+use crate::ui::actions;
+use crate::ui::draw::Draw;
+use crate::ui::workbench::focused_queue::bring;
+
+/// The CSS class of each of [`STEPS`], followed by that of a stall.
+const SHADES: [&str; 7] =
+    ["shade-0", "shade-1", "shade-2", "shade-3", "shade-4", "shade-5", "shade-stall"];
+const STALL: usize = STEPS.len();
+
+/// A heat map is one unit wide for each second.
+const VIEW_BOX: &str = "0 0 60 4";
+const HEIGHT: f64 = 4.0;
+const STALL_HEIGHT: f64 = 1.0;
+/// The drawn length of a stall that is new, or whose start is not recorded.
+const MIN_STALL_MS: Ms = 4_000;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub frame: Rc<Frame>,
+    /// The queue to keep in view.
+    pub queue: Option<MessageQueue>,
+    pub on: Callback<Msg>,
+}
+
+/// It is hidden unless there are many queues.
+#[component]
+pub(super) fn LagMap(Props { frame, queue, on }: &Props) -> Html {
+    let host = use_node_ref();
+    use_effect_with((host.clone(), *queue), |(host, queue)| {
+        scroll_to(host, *queue);
+    });
+
+    let onclick = use_callback(on.clone(), |event: MouseEvent, on| {
+        if let Some(subject) = subject_at(&event) {
+            on.emit(Msg::Select(Some(subject)));
+            on.emit(Msg::OpenTab(Tab::Why));
+        }
+    });
+    let oncontextmenu =
+        use_callback(on.clone(), |event: MouseEvent, on| actions::asked(&event, on));
+
+    let lanes = &frame.stage.lanes;
+    if lanes.len() <= MAX_LANES {
+        return html! { <div hidden=true /> };
+    }
+
+    let text = StageText(frame.locale);
+    let title = DiagramText(frame.locale).recent_lag();
+    let stored: i64 = lanes.iter().map(|lane| lane.max - lane.min).sum();
+    let figures = format!("{} / {}", text.lag_word(), text.stored_word());
+
+    let names = STEPS.iter().map(|step| number(*step)).chain([text.stands_still().to_owned()]);
+    let scale = names.enumerate().map(|(shade, name)| {
+        html! { <span class="lag-scale">{ heat_map(&[Span::new(shade, STRIP_MS, 0)]) }{ name }</span> }
+    });
+
+    let run = frame.core.read();
+    let brokers = &run.session.world().shared.names.brokers;
+    let sections = lanes.chunk_by(|a, b| a.queue.broker == b.queue.broker).map(|own| html! {
+        <div class="lag-cells">
+            <b hidden={own.len() == lanes.len()}>{ brokers.get(own[0].queue.broker.index()).cloned() }</b>
+            { for own.iter().map(|lane| html! { <Cell ..CellProps::of(frame, lane) /> }) }
+        </div>
+    });
+
+    html! {
+        <div class="lag-map" ref={host} role="img" aria-label={title} tabindex="0" {onclick} {oncontextmenu}>
+            <p><b>{ title }</b>{ for scale }<span>{ text.joined(&text.messages(&number(stored)), &figures) }</span></p>
+            { for sections }
+        </div>
+    }
+}
+
+fn scroll_to(host: &NodeRef, queue: Option<MessageQueue>) -> Option<()> {
+    let host = host.cast::<Element>()?;
+    let selector = format!("[data-subject=\"{}\"]", subject_id(Subject::Queue(queue?)));
+    let cell: HtmlElement = host.query_selector(&selector).ok()??.dyn_into().ok()?;
+
+    let top = f64::from(cell.offset_top());
+    let height = f64::from(cell.offset_height());
+    bring(&host, (top, top + height), height);
+    Some(())
+}
+
+/// A period of one shade, in whole seconds from the left edge.
+#[derive(Clone, Copy, PartialEq)]
+struct Span {
+    shade: usize,
+    start: Ms,
+    end: Ms,
+}
+
+impl Span {
+    /// Takes the ages of its two ends.
+    fn new(shade: usize, start_age_ms: Ms, end_age_ms: Ms) -> Self {
+        let start = (STRIP_MS - start_age_ms).max(0) / 1_000;
+        let end = (STRIP_MS - end_age_ms) / 1_000;
+        Self { shade, start, end }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct CellProps {
+    queue: MessageQueue,
+    name: Rc<str>,
+    spans: Vec<Span>,
+    lag: i64,
+    stored: i64,
+    class: Classes,
+}
+
+impl CellProps {
+    fn of(frame: &Frame, lane: &LaneView) -> Self {
+        let now_ms = frame.now_ms;
+        let levels = lane
+            .history
+            .iter()
+            .map(|run| Span::new(run.step, now_ms - run.from_ms, now_ms - run.until_ms));
+        let stalled_ms = lane.since_ms.map_or(0, |since_ms| now_ms - since_ms).max(MIN_STALL_MS);
+        let stall = lane.stands.as_ref().map(|_| Span::new(STALL, stalled_ms, 0));
+
+        Self {
+            queue: lane.queue,
+            name: StageText(frame.locale).lane(lane).into(),
+            spans: levels.chain(stall).collect(),
+            lag: lane.lag(),
+            stored: lane.max - lane.min,
+            class: classes!(
+                "lag-cell",
+                lane.stands.is_some().then_some("is-stalled"),
+                frame.parting.contains(&lane.queue).then_some("is-different"),
+                (frame.selection == Some(Subject::Queue(lane.queue))).then_some("is-selected"),
+            ),
+        }
+    }
+}
+
+#[component]
+fn Cell(CellProps { queue, name, spans, lag, stored, class }: &CellProps) -> Html {
+    html! {
+        <div class={class.clone()} data-subject={subject_id(Subject::Queue(*queue))}>
+            <span>{ &**name }</span>
+            { heat_map(spans) }
+            <span>{ format!("{} / {}", number(*lag), number(*stored)) }</span>
+        </div>
+    }
+}
+
+fn heat_map(spans: &[Span]) -> Html {
+    let mut draw = Draw::new();
+    for (shade, class) in SHADES.into_iter().enumerate() {
+        let h = if shade == STALL { STALL_HEIGHT } else { HEIGHT };
+        let mut path = Path::default();
+        for span in spans.iter().filter(|span| span.shade == shade) {
+            let w = (span.end - span.start) as f64;
+            path = path.rect(Rect { x: span.start as f64, y: HEIGHT - h, w, h });
+        }
+
+        let data = path.done();
+        if !data.is_empty() {
+            draw.path(class, class, data);
+        }
+    }
+    html! { <span class="heat-map"><svg viewBox={VIEW_BOX} preserveAspectRatio="none">{ draw.finish() }</svg></span> }
+}
