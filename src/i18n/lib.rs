@@ -111,7 +111,8 @@ impl Locale {
 }
 
 /// Defines a message catalogue: `name = "English", "中文";` for plain texts and `name(count: u32) =
-/// "{count} sent", "已发 {count}";` for texts with parameters.
+/// "{count} sent", "已发 {count}";` for texts with parameters. The optional section `around` has the
+/// texts before and after a changing value: `name = ["in ", ""], ["", " 后"];`.
 #[macro_export]
 macro_rules! catalogue {
     (
@@ -119,8 +120,9 @@ macro_rules! catalogue {
         plain { $($(#[$plain_meta:meta])* $plain:ident = $plain_en:literal, $plain_zh:literal;)* }
         with { $(
             $(#[$with_meta:meta])*
-            $with:ident($($arg:ident: $kind:ty),+) = $with_en:literal, $with_zh:literal;
+            $with:ident($($arg:ident: $kind:ty),*) = $with_en:literal, $with_zh:literal;
         )* }
+        $(around { $($(#[$around_meta:meta])* $around:ident = $around_en:expr, $around_zh:expr;)* })?
     ) => {
         $(#[$meta])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -140,22 +142,19 @@ macro_rules! catalogue {
             $(
                 #[doc = concat!("In English: `", $with_en, "`.")]
                 $(#[$with_meta])*
-                pub fn $with(self, $($arg: $kind),+) -> String {
+                pub fn $with(self, $($arg: $kind),*) -> String {
                     match self.0 {
                         $crate::Locale::En => $crate::resolve_plurals(format!($with_en)),
                         $crate::Locale::Zh => format!($with_zh),
                     }
                 }
             )*
-            /// Renders every parameterized text with 1 for each number.
-            #[cfg(test)]
-            #[allow(deprecated, reason = "deprecated texts are tested too")]
-            pub(crate) fn with_one(self) -> Vec<(&'static str, String)> {
-                vec![$((
-                    stringify!($with),
-                    self.$with($(<$kind as $crate::plural::One>::one(stringify!($arg))),+),
-                )),*]
-            }
+            $($(
+                $(#[$around_meta])*
+                pub fn $around(self) -> [&'static str; 2] {
+                    self.0.pick($around_en, $around_zh)
+                }
+            )*)?
         }
     };
 }

@@ -2,5 +2,6 @@
 
 mod layers;
 mod manifests;
+mod plurals;
 mod source;
 mod styles;

@@ -4,269 +4,126 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::pop::Wake;
 
 use crate::diagram::text::duration;
-use crate::i18n::{span, Locale};
+use crate::i18n::{catalogue, span};
 
-#[derive(Clone, Copy)]
-pub(super) struct ChartText(pub Locale);
+catalogue! {
+    ChartText;
+    plain {
+        no_answer = "no answer", "无响应";
+        awaits_slave = "the master stores it and awaits a slave", "主节点已存储，等待从节点";
+        own_lease_ends = "finds its local lease expired", "发现本地租约已过期";
+        periodic_renewal_times_out = "periodic renewal times out", "定时续期超时";
+        renewal = "renewal", "定时续期";
+        lock_succeeds = "lock request succeeds for", "锁请求成功：";
+        unfinished = "unfinished", "未完成";
+        in_pool = "thread pool", "线程池";
+        no_ack = "no ack", "未确认";
+        poll_ends = "until its time is up", "直到等待时间用完";
+        failed = "failed", "失败";
+        what_follows = "now · what follows →", "现在 · 之后 →";
+        lost = "lost", "丢失";
+        timed_out = "timed out", "超时";
+        retry = "retry", "重试";
+        status_check = "status check", "事务回查";
+        ack_rejected = "ack rejected", "确认被拒绝";
+        no_messages = "no messages", "没有消息";
+        pause = "pause", "暂停";
+        starts = "starts", "启动";
+        shuts_down = "shuts down", "关闭";
+        hangs = "hangs", "挂起";
+        crashes = "crashes", "崩溃";
+        lock_refused = "lock refused", "加锁被拒";
+        renewed = "renewed", "续期";
+        granted = "holds", "持有";
+        free = "free", "空闲";
+        broker_down = "broker down", "Broker 停机";
+        long_poll = "Long poll", "长轮询";
+        held = "waits", "等待";
+        awaits_reset = "reset pending", "等待重置";
+        partitioned = "partitioned", "网络分区";
+        down = "down", "停机";
+        joins = "joins by heartbeat", "心跳加入";
+        unregisters = "unregisters", "注销";
+        is_removed = "removed from the group", "被移出消费组";
+        rebalances = "rebalances", "重平衡";
+        takes_queue = "takes", "接手";
+        drops = "gives up", "放弃";
+        cannot_unlock = "cannot yet unlock", "暂不能解锁";
+        unlocks = "unlocks", "解锁";
+        renewal_times_out = "lock request times out", "锁请求超时";
+        renewal_fails = "lock request fails", "锁请求失败";
+        pulls = "pulls from", "拉取";
+        broker_filters = "by tag, the broker skips", "Broker 按标签跳过";
+        client_filters = "the client receives and discards", "客户端收到并丢弃";
+        commit_ignored = "commit ignored", "提交被忽略";
+        commits = "commits", "提交位点";
+        awaits_timer = "due, awaits the timer", "已到期，等待定时检查";
+        copied_for_retry = "copied to the retry topic", "写入重试主题";
+        until_ack = "until its ack", "直到被确认";
+        changes = "Changes", "变更";
+        subscribes = "registers its subscription", "注册订阅";
+        not_committed = "SUCCESS, no commit", "SUCCESS，未提交";
+        local_transaction = "local transaction", "本地事务";
+        reads_route = "gets a new route", "获得新路由";
+        timer = "Timer", "定时任务";
+        tick = "runs", "执行";
+        again = "again", "再次";
+        flushes = "the broker forces a flush to disk", "Broker 强制刷盘";
+        wakes_receives =
+            "wakes receive calls on unblocked queues",
+            "唤醒已解除阻塞的队列上的接收调用";
+        valid = "valid", "有效";
+        expired = "expired", "已过期";
+        refreshes_route = "refreshes the route", "刷新路由";
+        commit_fails = "commit fails", "提交失败";
+        pull_fails = "pull fails", "拉取失败";
+        stops_waiting = "stops waiting for the listener", "不再等待监听器";
+        slave_confirms = "a slave has it: SEND_OK", "从节点已收到：SEND_OK";
+        copied_from_master = "from the master", "来自主节点";
+    }
+    with {
+        at_first_pull(answer: &str) = "First pull: {answer}", "首次拉取：{answer}";
+        empty_pull(offset: u32) =
+            "empty pull: local offset → {offset}",
+            "空拉取：本地位点 → {offset}";
+        released_at(time: &str) = "released at {time}", "{time} 时释放";
+        acks(label: &str) = "ack {label}", "确认 {label}";
+        result_discarded(label: &str) = "{label}'s result discarded", "{label} 的结果被丢弃";
+        own_lease_of(name: &str) = "{name}'s local lease", "{name} 本地租约";
+        queue_pause(queue: u16) = "q{queue} paused", "q{queue} 暂停";
+        batch_fails_at(label: &str) = "its batch failed at {label}", "所在批次在 {label} 处失败";
+        pull_rejected(offset: u32, corrected: u32) =
+            "pull at {offset} rejected → {corrected}",
+            "位点 {offset} 的拉取被拒 → {corrected}";
+        requested(force: bool, change: &str) =
+            "Requested with force={force}: {change}",
+            "请求（force={force}）：{change}";
+        renewed_at(time: &str) = "renewed at {time}", "{time} 时续期";
+        first_pull(offset: u32) = "first pull from {offset} of", "首次拉取：位点 {offset}，";
+        sends_back(label: &str) = "sends {label} back", "发回 {label}";
+        route_has(queues: u16) = "queues in the route: {queues}", "路由中有 {queues} 个队列";
+        takes_at(offset: u32) = "starts at offset {offset} of", "从位点 {offset} 接手";
+        rejected(change: &str) = "Rejected: {change}", "被拒绝：{change}";
+        committed_of(queue: u16) = "q{queue} commits", "q{queue} 提交位点";
+        lock_of(queue: u16) = "q{queue} lock", "q{queue} 的锁";
+        invisible_in(queue: u16) = "q{queue} invisible", "q{queue} 不可见";
+        offset(offset: i64) = "offset {offset}", "位点 {offset}";
+        reset_to(offset: u32) = "reset to {offset}", "重置为 {offset}";
+        deleted_below(offset: u32) = "deleted below {offset}", "{offset} 之前已删除";
+        delivery(attempt: u16) = "delivery {attempt}", "第 {attempt} 次投递";
+        checks_level(level: u8) = "the broker checks level {level}", "Broker 检查级别 {level}";
+        log_of(name: &str) = "{name} logs", "{name} 日志";
+        queries_of(name: &str) = "{name} asks", "{name} 问 Broker";
+        max_offset_answer(queue: u16, offset: i64) =
+            "Max offset of q{queue}? Broker: {offset}",
+            "q{queue} 最大位点？答：{offset}";
+        members_answer(members: &str) = "Members? Broker: {members}", "成员：{members}";
+        commits_to(slave: &str) = "commits to {slave}", "提交到 {slave}";
+        fails_at(label: &str) = "fails at {label}", "在 {label} 处失败";
+    }
+}
 
 impl ChartText {
-    pub(super) fn at_first_pull(self, answer: &str) -> String {
-        self.0.pick(format!("First pull: {answer}"), format!("首次拉取：{answer}"))
-    }
-
-    pub(super) fn empty_pull(self, offset: u32) -> String {
-        self.0.pick(
-            format!("empty pull: local offset → {offset}"),
-            format!("空拉取：本地位点 → {offset}"),
-        )
-    }
-
-    pub(super) fn released_at(self, time: &str) -> String {
-        self.0.pick(format!("released at {time}"), format!("{time} 时释放"))
-    }
-
-    pub(super) fn acks(self, label: &str) -> String {
-        self.0.pick(format!("ack {label}"), format!("确认 {label}"))
-    }
-
-    pub(super) fn result_discarded(self, label: &str) -> String {
-        self.0.pick(format!("{label}'s result discarded"), format!("{label} 的结果被丢弃"))
-    }
-
-    pub(super) fn own_lease_of(self, name: &str) -> String {
-        self.0.pick(format!("{name}'s local lease"), format!("{name} 本地租约"))
-    }
-
-    pub(super) fn no_answer(self) -> &'static str {
-        self.0.pick("no answer", "无响应")
-    }
-
-    pub(super) fn awaits_slave(self) -> &'static str {
-        self.0.pick("the master stores it and awaits a slave", "主节点已存储，等待从节点")
-    }
-
-    pub(super) fn own_lease_ends(self) -> &'static str {
-        self.0.pick("finds its local lease expired", "发现本地租约已过期")
-    }
-
-    pub(super) fn periodic_renewal_times_out(self) -> &'static str {
-        self.0.pick("periodic renewal times out", "定时续期超时")
-    }
-
-    pub(super) fn renewal(self) -> &'static str {
-        self.0.pick("renewal", "定时续期")
-    }
-
-    pub(super) fn lock_succeeds(self) -> &'static str {
-        self.0.pick("lock request succeeds for", "锁请求成功：")
-    }
-
-    pub(super) fn queue_pause(self, queue: u16) -> String {
-        self.0.pick(format!("q{queue} paused"), format!("q{queue} 暂停"))
-    }
-
-    pub(super) fn unfinished(self) -> &'static str {
-        self.0.pick("unfinished", "未完成")
-    }
-
-    pub(super) fn in_pool(self) -> &'static str {
-        self.0.pick("thread pool", "线程池")
-    }
-
-    pub(super) fn no_ack(self) -> &'static str {
-        self.0.pick("no ack", "未确认")
-    }
-
-    pub(super) fn batch_fails_at(self, label: &str) -> String {
-        self.0.pick(format!("its batch failed at {label}"), format!("所在批次在 {label} 处失败"))
-    }
-
-    pub(super) fn pull_rejected(self, offset: u32, corrected: u32) -> String {
-        self.0.pick(
-            format!("pull at {offset} rejected → {corrected}"),
-            format!("位点 {offset} 的拉取被拒 → {corrected}"),
-        )
-    }
-
-    pub(super) fn requested(self, force: bool, change: &str) -> String {
-        self.0.pick(
-            format!("Requested with force={force}: {change}"),
-            format!("请求（force={force}）：{change}"),
-        )
-    }
-
-    pub(super) fn poll_ends(self) -> &'static str {
-        self.0.pick("until its time is up", "直到等待时间用完")
-    }
-
-    pub(super) fn failed(self) -> &'static str {
-        self.0.pick("failed", "失败")
-    }
-
-    pub(super) fn what_follows(self) -> &'static str {
-        self.0.pick("now · what follows →", "现在 · 之后 →")
-    }
-
-    pub(super) fn lost(self) -> &'static str {
-        self.0.pick("lost", "丢失")
-    }
-
-    pub(super) fn timed_out(self) -> &'static str {
-        self.0.pick("timed out", "超时")
-    }
-
-    pub(super) fn retry(self) -> &'static str {
-        self.0.pick("retry", "重试")
-    }
-
-    pub(super) fn status_check(self) -> &'static str {
-        self.0.pick("status check", "事务回查")
-    }
-
-    pub(super) fn ack_rejected(self) -> &'static str {
-        self.0.pick("ack rejected", "确认被拒绝")
-    }
-
-    pub(super) fn no_messages(self) -> &'static str {
-        self.0.pick("no messages", "没有消息")
-    }
-
-    pub(super) fn pause(self) -> &'static str {
-        self.0.pick("pause", "暂停")
-    }
-
-    pub(super) fn starts(self) -> &'static str {
-        self.0.pick("starts", "启动")
-    }
-
-    pub(super) fn shuts_down(self) -> &'static str {
-        self.0.pick("shuts down", "关闭")
-    }
-
-    pub(super) fn hangs(self) -> &'static str {
-        self.0.pick("hangs", "挂起")
-    }
-
-    pub(super) fn crashes(self) -> &'static str {
-        self.0.pick("crashes", "崩溃")
-    }
-
-    pub(super) fn lock_refused(self) -> &'static str {
-        self.0.pick("lock refused", "加锁被拒")
-    }
-
-    pub(super) fn renewed(self) -> &'static str {
-        self.0.pick("renewed", "续期")
-    }
-
-    pub(super) fn granted(self) -> &'static str {
-        self.0.pick("holds", "持有")
-    }
-
-    pub(super) fn free(self) -> &'static str {
-        self.0.pick("free", "空闲")
-    }
-
-    pub(super) fn broker_down(self) -> &'static str {
-        self.0.pick("broker down", "Broker 停机")
-    }
-
-    pub(super) fn long_poll(self) -> &'static str {
-        self.0.pick("Long poll", "长轮询")
-    }
-
-    pub(super) fn held(self) -> &'static str {
-        self.0.pick("waits", "等待")
-    }
-
-    pub(super) fn awaits_reset(self) -> &'static str {
-        self.0.pick("reset pending", "等待重置")
-    }
-
-    pub(super) fn partitioned(self) -> &'static str {
-        self.0.pick("partitioned", "网络分区")
-    }
-
-    pub(super) fn down(self) -> &'static str {
-        self.0.pick("down", "停机")
-    }
-
-    pub(super) fn renewed_at(self, time: &str) -> String {
-        self.0.pick(format!("renewed at {time}"), format!("{time} 时续期"))
-    }
-
-    pub(super) fn joins(self) -> &'static str {
-        self.0.pick("joins by heartbeat", "心跳加入")
-    }
-
-    pub(super) fn unregisters(self) -> &'static str {
-        self.0.pick("unregisters", "注销")
-    }
-
-    pub(super) fn is_removed(self) -> &'static str {
-        self.0.pick("removed from the group", "被移出消费组")
-    }
-
-    pub(super) fn rebalances(self) -> &'static str {
-        self.0.pick("rebalances", "重平衡")
-    }
-
-    pub(super) fn takes_queue(self) -> &'static str {
-        self.0.pick("takes", "接手")
-    }
-
-    pub(super) fn drops(self) -> &'static str {
-        self.0.pick("gives up", "放弃")
-    }
-
-    pub(super) fn cannot_unlock(self) -> &'static str {
-        self.0.pick("cannot yet unlock", "暂不能解锁")
-    }
-
-    pub(super) fn unlocks(self) -> &'static str {
-        self.0.pick("unlocks", "解锁")
-    }
-
-    pub(super) fn renewal_times_out(self) -> &'static str {
-        self.0.pick("lock request times out", "锁请求超时")
-    }
-
-    pub(super) fn first_pull(self, offset: u32) -> String {
-        self.0.pick(format!("first pull from {offset} of"), format!("首次拉取：位点 {offset}，"))
-    }
-
-    pub(super) fn renewal_fails(self) -> &'static str {
-        self.0.pick("lock request fails", "锁请求失败")
-    }
-
-    pub(super) fn pulls(self) -> &'static str {
-        self.0.pick("pulls from", "拉取")
-    }
-
-    pub(super) fn broker_filters(self) -> &'static str {
-        self.0.pick("by tag, the broker skips", "Broker 按标签跳过")
-    }
-
-    pub(super) fn client_filters(self) -> &'static str {
-        self.0.pick("the client receives and discards", "客户端收到并丢弃")
-    }
-
-    pub(super) fn commit_ignored(self) -> &'static str {
-        self.0.pick("commit ignored", "提交被忽略")
-    }
-
-    pub(super) fn commits(self) -> &'static str {
-        self.0.pick("commits", "提交位点")
-    }
-
-    pub(super) fn awaits_timer(self) -> &'static str {
-        self.0.pick("due, awaits the timer", "已到期，等待定时检查")
-    }
-
-    pub(super) fn copied_for_retry(self) -> &'static str {
-        self.0.pick("copied to the retry topic", "写入重试主题")
-    }
-
     pub(super) fn woken(self, why: Wake) -> Option<&'static str> {
         Some(match why {
             Wake::Arrival => self.0.pick("woken by a message", "被消息唤醒"),
@@ -280,125 +137,9 @@ impl ChartText {
         })
     }
 
-    pub(super) fn sends_back(self, label: &str) -> String {
-        self.0.pick(format!("sends {label} back"), format!("发回 {label}"))
-    }
-
-    pub(super) fn route_has(self, queues: u16) -> String {
-        self.0.pick(format!("queues in the route: {queues}"), format!("路由中有 {queues} 个队列"))
-    }
-
-    pub(super) fn until_ack(self) -> &'static str {
-        self.0.pick("until its ack", "直到被确认")
-    }
-
-    pub(super) fn changes(self) -> &'static str {
-        self.0.pick("Changes", "变更")
-    }
-
-    pub(super) fn subscribes(self) -> &'static str {
-        self.0.pick("registers its subscription", "注册订阅")
-    }
-
-    pub(super) fn not_committed(self) -> &'static str {
-        self.0.pick("SUCCESS, no commit", "SUCCESS，未提交")
-    }
-
-    pub(super) fn local_transaction(self) -> &'static str {
-        self.0.pick("local transaction", "本地事务")
-    }
-
-    pub(super) fn reads_route(self) -> &'static str {
-        self.0.pick("gets a new route", "获得新路由")
-    }
-
-    pub(super) fn takes_at(self, offset: u32) -> String {
-        self.0.pick(format!("starts at offset {offset} of"), format!("从位点 {offset} 接手"))
-    }
-
-    pub(super) fn rejected(self, change: &str) -> String {
-        self.0.pick(format!("Rejected: {change}"), format!("被拒绝：{change}"))
-    }
-
-    pub(super) fn committed_of(self, queue: u16) -> String {
-        self.0.pick(format!("q{queue} commits"), format!("q{queue} 提交位点"))
-    }
-
-    pub(super) fn lock_of(self, queue: u16) -> String {
-        self.0.pick(format!("q{queue} lock"), format!("q{queue} 的锁"))
-    }
-
-    pub(super) fn invisible_in(self, queue: u16) -> String {
-        self.0.pick(format!("q{queue} invisible"), format!("q{queue} 不可见"))
-    }
-
-    pub(super) fn offset(self, offset: i64) -> String {
-        self.0.pick(format!("offset {offset}"), format!("位点 {offset}"))
-    }
-
-    pub(super) fn reset_to(self, offset: u32) -> String {
-        self.0.pick(format!("reset to {offset}"), format!("重置为 {offset}"))
-    }
-
-    pub(super) fn deleted_below(self, offset: u32) -> String {
-        self.0.pick(format!("deleted below {offset}"), format!("{offset} 之前已删除"))
-    }
-
-    pub(super) fn delivery(self, attempt: u16) -> String {
-        self.0.pick(format!("delivery {attempt}"), format!("第 {attempt} 次投递"))
-    }
-
-    pub(super) fn timer(self) -> &'static str {
-        self.0.pick("Timer", "定时任务")
-    }
-
-    pub(super) fn tick(self) -> &'static str {
-        self.0.pick("runs", "执行")
-    }
-
-    pub(super) fn again(self) -> &'static str {
-        self.0.pick("again", "再次")
-    }
-
-    pub(super) fn flushes(self) -> &'static str {
-        self.0.pick("the broker forces a flush to disk", "Broker 强制刷盘")
-    }
-
-    pub(super) fn wakes_receives(self) -> &'static str {
-        self.0.pick("wakes receive calls on unblocked queues", "唤醒已解除阻塞的队列上的接收调用")
-    }
-
-    pub(super) fn valid(self) -> &'static str {
-        self.0.pick("valid", "有效")
-    }
-
-    pub(super) fn expired(self) -> &'static str {
-        self.0.pick("expired", "已过期")
-    }
-
-    pub(super) fn refreshes_route(self) -> &'static str {
-        self.0.pick("refreshes the route", "刷新路由")
-    }
-
-    pub(super) fn commit_fails(self) -> &'static str {
-        self.0.pick("commit fails", "提交失败")
-    }
-
-    pub(super) fn pull_fails(self) -> &'static str {
-        self.0.pick("pull fails", "拉取失败")
-    }
-
-    pub(super) fn stops_waiting(self) -> &'static str {
-        self.0.pick("stops waiting for the listener", "不再等待监听器")
-    }
-
     pub(super) fn every(self, ms: Ms) -> String {
         let time = duration(ms);
         self.0.pick(format!("every {time}"), format!("每 {time}"))
-    }
-
-    pub(super) fn checks_level(self, level: u8) -> String {
-        self.0.pick(format!("the broker checks level {level}"), format!("Broker 检查级别 {level}"))
     }
 
     pub(super) fn checks_half_messages(self, ms: Ms) -> String {
@@ -423,29 +164,6 @@ impl ChartText {
         self.0.pick(format!("{time} from {start}"), format!("自 {start} 起 {time}"))
     }
 
-    pub(super) fn log_of(self, name: &str) -> String {
-        self.0.pick(format!("{name} logs"), format!("{name} 日志"))
-    }
-
-    pub(super) fn queries_of(self, name: &str) -> String {
-        self.0.pick(format!("{name} asks"), format!("{name} 问 Broker"))
-    }
-
-    pub(super) fn max_offset_answer(self, queue: u16, offset: i64) -> String {
-        self.0.pick(
-            format!("Max offset of q{queue}? Broker: {offset}"),
-            format!("q{queue} 最大位点？答：{offset}"),
-        )
-    }
-
-    pub(super) fn members_answer(self, members: &str) -> String {
-        self.0.pick(format!("Members? Broker: {members}"), format!("成员：{members}"))
-    }
-
-    pub(super) fn commits_to(self, slave: &str) -> String {
-        self.0.pick(format!("commits to {slave}"), format!("提交到 {slave}"))
-    }
-
     pub(super) fn waits_to_lock(self, ms: Ms) -> String {
         let time = duration(ms);
         self.0.pick(format!("waits {time} before it locks"), format!("等待 {time} 再加锁"))
@@ -456,10 +174,6 @@ impl ChartText {
         self.0.pick(format!("takes {time} to arrive"), format!("在途需 {time}"))
     }
 
-    pub(super) fn fails_at(self, label: &str) -> String {
-        self.0.pick(format!("fails at {label}"), format!("在 {label} 处失败"))
-    }
-
     pub(super) fn offset_answer(self, queue: u16, offset: Option<i64>) -> String {
         let none = self.0.pick("none", "没有");
         let offset = offset.map_or(none.to_owned(), |offset| offset.to_string());
@@ -467,14 +181,6 @@ impl ChartText {
             format!("Offset of q{queue}? Broker: {offset}"),
             format!("q{queue} 位点？答：{offset}"),
         )
-    }
-
-    pub(super) fn slave_confirms(self) -> &'static str {
-        self.0.pick("a slave has it: SEND_OK", "从节点已收到：SEND_OK")
-    }
-
-    pub(super) fn copied_from_master(self) -> &'static str {
-        self.0.pick("from the master", "来自主节点")
     }
 
     pub(super) fn waits_up_to(self, ms: Ms) -> String {

@@ -15,8 +15,6 @@ pub use findings::{FindingReport, Moment, PlanReport, RemedyReport};
 pub use report::{Reporter, RunReport};
 pub(crate) use verdict::planned_verdict;
 pub use verdict::verdict;
-#[cfg(test)]
-pub(crate) use verdict::VerdictText;
 
 crate::catalogue! {
     /// Headings and labels of a run's summary and of the Results view.

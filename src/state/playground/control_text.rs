@@ -6,125 +6,59 @@ use lockstep_sim::protocol::fact::SendFailure;
 
 use super::remedy::type_name;
 use super::{Addition, Clients, Control, Difference, Remedy};
+use crate::i18n::catalogue;
 use crate::i18n::setup::SetupText;
-use crate::i18n::Locale;
 
-#[derive(Clone, Copy)]
-pub(crate) struct ControlText(pub Locale);
+catalogue! {
+    ControlText;
+    plain {
+        what_if = "What if…?", "如果……？";
+        questions_hint =
+            "Choose a question to play it. Undo returns to your run.",
+            "选一个问题，立即运行。撤销即可回到当前实验。";
+        add = "Add", "添加";
+        menu = "Menu", "菜单";
+        client_switch = "Client version", "客户端版本";
+        more = "More actions and settings", "更多操作和设置";
+        send_form = "Send with a tag or key…", "带 Tag 或 Key 发送…";
+        future_replaced = "This action replaced your later ones.", "这个操作替换了你之后的操作。";
+        has_last_run = "Your last run is saved.", "你上次的实验已保存。";
+        continue_last_run = "Continue it", "继续上次的实验";
+        not_carried_over = "Not everything carried over.", "部分内容无法沿用。";
+        back_to_playground = "Back to the playground", "返回实验";
+    }
+    with {
+        unknown_question(id: &str) =
+            "There is no question “{id}”. Choose one from “What if…?”.",
+            "没有问题“{id}”。请从“如果……？”中选择。";
+        and_more(count: usize) = "And {count} more.", "另有 {count} 项。";
+        capacity(rate: &str) = "capacity {rate}/s", "消费上限 {rate}/秒";
+        send_tagged(message: &Label, tag: &str) =
+            "Send {message} with the tag {tag}",
+            "发送带 Tag {tag} 的 {message}";
+        send_slowly(first: &Label, second: &Label) =
+            "Send {first} over a slow network, then {second}",
+            "经慢速网络发送 {first}，随即发送 {second}";
+        send_slowly_with(first: &Label, second: &Label, other: &str) =
+            "Send {first} over a slow network, and {second} from {other}",
+            "经慢速网络发送 {first}，并由 {other} 发送 {second}";
+        subscribe_to_tag(consumer: &str, tag: &str) =
+            "Subscribe {consumer} to the tag {tag} only",
+            "让 {consumer} 只订阅 Tag {tag}";
+        subscribe_to_all(consumer: &str) =
+            "Subscribe {consumer} to all tags",
+            "让 {consumer} 订阅所有 Tag";
+        order(series: &str) = "Order {series}", "订单 {series}";
+        period(now: &str, end: &str) =
+            "These results cover the run from its start to {end}. The playground is at {now}; the rest assumes that you do nothing more.",
+            "这些结果涵盖从开始到 {end} 的整个运行。实验目前在 {now}，其后的部分假定你不再操作。";
+        no_delay(message: &Label) =
+            "The 5.x client refuses {message}: a FIFO message cannot have a delay.",
+            "5.x 客户端拒绝发送 {message}：顺序消息不能设置延迟。";
+    }
+}
 
 impl ControlText {
-    pub(crate) fn what_if(self) -> &'static str {
-        self.0.pick("What if…?", "如果……？")
-    }
-
-    pub(crate) fn questions_hint(self) -> &'static str {
-        self.0.pick(
-            "Choose a question to play it. Undo returns to your run.",
-            "选一个问题，立即运行。撤销即可回到当前实验。",
-        )
-    }
-
-    pub(crate) fn add(self) -> &'static str {
-        self.0.pick("Add", "添加")
-    }
-
-    pub(crate) fn menu(self) -> &'static str {
-        self.0.pick("Menu", "菜单")
-    }
-
-    pub(crate) fn client_switch(self) -> &'static str {
-        self.0.pick("Client version", "客户端版本")
-    }
-
-    pub(crate) fn more(self) -> &'static str {
-        self.0.pick("More actions and settings", "更多操作和设置")
-    }
-
-    pub(crate) fn send_form(self) -> &'static str {
-        self.0.pick("Send with a tag or key…", "带 Tag 或 Key 发送…")
-    }
-
-    pub(crate) fn future_replaced(self) -> &'static str {
-        self.0.pick("This action replaced your later ones.", "这个操作替换了你之后的操作。")
-    }
-
-    pub(crate) fn has_last_run(self) -> &'static str {
-        self.0.pick("Your last run is saved.", "你上次的实验已保存。")
-    }
-
-    pub(crate) fn continue_last_run(self) -> &'static str {
-        self.0.pick("Continue it", "继续上次的实验")
-    }
-
-    pub(crate) fn not_carried_over(self) -> &'static str {
-        self.0.pick("Not everything carried over.", "部分内容无法沿用。")
-    }
-
-    pub(crate) fn back_to_playground(self) -> &'static str {
-        self.0.pick("Back to the playground", "返回实验")
-    }
-
-    pub(crate) fn unknown_question(self, id: &str) -> String {
-        self.0.pick(
-            format!("There is no question “{id}”. Choose one from “What if…?”."),
-            format!("没有问题“{id}”。请从“如果……？”中选择。"),
-        )
-    }
-
-    pub(crate) fn and_more(self, count: usize) -> String {
-        self.0.pick(format!("And {count} more."), format!("另有 {count} 项。"))
-    }
-
-    pub(crate) fn capacity(self, rate: &str) -> String {
-        self.0.pick(format!("capacity {rate}/s"), format!("消费上限 {rate}/秒"))
-    }
-
-    pub(crate) fn send_tagged(self, message: &Label, tag: &str) -> String {
-        self.0.pick(
-            format!("Send {message} with the tag {tag}"),
-            format!("发送带 Tag {tag} 的 {message}"),
-        )
-    }
-
-    pub(crate) fn send_slowly(self, first: &Label, second: &Label) -> String {
-        self.0.pick(
-            format!("Send {first} over a slow network, then {second}"),
-            format!("经慢速网络发送 {first}，随即发送 {second}"),
-        )
-    }
-
-    pub(crate) fn send_slowly_with(self, first: &Label, second: &Label, other: &str) -> String {
-        self.0.pick(
-            format!("Send {first} over a slow network, and {second} from {other}"),
-            format!("经慢速网络发送 {first}，并由 {other} 发送 {second}"),
-        )
-    }
-
-    pub(crate) fn subscribe_to_tag(self, consumer: &str, tag: &str) -> String {
-        self.0.pick(
-            format!("Subscribe {consumer} to the tag {tag} only"),
-            format!("让 {consumer} 只订阅 Tag {tag}"),
-        )
-    }
-
-    pub(crate) fn subscribe_to_all(self, consumer: &str) -> String {
-        self.0.pick(
-            format!("Subscribe {consumer} to all tags"),
-            format!("让 {consumer} 订阅所有 Tag"),
-        )
-    }
-
-    pub(crate) fn order(self, series: &str) -> String {
-        self.0.pick(format!("Order {series}"), format!("订单 {series}"))
-    }
-
-    pub(crate) fn period(self, now: &str, end: &str) -> String {
-        self.0.pick(
-            format!("These results cover the run from its start to {end}. The playground is at {now}; the rest assumes that you do nothing more."),
-            format!("这些结果涵盖从开始到 {end} 的整个运行。实验目前在 {now}，其后的部分假定你不再操作。"),
-        )
-    }
-
     pub(crate) fn clients(self, clients: Clients) -> &'static str {
         match clients {
             Clients::Remoting => self.0.pick("4.x client", "4.x 客户端"),
@@ -183,13 +117,6 @@ impl ControlText {
                 .0
                 .pick(format!("`{statement}` was removed."), format!("已移除 `{statement}`。")),
         }
-    }
-
-    fn no_delay(self, message: &Label) -> String {
-        self.0.pick(
-            format!("The 5.x client refuses {message}: a FIFO message cannot have a delay."),
-            format!("5.x 客户端拒绝发送 {message}：顺序消息不能设置延迟。"),
-        )
     }
 
     pub(crate) fn refusal(self, remedy: &Remedy) -> String {

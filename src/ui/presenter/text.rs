@@ -1,81 +1,47 @@
 //! Texts for running a workshop that are not part of the public catalogues.
 
 use super::address::AddressError;
-use crate::i18n::Locale;
+use crate::i18n::catalogue;
 
-#[derive(Clone, Copy)]
-pub(crate) struct WorkshopText(pub Locale);
+catalogue! {
+    WorkshopText;
+    plain {
+        address = "Address for participants", "学员访问地址";
+        why_address =
+            "Only this computer can open this copy of Lockstep at its current address. Enter one that participants can reach, for the slides, their QR codes and the handout. Try it on a phone first.",
+            "当前地址只能在本机打开。请填写学员能访问的地址，用于幻灯片、二维码和讲义。建议先用手机试一下。";
+        use_address = "Use this address", "使用此地址";
+        build_first =
+            "No address yet? `cargo xtask build` writes the folder `dist/`, which you can share in three ways:",
+            "还没有地址？`cargo xtask build` 会生成 `dist/` 目录，有三种分享方式：";
+        hand_out_file = "I will hand out the file", "我会分发单文件";
+        no_address = "Show no address", "不显示地址";
+        local_link =
+            "This link works only on this computer. Enter an address for participants, or save the track as a file.",
+            "此链接只能在本机打开。请填写学员访问地址，或将路线保存为文件。";
+        time_left = "Time left", "剩余时间";
+        time_is_up = "Time is up", "时间到";
+        show_fix = "Show the fix", "演示修复";
+        ask_for_fix =
+            "Ask the audience what they would change. The next key press plays the fix.",
+            "先问问大家会怎么改。再按一次翻页键即可演示修复。";
+        notes_disconnected =
+            "The notes return when the presentation has reloaded. If you have left it, close this window.",
+            "演示页面重新加载后，备注会自动恢复。如果已离开演示，请关闭此窗口。";
+        question_skipped =
+            "You skipped a question, so this lesson is not completed yet.",
+            "你跳过了一个问题，本课尚未完成。";
+        answer_question = "Answer the question", "回答问题";
+        loopback_link =
+            "Only this computer can open this link. For others, replace the part before “#” with the address of a copy that they can reach.",
+            "此链接只能在本机打开。如需发给他人，请把“#”之前的部分换成对方能访问的地址。";
+    }
+    with {
+        challenge(number: usize) = "Challenge {number}:", "挑战 {number}：";
+    }
+}
 
 impl WorkshopText {
-    pub(crate) fn address(self) -> &'static str {
-        self.0.pick("Address for participants", "学员访问地址")
-    }
-
-    pub(crate) fn why_address(self) -> &'static str {
-        self.0.pick("Only this computer can open this copy of Lockstep at its current address. Enter one that participants can reach, for the slides, their QR codes and the handout. Try it on a phone first.", "当前地址只能在本机打开。请填写学员能访问的地址，用于幻灯片、二维码和讲义。建议先用手机试一下。")
-    }
-
-    pub(crate) fn use_address(self) -> &'static str {
-        self.0.pick("Use this address", "使用此地址")
-    }
-
-    pub(crate) fn build_first(self) -> &'static str {
-        self.0.pick("No address yet? `cargo xtask build` writes the folder `dist/`, which you can share in three ways:", "还没有地址？`cargo xtask build` 会生成 `dist/` 目录，有三种分享方式：")
-    }
-
-    pub(crate) fn hand_out_file(self) -> &'static str {
-        self.0.pick("I will hand out the file", "我会分发单文件")
-    }
-
-    pub(crate) fn no_address(self) -> &'static str {
-        self.0.pick("Show no address", "不显示地址")
-    }
-
-    pub(crate) fn local_link(self) -> &'static str {
-        self.0.pick("This link works only on this computer. Enter an address for participants, or save the track as a file.", "此链接只能在本机打开。请填写学员访问地址，或将路线保存为文件。")
-    }
-
-    pub(crate) fn time_left(self) -> &'static str {
-        self.0.pick("Time left", "剩余时间")
-    }
-
-    pub(crate) fn time_is_up(self) -> &'static str {
-        self.0.pick("Time is up", "时间到")
-    }
-
-    pub(crate) fn show_fix(self) -> &'static str {
-        self.0.pick("Show the fix", "演示修复")
-    }
-
-    pub(crate) fn ask_for_fix(self) -> &'static str {
-        self.0.pick(
-            "Ask the audience what they would change. The next key press plays the fix.",
-            "先问问大家会怎么改。再按一次翻页键即可演示修复。",
-        )
-    }
-
-    pub(crate) fn notes_disconnected(self) -> &'static str {
-        self.0.pick("The notes return when the presentation has reloaded. If you have left it, close this window.", "演示页面重新加载后，备注会自动恢复。如果已离开演示，请关闭此窗口。")
-    }
-
-    pub(crate) fn question_skipped(self) -> &'static str {
-        self.0.pick(
-            "You skipped a question, so this lesson is not completed yet.",
-            "你跳过了一个问题，本课尚未完成。",
-        )
-    }
-
-    pub(crate) fn answer_question(self) -> &'static str {
-        self.0.pick("Answer the question", "回答问题")
-    }
-
-    pub(crate) fn challenge(self, number: usize) -> String {
-        match self.0 {
-            Locale::En => format!("Challenge {number}:"),
-            Locale::Zh => format!("挑战 {number}："),
-        }
-    }
-
     /// Returns the ways to share the page, each with its name.
     pub(super) fn address_options(self) -> [(&'static str, &'static str); 3] {
         let server = self.0.pick(
@@ -109,9 +75,5 @@ impl WorkshopText {
                 "其他设备无法打开此地址。请改用下面的任一方式。",
             ),
         }
-    }
-
-    pub(crate) fn loopback_link(self) -> &'static str {
-        self.0.pick("Only this computer can open this link. For others, replace the part before “#” with the address of a copy that they can reach.", "此链接只能在本机打开。如需发给他人，请把“#”之前的部分换成对方能访问的地址。")
     }
 }
