@@ -2,6 +2,8 @@
 
 #[cfg(target_arch = "wasm32")]
 pub mod actions;
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod activity;
 pub mod clock;
 #[cfg(target_arch = "wasm32")]
 pub mod comparison;

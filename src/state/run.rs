@@ -1,5 +1,6 @@
 //! The session and its derived data, shared read-only with components.
 
+use super::activity::Activity;
 use super::slice::percent;
 use super::trail::{Pace, Trail};
 use crate::state::playground::Replay;
@@ -25,6 +26,7 @@ pub struct RunData {
     pub history: History,
     /// The outcomes of the messages, for the Processed column.
     pub(crate) processed: Processed,
+    pub(crate) activity: Activity,
     /// Incremented whenever recorded facts are replaced: by a new run, or a command after a rewind.
     pub generation: u32,
     /// Time of the playback clock, in ms; at or after the current event. A rendered frame may be
@@ -44,6 +46,11 @@ impl RunData {
     /// Returns the fact index for explanations, with all recorded facts.
     pub fn ledger(&self) -> Ref<'_, FactIndex> {
         self.index(self.session.recorded_facts().len());
+        self.ledger.borrow()
+    }
+
+    /// Returns the fact index without extending it. During a seek, it lacks the latest facts.
+    pub(crate) fn fed_index(&self) -> Ref<'_, FactIndex> {
         self.ledger.borrow()
     }
 
@@ -85,7 +92,9 @@ impl RunData {
         if self.fed.0 != self.generation {
             // The session may be a new one, whose own generation does not show that.
             self.processed = Processed::default();
+            self.activity = Activity::default();
         }
+        self.activity.feed(facts);
         self.processed.feed_up_to(&self.session, facts.len());
         self.fed = (self.generation, facts.len());
         self.index(facts.len());
@@ -202,6 +211,7 @@ impl RunOwner {
             timeline: Timeline::new(),
             history: History::default(),
             processed: Processed::default(),
+            activity: Activity::default(),
             generation: 0,
             now_ms: Cell::default(),
             ledger: RefCell::default(),

@@ -136,6 +136,22 @@ fn page_modules_import_only_lower_layers() {
 }
 
 #[test]
+fn the_scene_and_the_layout_read_no_facts() {
+    let mut violations = Vec::new();
+    for import in ["diagram/scene", "diagram/layout"].iter().flat_map(|part| imports("src", part)) {
+        let names = |name: &str| import.segments.iter().any(|segment| segment == name);
+
+        if ["Fact", "FactRecord", "FactIndex", "PopFact"].into_iter().any(names) {
+            violations.push(import.describe("ask `state::activity::Past`"));
+        }
+        if names("nodes") && import.file.starts_with("src/diagram/layout") {
+            violations.push(import.describe("the layout reads the scene"));
+        }
+    }
+    assert!(violations.is_empty(), "\n{}", violations.join("\n"));
+}
+
+#[test]
 fn workspace_code_uses_no_compatibility_path() {
     let mut violations = Vec::new();
     for module in ["src", "tests", "xtask", "fuzz", "build"] {

@@ -1,10 +1,6 @@
 //! The paths of travelling tokens.
 
 use lockstep_sim::base::ids::{MessageQueue, MsgId};
-use lockstep_sim::base::listener::ListenerKind;
-use lockstep_sim::nodes::consumer::process::Process;
-use lockstep_sim::protocol::fact::{Fact, FactRecord, SendFailure};
-use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::World;
 use lockstep_view::itinerary::{Leg, Station};
 
@@ -13,6 +9,7 @@ use super::picture::{Anchor, Item, Picture, Shape};
 use super::transit;
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::scene::ShelfKind;
+use crate::state::activity::LegKind;
 
 /// Number of segments that approximate a curve.
 const SEGMENTS: u32 = 10;
@@ -26,23 +23,19 @@ pub(super) type InnerPath = fn(&Leg, &str, &Picture, &Picture) -> Option<Vec<Poi
 /// `world` must contain the message of the leg.
 pub(crate) fn token_path(
     leg: &Leg,
+    kind: LegKind,
     world: &World,
-    facts: &[FactRecord],
     before: &Picture,
     after: &Picture,
 ) -> Vec<Point> {
-    let record = facts.get(leg.fact as usize);
-    if record
-        .is_some_and(|record| is_unanswered(record.fact) || is_in_sent_batch(world, record.fact))
-        || is_late_ack(leg, facts)
-    {
+    if kind == LegKind::Stationary {
         return Vec::new();
     }
     // The token of an earlier attempt is on its way already.
     if matches!(leg.from, Station::Producer(_)) && before.at(&Anchor::Sending(leg.msg)).is_some() {
         return Vec::new();
     }
-    if record.is_some_and(|record| stays_in_cache(world, record.fact)) {
+    if kind == LegKind::WithinConsumer {
         if let Some(path) = retry_path(leg, before, after) {
             return path;
         }
@@ -134,45 +127,6 @@ fn pass_row(path: &mut Vec<Point>, picture: &Picture, shift: f64) {
     let passed = path.iter().take_while(|point| (point.0 - x) * sign <= beyond).count();
     let beside = y + shift * h;
     path.splice(1..passed, [(x, beside), (x + beyond * sign, beside)]);
-}
-
-/// Whether a send failed without a response, so that nothing returns to its producer.
-fn is_unanswered(fact: Fact) -> bool {
-    matches!(fact, Fact::SendFailed { reason: SendFailure::TimedOut, .. })
-}
-
-/// Whether a message is first seen at its proxy. It left a gRPC producer with the first of its batch.
-fn is_in_sent_batch(world: &World, fact: Fact) -> bool {
-    let Fact::SendStarted { producer, .. } = fact else { return false };
-    world.producers.get(producer.index()).is_some_and(|own| own.is_grpc(&world.shared))
-}
-
-/// Whether a leg acknowledges a message that was processed earlier, and so is in its row already.
-fn is_late_ack(leg: &Leg, facts: &[FactRecord]) -> bool {
-    if !matches!(leg.to, Station::Acked { .. }) {
-        return false;
-    }
-
-    let earlier = facts.iter().take(leg.fact as usize).rev();
-    let mut simultaneous = earlier.take_while(|record| record.at_ms == leg.at_ms);
-    !simultaneous
-        .any(|record| matches!(record.fact, Fact::HandlingEnded { msg, .. } if msg == leg.msg))
-}
-
-/// Whether the leg that a fact ends stays within its consumer. An orderly listener retries the copy
-/// in its cache, and a discarded result reaches no broker.
-fn stays_in_cache(world: &World, fact: Fact) -> bool {
-    match fact {
-        Fact::HandlingEnded { .. } | Fact::QueueSuspended { .. } | Fact::ResultDiscarded { .. } => {
-            true
-        }
-        Fact::HandlingStarted { client, queue, attempt: 2.., .. } => {
-            let consumer = world.clients.get(client.index()).and_then(Process::classic);
-            consumer.is_some_and(|own| own.listener == ListenerKind::Orderly)
-                && world.shared.names.topics[queue.topic.index()].usage == TopicUse::User
-        }
-        _ => false,
-    }
 }
 
 /// Returns the points of a leg of a message of `series`. The path is empty if one of its stations is

@@ -545,7 +545,7 @@ fn lock(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Option<Lock> 
             let label = name.label.to_string();
             let has_expired = *until_ms < source.now_ms;
             let long = if has_expired { label.clone() } else { text.invisible(&label) };
-            let since_ms = source.invisible_since(group_of(view)?, name.msg, *from_ms);
+            let since_ms = source.past.invisible_since(group_of(view)?, name.msg, *from_ms);
             ((since_ms, *until_ms), None, [long, label])
         }
     };

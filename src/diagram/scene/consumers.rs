@@ -4,8 +4,7 @@ use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, Party};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::classic::Client;
 use lockstep_sim::nodes::consumer::status::Status as ProcessStatus;
-use lockstep_sim::protocol::fact::{Fact, FactRecord, StopKind};
-use lockstep_sim::protocol::pop::{ActKind, PopFact};
+use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::itinerary::Station;
@@ -18,6 +17,7 @@ use super::{
     by_group, group_of, hosts, receives, settings, Consumer, Face, Lane, Link, Sign, Source,
     Status, Target, Task, Tone, IN_USE, TROUBLED, UNUSED,
 };
+use crate::state::activity::Incident;
 
 /// A higher retry limit does not fit a task's title.
 const MAX_SHOWN_LIMIT: u32 = 99;
@@ -30,16 +30,6 @@ pub(super) const MIN_COUNTDOWN_MS: Ms = 200;
 pub(crate) fn consumers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> Vec<Consumer> {
     let world = source.furthest_world();
 
-    let mut lock_answers = vec![Vec::new(); source.world.clients.len()];
-    for record in source.recent() {
-        if let Fact::LockRefused { client, .. }
-        | Fact::LockGranted { client, .. }
-        | Fact::RebalanceStarted { client, .. } = record.fact
-        {
-            lock_answers[client.index()].push(record.fact);
-        }
-    }
-
     let mut all = Vec::new();
     for (group, _) in by_group(source, views) {
         let mut by_name: Vec<(&str, Vec<ClientId>)> = Vec::new();
@@ -51,7 +41,7 @@ pub(crate) fn consumers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]
             }
         }
         let views: Vec<&StageView> = views.iter().filter(|v| group_of(v) == Some(group)).collect();
-        let builder = Builder { source, group, views: &views, lanes, lock_answers: &lock_answers };
+        let builder = Builder { source, group, views: &views, lanes };
         all.extend(by_name.into_iter().map(|(name, ids)| builder.consumer(name, ids)));
     }
     if source.cue.playground.is_some() {
@@ -70,8 +60,6 @@ struct Builder<'a> {
     group: GroupId,
     views: &'a [&'a StageView],
     lanes: &'a [Lane],
-    /// By consumer: its recent rebalances and answers to lock requests, newest first.
-    lock_answers: &'a [Vec<Fact>],
 }
 
 impl Builder<'_> {
@@ -417,15 +405,14 @@ impl Builder<'_> {
         Some(task)
     }
 
-    /// Whether a consumer's latest request for a lock was refused, and the same owner still has it.
+    /// Whether a consumer still wants a lock that it was refused, and the same owner still has it.
     fn is_refused(&self, id: ClientId, lane: &LaneView) -> bool {
-        let LockView::Held { owner: holder, .. } = lane.lock else { return false };
-        let answer = |fact: &Fact| match *fact {
-            Fact::LockRefused { queue, owner, .. } if queue == lane.queue => Some(owner == holder),
-            Fact::LockGranted { queue, .. } if queue == lane.queue => Some(false),
-            _ => None,
-        };
-        holder != id && self.lock_answers[id.index()].iter().find_map(answer) == Some(true)
+        let LockView::Held { owner, .. } = lane.lock else { return false };
+        let Some(refusal) = self.source.past.lock_refusal(id, lane.queue) else { return false };
+
+        // A rebalance does not ask for the lock of a queue that the consumer already has.
+        let has_queue = lane.rows.iter().any(|row| row.client == id);
+        refusal.owner == owner && (has_queue || !refusal.is_outdated)
     }
 
     /// Returns the time of a consumer's next rebalance, if its last one was refused a lock that is now free.
@@ -434,13 +421,9 @@ impl Builder<'_> {
             return None;
         }
 
-        let was_refused = self.lock_answers[id.index()].iter().find_map(|fact| match *fact {
-            Fact::LockRefused { queue, .. } if queue == lane.queue => Some(true),
-            Fact::RebalanceStarted { .. } => Some(false),
-            _ => None,
-        })?;
+        let refusal = self.source.past.lock_refusal(id, lane.queue)?;
         let client = self.source.world.clients[id.index()].classic()?;
-        client.round.due_ms.filter(|_| was_refused && client.is_running())
+        client.round.due_ms.filter(|_| refusal.is_of_latest_rebalance && client.is_running())
     }
 
     fn holds(&self, id: ClientId) -> Vec<Task> {
@@ -570,33 +553,17 @@ impl Builder<'_> {
     /// Shows a rejected ack or a discarded result until the consumer gets its next message.
     fn add_incident(&self, id: ClientId, tasks: &mut Vec<Task>) {
         let text = self.source.text();
-        let incident = |record: &FactRecord| match record.fact {
-            Fact::HandlingStarted { client, .. } | Fact::Pop(PopFact::Received { client, .. })
-                if client == id =>
-            {
-                Some(None)
+        let (msg, queue, title, note) = match self.source.past.incident(id) {
+            None => return,
+            Some(Incident::ResultDiscarded { msg, queue }) => {
+                let note = vec![text.queue_released().to_owned(), text.released().to_owned()];
+                (msg, Some(queue), text.discarded(), note)
             }
-            Fact::ResultDiscarded { client, queue, msg, .. } if client == id => Some(Some((
-                msg,
-                Some(queue),
-                text.discarded(),
-                vec![text.queue_released().to_owned(), text.released().to_owned()],
-            ))),
-            Fact::Pop(PopFact::ActFailed {
-                client,
-                msg,
-                act: ActKind::Ack,
-                code: Some(code),
-                ..
-            }) if client == id => {
-                Some(Some((msg, None, text.ack_rejected(), vec![text.error(code.named().0)])))
+            Some(Incident::AckRejected { msg, code }) => {
+                (msg, None, text.ack_rejected(), vec![text.error(code.named().0)])
             }
-            _ => None,
         };
-        let Some((msg, queue, title, note)) = self.source.recent().find_map(incident).flatten()
-        else {
-            return;
-        };
+
         let mut chip = self.source.chip(&self.source.name(msg), Face::Slot(SlotState::Away));
         chip.is_alert = true;
         let is_replaced = |task: &Task| match &task.sign {

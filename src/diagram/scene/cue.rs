@@ -9,7 +9,7 @@ use lockstep_sim::base::ids::{
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 
-use super::Outline;
+use crate::diagram::outline::Outline;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::Locale;
 use crate::state::lesson::focus;

@@ -12,13 +12,11 @@ mod hosts;
 pub(crate) mod inside;
 mod model;
 mod nodes;
-mod outline;
 mod passing;
 mod producers;
 mod receives;
 mod rows;
 mod send_path;
-mod sends;
 mod settings;
 mod shelves;
 mod slaves;
@@ -26,11 +24,9 @@ mod tabs;
 mod views;
 
 use lockstep_analysis::processed::Processed;
-use lockstep_sim::base::ids::{BrokerId, GroupId, Ms, MsgId, Party, TopicId};
+use lockstep_sim::base::ids::{BrokerId, Ms, MsgId, Party, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::Blocking;
-use lockstep_sim::protocol::fact::{Fact, FactRecord};
-use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 use lockstep_view::history::History;
@@ -42,23 +38,21 @@ pub(crate) use extent::Extent;
 pub(crate) use hosts::Host;
 pub(crate) use model::*;
 pub(crate) use nodes::Node;
-pub(crate) use outline::{Outline, OPEN_ROOM};
 pub(crate) use rows::row_limit;
 pub(crate) use send_path::SendPath;
 pub(crate) use tabs::{Choice, Tab};
 use views::{by_group, group_of};
 
+use super::outline::{sends, Outline, OPEN_ROOM};
 use super::text::DiagramText;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::stage::StageText;
 use crate::i18n::{left, left_seconds, Locale};
+use crate::state::activity::Past;
 use crate::state::lesson::scenario::{lang, Scenario};
 
 /// Most messages whose business events are measured, and whose failed sends are followed.
 const MAX_EVENTS: u32 = 200;
-
-/// Number of recent facts that are searched, for example for a refused lock.
-const LOOK_BACK: usize = 1_500;
 
 /// The inputs of a scene.
 #[derive(Clone, Copy)]
@@ -68,6 +62,8 @@ pub(crate) struct Source<'a> {
     /// The state to show; at or before the session's.
     pub world: &'a World,
     pub now_ms: Ms,
+    /// What has happened up to `world`.
+    pub past: Past<'a>,
     pub history: &'a History,
     pub processed: &'a Processed,
     pub outline: &'a Outline,
@@ -215,12 +211,6 @@ impl Source<'_> {
         !self.cue.is_detailed && !self.world.brokers[broker.index()].up
     }
 
-    /// Returns the recent facts up to the shown state, newest first.
-    fn recent(&self) -> impl Iterator<Item = &FactRecord> {
-        let (facts, event) = (self.session.facts(), self.world.event());
-        facts[..facts.partition_point(|record| record.event <= event)].iter().rev().take(LOOK_BACK)
-    }
-
     /// Returns the messages whose sends have failed without storing them, if the run is small.
     fn unstored(&self) -> Vec<sends::Unstored> {
         let is_small = self.outline.world.shared.messages.len() <= MAX_EVENTS as usize;
@@ -229,18 +219,6 @@ impl Source<'_> {
         } else {
             Vec::new()
         }
-    }
-
-    /// Returns the start of a message's invisible time in a consumer group. A renewal restarts it.
-    fn invisible_since(&self, own_group: GroupId, own: MsgId, popped_ms: Ms) -> Ms {
-        let mut since = self.recent().take_while(|record| record.at_ms > popped_ms);
-        let renewal = since.find(|record| match record.fact {
-            Fact::Pop(PopFact::InvisibleChanged { group, msg, .. }) => {
-                (group, msg) == (own_group, own)
-            }
-            _ => false,
-        });
-        renewal.map_or(popped_ms, |record| record.at_ms)
     }
 
     fn name(&self, msg: MsgId) -> Named {

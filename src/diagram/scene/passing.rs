@@ -2,20 +2,12 @@
 //! such as "idle" or "stalled" would describe a wait that never takes place.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue};
-use lockstep_sim::protocol::fact::Fact;
-use lockstep_sim::protocol::pop::PopFact;
 use lockstep_view::itinerary::Station;
 use lockstep_view::pool::{pools, Pool};
 use lockstep_view::stage::{StageView, StallCause};
 
 use super::{group_of, Source};
-
-/// The move of a message between a queue and a consumer.
-struct Transfer {
-    client: ClientId,
-    queue: MessageQueue,
-    is_ack: bool,
-}
+use crate::state::activity::Transfer;
 
 impl Source<'_> {
     /// Whether a consumer takes or finishes a message of a queue at the shown instant.
@@ -63,20 +55,7 @@ impl Source<'_> {
     /// Returns the transfers in the rest of this instant. The workbench has none, because it steps
     /// through single events and shows each state.
     fn transfers(&self) -> impl Iterator<Item = Transfer> + '_ {
-        let facts = self.session.facts();
-        let later = &facts[facts.partition_point(|record| record.event <= self.world.event())..];
-        let simultaneous = later.iter().take_while(|record| record.at_ms == self.now_ms);
-        let upcoming = simultaneous.filter_map(|record| match record.fact {
-            Fact::HandlingStarted { client, queue, .. }
-            | Fact::Pop(PopFact::Received { client, queue, .. }) => {
-                Some(Transfer { client, queue, is_ack: false })
-            }
-            Fact::MessageAcknowledged { client, queue, .. } => {
-                Some(Transfer { client, queue, is_ack: true })
-            }
-            _ => None,
-        });
-
+        let upcoming = self.past.upcoming_transfers(self.now_ms);
         let travelling = self.legs.iter().filter_map(|leg| match (leg.from, leg.to) {
             (Station::Consumer { client, queue, .. }, _)
             | (_, Station::Consumer { client, queue, .. }) => {

@@ -6,11 +6,11 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::itinerary::Station;
 use lockstep_view::stage::{PortView, ProducerView, Rule, StageView, TokenLocation};
 
-use super::sends::Unstored;
 use super::{
     hosts, Face, Producer, Route, SendLine, SendState, Sending, Source, Status, Target, Tone,
     IN_USE, TROUBLED,
 };
+use crate::diagram::outline::sends::Unstored;
 
 /// Most messages that a producer lists, and most that are counted for its total.
 const MAX_LISTED: usize = 8;
@@ -249,7 +249,7 @@ pub(crate) fn sending(source: &Source<'_>, views: &[StageView]) -> Vec<Sending> 
     let on_wire = tokens.filter(|token| matches!(token.place, TokenLocation::Wire { .. }));
     let with_series = |token: &lockstep_view::stage::TokenView| {
         let mut chip = source.chip(&token.name, Face::Token(token.state));
-        if source.is_request_lost(token.name.msg) {
+        if source.past.is_request_lost(token.name.msg) {
             chip.face = Face::Failed;
             chip.is_alert = true;
             chip.badge = Some(source.diagram_text().dropped());

@@ -1,8 +1,6 @@
 //! The receive calls of a gRPC consumer, for the steps that are about them.
 
 use lockstep_sim::base::ids::Ms;
-use lockstep_sim::protocol::fact::{Fact, FactRecord};
-use lockstep_sim::protocol::pop::PopFact;
 use lockstep_view::stage::ConsumerView;
 
 use super::{Sign, Source, Status, Task, Tone};
@@ -27,13 +25,8 @@ pub(super) fn add_tasks(source: &Source<'_>, consumer: &ConsumerView, tasks: &mu
 
 /// Returns the receive call that is pending, or that has returned no messages.
 fn call(source: &Source<'_>, consumer: &ConsumerView) -> Option<Task> {
-    let was_empty = |record: &FactRecord| match record.fact {
-        Fact::Pop(PopFact::Received { client, .. }) if client == consumer.id => Some(false),
-        Fact::Pop(PopFact::ReceivedNothing { client, .. }) if client == consumer.id => Some(true),
-        _ => None,
-    };
     let (text, (pending, _)) = (source.text(), consumer.polls);
-    let last = source.recent().find_map(was_empty);
+    let last = source.past.was_receive_empty(consumer.id);
     let (title, sign, note) = if pending > 0 {
         let title = if last == Some(false) { text.next_receive() } else { text.receive_call() };
         (title, Sign::Waiting, text.nothing_yet())
@@ -48,18 +41,11 @@ fn call(source: &Source<'_>, consumer: &ConsumerView) -> Option<Task> {
 
 /// Returns the idle time that the consumer's running call has ended.
 fn pause(source: &Source<'_>, consumer: &ConsumerView) -> Option<Task> {
-    let mut calls = source.recent().filter(|record| match record.fact {
-        Fact::HandlingStarted { client, .. } | Fact::HandlingEnded { client, .. } => {
-            client == consumer.id
-        }
-        _ => false,
-    });
-    let (start, before) = (calls.next()?, calls.next()?);
-    let (Fact::HandlingStarted { msg, .. }, Fact::HandlingEnded { .. }) = (start.fact, before.fact)
-    else {
+    let (msg, idle_ms) = source.past.pause_before_call(consumer.id)?;
+    if idle_ms < MIN_PAUSE_MS {
         return None;
-    };
-    let idle_ms = Some(start.at_ms - before.at_ms).filter(|idle_ms| *idle_ms >= MIN_PAUSE_MS)?;
+    }
+
     Some(Task {
         title: source.text().idle_before(&source.name(msg).label),
         note: Status::new(Tone::Waiting, [span(idle_ms)]),

@@ -3,18 +3,17 @@
 use lockstep_analysis::processed::{self, Entry, Mark};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MsgId};
-use lockstep_sim::protocol::fact::Fact;
 use lockstep_view::itinerary::{Leg, Station};
 use lockstep_view::stage::{
     hue, LaneView, Named, SlotState, SlotView, StageView, StallCause, TokenLocation, TokenView,
 };
 
 use super::gaps::{self, Absent};
-use super::outline::Stream;
 use super::{
     by_group, group_of, Chip, Cue, Earlier, Face, Lane, Row, Source, Status, Strip, Tone, IN_USE,
-    LOOK_BACK, TROUBLED, UNUSED,
+    TROUBLED, UNUSED,
 };
+use crate::diagram::outline::Stream;
 use crate::i18n::processed::ProcessedText;
 use crate::state::playground::order_title;
 
@@ -353,11 +352,7 @@ fn chip(source: &Source<'_>, entry: &Entry) -> Chip {
         Mark::Missing | Mark::Deduplicated => SlotState::Passed,
         _ => SlotState::Done,
     };
-    let lacks_ack = if source.cue.is_detailed {
-        entry.is_discarded
-    } else {
-        source.cue.is_lesson && is_discarded(source, entry)
-    };
+    let lacks_ack = entry.is_discarded && (source.cue.is_detailed || source.cue.is_lesson);
 
     Chip {
         is_alert: matches!(entry.mark, Mark::OutOfOrder { .. })
@@ -373,28 +368,6 @@ fn chip(source: &Source<'_>, entry: &Entry) -> Chip {
             Face::Slot(if lacks_ack && source.cue.is_lesson { SlotState::Away } else { state }),
         )
     }
-}
-
-/// Whether a consumer discarded the result of a call, because it had dropped the queue.
-fn is_discarded(source: &Source<'_>, entry: &Entry) -> bool {
-    let facts = source.session.facts();
-    let since = &facts[facts.partition_point(|record| record.at_ms < entry.at_ms)..];
-
-    // An empty pull can still move the offset past it.
-    let shown =
-        since.iter().take_while(|record| record.event <= source.world.event()).take(LOOK_BACK);
-    let mut later = shown.filter_map(|record| match record.fact {
-        Fact::HandlingStarted { msg, .. } if msg == entry.msg => Some(false),
-        Fact::MessageAcknowledged { client, msg, .. }
-            if (Some(client), msg) == (entry.client, entry.msg) =>
-        {
-            Some(true)
-        }
-        _ => None,
-    });
-    later.next() != Some(true) && since.iter().take_while(|record| record.at_ms == entry.at_ms).any(|record| {
-        matches!(record.fact, Fact::ResultDiscarded { client, msg, .. } if (Some(client), msg) == (entry.client, entry.msg))
-    })
 }
 
 /// At-least-once delivery allows duplicates, so only a lesson, which is about them, shows an alert.

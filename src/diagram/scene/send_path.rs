@@ -1,7 +1,6 @@
 //! The path of one send, which rows highlight in place of a route for every message group.
 
-use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId, ProducerId};
-use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId, ProducerId, TopicId};
 
 use super::{Lane, Route, Source, Words};
 
@@ -20,7 +19,7 @@ impl SendPath {
     pub(super) fn of(source: &Source<'_>, routes: &[Route], lanes: &[Lane]) -> Option<Self> {
         let (msg, queue) = match source.cue.selected {
             Some(msg) => (msg, lanes.iter().find(|lane| lane.strip.position(msg).is_some())?.queue),
-            None => latest_send(source)?,
+            None => latest_send(source, lanes.first()?.queue.topic)?,
         };
         let lane = lanes.iter().find(|lane| lane.queue == queue)?;
         let shared = &source.world.shared;
@@ -54,15 +53,11 @@ impl SendPath {
     }
 }
 
-fn latest_send(source: &Source<'_>) -> Option<(MsgId, MessageQueue)> {
+fn latest_send(source: &Source<'_>, topic: TopicId) -> Option<(MsgId, MessageQueue)> {
     if source.cue.is_lesson {
         return None;
     }
 
-    let mut recent =
-        source.recent().take_while(|record| source.now_ms - record.at_ms < HIGHLIGHT_MS);
-    recent.find_map(|record| match record.fact {
-        Fact::SendStarted { msg, queue, .. } => Some((msg, queue)),
-        _ => None,
-    })
+    let (at_ms, msg, queue) = source.past.latest_send(topic)?;
+    (source.now_ms - at_ms < HIGHLIGHT_MS).then_some((msg, queue))
 }

@@ -3,8 +3,7 @@
 
 use lockstep_scenario::write_time;
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId};
-use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_view::itinerary::Station;
 use lockstep_view::stage::{LevelView, StageView, TokenLocation, TokenState};
 
@@ -88,25 +87,10 @@ fn level(source: &Source<'_>, views: &[StageView], number: u8) -> Shelf {
         let destination = |view: &StageView| Some(view.lanes[view.shelf.lane?].queue);
         shelf.destination = views.iter().find_map(destination).filter(|_| is_next);
     } else if source.cue.is_lesson {
-        shelf.destination = released_into(source, number);
+        let subject = source.cue.messages().next();
+        shelf.destination = subject.and_then(|msg| source.past.released_into(msg, number));
     }
     shelf
-}
-
-/// Returns the queue into which a delay level has released the step's first message.
-fn released_into(source: &Source<'_>, level: u8) -> Option<MessageQueue> {
-    let msg = source.cue.messages().next()?;
-    let release =
-        source.recent().find(|record| record.fact == Fact::MessagePutBack { msg, level })?;
-
-    source.recent().find_map(|record| match record.fact {
-        Fact::MessageStored { msg: own, queue, .. }
-            if own == msg && record.event == release.event =>
-        {
-            Some(queue)
-        }
-        _ => None,
-    })
 }
 
 /// Returns the first messages of a delay level on all brokers, with their due times.
@@ -150,17 +134,9 @@ pub(crate) fn dead_letters(source: &Source<'_>, views: &[StageView]) -> Option<S
 
 /// Returns the number of the last listener call before a message became a dead letter.
 fn last_attempt(source: &Source<'_>, group: GroupId, msg: MsgId) -> Option<u32> {
-    let is_death = |fact: &Fact| matches!(*fact, Fact::DeadLettered { group: of, msg: own, .. } if (of, own) == (group, msg));
-    let mut before = source.recent().map(|record| record.fact).skip_while(|fact| !is_death(fact));
-
-    before.find_map(|fact| match fact {
-        Fact::HandlingStarted { client, msg: own, attempt, .. }
-            if own == msg && source.world.clients[client.index()].group() == group =>
-        {
-            Some(attempt)
-        }
-        _ => None,
-    })
+    let mut attempts = source.past.before_dead_letter(group, msg)?.attempts(msg);
+    let last = attempts.find(|one| source.world.clients[one.client.index()].group() == group)?;
+    Some(last.number)
 }
 
 fn chips(

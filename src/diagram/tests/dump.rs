@@ -17,7 +17,7 @@ use super::generated::{system, END_MS};
 use super::inside::opened;
 use super::time_chart::chart;
 use super::{texts, Player, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS, WORKBENCH_VIEWPORTS};
-use crate::diagram::layout::{token_path, Picture, Viewport};
+use crate::diagram::layout::{Picture, Viewport};
 use crate::diagram::scene::Cue;
 use crate::i18n::Locale;
 use crate::state::lesson::stops::{stops, Stop};
@@ -172,7 +172,7 @@ fn add_paths(out: &mut String, name: &str, player: &mut Player) {
 
         add_picture(out, &format!("{name} event {}", wave.before_event), &before);
         for leg in &wave.legs {
-            let path = token_path(leg, session.world(), session.facts(), &before, &after);
+            let path = player.token_path(leg, &before, &after);
             writeln!(out, "{name} leg {}\t\t{path:?}", leg.fact).unwrap();
         }
     }

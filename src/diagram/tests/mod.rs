@@ -23,17 +23,24 @@ mod subjects;
 mod systems;
 mod time_chart;
 #[cfg(not(target_arch = "wasm32"))]
+mod traffic;
+#[cfg(not(target_arch = "wasm32"))]
 mod workbench;
 
+use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::processed::Processed;
 use lockstep_sim::base::ids::{ProducerId, TopicId};
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 use lockstep_view::history::History;
+use lockstep_view::itinerary::Leg;
 
-use super::layout::{install_rows, Picture, Shape, Viewport};
-use super::scene::{Cue, Outline, PlaygroundCue, Scene, Source};
+use super::geometry::Point;
+use super::layout::{install_rows, token_path, Picture, Shape, Viewport};
+use super::scene::{Cue, PlaygroundCue, Scene, Source};
+use crate::diagram::outline::Outline;
 use crate::i18n::Locale;
+use crate::state::activity::{Activity, LegKind};
 use crate::state::lesson::scenario::Scenario;
 use crate::state::lesson::stops::Stop;
 use crate::state::playground::Allowed;
@@ -152,12 +159,17 @@ impl Player {
         let mut processed = Processed::default();
         processed.feed(session);
 
+        let mut activity = Activity::default();
+        activity.feed(session.recorded_facts());
+        let index = FactIndex::of(session.recorded_facts());
+
         let (history, processed, legs) = (&history, &processed, &[]);
         let source = Source {
             scenario,
             session,
             world,
             now_ms,
+            past: activity.until(world.event(), session.facts(), &index),
             history,
             processed,
             outline,
@@ -168,6 +180,11 @@ impl Player {
             locale,
         };
         Scene::of(&source)
+    }
+
+    fn token_path(&self, leg: &Leg, before: &Picture, after: &Picture) -> Vec<Point> {
+        let world = self.session.world();
+        token_path(leg, LegKind::of(leg, world, self.session.facts()), world, before, after)
     }
 
     /// Returns the desktop picture of a stop.

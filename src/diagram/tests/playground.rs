@@ -1,12 +1,15 @@
 //! The playground's diagram after random sequences of controls.
 
+use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::processed::Processed;
 use lockstep_sim::session::Session;
 use lockstep_view::history::History;
 
 use super::super::layout::{install_rows, Area as _, Picture, Shape, Slot, Viewport};
-use super::super::scene::{Cue, Outline, PlaygroundCue, Scene, Source};
+use super::super::scene::{Cue, PlaygroundCue, Scene, Source};
 use super::geometry::faults;
+use crate::diagram::outline::Outline;
+use crate::state::activity::Activity;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::lesson::stops::Stop;
 use crate::state::playground::tests::{play_randomly, Player};
@@ -28,6 +31,10 @@ pub(super) fn pictures(player: &mut Player) -> [Picture; 4] {
     let (mut history, mut processed) = (History::default(), Processed::default());
     history.update(session.facts(), 0, &|id| world.clients.get(id.index()).map(|c| c.group()));
     processed.feed(session);
+    let mut activity = Activity::default();
+    activity.feed(session.recorded_facts());
+    let index = FactIndex::of(session.recorded_facts());
+
     let subscriptions = world.shared.names.groups.first().map(|group| &group.subscriptions);
     let topic = subscriptions.and_then(|all| Some(all.first()?.topic));
     let (history, processed, now_ms) = (&history, &processed, player.now_ms);
@@ -36,6 +43,7 @@ pub(super) fn pictures(player: &mut Player) -> [Picture; 4] {
         session,
         world,
         now_ms,
+        past: activity.until(world.event(), session.facts(), &index),
         history,
         processed,
         outline,

@@ -5,7 +5,7 @@ use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::{BrokerId, ClientId, MsgId};
 use lockstep_view::itinerary::{itinerary, Station};
 
-use super::super::layout::{token_path, Anchor, Detail, Picture, Shape};
+use super::super::layout::{Anchor, Detail, Picture, Shape};
 use super::super::scene::{Cue, Scene};
 use super::{assert_texts, texts, Player, PLAYGROUND_VIEWPORTS};
 use crate::i18n::Locale;
@@ -133,7 +133,7 @@ fn no_token_crosses_a_cut_wire() {
         let legs = itinerary(&Run::of(session, &FactIndex::of(session.facts())), MsgId(1));
         let delivery = legs.iter().find(|leg| matches!(leg.to, Station::Consumer { .. })).unwrap();
         let consumer = before.at(&Anchor::Cache(ClientId(0), BrokerId(0))).unwrap();
-        let path = token_path(delivery, session.world(), session.facts(), &before, &after);
+        let path = shop.player.token_path(delivery, &before, &after);
 
         assert!(
             !path.is_empty() && path.iter().all(|(x, _)| *x >= consumer.x),

@@ -20,7 +20,8 @@ use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 
-use crate::diagram::scene::{named, ChartCue, Cue, Outline, Parts, Target};
+use crate::diagram::outline::Outline;
+use crate::diagram::scene::{named, ChartCue, Cue, Parts, Target};
 use crate::i18n::sentence::Speaker;
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::{lang, Scenario};

@@ -14,7 +14,9 @@ use super::shapes;
 use super::travellers::{travelling_state, Traveller};
 use crate::diagram::geometry::Point;
 use crate::diagram::layout::{passed_tokens, token_path, Item, Metrics, Picture, Shape, Viewport};
-use crate::diagram::scene::{named, Chip, Cue, Face, Outline, Scene, Source};
+use crate::diagram::outline::Outline;
+use crate::diagram::scene::{named, Chip, Cue, Face, Scene, Source};
+use crate::state::activity::LegKind;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
 use crate::state::run::RunData;
@@ -68,7 +70,8 @@ impl Drawing {
         let mut travellers: Vec<Traveller> = Vec::new();
         for (leg, others) in batches {
             let world = world_of(leg);
-            let path = token_path(leg, world, run.session.facts(), before, &after);
+            let kind = LegKind::of(leg, world, run.session.facts());
+            let path = token_path(leg, kind, world, before, &after);
             let Some(mut own) = traveller(frame, world, leg, path, before.metrics) else {
                 continue;
             };
@@ -183,6 +186,7 @@ pub(super) fn picture(
         session: &run.session,
         world,
         now_ms: run.trail().travel().map_or(frame.now_ms, |travel| travel.wave.at_ms),
+        past: run.activity.until(world.event(), run.session.facts(), &run.fed_index()),
         history: &run.history,
         processed: &run.processed,
         outline,

@@ -5,7 +5,8 @@ use yew::prelude::*;
 
 use super::shapes;
 use crate::diagram::layout::Picture;
-use crate::diagram::scene::{Cue, Outline, Scene};
+use crate::diagram::outline::Outline;
+use crate::diagram::scene::{Cue, Scene};
 use crate::diagram::svg::num;
 use crate::diagram::time_chart::{ChartSource, TimeChart};
 use crate::state::frame::Frame;

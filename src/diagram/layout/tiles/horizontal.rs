@@ -10,7 +10,8 @@ use crate::diagram::layout::boxes::{choose, stack, strongest, Area as _};
 use crate::diagram::layout::picture::{Align, Anchor, Picture, Shape, Style};
 use crate::diagram::layout::text::width;
 use crate::diagram::layout::{ruler, Context, Metrics, Slot};
-use crate::diagram::scene::{Consumer, Lane, Row, ShelfKind, Words, OPEN_ROOM, TROUBLED, UNUSED};
+use crate::diagram::outline::OPEN_ROOM;
+use crate::diagram::scene::{Consumer, Lane, Row, ShelfKind, Words, TROUBLED, UNUSED};
 use crate::i18n::processed::ProcessedText;
 
 /// Most tokens of a queue and of a row for which a column asks.

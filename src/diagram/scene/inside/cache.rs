@@ -6,7 +6,7 @@ use lockstep_sim::nodes::consumer::classic::{Client, ProcessQueue, Task};
 use lockstep_sim::nodes::consumer::grpc::{GrpcClient, LaneState};
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::event::{ClientTimer, Event};
-use lockstep_sim::protocol::fact::{Fact, PullPause};
+use lockstep_sim::protocol::fact::PullPause;
 use lockstep_sim::protocol::pop::{GrpcKind, SimpleMode};
 use lockstep_sim::protocol::pop_packet::Act;
 use lockstep_view::itinerary::Station;
@@ -191,14 +191,8 @@ fn of_classic(source: &Source<'_>, client: &Client, lane: &Lane, is_cut: bool) -
 /// Names the offset that the broker has sent, while a reset pauses the consumer.
 fn reset_target(source: &Source<'_>, client: &Client, queue: MessageQueue) -> Option<Status> {
     client.reset_until_ms(source.now_ms, queue)?;
-    source.recent().find_map(|record| match record.fact {
-        Fact::OffsetReset { group, queue: own, offset, .. }
-            if (group, own) == (client.group, queue) =>
-        {
-            Some(waiting(source.inside_text().resumes_at(offset)))
-        }
-        _ => None,
-    })
+    let offset = source.past.reset_offset(client.group, queue)?;
+    Some(waiting(source.inside_text().resumes_at(offset)))
 }
 
 fn pull_status(source: &Source<'_>, cache: Option<&ProcessQueue>, is_cut: bool) -> Status {
@@ -358,7 +352,7 @@ fn invisible_time(
     let held = followed.or(own.next())?;
 
     let group = source.world.clients[id.index()].group();
-    let since_ms = source.invisible_since(group, held.name.msg, held.from_ms);
+    let since_ms = source.past.invisible_since(group, held.name.msg, held.from_ms);
     let mut timer =
         source.timer(source.inside_text().invisible_for(), held.until_ms, held.until_ms - since_ms);
     if held.until_ms <= source.now_ms {
@@ -411,9 +405,7 @@ fn progress(source: &Source<'_>, calls: &[Call]) -> Status {
 /// Names the attempt of a single call, in a lesson in which its message has failed before.
 fn attempt(source: &Source<'_>, client: &Client, calls: &[Call]) -> Option<Status> {
     let (&[(msg, ..)], true) = (calls, source.cue.is_lesson) else { return None };
-    let has_failed = source.recent().any(|record| {
-        matches!(record.fact, Fact::QueueSuspended { client: by, msg: own, .. } if (by, own) == (client.id, msg))
-    });
+    let has_failed = source.past.has_suspended(client.id, msg);
 
     let called =
         client.calls.iter().flat_map(|call| &call.batch).find(|called| called.msg == msg)?;

@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::{BrokerId, MessageQueue, Ms, MsgId, RecordId};
 use lockstep_sim::nodes::broker::Broker;
-use lockstep_sim::protocol::fact::{BrokerStop, Fact, FilterSide};
+use lockstep_sim::protocol::fact::BrokerStop;
 use lockstep_sim::protocol::message::Record;
 use lockstep_sim::runtime::names::{TopicUse, HALF_TOPIC, SCHEDULE_TOPIC, WHEEL_TOPIC};
 use lockstep_view::actions::ActionTarget;
@@ -185,14 +185,7 @@ impl<'a> Reader<'a> {
     /// Whether the latest decision on a transaction follows the answer to its last status check. Such
     /// a decision refers to the first half message.
     fn is_committed_unasked(&self, msg: MsgId) -> bool {
-        let facts = self.source.recent().map(|record| record.fact);
-        let since_check = facts.take_while(
-            |fact| !matches!(*fact, Fact::TransactionChecked { msg: own, .. } if own == msg),
-        );
-        since_check
-            .filter(|fact| matches!(*fact, Fact::TransactionEnded { msg: own, .. } if own == msg))
-            .count()
-            > 1
+        self.source.past.decisions_since_check(msg) > 1
     }
 
     /// Whether a record is a half message that a status check has appended again.
@@ -280,17 +273,7 @@ impl<'a> Reader<'a> {
         let later = source.session.world().brokers.get(self.broker.id.index())?;
         let record = later.store.record(next)?;
 
-        let is_appending = |leg: &Leg| {
-            let fact = source.session.facts()[leg.fact as usize].fact;
-            leg.msg == record.msg
-                && matches!(
-                    fact,
-                    Fact::MessageStored { .. }
-                        | Fact::MessageScheduled { .. }
-                        | Fact::TransactionPrepared { .. }
-                        | Fact::DeadLettered { .. }
-                )
-        };
+        let is_appending = |leg: &Leg| leg.msg == record.msg && source.past.appends_record(leg);
         let has_topic = record.topic.index() < source.world.shared.names.topics.len();
         (has_topic && !is_decision(record) && source.legs.iter().any(is_appending)).then(|| {
             LogRecord {
@@ -384,12 +367,7 @@ impl<'a> Reader<'a> {
             return false;
         }
 
-        self.source.recent().any(|other| match other.fact {
-            Fact::MessagesFiltered { queue, offset, by: FilterSide::Client, .. } => {
-                queue == lane.queue && i64::from(offset) <= record.offset
-            }
-            _ => false,
-        })
+        self.source.past.has_client_filtered(lane.queue, record.offset)
     }
 
     fn is_waiting(&self, id: RecordId, record: &Record) -> bool {

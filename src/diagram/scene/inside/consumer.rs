@@ -1,12 +1,11 @@
 //! The inside of a consumer, with the broker's side of each of its queues.
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, ProxyId};
+use lockstep_sim::base::ids::{ClientId, MessageQueue, ProxyId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::classic::Client;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::nodes::consumer::status::Status as ProcessStatus;
 use lockstep_sim::protocol::command::FromWhere;
-use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::GrpcKind;
 use lockstep_view::stage::SlotState;
 use lockstep_view::stage::StageView;
@@ -191,7 +190,10 @@ fn stored(
             face => face,
         };
         let would_repeat = restart.is_some_and(|restart| offset >= restart)
-            && was_started(source, process.group(), queue, offset);
+            && source.past.attempts(msg).any(|attempt| {
+                let group = source.world.clients[attempt.client.index()].group();
+                (group, attempt.queue, attempt.offset) == (process.group(), queue, offset)
+            });
         let chip = Chip { is_offline: source.is_offline(queue.broker), ..source.token(msg, face) };
         Some(Stored { chip, would_repeat })
     })
@@ -208,21 +210,6 @@ fn restart_offset(source: &Source<'_>, client: &Client, queue: MessageQueue) -> 
     };
     let starts_at_first = shared.group(client.group).from_where == FromWhere::First;
     saved.or(starts_at_first.then_some(0))
-}
-
-/// Whether a listener has been called for a record in the state that is shown.
-fn was_started(source: &Source<'_>, group: GroupId, queue: MessageQueue, offset: i64) -> bool {
-    // The history has no order within a millisecond.
-    let mut present = source.recent().take_while(|record| record.at_ms == source.now_ms);
-    source.history.was_delivered(group, (queue, offset), source.now_ms - 1)
-        || present.any(|record| match record.fact {
-            Fact::HandlingStarted { client, queue: own, offset: at, .. } => {
-                own == queue
-                    && i64::from(at) == offset
-                    && source.world.clients[client.index()].group() == group
-            }
-            _ => false,
-        })
 }
 
 fn renewal(source: &Source<'_>, consumer: &Consumer, client: &Client, lane: &Lane) -> Status {

@@ -1,16 +1,20 @@
 //! The inside of a producer: its threads, its lists of queues and its latest sends.
 
-use lockstep_sim::base::ids::{MessageQueue, MsgId, Party, ProducerId};
+use std::cmp::Reverse;
+
+use lockstep_sim::base::compact_sort::CompactSort as _;
+use lockstep_sim::base::ids::{MessageQueue, MsgId, ProducerId};
 use lockstep_sim::nodes::producer::{selected_index, Producer, PublishInfo};
 use lockstep_sim::protocol::command::{Command, Selector, SendMode};
-use lockstep_sim::protocol::fact::{Fact, SendFailure};
-use lockstep_sim::protocol::pop::{PopCommand, PopFact};
+use lockstep_sim::protocol::fact::SendFailure;
+use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_view::itinerary::Station;
 use lockstep_view::stage::TokenState;
 
 use super::{quiet, waiting, Excerpt, Timer, AWAY};
 use crate::diagram::scene::{Chip, Face, SendState, Source, Status, Tone, Words};
 use crate::diagram::text::{duration, type_name};
+use crate::state::activity::SendRecord;
 
 /// The number of sends that are listed, and the most if a followed one is older.
 const USUAL_SENDS: usize = 4;
@@ -64,15 +68,6 @@ pub(crate) struct Send {
     /// The way from the key to the queue, longest form first.
     pub selection: Vec<Words>,
     pub status: Status,
-}
-
-/// What the recent facts say about one send.
-struct Recorded {
-    msg: MsgId,
-    attempt: Option<(MessageQueue, u8)>,
-    failure: Option<SendFailure>,
-    /// Whether the list of queues is still the one that it used.
-    has_same_route: bool,
 }
 
 impl ProducerInside {
@@ -186,42 +181,26 @@ fn queue_name(source: &Source<'_>, queue: MessageQueue) -> String {
 }
 
 /// Returns the latest sends of a producer and those that the cue follows, newest first.
-fn recorded(source: &Source<'_>, id: ProducerId) -> Vec<Recorded> {
-    let mut sends: Vec<Recorded> = Vec::new();
-    let mut has_same_route = true;
-
-    for record in source.recent() {
-        let (producer, msg, attempt) = match record.fact {
-            Fact::RouteChanged { party, .. } => {
-                has_same_route &= party != Party::Producer(id);
-                continue;
-            }
-            Fact::SendStarted { producer, msg, queue, attempt } => {
-                (producer, msg, Some((queue, attempt)))
-            }
-            Fact::SendFailed { producer, msg, .. }
-            | Fact::Pop(PopFact::EndpointChosen { producer, msg, .. }) => (producer, msg, None),
-            _ => continue,
-        };
-        if producer != id {
-            continue;
+fn recorded(source: &Source<'_>, id: ProducerId) -> Vec<SendRecord> {
+    let mut messages = Vec::new();
+    for msg in source.past.sent_by(id) {
+        if !messages.contains(&msg) {
+            messages.push(msg);
         }
-
-        if let Some(known) = sends.iter_mut().find(|send| send.msg == msg) {
-            known.attempt = known.attempt.or(attempt);
-            known.has_same_route = has_same_route;
-        } else if sends.len() < MAX_SENDS || source.cue.followed().any(|followed| followed == msg) {
-            let failure = match record.fact {
-                Fact::SendFailed { reason, .. } => Some(reason),
-                _ => None,
-            };
-            sends.push(Recorded { msg, attempt, failure, has_same_route });
+        if messages.len() == MAX_SENDS {
+            break;
         }
     }
+    messages.extend(source.cue.followed());
+
+    let mut sends: Vec<_> = messages.into_iter().filter_map(|msg| source.past.send(msg)).collect();
+    sends.retain(|send| send.producer == id);
+    sends.order_by_key(|send| Reverse(send.sequence));
+    sends.dedup_by_key(|send| send.msg);
 
     // The oldest of the others make room for the followed sends.
     while sends.len() > MAX_SENDS {
-        let is_other = |send: &Recorded| source.cue.followed().all(|msg| msg != send.msg);
+        let is_other = |send: &SendRecord| source.cue.followed().all(|msg| msg != send.msg);
         let Some(oldest) = sends.iter().rposition(is_other) else { break };
         sends.remove(oldest);
     }
@@ -232,7 +211,7 @@ fn recorded(source: &Source<'_>, id: ProducerId) -> Vec<Recorded> {
     sends
 }
 
-fn send(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Send {
+fn send(source: &Source<'_>, producer: &Producer, recorded: &SendRecord) -> Send {
     let text = source.inside_text();
     let shared = &source.world.shared;
     let msg = recorded.msg;
@@ -286,7 +265,7 @@ fn send(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Send {
     }
 
     let (face, status) = if producer.sending.iter().any(|sending| producer.is_in(sending, msg)) {
-        if source.is_request_lost(msg) {
+        if source.past.is_request_lost(msg) {
             (AWAY, Status::new(Tone::Alert, [source.diagram_text().request_lost()]))
         } else {
             (AWAY, waiting(pending(source, msg)))
@@ -378,7 +357,7 @@ fn request(source: &Source<'_>, producer: &Producer, msg: MsgId) -> Option<(u8, 
 }
 
 /// Returns the steps by which a selector turned the key of a message into a position in the list.
-fn arithmetic(source: &Source<'_>, producer: &Producer, recorded: &Recorded) -> Vec<String> {
+fn arithmetic(source: &Source<'_>, producer: &Producer, recorded: &SendRecord) -> Vec<String> {
     let text = source.inside_text();
     let shared = &source.world.shared;
     let message = shared.message(recorded.msg);

@@ -1,13 +1,14 @@
 //! The wait or the latest event of a queue in a consumer, in one line.
 
-use lockstep_sim::base::ids::{ClientId, MessageQueue, MsgId};
+use lockstep_sim::base::ids::{ClientId, MessageQueue};
 use lockstep_sim::base::listener::{ListenerKind, Outcome};
 use lockstep_sim::nodes::consumer::classic::{Client, Task};
-use lockstep_sim::protocol::fact::{Fact, FilterSide};
-use lockstep_sim::protocol::pop::{ActKind, GrpcKind, PopFact};
+use lockstep_sim::protocol::fact::FilterSide;
+use lockstep_sim::protocol::pop::GrpcKind;
 
 use super::{quiet, waiting};
 use crate::diagram::scene::{Source, Status, Tone};
+use crate::state::activity::QueueEvent;
 
 /// Says what holds up a queue in a Remoting consumer, or else what happened to it last.
 pub(super) fn of_classic(
@@ -82,145 +83,85 @@ fn handover(source: &Source<'_>, client: &Client, queue: MessageQueue) -> Status
     status
 }
 
-/// Says what happened last to a queue in a consumer: a result, an acknowledgement or a [`notice`].
+/// Says what happened last to a queue in a consumer. `results` names a listener's success and failure.
 pub(super) fn latest(
     source: &Source<'_>,
     id: ClientId,
     queue: MessageQueue,
-    [success, failure]: [&str; 2],
+    results: [&str; 2],
 ) -> Status {
     let text = source.inside_text();
+    let label = |msg| source.name(msg).label;
     let grpc = source.world.clients[id.index()].grpc();
     let has_listener = grpc.is_none_or(|client| !matches!(client.kind, GrpcKind::Simple(_)));
     let mut has_later_call = false;
 
-    let mut facts = source.recent();
-    while let Some(record) = facts.next() {
-        if let Some(notice) = notice(source, id, queue, record.fact) {
-            return notice;
-        }
-
-        let (msg, outcome) = match record.fact {
-            Fact::MessageAcknowledged { client, queue: own, msg, .. }
-                if grpc.is_some() && (client, own) == (id, queue) =>
-            {
-                return quiet(text.acknowledged(&source.name(msg).label));
-            }
-            Fact::HandlingStarted { client, queue: own, .. } => {
-                has_later_call |= (client, own) == (id, queue);
+    for event in source.past.queue_events(id, queue) {
+        return match event {
+            QueueEvent::CallStarted => {
+                has_later_call = true;
                 continue;
             }
-            Fact::HandlingEnded { client, queue: own, msg, outcome, .. }
-                if has_listener && (client, own) == (id, queue) =>
-            {
-                (msg, outcome)
+            QueueEvent::CallEnded { msg, outcome, is_batch } if has_listener => {
+                let subject = if is_batch { text.batch().into() } else { label(msg) };
+                call_result(source, &subject, outcome, results, has_later_call)
+            }
+            QueueEvent::Acknowledged { msg } if grpc.is_some() => {
+                quiet(text.acknowledged(&label(msg)))
+            }
+            QueueEvent::Added { offset, first_pull } if source.cue.parts.offsets => {
+                match first_pull {
+                    Some(first) if first != offset => quiet(text.first_pulled_at(first)),
+                    _ => quiet(text.started_at(offset)),
+                }
+            }
+            QueueEvent::OffsetCorrected { offset, corrected } => {
+                waiting(text.offset_corrected(offset, corrected))
+            }
+            QueueEvent::Filtered { count, by } => match by {
+                FilterSide::Broker => waiting(text.filtered_by_broker(count)),
+                FilterSide::Client => waiting(text.filtered_by_client(count)),
+            },
+            QueueEvent::Renewed { msg, times } => waiting(text.renewed(&label(msg), times)),
+            QueueEvent::AckRejected { msg, code } => {
+                Status::new(Tone::Alert, [text.ack_rejected(&label(msg), code.named().0)])
             }
             _ => continue,
         };
-
-        // A batch has one result, and one fact for each of its messages.
-        let mut of_event = facts.take_while(|other| other.event == record.event);
-        let is_batch = of_event.any(|other| matches!(other.fact, Fact::HandlingEnded { .. }));
-        let label = if is_batch { text.batch().into() } else { source.name(msg).label };
-
-        let (tone, result) = match outcome {
-            Outcome::Success => (Tone::Quiet, success),
-            Outcome::Commit => (Tone::Quiet, "COMMIT"),
-            Outcome::Later => (Tone::Waiting, failure),
-            Outcome::Rollback => (Tone::Waiting, "ROLLBACK"),
-            Outcome::Null => (Tone::Waiting, "null"),
-            Outcome::Exception => (Tone::Waiting, "Exception"),
-        };
-        let long = if outcome == Outcome::Exception {
-            text.threw(&label)
-        } else {
-            text.returned(&label, result)
-        };
-        if has_later_call {
-            return Status::new(Tone::Quiet, [text.earlier(&long), text.earlier(result)]);
-        }
-        return Status::new(tone, [long, source.text().about(&label, result), result.to_owned()]);
     }
     Status::default()
 }
 
+fn call_result(
+    source: &Source<'_>,
+    subject: &str,
+    outcome: Outcome,
+    [success, failure]: [&str; 2],
+    has_later_call: bool,
+) -> Status {
+    let text = source.inside_text();
+    let (tone, result) = match outcome {
+        Outcome::Success => (Tone::Quiet, success),
+        Outcome::Commit => (Tone::Quiet, "COMMIT"),
+        Outcome::Later => (Tone::Waiting, failure),
+        Outcome::Rollback => (Tone::Waiting, "ROLLBACK"),
+        Outcome::Null => (Tone::Waiting, "null"),
+        Outcome::Exception => (Tone::Waiting, "Exception"),
+    };
+    let long = if outcome == Outcome::Exception {
+        text.threw(subject)
+    } else {
+        text.returned(subject, result)
+    };
+
+    if has_later_call {
+        return Status::new(Tone::Quiet, [text.earlier(&long), text.earlier(result)]);
+    }
+    Status::new(tone, [long, source.text().about(subject, result), result.to_owned()])
+}
+
 /// Says why a consumer has lost a queue, if the broker rejected its offset.
 pub(super) fn correction(source: &Source<'_>, id: ClientId, queue: MessageQueue) -> Option<Status> {
-    let latest = source.recent().map(|record| record.fact).find(|fact| match *fact {
-        Fact::OffsetCorrected { client, queue: own, .. }
-        | Fact::QueueAdded { client, queue: own, .. } => (client, own) == (id, queue),
-        _ => false,
-    })?;
-    if matches!(latest, Fact::QueueAdded { .. }) {
-        return None;
-    }
-    notice(source, id, queue, latest)
-}
-
-/// Describes an answer of the broker or an act of the proxy that no token shows.
-fn notice(source: &Source<'_>, id: ClientId, queue: MessageQueue, fact: Fact) -> Option<Status> {
-    let text = source.inside_text();
-    let label = |msg| source.name(msg).label;
-
-    let (client, own, status) = match fact {
-        Fact::QueueAdded { client, queue, offset } if source.cue.parts.offsets => {
-            let words = match first_pull(source, client, queue).filter(|first| *first != offset) {
-                Some(first) => text.first_pulled_at(first),
-                None => text.started_at(offset),
-            };
-            (client, queue, quiet(words))
-        }
-        Fact::OffsetCorrected { client, queue, offset, corrected } => {
-            (client, queue, waiting(text.offset_corrected(offset, corrected)))
-        }
-        Fact::MessagesFiltered { client, queue, count, by, .. } => {
-            let words = match by {
-                FilterSide::Broker => text.filtered_by_broker(count),
-                FilterSide::Client => text.filtered_by_client(count),
-            };
-            (client, queue, waiting(words))
-        }
-        Fact::Pop(PopFact::Renewed { client, msg, times, .. }) if client == id => {
-            (client, received_from(source, id, msg)?, waiting(text.renewed(&label(msg), times)))
-        }
-        Fact::Pop(PopFact::ActFailed {
-            client, msg, act: ActKind::Ack, code: Some(code), ..
-        }) if client == id => {
-            let words = text.ack_rejected(&label(msg), code.named().0);
-            (client, received_from(source, id, msg)?, Status::new(Tone::Alert, [words]))
-        }
-        _ => return None,
-    };
-    ((client, own) == (id, queue)).then_some(status)
-}
-
-/// Returns the queue from which a gRPC consumer last received a message.
-fn received_from(source: &Source<'_>, id: ClientId, msg: MsgId) -> Option<MessageQueue> {
-    source.recent().find_map(|record| match record.fact {
-        Fact::Pop(PopFact::Received { client, queue, msg: own, .. })
-            if (client, own) == (id, msg) =>
-        {
-            Some(queue)
-        }
-        _ => None,
-    })
-}
-
-/// Returns the offset of a consumer's first pull since it took a queue.
-fn first_pull(source: &Source<'_>, id: ClientId, own: MessageQueue) -> Option<u32> {
-    let mut first = None;
-    for record in source.recent() {
-        match record.fact {
-            Fact::QueueAdded { client, queue, .. } if (client, queue) == (id, own) => break,
-            Fact::PullHeld { client, queue, offset }
-            | Fact::MessagesPulled { client, queue, offset, .. }
-            | Fact::MessagesFiltered { client, queue, offset, .. }
-                if (client, queue) == (id, own) =>
-            {
-                first = Some(offset);
-            }
-            _ => {}
-        }
-    }
-    first
+    let (offset, corrected) = source.past.offset_correction(id, queue)?;
+    Some(waiting(source.inside_text().offset_corrected(offset, corrected)))
 }

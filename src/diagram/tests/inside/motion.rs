@@ -9,7 +9,7 @@ use lockstep_view::itinerary::{waves_inside, Leg, Station};
 
 use super::{opened, Player, VIEWPORTS};
 use crate::diagram::geometry::{Point, Rect};
-use crate::diagram::layout::{token_path, Anchor, Picture};
+use crate::diagram::layout::{Anchor, Picture};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 
@@ -56,7 +56,7 @@ fn drawn(commands: &str, node: Option<&str>) -> Vec<Drawn> {
         });
         for leg in wave.legs {
             all.push(Drawn {
-                path: token_path(&leg, session.world(), session.facts(), &before, &after),
+                path: player.token_path(&leg, &before, &after),
                 leg,
                 after: after.clone(),
             });

@@ -1,5 +1,7 @@
 //! The outline of a run: everything that it will need room for, found by running a copy ahead.
 
+pub(super) mod sends;
+
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -14,9 +16,9 @@ use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
-use super::sends::Sends;
-use super::{SendState, ShelfKind};
+use crate::diagram::scene::{SendState, ShelfKind};
 use crate::diagram::time_chart::Replay;
+use sends::Sends;
 
 /// Most events that the copy runs ahead, and most past facts that are read. Whatever a longer run
 /// uses later is drawn when it appears.
@@ -329,7 +331,7 @@ impl Outline {
 }
 
 /// Returns an element, extending the list with `filler` if it is too short.
-pub(super) fn entry<T: Clone>(list: &mut Vec<T>, index: usize, filler: T) -> &mut T {
+fn entry<T: Clone>(list: &mut Vec<T>, index: usize, filler: T) -> &mut T {
     if list.len() <= index {
         list.resize(index + 1, filler);
     }

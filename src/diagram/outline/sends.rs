@@ -1,12 +1,12 @@
 //! The progress of every send of a run.
 
-use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId, Party};
+use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId};
 use lockstep_sim::protocol::fact::{Fact, SendFailure};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::world::World;
 
-use super::outline::entry;
-use super::{SendState, Source};
+use super::entry;
+use crate::diagram::scene::SendState;
 
 /// Number of later messages among which the resend of a failed one is searched.
 const RESEND_SEARCH: usize = 64;
@@ -46,7 +46,7 @@ pub(crate) struct Unstored {
 
 impl Unstored {
     /// Whether a proxy or the producer's own SDK refused it.
-    pub(super) fn is_rejected(&self) -> bool {
+    pub(crate) fn is_rejected(&self) -> bool {
         self.reason.is_some_and(|reason| {
             reason.is_by_proxy()
                 || matches!(reason, SendFailure::TypeConflict { .. } | SendFailure::GroupWithDelay)
@@ -168,27 +168,5 @@ impl Sends {
     pub(crate) fn has_transit_at(&self, at_ms: Ms) -> bool {
         let is_past = |instant: Option<Instant>| instant.is_some_and(|past| past.at_ms <= at_ms);
         self.0.iter().any(|s| is_past(s.start) && !is_past(s.arrival) && !is_past(s.failure))
-    }
-}
-
-impl Source<'_> {
-    /// Whether the network dropped the latest send request of a message as it left its producer.
-    pub(super) fn is_request_lost(&self, msg: MsgId) -> bool {
-        let producer = Party::Producer(self.world.shared.message(msg).producer);
-        let mut precedes_loss = false;
-
-        for record in self.recent() {
-            match record.fact {
-                Fact::SendStarted { msg: own, .. }
-                | Fact::Pop(PopFact::EndpointChosen { msg: own, .. })
-                    if own == msg =>
-                {
-                    return precedes_loss
-                }
-                Fact::PacketLost { from, .. } => precedes_loss = from == producer,
-                _ => precedes_loss = false,
-            }
-        }
-        false
     }
 }

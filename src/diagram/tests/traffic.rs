@@ -1,0 +1,63 @@
+//! What a node shows of its past does not depend on other traffic.
+
+use lockstep_sim::base::ids::Ms;
+
+use super::inside::opened;
+use super::{assert_texts, texts, Player, VIEWPORTS};
+use crate::diagram::layout::Picture;
+use crate::i18n::Locale;
+use crate::state::lesson::stops::Stop;
+
+/// A topic `t` with a producer `p1`, and another topic with its own clients.
+fn system(group: &str, rest: &str) -> String {
+    format!(
+        "run until 60s\ntopic t FIFO 1 queue\ntopic logs FIFO 1 queue\n\
+         group g reads t {group}\ngroup archive reads logs concurrent\n\
+         producer p1 to t\nproducer noisy to logs\nconsumer reader in archive\n{rest}"
+    )
+}
+
+/// Asserts that a node has a label, and that a burst on the other topic changes none of its labels.
+#[track_caller]
+fn assert_unaffected(source: &str, now_ms: Ms, open: Option<&str>, label: &str) {
+    let [quiet, busy] = [300, 3].map(|gap_ms| {
+        let start_ms = now_ms - 1_500;
+        let burst = format!("at {start_ms}ms noisy sends Z1..Z400 every {gap_ms}ms\n");
+        let mut player = Player::new(&format!("{source}{burst}"));
+
+        let (_, closed) = player.scene((Stop::Outcome, now_ms), Locale::En);
+        let cue = open.map_or(closed.clone(), |name| opened(&closed, name));
+        let mut scene = player.scene_with(&cue, (0, None), now_ms, Locale::En);
+        scene.producers.retain(|producer| producer.name != "noisy");
+        texts(&Picture::of(&scene, &cue, VIEWPORTS[0], Locale::En))
+    });
+
+    assert!(quiet.iter().any(|text| text.contains(label)), "no {label:?} in {quiet:?}");
+    assert_eq!(quiet, busy);
+}
+
+#[test]
+fn a_refused_lock_stays() {
+    let rest =
+        "model 4.9\nconsumer c1 in g\nconsumer c2 in g\nat 3s p1 sends A1\nat 30s c1 crashes\n";
+    assert_unaffected(&system("orderly", rest), 49_000, None, "Waits for q0");
+}
+
+#[test]
+fn the_latest_result_and_send_stay() {
+    let source = system("orderly", "consumer c1 in g\nat 3s p1 sends A1\n");
+    assert_unaffected(&source, 20_000, Some("c1"), "SUCCESS");
+    assert_unaffected(&source, 20_000, Some("p1"), "q0");
+}
+
+#[test]
+fn a_refusal_ends_when_the_queue_is_assigned_to_another_consumer() {
+    let rest = "model 4.9\nconsumer c1 in g\nconsumer c3 in g\nat 3s p1 sends A1\n\
+                at 30s c1 crashes\nat 35s c2 joins g\n";
+    let mut player = Player::new(&system("orderly", rest));
+    assert_texts(&player.texts(33_000), &["Waits for q0"], &[]);
+
+    let (scene, _) = player.scene((Stop::Outcome, 38_000), Locale::En);
+    let waiting = scene.consumers.iter().filter(|consumer| !consumer.tasks.is_empty());
+    assert_eq!(Vec::from_iter(waiting.map(|consumer| &consumer.name)), ["c2"]);
+}

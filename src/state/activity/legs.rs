@@ -1,0 +1,114 @@
+//! What the facts say about the messages that are moving at an instant.
+
+use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms};
+use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::nodes::consumer::process::Process;
+use lockstep_sim::protocol::fact::{Fact, FactRecord, SendFailure};
+use lockstep_sim::protocol::pop::PopFact;
+use lockstep_sim::runtime::names::TopicUse;
+use lockstep_sim::world::World;
+use lockstep_view::itinerary::{Leg, Station};
+
+use super::Past;
+
+/// How a message gets from the start of a leg to its end.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum LegKind {
+    /// Only its state changes.
+    Stationary,
+    WithinConsumer,
+    Travelling,
+}
+
+impl LegKind {
+    /// `world` must contain the message of the leg.
+    pub(crate) fn of(leg: &Leg, world: &World, facts: &[FactRecord]) -> Self {
+        let Some(&FactRecord { fact, .. }) = facts.get(leg.fact as usize) else {
+            return Self::Travelling;
+        };
+
+        if is_unanswered(fact) || is_in_sent_batch(world, fact) || is_late_ack(leg, facts) {
+            Self::Stationary
+        } else if stays_in_cache(world, fact) {
+            Self::WithinConsumer
+        } else {
+            Self::Travelling
+        }
+    }
+}
+
+/// The move of a message between a queue and a consumer.
+pub(crate) struct Transfer {
+    pub client: ClientId,
+    pub queue: MessageQueue,
+    pub is_ack: bool,
+}
+
+impl<'a> Past<'a> {
+    /// Iterates over the transfers that are still to come in the millisecond `now_ms`.
+    pub(crate) fn upcoming_transfers(self, now_ms: Ms) -> impl Iterator<Item = Transfer> + 'a {
+        let later = self.facts[self.count..].iter();
+        let simultaneous = later.take_while(move |record| record.at_ms == now_ms);
+
+        simultaneous.filter_map(|record| match record.fact {
+            Fact::HandlingStarted { client, queue, .. }
+            | Fact::Pop(PopFact::Received { client, queue, .. }) => {
+                Some(Transfer { client, queue, is_ack: false })
+            }
+            Fact::MessageAcknowledged { client, queue, .. } => {
+                Some(Transfer { client, queue, is_ack: true })
+            }
+            _ => None,
+        })
+    }
+
+    /// Whether a leg ends with a new record in a commit log.
+    pub(crate) fn appends_record(self, leg: &Leg) -> bool {
+        matches!(
+            self.record(leg.fact).fact,
+            Fact::MessageStored { .. }
+                | Fact::MessageScheduled { .. }
+                | Fact::TransactionPrepared { .. }
+                | Fact::DeadLettered { .. }
+        )
+    }
+}
+
+/// Whether a send failed without a response, so that nothing returns to its producer.
+fn is_unanswered(fact: Fact) -> bool {
+    matches!(fact, Fact::SendFailed { reason: SendFailure::TimedOut, .. })
+}
+
+/// Whether a message is first seen at its proxy. It left a gRPC producer with the first of its batch.
+fn is_in_sent_batch(world: &World, fact: Fact) -> bool {
+    let Fact::SendStarted { producer, .. } = fact else { return false };
+    world.producers.get(producer.index()).is_some_and(|own| own.is_grpc(&world.shared))
+}
+
+/// Whether a leg acknowledges a message that was processed earlier, and so is in its row already.
+fn is_late_ack(leg: &Leg, facts: &[FactRecord]) -> bool {
+    if !matches!(leg.to, Station::Acked { .. }) {
+        return false;
+    }
+
+    let earlier = facts.iter().take(leg.fact as usize).rev();
+    let mut simultaneous = earlier.take_while(|record| record.at_ms == leg.at_ms);
+    !simultaneous
+        .any(|record| matches!(record.fact, Fact::HandlingEnded { msg, .. } if msg == leg.msg))
+}
+
+/// Whether the leg that a fact ends stays within its consumer. An orderly listener retries the copy
+/// in its cache, and a discarded result reaches no broker.
+fn stays_in_cache(world: &World, fact: Fact) -> bool {
+    match fact {
+        Fact::HandlingEnded { .. } | Fact::QueueSuspended { .. } | Fact::ResultDiscarded { .. } => {
+            true
+        }
+        Fact::HandlingStarted { client, queue, attempt: 2.., .. } => {
+            let consumer = world.clients.get(client.index()).and_then(Process::classic);
+            consumer.is_some_and(|own| own.listener == ListenerKind::Orderly)
+                && world.shared.names.topics[queue.topic.index()].usage == TopicUse::User
+        }
+        _ => false,
+    }
+}
