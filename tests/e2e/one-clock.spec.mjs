@@ -15,7 +15,7 @@ function watchFrames() {
       caption: text('.caption-heading, .narration-text'),
       clock: text('.clock'),
       isMoving: document.querySelector('.traveller') !== null,
-      isAlive: !text('.stage-canvas').includes('killed'),
+      isAlive: !text('.stage-canvas').includes('crashed'),
     });
   };
   const channel = new MessageChannel();

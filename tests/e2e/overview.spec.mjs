@@ -78,7 +78,7 @@ at 25s c2 crashes
 run until 40s
 `;
   await openText(page, source, 26_000);
-  await expect(textsOf(page, 'c1')).toContainText(['c2', 'killed']);
+  await expect(textsOf(page, 'c1')).toContainText(['c2', 'crashed']);
   await expect(scene(page).locator('[data-of$="4.0.3"]')).toContainText(['c2']);
   expect(await overlaps(page)).toEqual([]);
 

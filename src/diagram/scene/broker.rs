@@ -236,13 +236,6 @@ fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
     let pull = group.and_then(|group| pull_position(source, group, lane));
     let committed =
         group.and_then(|group| source.world.serving(queue)?.offsets.get(&(group, queue)).copied());
-    // What a slave is told does not reach a master that is down.
-    let on_master = || {
-        let master = &source.world.brokers[queue.broker.index()];
-        master.offsets.get(&(group?, queue)).map(|offset| (*offset).max(0) as usize)
-    };
-    let is_frozen = !lane.up && source.cue.is_lesson && source.world.shared.names.has_slaves();
-    let next = on_master().filter(|_| is_frozen).unwrap_or(next);
     let holder = match (&lane.lock, &lane.rows[..]) {
         (LockView::Held { owner, .. }, _) => Some(*owner),
         (_, [only]) => Some(only.client),
@@ -279,7 +272,7 @@ fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
     }
 }
 
-/// Returns the lag behind the committed offset, unless something else about the queue matters more.
+/// Returns the lag and the processed messages that await a commit, unless something else matters more.
 fn lag(
     source: &Source<'_>,
     lane: &LaneView,
@@ -297,14 +290,13 @@ fn lag(
         return Status::new(Tone::Alert, [stage.reset(&offset.to_string())]);
     }
 
-    // Broadcasting consumers keep their offsets themselves. The workbench agrees with its timeline.
-    let broadcasts = source.world.shared.names.group_broadcasts(group);
-    let offset = if broadcasts || source.cue.is_detailed {
-        lane.next
-    } else {
-        committed.unwrap_or(lane.min)
-    };
+    // While a master is down, a consumer without a local offset continues from that of the slave.
+    let uses_slave = !lane.up && lane.rows.is_empty();
+    let offset = if uses_slave { committed.unwrap_or(lane.min) } else { lane.next };
     let lag = source.text().lag((lane.max - offset).max(0));
+
+    // Broadcasting consumers keep their offsets themselves.
+    let broadcasts = source.world.shared.names.group_broadcasts(group);
     let uncommitted = if broadcasts { 0 } else { offset - committed.unwrap_or(lane.min) };
     let tone = if lane.stands.is_some() { Tone::Waiting } else { Tone::Quiet };
     match stage.limits(lane) {

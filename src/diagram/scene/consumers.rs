@@ -48,7 +48,11 @@ pub(crate) fn consumers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]
         // The playground's stepper adds and removes consumers.
         all.retain(|consumer| {
             let has_queue = lanes.iter().any(|lane| consumer.holds(lane));
-            consumer.id.is_some() && (!consumer.has_ended || consumer.has_crashed || has_queue)
+            let mut chips = consumer.tasks.iter().filter_map(Task::chip);
+            let is_working =
+                chips.any(|chip| matches!(chip.face, Face::Token(TokenState::InFlight { .. })));
+            let is_needed = consumer.has_crashed || has_queue || is_working;
+            consumer.id.is_some() && (!consumer.has_ended || is_needed)
         });
     }
     all
@@ -142,10 +146,7 @@ impl Builder<'_> {
         let (tone, words) = match status {
             None => (Tone::Quiet, text.not_started()),
             Some(ProcessStatus::Ended(StopKind::Clean)) => (Tone::Quiet, text.stopped()),
-            Some(ProcessStatus::Ended(_)) if source.cue.playground.is_some() => {
-                (Tone::Alert, source.diagram_text().crashed())
-            }
-            Some(ProcessStatus::Ended(_)) => (Tone::Alert, text.killed()),
+            Some(ProcessStatus::Ended(_)) => (Tone::Alert, source.diagram_text().crashed()),
             Some(ProcessStatus::Hanging) => (Tone::Alert, stage.hanging()),
             Some(ProcessStatus::Stopping { .. }) => (Tone::Waiting, text.stopping()),
             Some(ProcessStatus::Running) if is_partitioned => (Tone::Alert, stage.cut_off()),

@@ -330,8 +330,7 @@ fn fill(
     // A small token has no room for its badge.
     let badge = source.diagram_text().not_acknowledged();
     let discarded = row.strip.chips.last().filter(|chip| chip.badge == Some(badge));
-    if let Some(chip) = discarded.filter(|_| source.cue.is_lesson && row.status.tone == Tone::Good)
-    {
+    if let Some(chip) = discarded.filter(|_| row.status.tone == Tone::Good) {
         row.status = Status::new(Tone::Waiting, [text.about(&chip.name.label, badge)]);
     }
 }
@@ -350,9 +349,10 @@ fn chip(source: &Source<'_>, entry: &Entry) -> Chip {
     let state = match entry.mark {
         Mark::DeadLettered => SlotState::Dead,
         Mark::Missing | Mark::Deduplicated => SlotState::Passed,
+        Mark::Repeated => SlotState::Done,
+        _ if entry.is_discarded => SlotState::Away,
         _ => SlotState::Done,
     };
-    let lacks_ack = entry.is_discarded && (source.cue.is_detailed || source.cue.is_lesson);
 
     Chip {
         is_alert: matches!(entry.mark, Mark::OutOfOrder { .. })
@@ -360,13 +360,10 @@ fn chip(source: &Source<'_>, entry: &Entry) -> Chip {
         badge: match entry.mark {
             Mark::Repeated => Some(source.text().again()),
             Mark::Deduplicated => Some(source.text().ignored()),
-            _ if lacks_ack => Some(source.diagram_text().not_acknowledged()),
+            _ if entry.is_discarded => Some(source.diagram_text().not_acknowledged()),
             _ => None,
         },
-        ..source.chip(
-            &source.name(entry.msg),
-            Face::Slot(if lacks_ack && source.cue.is_lesson { SlotState::Away } else { state }),
-        )
+        ..source.chip(&source.name(entry.msg), Face::Slot(state))
     }
 }
 

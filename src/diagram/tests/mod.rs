@@ -8,6 +8,7 @@ mod clearance;
 mod contrast;
 #[cfg(not(target_arch = "wasm32"))]
 mod dump;
+mod facts;
 #[cfg(not(target_arch = "wasm32"))]
 mod generated;
 mod geometry;
@@ -16,6 +17,7 @@ mod inside;
 mod passing;
 mod playground;
 mod rows;
+#[cfg(not(target_arch = "wasm32"))]
 mod screens;
 mod states;
 mod subjects;

@@ -1,75 +1,115 @@
-//! The diagram and the projection that the workbench's panels read agree on the state of every message.
+//! A screen chooses which parts to draw, never what is true.
 
-use lockstep_view::history::History;
-use lockstep_view::stage::{project, Options, SlotState, TokenState};
+use std::collections::BTreeMap;
 
-use super::super::scene::Face;
-use super::{Player, LESSONS};
+use fastrand::Rng;
+use lockstep_sim::base::ids::Ms;
+
+use super::generated::{system, END_MS};
+use super::inside::opened;
+use super::{one_queue, Player};
+use crate::diagram::scene::{Cue, Scene, Tone};
 use crate::i18n::Locale;
-use crate::state::lesson::stops::stops;
-use crate::ui::workbench::stage::layout::{Layout, MAX_LANES};
+use crate::state::lesson::stops::Stop;
 
-/// Returns the state that a chip in a queue shows.
-fn state(face: Face) -> Option<SlotState> {
-    Some(match face {
-        Face::Slot(state) => state,
-        Face::Failed => SlotState::Passed,
-        Face::Token(TokenState::Ready) => SlotState::Ready,
-        Face::Token(TokenState::Blocked) => SlotState::Blocked,
-        Face::Token(TokenState::Retry(failures)) => SlotState::Retry(failures),
-        Face::Token(TokenState::Invisible { from_ms, until_ms }) => {
-            SlotState::Invisible { from_ms, until_ms }
+const SYSTEMS: u64 = 100;
+
+/// Returns the scenes of a lesson, the workbench and the playground, closed and with open nodes.
+fn scenes(player: &mut Player, now_ms: Ms) -> Vec<Scene> {
+    let lesson = Cue { is_lesson: true, ..player.scene((Stop::Outcome, now_ms), Locale::En).1 };
+    let mut workbench = lesson.clone();
+    workbench.show_details(&player.outline, false);
+
+    let world = player.session.world();
+    let member = world.clients.iter().find(|process| process.group().index() == 0);
+    let mut nodes = vec!["broker".to_owned()];
+    nodes.extend(member.map(|process| world.shared.names.clients[process.id().index()].clone()));
+
+    let mut scenes = Vec::new();
+    for closed in [lesson, workbench, player.open_playground()] {
+        for cue in nodes.iter().map(|node| opened(&closed, node)).chain([closed.clone()]) {
+            scenes.push(player.scene_with(&cue, (0, None), now_ms, Locale::En));
         }
-        Face::Token(_) => return None,
-    })
+    }
+    scenes
+}
+
+/// Returns the states and figures of a scene, each with its subject.
+fn claims(scene: &Scene) -> Vec<(String, String)> {
+    let mut claims = Vec::new();
+    let mut add =
+        |subject, value: &dyn std::fmt::Debug| claims.push((subject, format!("{value:?}")));
+
+    for lane in &scene.lanes {
+        let queue = format!("{:?} {:?}", lane.group, lane.queue);
+        add(format!("{queue} offsets"), &(lane.next, lane.committed, &lane.lag));
+        add(format!("{queue} holder"), &(lane.holder, lane.is_stalled));
+        if let Some(lock) = &lane.lock {
+            add(format!("{queue} lock"), lock);
+        }
+        for (offset, chip) in (lane.strip.first..).zip(&lane.strip.chips) {
+            add(format!("{queue} offset {offset}"), &(chip.name.msg, chip.face));
+        }
+    }
+
+    for consumer in scene.consumers.iter().filter(|one| one.status.tone != Tone::Quiet) {
+        add(consumer.name.clone(), &consumer.status.words.last());
+    }
+    let members = scene.consumers.iter().filter(|one| Some(one.group) == scene.group);
+    let busy = members.filter(|one| one.tasks.iter().any(|task| task.chip().is_some()));
+    add("busy consumers".to_owned(), &Vec::from_iter(busy.map(|one| &one.name)));
+
+    for row in &scene.rows {
+        let name = format!("{:?} {}", row.group, row.series);
+        add(format!("{name} waiting"), &row.waiting);
+        for (position, chip) in (row.strip.first..).zip(&row.strip.chips) {
+            add(format!("{name} entry {position}"), &(chip.name.msg, chip.face, chip.badge));
+        }
+    }
+    claims
+}
+
+#[track_caller]
+fn assert_agreement(scenes: &[Scene], place: &str) {
+    let mut known = BTreeMap::new();
+    for (subject, value) in scenes.iter().flat_map(claims) {
+        let first = known.entry(subject.clone()).or_insert_with(|| value.clone());
+        assert_eq!(*first, value, "{place}: {subject}");
+    }
 }
 
 #[test]
-fn both_screens_give_each_message_the_same_state_at_every_step() {
-    let (mut found, mut compared) = (Vec::new(), 0);
-    for (id, text) in LESSONS {
-        let mut player = Player::with_id(id, text);
-        for stop in stops(&player.scenario.program, true) {
-            let (scene, _) = player.scene(stop, Locale::En);
-            let (session, mut history) = (&player.session, History::default());
-            let world = session.world();
-            history.update(session.facts(), 0, &|id| Some(world.clients.get(id.index())?.group()));
-            for lane in scene.lanes.iter().filter(|lane| lane.strip.len > 0) {
-                let options = Options {
-                    group: lane.group.map_or(usize::MAX, |group| group.index()),
-                    topic: Some(lane.queue.topic),
-                    journal: session.journal(),
-                    columns: &|lanes| Layout::columns(1_064.0, 528.0, lanes),
-                    most_lanes: MAX_LANES,
-                    clock_ms: stop.1,
-                    opened: Some(lane.queue),
-                    history: &history,
-                };
-                let workbench = project(world, &options);
-                let place = format!("{id} {:?} {}", stop.0, lane.title);
-                let Some(own) = workbench.lanes.iter().find(|own| own.queue == lane.queue) else {
-                    found.push(format!("{place}: not in the workbench"));
-                    continue;
-                };
-                if (own.stands.is_some() || !own.up) != lane.is_stalled {
-                    found.push(format!("{place}: the workbench's stall is {:?}", own.stands));
-                }
-                if own.next as usize != lane.next {
-                    found.push(format!("{place}: the workbench's offset is {}", own.next));
-                }
-                for slot in &own.slots {
-                    let index = (slot.offset as usize).checked_sub(lane.strip.first);
-                    let Some(chip) = index.and_then(|index| lane.strip.chips.get(index)) else {
-                        continue;
-                    };
-                    compared += 1;
-                    if (&chip.name, state(chip.face)) != (&slot.name, Some(slot.state)) {
-                        found.push(format!("{place}: {slot:?}, but {:?}", chip.face));
-                    }
-                }
-            }
-        }
+fn all_screens_agree_on_generated_systems() {
+    for seed in 0..SYSTEMS {
+        let mut rng = Rng::with_seed(seed);
+        let mut player = Player::new(&system(&mut rng));
+        let now_ms = rng.i64(2_000..END_MS);
+
+        assert_agreement(&scenes(&mut player, now_ms), &format!("seed {seed} at {now_ms}"));
     }
-    assert!(compared > 3_000, "{compared}");
-    assert!(found.is_empty(), "{} differences:\n{}", found.len(), found.join("\n"));
+}
+
+#[test]
+fn processed_messages_that_await_a_commit_are_no_lag() {
+    let mut player = one_queue("consumer c1 in g\nat 3s p1 sends A1..A5\nat 1s A1 takes 100ms\n");
+
+    for scene in scenes(&mut player, 5_000) {
+        assert_eq!(scene.lanes[0].lag.words[0].text, "lag 0 · 5 uncommitted");
+    }
+}
+
+#[test]
+fn a_stopped_consumer_is_drawn_while_its_call_runs() {
+    let mut player = one_queue(
+        "consumer c1 in g\nconsumer c2 in g\nat 1s A1 takes 200s\nat 3s p1 sends A1\nat 4s c1 stops\nrun until 5m\n",
+    );
+
+    for scene in scenes(&mut player, 100_000) {
+        let stopped = scene.consumers.iter().find(|one| one.name == "c1").unwrap();
+        assert!(stopped.has_ended);
+        assert_eq!(&*stopped.tasks[0].chip().unwrap().name.label, "A1");
+    }
+
+    let playground = scenes(&mut player, 210_000).pop().unwrap();
+    assert!(playground.consumers.iter().all(|one| one.name != "c1"));
 }

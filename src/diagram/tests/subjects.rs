@@ -12,7 +12,11 @@ use crate::state::lesson::stops::Stop;
 fn the_events_that_lessons_are_about_are_drawn() {
     let cases: [(&str, i64, &[&str]); 8] = [
         ("03-1-demo-concurrent", 33_000, &["Thread 1", "Thread 6", "A5 finished before A0"]),
-        ("04-1-kill-minus-nine", 27_000, &["killed", "held by c1", "Waits for q1", "lock refused"]),
+        (
+            "04-1-kill-minus-nine",
+            27_000,
+            &["crashed", "held by c1", "Waits for q1", "lock refused"],
+        ),
         ("04-1-kill-minus-nine", 83_000, &["A22 processed again"]),
         ("05-1-poison-message", 5_000, &["q1 paused"]),
         ("06-2-invisible-time", 15_000, &["Ack rejected", "error 40013"]),

@@ -82,7 +82,7 @@ fn check_systems(is_workbench: bool) {
                     "the level of detail stays",
                 );
                 check.hosts();
-                check.queues(topic, is_workbench.then_some(&scene));
+                check.queues(topic);
                 check.consumers();
                 check.counts(&scene);
 
@@ -169,8 +169,7 @@ impl Check<'_> {
         }
     }
 
-    /// The workbench counts the lag from the consumer offset, which `screens` compares with its panels.
-    fn queues(&mut self, topic: TopicId, workbench: Option<&Scene>) {
+    fn queues(&mut self, topic: TopicId) {
         let world = self.world;
         for queue in world.shared.names.read_queues(topic) {
             let row = self.drawn(&Anchor::Lane(queue));
@@ -182,10 +181,8 @@ impl Check<'_> {
             }
 
             let (min, max) = world.brokers[queue.broker.index()].store.range(queue);
-            let lane =
-                workbench.and_then(|scene| scene.lanes.iter().find(|lane| lane.queue == queue));
-            let offset = lane.map_or(committed.unwrap_or(min), |lane| lane.next as i64);
-            let lag = SceneText(self.locale).lag(max - offset);
+            let offset = self.local_offset(queue).or(committed).unwrap_or(min);
+            let lag = SceneText(self.locale).lag((max - offset).max(0));
             self.that(
                 self.has_text(row, |text| text.split(" · ").next() == Some(&lag)),
                 &format!("q{} has {lag}", queue.id),
@@ -200,6 +197,17 @@ impl Check<'_> {
                 );
             }
         }
+    }
+
+    /// Returns the offset in the consumer that has a queue.
+    fn local_offset(&self, queue: MessageQueue) -> Option<i64> {
+        let clients = self.world.clients.iter().filter_map(|process| process.classic());
+        let members = clients.filter(|client| {
+            client.group == self.group && !matches!(client.status, Status::Ended(_))
+        });
+        let holders = members.filter_map(|client| Some((client, client.process_queue(queue)?)));
+        let (holder, _) = holders.min_by_key(|(_, cache)| cache.dropped)?;
+        holder.offsets.get(&queue).copied().filter(|offset| *offset >= 0)
     }
 
     /// Each token is the record at its offset, and the marker separates those before the committed one.

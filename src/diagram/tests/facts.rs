@@ -1,0 +1,76 @@
+//! The state of each message in a queue is supported by the facts of the run.
+
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
+use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::participants::participants;
+use lockstep_sim::protocol::pop::PopFact;
+use lockstep_sim::session::Session;
+use lockstep_view::stage::{SlotState, TokenState};
+
+use super::{Player, LESSONS};
+use crate::diagram::scene::Face;
+use crate::i18n::Locale;
+use crate::state::lesson::stops::stops;
+
+/// Returns the facts about a message, except those of other consumer groups.
+fn facts_of(session: &Session, group: GroupId, msg: MsgId) -> Vec<Fact> {
+    let is_own = |fact: &Fact| {
+        let named = participants(fact);
+        let of_client = named.client.map(|id| session.world().clients[id.index()].group());
+        named.msg == Some(msg) && named.group.or(of_client).is_none_or(|own| own == group)
+    };
+    session.facts().iter().map(|record| record.fact).filter(is_own).collect()
+}
+
+/// Whether a fact can bring a message into a state.
+fn leads_to(fact: &Fact, face: Face, now_ms: Ms) -> bool {
+    match face {
+        Face::Slot(SlotState::Done) => {
+            matches!(fact, Fact::HandlingEnded { .. } | Fact::Pop(PopFact::Acked { .. }))
+        }
+        Face::Slot(SlotState::Dead) => matches!(
+            fact,
+            Fact::DeadLettered { .. } | Fact::MessageScheduled { dead_for: Some(_), .. }
+        ),
+        Face::Slot(SlotState::Away) => {
+            matches!(fact, Fact::HandlingStarted { .. } | Fact::Pop(PopFact::Popped { .. }))
+        }
+        Face::Token(TokenState::Invisible { .. }) => {
+            matches!(fact, Fact::Pop(PopFact::Popped { .. }))
+        }
+        Face::Token(TokenState::Retry(_)) | Face::Failed => match *fact {
+            Fact::HandlingEnded { outcome, .. } => outcome != Outcome::Success,
+            Fact::Pop(PopFact::Popped { until_ms, .. }) => until_ms <= now_ms,
+            _ => false,
+        },
+        _ => matches!(fact, Fact::MessageStored { .. }),
+    }
+}
+
+#[test]
+fn every_state_in_a_lesson_follows_from_a_fact() {
+    let mut found = Vec::new();
+    let mut compared = 0;
+
+    for (id, text) in LESSONS {
+        let mut player = Player::with_id(id, text);
+        for stop in stops(&player.scenario.program, true) {
+            for lane in player.scene(stop, Locale::En).0.lanes {
+                let Some(group) = lane.group else { continue };
+
+                for chip in &lane.strip.chips {
+                    let facts = facts_of(&player.session, group, chip.name.msg);
+                    if !facts.iter().any(|fact| leads_to(fact, chip.face, stop.1)) {
+                        found
+                            .push(format!("{id} {stop:?}: {} is {:?}", chip.name.label, chip.face));
+                    }
+                    compared += 1;
+                }
+            }
+        }
+    }
+
+    assert!(compared > 3_000, "{compared}");
+    assert!(found.is_empty(), "{} faults:\n{}", found.len(), found.join("\n"));
+}
