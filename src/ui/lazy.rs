@@ -10,6 +10,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::diagram::layout::{install_rows, Picture};
+use crate::diagram::scene::Scene;
 use crate::i18n::offline::OfflineText;
 use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
@@ -39,7 +40,7 @@ pub(crate) enum Part<'a> {
     /// The controls, at their places in a diagram.
     Controls(ControlsProps),
     /// The diagram in list form.
-    DiagramList,
+    DiagramList(&'a Scene),
     Challenges,
     Search(SearchProps),
     Exercise,
@@ -120,7 +121,9 @@ fn render(part: Part<'_>, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
         Part::Overlay(overlay) => overlay.view(&frame, &on),
         Part::Marks(picture) => marks(&frame, picture),
         Part::Controls(props) => html! { <Controls ..props /> },
-        Part::DiagramList => html! { <AccessibleList {frame} {on} /> },
+        Part::DiagramList(scene) => {
+            html! { <AccessibleList {frame} stage={Rc::clone(&scene.stage)} {on} /> }
+        }
         Part::Challenges => html! { <Challenges locale={frame.locale} /> },
         Part::Search(props) => html! { <SearchResults ..props /> },
         Part::Exercise => html! { <Exercise {frame} /> },

@@ -23,6 +23,8 @@ mod slaves;
 mod tabs;
 mod views;
 
+use std::rc::Rc;
+
 use lockstep_analysis::processed::Processed;
 use lockstep_sim::base::ids::{BrokerId, Ms, MsgId, Party, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
@@ -100,6 +102,7 @@ impl Scene {
         };
 
         let mut scene = Self {
+            stage: Rc::default(),
             inside: None,
             group: views.first().and_then(group_of),
             group_name,
@@ -147,6 +150,7 @@ impl Scene {
         rows::mark_unfinished(source, &groups, &mut scene.rows);
         details::add(source, &views, &mut scene);
         scene.inside = inside::Inside::of(source, &views, &scene);
+        scene.stage = Rc::new(views.into_iter().next().unwrap_or_default());
         scene
     }
 }

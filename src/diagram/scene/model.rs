@@ -1,10 +1,12 @@
 //! The content of the diagram, in words and states and without positions.
 
+use std::rc::Rc;
+
 use lockstep_sim::base::ids::{
     BrokerId, ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, ProducerId, ProxyId,
     TopicId,
 };
-use lockstep_view::stage::{Named, SlotState, TokenState};
+use lockstep_view::stage::{Named, SlotState, StageView, TokenState};
 
 use super::inside::Inside;
 use super::{Extent, Host, SendPath, Tab};
@@ -13,6 +15,8 @@ use super::{Extent, Host, SendPath, Tab};
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Scene {
     pub now_ms: Ms,
+    /// The projection of the chosen topic and consumer group, for the arrow keys and the list form.
+    pub stage: Rc<StageView>,
     /// The consumer group that the step is about.
     pub group: Option<GroupId>,
     /// Its name, unless several groups are shown together.

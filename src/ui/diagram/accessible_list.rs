@@ -18,27 +18,50 @@ use crate::state::msg::Msg;
 use crate::ui::actions::asked;
 use crate::ui::deferred::use_late;
 
+/// With more queues, only the selected one lists its messages.
+const MAX_OPEN_QUEUES: usize = 12;
+
 /// Properties of [`AccessibleList`].
-#[derive(Clone, PartialEq, Properties)]
+#[derive(Clone, Properties)]
 pub struct Props {
     /// The frame to render.
     pub frame: Rc<Frame>,
+    /// The projection that the diagram draws.
+    pub stage: Rc<StageView>,
     /// Callback for messages to the app.
     pub on: Callback<Msg>,
+}
+
+/// Comparing the projections would cost as much as rendering them.
+impl PartialEq for Props {
+    fn eq(&self, other: &Self) -> bool {
+        self.frame == other.frame && Rc::ptr_eq(&self.stage, &other.stage) && self.on == other.on
+    }
 }
 
 /// The stage as a list, visible while it contains the focus. Its rendering is deferred, so that it
 /// delays neither steps nor playback.
 #[component]
 pub fn AccessibleList(props: &Props) -> Html {
-    let frame = use_late(&props.frame);
-    frame.map(|frame| html! { <List {frame} on={props.on.clone()} /> }).unwrap_or_default()
+    let late = use_late(props, props.frame.playing);
+    late.map(|props| html! { <List ..props /> }).unwrap_or_default()
 }
 
 #[component]
 fn List(props: &Props) -> Html {
-    let Props { frame, on } = props;
-    let (view, text) = (&frame.stage, StageText(frame.locale));
+    let Props { frame, stage: view, on } = props;
+    let text = StageText(frame.locale);
+
+    let is_selected = |lane: &LaneView| match frame.selection {
+        Some(Subject::Queue(queue)) => queue == lane.queue,
+        Some(Subject::Message(msg)) => lane.slots.iter().any(|slot| slot.name.msg == msg),
+        _ => false,
+    };
+    let queues = view.lanes.iter().map(|lane| {
+        let is_open = view.lanes.len() <= MAX_OPEN_QUEUES || is_selected(lane);
+        queue(lane, is_open, &view.consumers, text)
+    });
+
     let choose = use_callback(on.clone(), |event: MouseEvent, on| {
         let id = event
             .target_dyn_into::<web_sys::Element>()
@@ -59,7 +82,7 @@ fn List(props: &Props) -> Html {
     html! {
         <section class="twin" aria-label={name.clone()} onclick={choose} oncontextmenu={menu}>
             <h2>{ name }</h2>
-            <ul>{ for view.lanes.iter().map(|lane| queue(lane, &view.consumers, text)) }</ul>
+            <ul>{ for queues }</ul>
             <ul>{ for view.consumers.iter().filter(|c| c.kind != ConsumerKind::Classic).map(|c| consumer(c, text)) }</ul>
             <ul>{ for view.other_groups.iter().map(|other| group(other, text)) }</ul>
             <ul>{ for view.folded.iter().map(|topic| folded(topic, text, on)) }</ul>
@@ -105,13 +128,14 @@ fn queue_words(lane: &LaneView, consumers: &[ConsumerView], text: StageText) -> 
     words.join(", ")
 }
 
-fn queue(lane: &LaneView, consumers: &[ConsumerView], text: StageText) -> Html {
+fn queue(lane: &LaneView, is_open: bool, consumers: &[ConsumerView], text: StageText) -> Html {
     let id = subject_id(Subject::Queue(lane.queue));
+    let slots = if is_open { &lane.slots[..] } else { &[] };
     html! {
         <li key={id.clone()}>
             { line(id, queue_words(lane, consumers, text)) }
             <ol>
-                { for lane.slots.iter().map(|slot| {
+                { for slots.iter().map(|slot| {
                     let id = subject_id(Subject::Message(slot.name.msg));
                     let state = match slot.state {
                         SlotState::Ready => text.ready().to_owned(),

@@ -4,6 +4,7 @@ use lockstep_view::actions::ActionTarget;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::diagram::scene::Scene;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::actions::on_thing;
@@ -50,13 +51,18 @@ pub(super) fn use_clicks(select: Callback<Option<ActionTarget>>) -> Callback<Mou
 }
 
 /// Moves the selection if the event is an arrow key without a modifier.
-pub(super) fn select_by_arrow(event: &KeyboardEvent, frame: &Frame, on: &Callback<Msg>) {
+pub(super) fn select_by_arrow(
+    event: &KeyboardEvent,
+    frame: &Frame,
+    scene: &Scene,
+    on: &Callback<Msg>,
+) {
     let is_plain = !(event.alt_key() || event.ctrl_key() || event.meta_key() || event.shift_key());
     let turns_slide = frame.presenting && matches!(&*event.key(), "ArrowLeft" | "ArrowRight");
     if let Some(arrow) = Arrow::of_key(&event.key()).filter(|_| is_plain && !turns_slide) {
         // Keep the global arrow-key shortcuts from stepping through the run.
         event.prevent_default();
-        if let Some(subject) = moved(&frame.stage, frame.selection, arrow) {
+        if let Some(subject) = moved(&scene.stage, frame.selection, arrow) {
             on.emit(Msg::Select(Some(subject)));
         }
     }

@@ -186,16 +186,16 @@ pub(crate) fn Diagram(
             Request::LookInside(None)
         }))
     });
-    let arrow =
-        use_callback((on.clone(), frame.clone()), move |event: KeyboardEvent, (on, frame)| {
-            // Without a selection, left and right move through the lesson.
-            if has_panel
-                || frame.selection.is_some()
-                || matches!(&*event.key(), "ArrowUp" | "ArrowDown")
-            {
-                select_by_arrow(&event, frame, on);
-            }
-        });
+    let inputs = (on.clone(), frame.clone(), Rc::clone(&drawing));
+    let arrow = use_callback(inputs, move |event: KeyboardEvent, (on, frame, drawing)| {
+        // Without a selection, left and right move through the lesson.
+        if has_panel
+            || frame.selection.is_some()
+            || matches!(&*event.key(), "ArrowUp" | "ArrowDown")
+        {
+            select_by_arrow(&event, frame, &drawing.scene, on);
+        }
+    });
     let menu = use_callback(on.clone(), |event: MouseEvent, on| actions::asked(&event, on));
     actions::use_long_press(&host, &menu);
 
@@ -275,7 +275,7 @@ pub(crate) fn Diagram(
             </div>
             <div key="skipping" class="stage-viewport-end">{ skipping(frame) }</div>
             <div key="overlay">{ lazy(Part::Overlay(overlay), calm, on) }</div>
-            <div key="list">{ lazy(Part::DiagramList, calm, on) }</div>
+            <div key="list">{ lazy(Part::DiagramList(scene), calm, on) }</div>
         </div>
     }
 }
