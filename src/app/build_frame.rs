@@ -19,7 +19,10 @@ use crate::state::lesson::scenario::{lang, Scenario};
 use crate::state::run::{RunData, RunOwner};
 use crate::state::selected_violation::SelectedViolation;
 use crate::state::settings::Settings;
-use crate::ui::workbench::stage::layout::{Layout, MAX_LANES};
+use crate::ui::workbench::stage::MAX_LANES;
+
+/// The records around a consumer offset whose states the panels can look up.
+const SLOTS_PER_QUEUE: usize = 12;
 
 /// Builds the frame for the current state, including the second run's frame in a comparison.
 pub(super) fn frame(
@@ -183,18 +186,14 @@ impl View<'_> {
         }
     }
 
-    /// Projects a state of the run for the current stage size.
+    /// Projects a state of the run for the panels.
     fn stage(&self, core: &RunData, world: &World, now_ms: Ms) -> StageView {
         let session = &core.session;
-        let brokers = world.brokers.len();
-        let height = f64::from(self.size.1) - Layout::broker_names_h(brokers);
-        let width = f64::from(self.size.0);
-        let columns = move |lanes| Layout::columns(width, height, lanes);
         let options = Options {
             group: self.group,
             topic: self.topic,
             journal: session.journal(),
-            columns: &columns,
+            columns: &|_| SLOTS_PER_QUEUE,
             clock_ms: now_ms,
             most_lanes: MAX_LANES,
             opened: match self.selection.filter(|subject| subject.is_in(world)) {

@@ -42,7 +42,7 @@ use crate::ui::focus::{self, FocusKeeper};
 use crate::ui::keys::Keys;
 use crate::ui::storage::PageWarning;
 use crate::ui::workbench::splitter;
-use crate::ui::workbench::stage::layout::MAX_LANES;
+use crate::ui::workbench::stage::MAX_LANES;
 
 /// Stage size in the reference window, used until the stage is measured.
 const DEFAULT_SIZE: (u32, u32) = (1_064, 612);

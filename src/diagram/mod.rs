@@ -8,6 +8,7 @@
 )]
 
 pub(crate) mod geometry;
+pub mod keyboard;
 pub mod svg;
 
 #[cfg(any(target_arch = "wasm32", test))]

@@ -13,12 +13,14 @@ use yew::prelude::*;
 use yew::virtual_dom::{AttributeOrProperty, Attributes, Key, VNode, VTag};
 
 use crate::diagram::geometry::Rect;
-use crate::diagram::svg::{num, subject_id, translate, Path};
+use crate::diagram::svg::{num, subject_id, translate};
 use crate::platform::paint;
-use crate::ui::workbench::stage::alternatives::Alternatives;
+
+#[doc(hidden)]
+pub use crate::compat::draw::*;
 
 /// One or more CSS classes.
-type Class = Cow<'static, str>;
+pub(crate) type Class = Cow<'static, str>;
 
 /// Builder for the children of an SVG group.
 #[derive(Default)]
@@ -180,20 +182,6 @@ impl Draw {
         self.add_text(key, class.into(), at, vec![content]);
     }
 
-    /// Adds text followed by a note with its own class.
-    pub fn text_with_note(
-        &mut self,
-        key: &'static str,
-        class: &'static str,
-        at: (f64, f64),
-        text: &str,
-        note: (&'static str, String),
-    ) {
-        let first = tspan("first", "", text.to_owned(), None);
-        let second = tspan("note", note.0, note.1, Some("8"));
-        self.add_text(key, class.into(), at, vec![first, second]);
-    }
-
     /// Adds a countdown.
     pub fn timed(
         &mut self,
@@ -219,7 +207,7 @@ impl Draw {
         self.add_text(key, class.into(), at, parts);
     }
 
-    fn add_text(
+    pub(crate) fn add_text(
         &mut self,
         key: &'static str,
         class: Class,
@@ -263,19 +251,6 @@ impl Draw {
         inner: Draw,
     ) {
         self.add_group(key.into(), class.into(), at, [None, None, None], inner);
-    }
-
-    /// Adds a group that represents a selectable subject.
-    pub fn thing(
-        &mut self,
-        key: impl Into<Key>,
-        class: impl Into<Class>,
-        at: (f64, f64),
-        subject: Option<Subject>,
-        inner: Draw,
-    ) {
-        let subject = subject.map(|subject| subject_id(subject).into());
-        self.add_group(key.into(), class.into(), at, [subject, None, None], inner);
     }
 
     /// Adds a group that is highlighted together with the subject `of`.
@@ -334,20 +309,7 @@ impl Draw {
         self.0.push(tag("g", key.into(), &["class", "data-machine"], values, inner.0));
     }
 
-    /// Adds a group that switches the stage to alternative content when clicked.
-    pub fn choice(
-        &mut self,
-        key: impl Into<Key>,
-        class: &'static str,
-        at: (f64, f64),
-        shows: Alternatives,
-        inner: Draw,
-    ) {
-        let shows = Some(shows.id().into());
-        self.add_group(key.into(), class.into(), at, [None, shows, None], inner);
-    }
-
-    fn add_group(
+    pub(crate) fn add_group(
         &mut self,
         key: Key,
         class: Class,
@@ -377,7 +339,12 @@ impl Draw {
     }
 }
 
-fn tspan(key: &'static str, class: &'static str, text: String, dx: Option<&'static str>) -> VNode {
+pub(crate) fn tspan(
+    key: &'static str,
+    class: &'static str,
+    text: String,
+    dx: Option<&'static str>,
+) -> VNode {
     let values = vec![Some(class.into()).filter(|c: &Class| !c.is_empty()), dx.map(Cow::Borrowed)];
     let content = VNode::from(AttrValue::from(text));
     tag("tspan", key.into(), &["class", "dx"], values, vec![content])
@@ -411,23 +378,4 @@ pub fn classes(base: &'static str, more: &[(bool, &'static str)]) -> Cow<'static
         classes.push_str(class);
     }
     classes
-}
-
-/// Draws an open or closed padlock centred on a point. A closed lock has a filled body.
-pub fn lock(draw: &mut Draw, at: (f64, f64), open: bool, class: &'static str) {
-    const BODY: &str = "M-3.4 -.9h6.8a.9 .9 0 0 1 .9 .9v4.1a.9 .9 0 0 1-.9 .9h-6.8a.9 .9 0 0 1-.9-.9v-4.1a.9 .9 0 0 1 .9-.9z";
-    let mut glyph = Draw::new();
-    if open {
-        glyph.path("shackle", "lock-line", "M-2.5 -1v-2.4a2.5 2.5 0 0 1 4.9 -.8");
-        glyph.path("body", "lock-line", BODY);
-    } else {
-        glyph.path("shackle", "lock-line", "M-2.5 -1v-1.8a2.5 2.5 0 0 1 5 0v1.8");
-        glyph.path("body", "lock-body", BODY);
-    }
-    draw.group("lock", class, at, glyph);
-}
-
-/// Returns the path of an upward triangle with its tip at a point.
-pub fn triangle((x, y): (f64, f64), half: f64, height: f64) -> String {
-    Path::at(x, y).l(half, height).dh(-2.0 * half).z()
 }

@@ -158,6 +158,7 @@ fn workspace_code_uses_no_compatibility_path() {
         for import in imports("", module) {
             let is_exempt = import.is_compat_export
                 || import.file == "src/core/src/lib.rs"
+                || import.file.starts_with("src/compat/")
                 || import.file.starts_with("tests/compat/");
             let uses_facade = import.segment(0) == "lockstep_core" && import.segment(1) != "bench";
             let uses_compat = import

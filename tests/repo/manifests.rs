@@ -17,6 +17,7 @@ const PACKAGES: [(&str, &[&str]); 15] = [
             "src/diagram",
             "src/ui",
             "src/app",
+            "src/compat",
             "src/main.rs",
             "src/lib.rs",
             "src/measure.rs",

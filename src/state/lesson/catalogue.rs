@@ -5,12 +5,13 @@ use std::sync::OnceLock;
 
 use lockstep_sim::base::ids::Ms;
 
+#[doc(hidden)]
+pub use crate::compat::find;
 use crate::i18n::course::CourseText;
 use crate::i18n::picker::{chapter_title, Chapter, PickerText};
 use crate::i18n::Locale;
 use crate::state::lesson::released;
 use crate::state::lesson::scenario::Scenario;
-pub use crate::state::lesson::search::find;
 
 /// Metadata from the header of a lesson file.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -4,11 +4,11 @@ use lockstep_view::actions::ActionTarget;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::diagram::keyboard::{moved, Arrow};
 use crate::diagram::scene::Scene;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::actions::on_thing;
-use crate::ui::workbench::stage::keyboard::{moved, Arrow};
 
 #[derive(Default)]
 enum Press {

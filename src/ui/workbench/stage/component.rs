@@ -10,10 +10,10 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::lag_map::LagMap;
-use super::layout::PHONE_WIDTH;
 use super::legend::{self, Legend};
 use super::narration::Narration;
 use super::overview::use_overview;
+use super::PHONE_WIDTH;
 use crate::i18n::stage::StageText;
 use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;

@@ -11,7 +11,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::component::subject_at;
-use super::layout::MAX_LANES;
+use super::MAX_LANES;
 use crate::diagram::geometry::Rect;
 use crate::diagram::svg::{subject_id, Path};
 use crate::diagram::text::DiagramText;

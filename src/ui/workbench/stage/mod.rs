@@ -1,13 +1,4 @@
 //! The stage: the workbench's diagram with its overview, legend and narration.
-//!
-//! [`layout::Layout`], [`route::Routes`] and [`alternatives`] remain for programs that draw a
-//! [`lockstep_view::stage::StageView`] themselves. In them, a lane is a queue, a port is the route of a
-//! message group, a gate is a lock, the shelf holds the delay levels and the tray the dead letters.
-
-pub mod alternatives;
-pub mod keyboard;
-pub mod layout;
-pub mod route;
 
 #[cfg(target_arch = "wasm32")]
 mod component;
@@ -35,8 +26,9 @@ pub use narration::{last_sentence, Narration};
 #[doc(hidden)]
 pub use crate::compat::stage::*;
 
-/// Returns the top-left corner of the nth dead letter, relative to the tray.
-pub fn tray_place(nth: u32) -> (f64, f64) {
-    let (column, row) = (f64::from(nth % 4), f64::from(nth / 4));
-    (12.0 + 40.0 * column, 52.0 + 26.0 * row)
-}
+/// With more queues, the stage has a lag map.
+#[cfg(target_arch = "wasm32")]
+pub(crate) const MAX_LANES: usize = 12;
+/// Below this width, in CSS px, the stage is arranged for a phone.
+#[cfg(target_arch = "wasm32")]
+pub(crate) const PHONE_WIDTH: f64 = 600.0;

@@ -7,8 +7,7 @@ use lockstep_view::overview::{self, Card, Verdict};
 use lockstep_view::stage::{Named, StageView};
 use yew::prelude::*;
 
-use super::layout::PHONE_WIDTH;
-use super::text_width;
+use super::{text_width, PHONE_WIDTH};
 use crate::i18n::overview::OverviewText;
 use crate::i18n::stage::StageText;
 use crate::i18n::{number, Locale};

@@ -7,7 +7,7 @@ use lockstep_sim::base::ids::Ms;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::stage::layout::PHONE_WIDTH;
+use super::stage::PHONE_WIDTH;
 use crate::i18n::actions::DeedText;
 use crate::i18n::timeline::TransportText;
 use crate::i18n::{clock, number};

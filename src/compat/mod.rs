@@ -1,6 +1,13 @@
-//! Paths and names of earlier releases that have moved or been renamed, kept so that programs written
-//! against them still compile. Workspace code does not use them.
+//! Released paths, names and code that the page no longer uses, kept so that programs written against
+//! them still compile.
 #![allow(missing_docs, reason = "each item is documented where it is defined")]
+
+#[cfg(target_arch = "wasm32")]
+pub mod draw;
+mod lesson_search;
+pub mod stage;
+
+pub use lesson_search::find;
 
 pub mod app {
     #[cfg(target_arch = "wasm32")]
@@ -145,20 +152,6 @@ pub mod ui {
     #[cfg(target_arch = "wasm32")]
     pub mod sheet {
         pub use crate::ui::workbench::bottom_sheet::{Props, SheetHandle};
-    }
-}
-
-pub mod stage {
-    pub use crate::diagram::svg;
-    #[cfg(target_arch = "wasm32")]
-    pub use crate::ui::diagram::{resting, token_state};
-
-    pub mod arrows {
-        pub use crate::ui::workbench::stage::keyboard::{moved, Arrow};
-    }
-
-    pub mod shows {
-        pub use crate::ui::workbench::stage::alternatives::Alternatives as Shows;
     }
 }
 
