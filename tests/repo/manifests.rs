@@ -121,6 +121,8 @@ fn library_crates_and_the_command_line_meet_the_requirements_of_cargo_package() 
     for (package, _) in PACKAGES.iter().filter(|(package, _)| package.starts_with("src/")) {
         let manifest = read(&root(package).join("Cargo.toml"));
         assert!(manifest.contains("\ndescription = "), "{package} has no description");
+        assert!(manifest.contains("\nreadme.workspace"), "{package} has no README");
+        assert!(root(package).join("LICENSE").is_file(), "{package} has no licence");
         assert!(!manifest.contains("\npublish"), "{package}: `publish` breaks `cargo package`");
         for (name, value) in dependencies(&manifest).iter().filter(|(name, _)| is_own(name)) {
             assert_eq!(value, "true", "{package}: `{name}` does not come from the workspace");

@@ -77,9 +77,30 @@ fn copy_sources(contents: &Path) -> Result {
         fs::copy(sources.join(name), contents.join(name))?;
     }
     fs::copy(root.join("LICENSE"), contents.join("LICENSE"))?;
-    fs::copy(root.join("docs/javascript-api.md"), contents.join("README.md"))?;
+
+    let guide = fs::read_to_string(root.join("docs/javascript-api.md"))?;
+    fs::write(contents.join("README.md"), without_links_to_docs(&guide))?;
+
     let version = format!("version={VERSION}");
     run(Process::new("npm")?.args(["pkg", "set", &version]).current_dir(contents))
+}
+
+/// Replaces each link to another page of the documentation, which the package lacks, with its path.
+fn without_links_to_docs(markdown: &str) -> String {
+    let mut parts = markdown.split('[');
+    let mut output = parts.next().unwrap_or_default().to_owned();
+
+    for part in parts {
+        let link =
+            part.split_once("](").and_then(|(label, rest)| Some((label, rest.split_once(')')?)));
+        output += &match link {
+            Some((label, (page, rest))) if page.contains(".md") && !page.contains("://") => {
+                format!("{label} (`docs/{page}` in the repository){rest}")
+            }
+            _ => format!("[{part}"),
+        };
+    }
+    output
 }
 
 fn run(process: Process) -> Result {
@@ -87,5 +108,20 @@ fn run(process: Process) -> Result {
     match process.run_streaming()?.success {
         true => Ok(()),
         false => Err(Error(format!("`{line}` failed"))),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_links_to_other_pages_become_text() {
+        let unchanged = "`facts[0]`, [errors](#errors) and [a site](https://example.com/a.md)";
+        assert_eq!(without_links_to_docs(unchanged), unchanged);
+        assert_eq!(
+            without_links_to_docs("See [facts](cli.md#trace)."),
+            "See facts (`docs/cli.md#trace` in the repository)."
+        );
     }
 }
