@@ -465,6 +465,22 @@ impl Strip {
         }
     }
 
+    /// Removes the chips whose positions `is_kept` rejects, unless none would remain.
+    pub(super) fn retain(&mut self, is_kept: impl Fn(usize) -> bool) {
+        let positions = self.first..self.first + self.chips.len();
+        if !positions.clone().any(&is_kept) {
+            return;
+        }
+
+        for position in positions.rev().filter(|position| !is_kept(*position)) {
+            self.chips.remove(position - self.first);
+            self.len -= 1;
+            if self.anchor >= position && self.anchor > self.first {
+                self.anchor -= 1;
+            }
+        }
+    }
+
     pub(crate) fn position(&self, msg: MsgId) -> Option<usize> {
         self.chips.iter().rposition(|chip| chip.name.msg == msg).map(|index| self.first + index)
     }

@@ -259,6 +259,12 @@ fn fill(
         anchor,
         arriving: 0,
     };
+    row.strip.retain(|position| {
+        // A message that was skipped and processed after all leaves no gap.
+        let Entry { mark, msg, .. } = entries[position - first];
+        mark != Mark::Missing || processed.position(world, group, found, msg) == Some(position)
+    });
+
     let is_arriving = |leg: &&Leg| {
         matches!(leg.to, Station::Acked { .. })
             && leg.group == Some(group)
@@ -424,7 +430,7 @@ fn status(
         _ if row.has_message_group && row.first_anomaly.is_none() => {
             Status::new(Tone::Good, [text.processed_in_order(len), text.in_order().to_owned()])
         }
-        _ => Status::new(Tone::Quiet, [text.processed_count(len)]),
+        _ => Status::new(Tone::Quiet, [text.processed_count(row.processed)]),
     }
 }
 

@@ -196,3 +196,18 @@ fn the_renewal_of_another_consumer_group_does_not_restart_an_invisible_time() {
     leases.retain(|(_, until_ms)| *until_ms < 20_000);
     assert_eq!(leases, [(1_000, 11_000)]);
 }
+
+#[test]
+fn a_skipped_message_that_is_processed_after_all_leaves_no_gap() {
+    let mut player = one_queue(
+        "consumer c1 in g\nat 3s p1 sends A1\nat 7s c1 stops\nat 8s p1 sends A2\n\
+         at 10s reset g to latest\nat 12s c1 starts\nat 20s reset g in q0 to offset 1\nat 60s p1 sends A3\n",
+    );
+    let mut row = |now_ms| player.scene((Stop::Outcome, now_ms), Locale::En).0.rows.remove(0);
+    assert!(row(19_000).strip.chips[1].is_gap());
+
+    let recovered = row(61_000);
+    let labels = recovered.strip.chips.iter().map(|chip| &*chip.name.label);
+    assert_eq!(Vec::from_iter(labels), ["A1", "A2", "A3"]);
+    assert_eq!(recovered.status.words[0].text, "3 processed");
+}

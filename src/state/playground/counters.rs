@@ -27,13 +27,10 @@ impl Counters {
             Self { failed_sends: problems::failed_sends(run).count(), ..Self::default() };
         for group in run.groups() {
             for row in run.processed.rows(&run.world, group, 0) {
-                // `Row::missing` leaves out the messages that were processed after all.
                 let from = row.first_anomaly.unwrap_or(row.earlier);
                 let entries =
                     run.processed.window(&run.world, group, &row, from, usize::MAX - from);
-                let missing = entries.iter().filter(|entry| entry.mark == Mark::Missing).count();
-                total.processed +=
-                    row.earlier - row.repeated - row.deduplicated - row.dead_lettered - missing;
+                total.processed += row.processed;
                 total.out_of_order += row.out_of_order;
                 total.duplicates += row.repeated;
                 let dead = entries.iter().filter(|entry| entry.mark == Mark::DeadLettered);

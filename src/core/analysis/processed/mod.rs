@@ -67,6 +67,8 @@ pub struct Row {
     pub entries: Vec<Entry>,
     /// Number of entries before `entries`.
     pub earlier: usize,
+    /// Messages that were processed, each counted once.
+    pub processed: usize,
     /// Stored messages that have no entry yet.
     pub waiting: usize,
     /// Entries marked [`Mark::OutOfOrder`].

@@ -53,6 +53,8 @@ pub(super) struct Totals {
     event: u32,
     pub waiting: u32,
     pub missing: u32,
+    /// Unlike `missing`, this includes the messages that were processed after all.
+    missing_entries: u32,
     out_of_order: u32,
     repeated: u32,
     deduplicated: u32,
@@ -141,7 +143,10 @@ impl RowLog {
             Mark::Repeated => totals.repeated += 1,
             Mark::Deduplicated => totals.deduplicated += 1,
             Mark::DeadLettered => totals.dead_lettered += 1,
-            Mark::Missing => totals.missing += 1,
+            Mark::Missing => {
+                totals.missing += 1;
+                totals.missing_entries += 1;
+            }
         }
         if mark.is_anomaly() {
             totals.first_anomaly =
@@ -178,7 +183,11 @@ impl RowLog {
         let totals = self.totals[..self.totals.partition_point(|of| of.event <= event)].last()?;
         let (series_id, topic) = self.stream;
         let series = world.shared.names.series.get(series_id.index())?;
-        let earlier = self.len_at(event).saturating_sub(most);
+
+        let len = self.len_at(event);
+        let earlier = len.saturating_sub(most);
+        let others =
+            totals.repeated + totals.deduplicated + totals.dead_lettered + totals.missing_entries;
         Some(Row {
             series: series.name.clone(),
             series_id,
@@ -187,6 +196,7 @@ impl RowLog {
             has_message_group: series.key.is_some(),
             entries: self.window(event, earlier, most),
             earlier,
+            processed: len - others as usize,
             waiting: totals.waiting as usize,
             out_of_order: totals.out_of_order as usize,
             repeated: totals.repeated as usize,
