@@ -188,10 +188,14 @@ pub fn build_page(wasm: WasmToolchain, profile: Profile) -> Result<Counts> {
 }
 
 /// Starts `trunk serve`, and runs the browser tests tagged `@journey` on its page.
+/// `LOCKSTEP_JOURNEYS` limits them to some specs.
 pub fn journeys(wasm: WasmToolchain) -> Result<Counts> {
     let (server, url) = serve::start_for_tests(wasm)?;
     reject_trunk_warnings(&server.output()?)?;
-    run(playwright(Profile::Dev, &url, &["--grep=@journey"])?, Runner::Playwright)
+
+    let specs = std::env::var("LOCKSTEP_JOURNEYS").unwrap_or_default();
+    let args: Vec<&str> = specs.split_whitespace().chain(["--grep=@journey"]).collect();
+    run(playwright(Profile::Dev, &url, &args)?, Runner::Playwright)
 }
 
 /// Fails if trunk has logged a warning or an error, which need not change its exit status.
