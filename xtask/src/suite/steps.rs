@@ -33,7 +33,8 @@ pub fn lints_native() -> Result<Counts> {
 /// Runs Clippy on the package that builds wasm-bindgen, which is outside the workspace.
 pub fn lints_bindgen() -> Result<Counts> {
     let process = Process::new("cargo")?
-        .args(["clippy", "--locked", "--all-features"])
+        // The profile of set-up, so that the two share their macros and build scripts.
+        .args(["clippy", "--locked", "--all-features", "--release"])
         .args([Path::new("--target-dir"), &paths::target().join("bindgen")])
         .args(["--", "-D", "warnings"]);
     run(process.current_dir(&bindgen_package()), Runner::ExitStatus)
