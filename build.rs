@@ -11,13 +11,17 @@ const LESSONS: &str = "www/lessons";
 fn main() -> Result<(), Box<dyn Error>> {
     // `cargo fuzz` sets it.
     println!("cargo::rustc-check-cfg=cfg(fuzzing)");
-    println!("cargo::rerun-if-changed={LESSONS}");
+
+    // The package in `tests/` runs this script in its own folder.
+    let lessons = Path::new(&env::var_os("LOCKSTEP_ROOT").unwrap_or_default()).join(LESSONS);
+    println!("cargo::rerun-if-changed={}", lessons.display());
+
     if env::var_os("CARGO_FEATURE_SPLIT").is_some() && env::var("TARGET")?.starts_with("wasm32") {
         // The splitter finds the references between functions and data in the relocations.
         println!("cargo::rustc-link-arg-bins=--emit-relocs");
     }
     let mut files: Vec<_> =
-        fs::read_dir(LESSONS)?.map(|e| e.map(|e| e.path())).collect::<Result<_, _>>()?;
+        fs::read_dir(lessons)?.map(|e| e.map(|e| e.path())).collect::<Result<_, _>>()?;
     files.retain(|path| path.extension().is_some_and(|e| e == "scn"));
     files.sort();
     let mut texts = String::from("&[\n");

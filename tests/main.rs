@@ -1,4 +1,5 @@
 //! The tests that need no page, in one binary. `docs/testing.md` describes each area.
+#![cfg(not(target_arch = "wasm32"))]
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
 #[path = "support/account.rs"]

@@ -1,7 +1,7 @@
 //! Every lesson has the same run hash natively and in wasm: both are compared with
 //! `tests/golden/hashes.txt`. The hash covers every event and fact.
 //!
-//! `LOCKSTEP_BLESS=1 cargo test --test wasm_suite` regenerates the list.
+//! `LOCKSTEP_BLESS=1 cargo test -p lockstep-tests --test wasm_suite` regenerates the list.
 
 use lockstep_core::bench;
 use lockstep_sim::session::Session;
@@ -48,7 +48,7 @@ fn lesson_hashes_match_the_golden_list() {
     let found = hashes();
     #[cfg(not(target_arch = "wasm32"))]
     if std::env::var_os("LOCKSTEP_BLESS").is_some() {
-        std::fs::write("tests/golden/hashes.txt", &found).unwrap();
+        std::fs::write(concat!(env!("LOCKSTEP_ROOT"), "/tests/golden/hashes.txt"), &found).unwrap();
         return;
     }
     assert_eq!(found, GOLDEN);

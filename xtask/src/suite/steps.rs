@@ -9,9 +9,6 @@ use crate::process::Process;
 use crate::toolchain::{WasmToolchain, TARGET};
 use crate::{browser, build, paths, serve, setup, static_server, Error, Result};
 
-/// Name prefix of the test binaries that run in a browser.
-const WASM_TEST_PREFIX: &str = "wasm_";
-
 /// Packages whose unit tests are short. Optimising their code a second time, for those tests, would
 /// take minutes and save seconds.
 const UNOPTIMISED_UNIT_TESTS: [&str; 4] =
@@ -44,7 +41,7 @@ fn bindgen_package() -> PathBuf {
     paths::root().join(setup::BINDGEN_PACKAGE)
 }
 
-/// Runs Clippy on the page and the JavaScript API, compiled for wasm32.
+/// Runs Clippy on the page, the JavaScript API and the tests, compiled for wasm32.
 pub fn lints_wasm(wasm: WasmToolchain) -> Result<Counts> {
     let process = Process::new("cargo")?.args([
         "clippy",
@@ -52,6 +49,8 @@ pub fn lints_wasm(wasm: WasmToolchain) -> Result<Counts> {
         "lockstep",
         "--package",
         "lockstep-js",
+        "--package",
+        "lockstep-tests",
         "--features",
         "lockstep/split",
         "--target",
@@ -109,36 +108,12 @@ pub fn documentation() -> Result<Counts> {
     run(process, Runner::ExitStatus)
 }
 
-/// Runs the wasm tests of the page and the core in Chromium.
+/// Runs the wasm tests in Chromium.
 pub fn wasm_tests(wasm: WasmToolchain) -> Result<Counts> {
-    // Without wasm tests of its own, the library would be compiled once more to run nothing.
-    let library = has_wasm_unit_tests(&paths::root().join("src")).then_some("--lib");
-    let mut counts =
-        wasm_tests_of("lockstep", library.as_slice(), &paths::root().join("tests"), wasm)?;
-    counts += wasm_tests_of("lockstep-core", &[], &paths::root().join("src/core/tests"), wasm)?;
-    Ok(counts)
-}
-
-fn wasm_tests_of(
-    package: &str,
-    targets: &[&str],
-    dir: &Path,
-    wasm: WasmToolchain,
-) -> Result<Counts> {
-    let mut targets = targets.to_vec();
-    let pattern = format!("{WASM_TEST_PREFIX}*");
-    if has_wasm_tests(dir) {
-        targets.extend(["--test", &pattern]);
-    }
-    if targets.is_empty() {
-        println!("{package} has no wasm tests");
-        return Ok(Counts::default());
-    }
     let process = Process::new("cargo")?
-        .args(["test", "--package", package, "--target", TARGET, "--no-fail-fast"])
+        .args(["test", "--package", "lockstep-tests", "--test", "wasm_suite", "--target", TARGET])
         // The profile of the development page, so that the two share their crates.
         .args(["--profile", Profile::Dev.cargo_name()])
-        .args(targets)
         // The conformance test prints its counts to the browser console.
         .args(["--", "--nocapture"])
         .env("CHROMEDRIVER", browser::chromedriver()?.unwrap_or_default())
@@ -245,37 +220,4 @@ fn cargo(args: &[&str], runner: Runner) -> Result<Counts> {
 fn run(process: Process, runner: Runner) -> Result<Counts> {
     let output = process.run_streaming()?;
     Ok(runner.count(output.success, &output.text))
-}
-
-fn has_wasm_unit_tests(path: &Path) -> bool {
-    match std::fs::read_dir(path) {
-        Ok(entries) => entries.flatten().any(|entry| has_wasm_unit_tests(&entry.path())),
-        Err(_) => {
-            path.extension().is_some_and(|extension| extension == "rs")
-                && std::fs::read_to_string(path).is_ok_and(|s| s.contains("wasm_bindgen_test"))
-        }
-    }
-}
-
-fn has_wasm_tests(dir: &Path) -> bool {
-    let Ok(entries) = std::fs::read_dir(dir) else {
-        return false;
-    };
-    entries.flatten().any(|entry| {
-        let name = entry.file_name();
-        let name = name.to_string_lossy();
-        name.starts_with(WASM_TEST_PREFIX)
-            && (name.ends_with(".rs") || entry.path().join("main.rs").is_file())
-    })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn wasm_unit_tests_are_found_in_nested_rust_files() {
-        assert!(has_wasm_unit_tests(&paths::root().join("tests/wasm_suite")));
-        assert!(!has_wasm_unit_tests(&paths::root().join("tests/conformance")));
-    }
 }
