@@ -64,7 +64,7 @@ pub(crate) struct Source<'a> {
     /// The state to show; at or before the session's.
     pub world: &'a World,
     pub now_ms: Ms,
-    /// What has happened up to `world`.
+    /// The activity of the run up to `world`.
     pub past: Past<'a>,
     pub history: &'a History,
     pub processed: &'a Processed,

@@ -1,4 +1,4 @@
-//! What a node shows of its past does not depend on other traffic.
+//! The labels of a node do not depend on traffic on other topics.
 
 use lockstep_sim::base::ids::Ms;
 

@@ -1,4 +1,4 @@
-//! What the facts say about the messages that are moving at an instant.
+//! Classification of the legs and transfers of one instant, from their facts.
 
 use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms};
 use lockstep_sim::base::listener::ListenerKind;

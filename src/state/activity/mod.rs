@@ -160,7 +160,7 @@ impl Activity {
     }
 }
 
-/// What has happened in a run up to one of its events.
+/// A view of the indexed facts of a run, up to one of its events.
 #[derive(Clone, Copy)]
 pub(crate) struct Past<'a> {
     activity: &'a Activity,
