@@ -3,9 +3,9 @@
 #![allow(missing_docs, reason = "each item is documented where it is defined")]
 
 #[cfg(target_arch = "wasm32")]
-pub mod draw;
+pub(crate) mod draw;
 mod lesson_search;
-pub mod stage;
+pub(crate) mod stage;
 
 pub use lesson_search::find;
 
@@ -156,7 +156,7 @@ pub mod ui {
 }
 
 #[cfg(target_arch = "wasm32")]
-pub mod panel {
+pub(crate) mod panel {
 
     pub mod ask {
         pub use crate::ui::workbench::panel::question::{

@@ -13,7 +13,7 @@ const DELAY_PLAYING_MS: u32 = 1_000;
 
 /// Returns a delayed copy of the latest value, or `None` until the first delay has elapsed.
 #[hook]
-pub fn use_late<T>(value: &T, is_playing: bool) -> Option<T>
+pub(crate) fn use_late<T>(value: &T, is_playing: bool) -> Option<T>
 where
     T: Clone + PartialEq + 'static,
 {
