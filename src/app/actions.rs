@@ -78,6 +78,7 @@ impl Playback {
     /// Injects a command at the current time, or in the next millisecond if events of the current
     /// one have already run. Discards the recorded future.
     fn inject(&mut self, side: Side, command: &Command) -> LastAction {
+        self.leave_passage();
         let now_ms = self.now();
         let mut core = self.core_of(side).write();
         let at_ms = core.session.do_at(now_ms, command.clone());

@@ -38,6 +38,25 @@ impl Rect {
     }
 }
 
+/// Returns the value at a fraction of the way from one to another.
+pub(crate) fn lerp(from: f64, to: f64, share: f64) -> f64 {
+    if from == to {
+        to
+    } else {
+        from * (1.0 - share) + to * share
+    }
+}
+
+/// Returns the fraction of a range that lies below a value.
+pub(crate) fn share_of(range: std::ops::Range<f64>, value: f64) -> f64 {
+    ((value - range.start) / (range.end - range.start)).clamp(0.0, 1.0)
+}
+
+/// Starts and ends slowly, so that the eye sees both places.
+pub(crate) fn ease(share: f64) -> f64 {
+    share * share * (3.0 - 2.0 * share)
+}
+
 /// Returns the length of a path.
 pub fn length(path: &[Point]) -> f64 {
     path.windows(2).map(|w| (w[1].0 - w[0].0).hypot(w[1].1 - w[0].1)).sum()

@@ -1,7 +1,8 @@
 //! The diagram of every screen, without a browser.
 //!
 //! `outline` finds what a run needs room for, `scene` decides what one of its states shows, and
-//! `layout` turns that into positioned shapes. The page's components render those.
+//! `layout` turns that into positioned shapes. `motion` adds what moves. The page's components render
+//! the result.
 #![cfg_attr(
     not(target_arch = "wasm32"),
     allow(dead_code, unused_imports, reason = "used in the page, tested here")
@@ -17,6 +18,8 @@ pub(crate) mod contrast;
 pub(crate) mod layout;
 #[cfg(any(target_arch = "wasm32", test))]
 mod missing;
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod motion;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod outline;
 #[cfg(any(target_arch = "wasm32", test))]

@@ -29,6 +29,7 @@ catalogue! {
         offsets_in_consumers = "consumers keep the offsets", "位点由各消费者保存";
         running = "running", "运行中";
         committed_offset = "committed offset", "已提交位点";
+        free_to_take = "free to take", "可被获取";
         not_blocked = "not blocked", "未阻塞";
         per_broker = "per broker", "每个 Broker";
         all_brokers = "On all brokers", "所有 Broker 合计";

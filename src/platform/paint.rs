@@ -53,6 +53,7 @@ struct Shared {
     timers: RefCell<Vec<Timer>>,
     stale: Cell<bool>,
     waker: RefCell<Option<Box<dyn Fn()>>>,
+    last: Cell<Option<Instant>>,
     rings_ms: Cell<f64>,
     /// Virtual time of the stage while it is behind the clock.
     stage_ms: Cell<Option<Ms>>,
@@ -115,6 +116,25 @@ impl Painter {
 
     /// Paints everything. Returns whether another frame is needed.
     pub(crate) fn paint(&self, at: &Instant) -> bool {
+        self.shared.last.set(Some(*at));
+        self.paint_timers(at);
+
+        let mut again = false;
+        for (_, paint) in self.shared.paints.borrow_mut().iter_mut() {
+            again |= paint(at);
+        }
+        again
+    }
+
+    /// Paints the timed elements that a component has rendered after this frame's paint.
+    pub(crate) fn repaint_timers(&self) {
+        self.renew();
+        if let Some(at) = self.shared.last.get() {
+            self.paint_timers(&at);
+        }
+    }
+
+    fn paint_timers(&self, at: &Instant) {
         let stale = self.shared.stale.replace(false);
         if stale {
             let mut timers = self.shared.timers.borrow_mut();
@@ -142,11 +162,6 @@ impl Painter {
                 timer.paint(stage_ms.map_or(at.now_ms, |ms| ms as f64));
             }
         }
-        let mut again = false;
-        for (_, paint) in self.shared.paints.borrow_mut().iter_mut() {
-            again |= paint(at);
-        }
-        again
     }
 }
 

@@ -2,12 +2,16 @@
 
 use std::rc::Rc;
 
+use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::ids::Party;
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::compare::Side;
 use yew::prelude::*;
 
 use super::lesson::stops::Stop;
+
+/// The positions on the timeline from one stop to the next.
+pub(crate) const TIMELINE_STEPS: f64 = 1_000.0;
 
 /// The two screens of the page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -44,6 +48,10 @@ pub(crate) enum Request {
     /// Plays the way to the current stop again.
     Replay,
     GoTo(Stop),
+    /// Pauses at a position on the timeline, in units of [`TIMELINE_STEPS`].
+    Drag(u32),
+    /// Plays to the next step of a player, which asks no questions.
+    NextStep,
     /// Answers a question, by the indices of the question and the option, and plays the result.
     Answer(usize, usize),
     /// Runs the lesson with (`true`) or without the edit that solves its exercise.
@@ -86,7 +94,7 @@ pub(crate) struct FocusView {
     pub is_shown: bool,
     /// Whether it has the playground's controls.
     pub is_playground: bool,
-    pub stops: Rc<[Stop]>,
+    pub stops: Rc<[(Stop, Ms)]>,
     /// The stop whose events are drawn.
     pub stop: Stop,
     /// The stop that Next or Replay is playing to.
@@ -116,10 +124,16 @@ impl FocusView {
     /// Returns the stop after the current one. The outcome of a changed run takes the place of the
     /// remaining steps.
     pub(crate) fn next_stop(&self) -> Option<Stop> {
-        match self.stops.iter().position(|stop| *stop == self.stop) {
-            Some(index) => self.stops.get(index + 1).copied(),
-            None => self.stops.iter().copied().find(|stop| stop.is_closing()),
+        let mut stops = self.stops.iter().map(|(stop, _)| *stop);
+        match self.index() {
+            Some(index) => stops.nth(index + 1),
+            None => stops.find(|stop| stop.is_closing()),
         }
+    }
+
+    /// Returns the position of the current stop among all.
+    pub(crate) fn index(&self) -> Option<usize> {
+        self.stops.iter().position(|(stop, _)| *stop == self.stop)
     }
 }
 

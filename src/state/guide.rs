@@ -1,4 +1,5 @@
-//! Guided pacing: decides how fast virtual time passes, so that a lesson can be watched.
+//! Guided pacing: decides how fast virtual time passes in the workbench, where playback may pause at
+//! any event or have two runs. The focus view plays passages, and uses only the reading time.
 //!
 //! The clock waits while tokens travel and while a new caption is read, and it fast-forwards idle
 //! time. The stretch up to the next step is planned as a whole, so a step with many repetitions
@@ -26,10 +27,6 @@ const MIN_MARKER_MS: f64 = 600.0;
 const STRETCH_MS: f64 = 14_000.0;
 /// A stretch that takes longer than this even when hurried is shown as flow.
 const MAX_STRETCH_MS: f64 = 30_000.0;
-/// Target real time of a passage, for which the viewer has pressed Next and is waiting.
-const PASSAGE_MS: f64 = 6_000.0;
-/// A passage whose waves take longer than this even when hurried is shown as flow.
-const MAX_PASSAGE_MS: f64 = 12_000.0;
 /// Most events that planning looks ahead. A longer stretch is shown as flow.
 const MAX_LOOKAHEAD_EVENTS: usize = 10_000;
 /// Events between two checks of the planning time. A stretch with fewer is always planned, so the
@@ -62,12 +59,7 @@ struct Plan {
 }
 
 impl Plan {
-    fn new(
-        sessions: &[&Session],
-        (from_ms, end_ms): (Ms, Ms),
-        is_passage: bool,
-        is_late: &dyn Fn() -> bool,
-    ) -> Self {
+    fn new(sessions: &[&Session], (from_ms, end_ms): (Ms, Ms), is_late: &dyn Fn() -> bool) -> Self {
         let flow = Self { from_ms, instants: [end_ms].into(), scale: None };
         let (mut instants, mut movements) = (std::collections::BTreeSet::from([end_ms]), 0);
         for session in sessions {
@@ -91,13 +83,8 @@ impl Plan {
         let starts = std::iter::once(&from_ms).chain(&instants);
         let gaps = starts.zip(&instants).map(|(from, to)| ((to - from) as f64).min(GAP_MS));
         let unhurried_ms = gaps.sum::<f64>() + WAVE_MS * movements as f64;
-        let (scale, is_too_long) = if is_passage {
-            ((PASSAGE_MS / unhurried_ms).min(1.0), MIN_WAVE_MS * movements as f64 > MAX_PASSAGE_MS)
-        } else {
-            let scale = (STRETCH_MS / unhurried_ms).clamp(MIN_WAVE_MS / WAVE_MS, 1.0);
-            (scale, unhurried_ms * scale > MAX_STRETCH_MS)
-        };
-        if is_too_long {
+        let scale = (STRETCH_MS / unhurried_ms).clamp(MIN_WAVE_MS / WAVE_MS, 1.0);
+        if unhurried_ms * scale > MAX_STRETCH_MS {
             return flow;
         }
         Self { from_ms, instants: instants.into_iter().collect(), scale: Some(scale) }
@@ -109,14 +96,13 @@ impl Plan {
         (self.scale.is_some() && gap_ms >= MARKED_GAP_MS).then_some(gap_ms)
     }
 
-    /// Returns the virtual milliseconds per real millisecond in the current gap. Flow takes at
-    /// most `flow_ms` of real time.
-    fn speed(&self, to_ms: Ms, flow_ms: f64) -> f64 {
+    /// Returns the virtual milliseconds per real millisecond in the current gap.
+    fn speed(&self, to_ms: Ms) -> f64 {
         let gap_ms = (to_ms - self.from_ms) as f64;
         let least_ms = if self.skipped_ms().is_some() { MIN_MARKER_MS } else { 0.0 };
         let real_ms = match self.scale {
             Some(scale) => (gap_ms.min(GAP_MS) * scale).max(least_ms),
-            None => gap_ms.min(flow_ms),
+            None => gap_ms.min(STRETCH_MS),
         };
         gap_ms.max(1.0) / real_ms.max(f64::EPSILON)
     }
@@ -130,14 +116,13 @@ pub struct Guide {
     reading_ms: f64,
     /// Length of the idle time that is being skipped.
     skipping_ms: Option<Ms>,
-    is_passage: bool,
 }
 
 impl Guide {
-    /// Creates the faster pacing of a passage: the way to the next stop after a press on Next.
+    /// Whether the clock is held for a caption.
     #[cfg(target_arch = "wasm32")]
-    pub(crate) fn for_passage() -> Self {
-        Self { is_passage: true, ..Self::default() }
+    pub(crate) fn is_reading(&self) -> bool {
+        self.reading_ms > 0.0
     }
 
     /// Holds the clock for as long as a caption takes to read.
@@ -179,13 +164,11 @@ impl Guide {
         }
         self.plan
             .take_if(|plan| plan.instants.back() != Some(&end_ms) || plan.from_ms as f64 > now_ms);
-        let plan = self.plan.get_or_insert_with(|| {
-            Plan::new(sessions, (now_ms as Ms, end_ms), self.is_passage, is_late)
-        });
+        let plan =
+            self.plan.get_or_insert_with(|| Plan::new(sessions, (now_ms as Ms, end_ms), is_late));
         let Some(&to_ms) = plan.instants.front() else { return now_ms };
         self.skipping_ms = plan.skipped_ms();
-        let flow_ms = if self.is_passage { PASSAGE_MS } else { STRETCH_MS };
-        let reached = now_ms + passed_ms * plan.speed(to_ms, flow_ms);
+        let reached = now_ms + passed_ms * plan.speed(to_ms);
         if reached < to_ms as f64 {
             return reached;
         }

@@ -24,6 +24,8 @@ pub(crate) mod job;
 pub mod lesson;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod message;
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod motion;
 #[cfg(target_arch = "wasm32")]
 pub mod msg;
 #[cfg(any(target_arch = "wasm32", test, fuzzing))]

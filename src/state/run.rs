@@ -1,6 +1,7 @@
 //! The session and its derived data, shared read-only with components.
 
 use super::activity::Activity;
+use super::motion::{Playhead, Recent};
 use super::slice::percent;
 use super::trail::{Pace, Trail};
 use crate::state::playground::Replay;
@@ -8,6 +9,7 @@ use std::cell::{Cell, Ref, RefCell, RefMut};
 use std::ops::Deref;
 use std::rc::Rc;
 
+use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::processed::Processed;
 use lockstep_sim::base::ids::{ClientId, Ms};
@@ -15,6 +17,9 @@ use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 use lockstep_view::history::History;
 use lockstep_view::timeline::Timeline;
+
+/// At a higher speed, a sign would outlast the state that it explains.
+const MAX_DECISION_SPEED: f64 = 2.0;
 
 /// A session and the data derived from its facts.
 pub struct RunData {
@@ -38,6 +43,10 @@ pub struct RunData {
     /// The same for the fact index, which a component may have brought further.
     indexed: Cell<(u32, usize)>,
     trail: Trail,
+    recent: Recent,
+    /// The position in a passage, and the state that its motion shows.
+    playhead: Option<Playhead>,
+    motion_world: Option<World>,
     /// None at a fixed speed; otherwise the idle time that guided pacing is skipping, if any.
     guidance: Option<Option<Ms>>,
 }
@@ -121,7 +130,9 @@ impl RunData {
     /// Prepares the derived data for a frame. A pending seek feeds the new facts itself.
     pub(crate) fn renew(&mut self, is_seeking: bool) {
         self.feed(if is_seeking { 0 } else { usize::MAX });
-        self.trail.sync(&self.session);
+        if self.playhead.is_none() && !self.trail.has_followed(&self.session) {
+            self.end_animation();
+        }
     }
 
     /// Returns the stage's position in the run.
@@ -131,7 +142,36 @@ impl RunData {
 
     /// Returns the state that the stage shows. It is behind the session while tokens travel.
     pub(crate) fn shown_world(&self) -> &World {
-        self.trail.travel().map_or(self.session.world(), |travel| &travel.before)
+        let of_wave = self.trail.travel().map(|travel| &travel.before);
+        self.motion_world.as_ref().or(of_wave).unwrap_or(self.session.world())
+    }
+
+    /// Returns the virtual time that the stage shows, unless it shows the session's present.
+    pub(crate) fn stage_ms(&self) -> Option<Ms> {
+        match &self.playhead {
+            Some(playhead) if self.motion_world.is_some() => Some(playhead.now_ms()),
+            _ => Some(self.trail.travel()?.wave.at_ms),
+        }
+    }
+
+    pub(crate) fn playhead(&self) -> Option<&Playhead> {
+        self.playhead.as_ref()
+    }
+
+    pub(crate) fn recent(&self) -> &Recent {
+        &self.recent
+    }
+
+    /// Shows a position in a passage, which the session has reached. Returns true if that is in another motion.
+    pub(crate) fn show(&mut self, playhead: &Playhead) -> bool {
+        let is_new = self
+            .playhead
+            .replace(playhead.clone())
+            .is_none_or(|last| last.index() != playhead.index());
+        if let Some(motion) = playhead.motion().filter(|_| is_new) {
+            self.motion_world = Some(self.session.world_at(motion.event, self.motion_world.take()));
+        }
+        is_new
     }
 
     /// Lets the trail follow the session. Returns true if a wave has started or was abandoned.
@@ -151,14 +191,27 @@ impl RunData {
         self.trail.expect_manual_send();
     }
 
-    /// Advances the trail by real time. Returns true if the stage has to be rendered.
+    /// Advances the trail and the recent decisions by real time. Returns true if the stage has to be rendered.
     pub(crate) fn advance_trail(&mut self, passed_ms: f64) -> bool {
-        self.trail.advance(&self.session, passed_ms)
+        self.trail.advance(&self.session, passed_ms) | self.recent.advance(passed_ms)
+    }
+
+    /// Starts the decisions that the stage has reached. Returns true if there are any.
+    pub(crate) fn follow_decisions(&mut self, speed: f64) -> bool {
+        let event = self.shown_world().event();
+        if !self.trail.is_light() || speed > MAX_DECISION_SPEED || !self.is_fed() {
+            self.recent = Recent::after(event);
+            return false;
+        }
+        self.recent.follow(&Run::of(&self.session, &self.ledger.borrow()), event)
     }
 
     /// Ends any animation, so that the stage shows the session's present.
     pub(crate) fn end_animation(&mut self) {
         self.trail.jump(&self.session);
+        self.recent = Recent::after(self.session.event());
+        self.playhead = None;
+        self.motion_world = None;
     }
 
     /// Whether pacing is guided.
@@ -218,6 +271,9 @@ impl RunOwner {
             fed: (0, 0),
             indexed: Cell::default(),
             trail: Trail::default(),
+            recent: Recent::default(),
+            playhead: None,
+            motion_world: None,
             guidance: None,
         }))))
     }

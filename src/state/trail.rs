@@ -26,7 +26,7 @@ const DELAY_LEG_FACTOR: f64 = 2.5;
 const FLOW_SPEED: f64 = 20.0;
 /// Longest real time that one frame advances a wave. On a slow machine a wave takes longer, so
 /// that its tokens are still drawn along their path.
-const MAX_FRAME_MS: f64 = 40.0;
+pub(crate) const MAX_FRAME_MS: f64 = 40.0;
 /// Target real time for all waves of one step.
 const STEP_MS: f64 = 7_000.0;
 /// Most movements of one step that are shown one by one.
@@ -125,9 +125,13 @@ impl Trail {
 
     /// Jumps if the session has moved without [`Self::follow`], as in a seek or a step back.
     pub fn sync(&mut self, session: &Session) {
-        if self.event != session.event() {
+        if !self.has_followed(session) {
             self.jump(session);
         }
+    }
+
+    pub(crate) fn has_followed(&self, session: &Session) -> bool {
+        self.event == session.event()
     }
 
     /// Queues everything that moved since the last call. `index` is only called when single tokens
@@ -287,6 +291,12 @@ impl Trail {
 
 #[cfg(any(target_arch = "wasm32", test))]
 impl Trail {
+    /// Whether the traffic is light enough to show single decisions.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn is_light(&self) -> bool {
+        self.flow.is_empty() && self.load <= MAX_LOAD / 2.0
+    }
+
     pub(crate) fn set_queue_count(&mut self, count: usize) {
         self.queue_count = count;
     }

@@ -328,6 +328,11 @@ impl Draw {
         self.0.push(tag("g", key, KEYS, values, inner.0));
     }
 
+    /// Returns the same shapes in a translucent group.
+    pub(crate) fn faded(self, opacity: f64) -> Self {
+        Self(vec![tag("g", "faded".into(), &["opacity"], vec![Some(num(opacity).into())], self.0)])
+    }
+
     /// Adds an arbitrary node, which must have a key.
     pub fn node(&mut self, node: Html) {
         self.0.push(node);

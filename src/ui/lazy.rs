@@ -19,8 +19,10 @@ use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
 use crate::ui::actions::{ActionsDialog, LastActionNote};
 use crate::ui::course::{Challenges, SearchProps, SearchResults};
+use crate::ui::diagram::motion_line;
 use crate::ui::diagram::{marks, AccessibleList, Overlay};
 use crate::ui::keys::Legend;
+use crate::ui::lesson::Timeline;
 use crate::ui::lesson::{Exercise, Takeaway};
 use crate::ui::picker::Picker;
 use crate::ui::playground::{Controls, ControlsProps};
@@ -34,6 +36,8 @@ pub(crate) enum Part<'a> {
     /// The help, the action menu and the comparison menu.
     Dialogs,
     LastAction,
+    MotionLine,
+    Timeline,
     Overlay(Overlay<'a>),
     /// The card of the selection.
     Card(&'a Overlay<'a>),
@@ -118,6 +122,8 @@ pub(crate) fn install() {
 
 fn render_in_lesson(part: Part<'_>, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
     match part {
+        Part::MotionLine => motion_line(frame),
+        Part::Timeline => html! { <Timeline frame={frame.clone()} /> },
         Part::Overlay(overlay) => overlay.view(frame, on),
         Part::DiagramList(scene) => {
             html! { <AccessibleList frame={frame.clone()} stage={Rc::clone(&scene.stage)} on={on.clone()} /> }
@@ -135,7 +141,9 @@ fn render(part: Part<'_>, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
             <CompareMenu {frame} {on} />
         </>},
         Part::LastAction => html! { <LastActionNote {frame} on_second={on.clone()} {on} /> },
-        Part::Overlay(_) | Part::DiagramList(_) => render_in_lesson(part, &frame, &on),
+        Part::MotionLine | Part::Timeline | Part::Overlay(_) | Part::DiagramList(_) => {
+            render_in_lesson(part, &frame, &on)
+        }
         Part::NodeList(overlay) => overlay.node_list(&frame),
         Part::Card(overlay) => overlay.card(&frame, &on).unwrap_or_default(),
         Part::Marks(picture) => marks(&frame, picture),

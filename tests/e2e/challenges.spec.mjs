@@ -90,7 +90,7 @@ test('a slide opens its challenge, and Back returns to it', async ({ page }) => 
 
 test("a core lesson's experiment opens in the playground, and Back returns to the takeaway", async ({ page }) => {
   await openAt(page, 'core-08-poison-message', 't=0');
-  await page.locator('.caption-dots > i').last().click();
+  await page.locator('.lesson-stops > i').last().click();
   await page.getByTestId('experiment').click();
   await expect(page.locator('#task')).toContainText('Switch to Concurrent.');
   await expect(page.locator('#task')).not.toContainText('the order ships');

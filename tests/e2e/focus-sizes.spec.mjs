@@ -34,7 +34,7 @@ function captionFaults(wanted) {
   const [whole, body] = ['.caption', '.caption-body'].map((selector) => document.querySelector(selector));
   if (box(whole).height !== wanted.captionArea) found.push(`the caption area is ${box(whole).height} px high`);
   if (body.scrollHeight > body.clientHeight + 1 || body.scrollWidth > body.clientWidth + 1) found.push('the caption does not fit');
-  const controls = all('button, a[href], input, select, .caption-dots').filter((control) => !control.closest('.diagram'));
+  const controls = all('button, a[href], input, select').filter((control) => !control.closest('.diagram'));
   if (controls.length > 15) found.push(`${controls.length} controls`);
   return found;
 }
@@ -51,14 +51,14 @@ for (const [name, wanted] of Object.entries(WINDOWS)) {
         for (const id of lessons) {
           await openAt(page, id, 't=0');
           if (name === 'slide' && id === lessons[0]) await page.keyboard.press('p');
-          const dots = page.locator('.caption-dots > i');
+          const dots = page.locator('.lesson-stops > i');
           const count = await dots.count();
           // The shortest lessons have three steps, and slides have no takeaway.
           expect(count).toBeGreaterThan(name === 'slide' ? 5 : 6);
           for (let stop = 0; stop < count; stop += 1) {
-            await (name === 'slide' || stop === 0 ? dots.nth(stop).click() : skipToNext(page));
+            if (stop > 0) await (name === 'slide' ? dots.nth(stop).click() : skipToNext(page));
             await settled(page);
-            await expect(dots.nth(stop)).toHaveClass('is-current');
+            await expect(dots.nth(stop)).toHaveClass(/is-current/);
             const kind = await caption(page).getAttribute('data-kind');
             const faults = [...(await page.evaluate(diagramFaults, wanted)), ...(await page.evaluate(captionFaults, wanted))];
             found.push(...faults.map((fault) => `${id}, ${kind} at dot ${stop}: ${fault}`));

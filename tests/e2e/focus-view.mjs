@@ -25,9 +25,7 @@ export async function skipToNext(page) {
     const button = document.querySelector('[data-testid=next]');
     button.click();
     await Promise.resolve();
-    if (document.body.dataset.playing === 'true' || document.querySelector('.is-travelling')) {
-      if (!document.querySelector('.is-slide')) button.click();
-    }
+    if (document.body.dataset.playing === 'true') button.click();
   });
   await settled(page);
 }

@@ -92,7 +92,7 @@ test('a consumer stays open through its crash and its restart', async ({ page })
   await expect(picture(page)).toContainText('Thread pool');
 });
 
-test('a commit travels to the broker while the page says what to watch', async ({ page }) => {
+test('a commit travels to the broker while the page says so', async ({ page }) => {
   await open(page, LESSON, 9_500);
   await expect(picture(page)).toContainText('Local offset 3');
   await expect(picture(page)).not.toContainText('Thread pool');
@@ -100,7 +100,7 @@ test('a commit travels to the broker while the page says what to watch', async (
     window.samples = [];
     const sample = () => {
       const token = [...document.querySelectorAll('.traveller')].find((own) => own.textContent === '3');
-      const hint = document.querySelector('.watch-hint')?.textContent;
+      const hint = document.querySelector('.motion-line')?.textContent;
       if (token) window.samples.push({ x: token.getBoundingClientRect().x, hint });
       requestAnimationFrame(sample);
     };
@@ -112,7 +112,7 @@ test('a commit travels to the broker while the page says what to watch', async (
   await settled(page);
   const samples = await page.evaluate(() => window.samples);
   expect(samples[0].x - samples.at(-1).x).toBeGreaterThan(100);
-  expect(samples[0].hint).toBe('Watch q1');
+  expect(samples[0].hint).toBe('c1 commits its offset in q1');
 });
 
 test('Replay keeps the caption and the picture of its step, also past an unanswered question', async ({ page }) => {

@@ -208,8 +208,8 @@ test.describe('with reduced motion', () => {
     await page.evaluate(() => {
       window.positions = new Set();
       const sample = () => {
-        const ring = document.querySelector('.traveller > .ring');
-        if (ring) window.positions.add(ring.parentElement.getAttribute('transform'));
+        const ring = document.querySelector('.traveller .ring');
+        if (ring) window.positions.add(ring.closest('.traveller').getAttribute('transform'));
         requestAnimationFrame(sample);
       };
       sample();

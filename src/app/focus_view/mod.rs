@@ -11,6 +11,7 @@ use super::component::RootMsg;
 use super::Root;
 use crate::i18n::Locale;
 use crate::platform::paint::Painter;
+use crate::state::focus_view::TIMELINE_STEPS;
 use crate::state::focus_view::{FocusView, Opened, Request, Screen, SelectedHost};
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::next_of;
@@ -75,6 +76,12 @@ impl Root {
             }
             Request::Next => self.next_stop(),
             Request::Back => self.previous_stop(),
+            Request::Drag(position) => self.drag_to(f64::from(position) / TIMELINE_STEPS),
+            Request::NextStep => {
+                if !self.finish_passage() {
+                    self.play.play_stretch(false);
+                }
+            }
             Request::Replay => self.replay(),
             Request::GoTo(stop) => self.go_to(stop),
             Request::Answer(ask, option) => self.answer(ask, option),
@@ -106,9 +113,9 @@ impl Root {
         let last = &self.focus.shared;
         let destination = self.destination();
 
-        // A caption appears when its events are drawn, and stays while they are replayed.
+        // A caption appears when its events are drawn.
         let stop = match (self.current_stop(), self.frame.beat) {
-            _ if destination == Some(last.stop) => last.stop,
+            _ if let Some(playhead) = self.play.playhead() => playhead.passage.from.0,
             (stop, _) if !is_travelling || stop.is_closing() || stop == Stop::Outcome => stop,
             (_, Some(step)) if has_new_step => Stop::Step(step),
             _ => last.stop,
@@ -123,7 +130,7 @@ impl Root {
         let shared = FocusView {
             is_shown: self.shows_focus_view(),
             is_playground: self.shows_playground(),
-            stops: self.stops().into_iter().map(|(stop, _)| stop).collect(),
+            stops: self.stops().into(),
             stop,
             destination,
             is_moving: is_travelling || self.play.clock.playing(),
@@ -134,6 +141,10 @@ impl Root {
             send: last.send.clone(),
         };
         screen::publish(shared.is_shown);
+        let has_steps = !self.play.scenario.program.beats.is_empty() && !self.is_welcoming();
+        let is_lesson = shared.is_shown && !shared.is_playground && has_steps;
+        self.play.lesson_view = is_lesson.then(|| shared.opened.clone());
+
         let has_changed = shared != *last;
         self.focus.shared = shared;
         has_changed

@@ -10,7 +10,7 @@ use crate::app::link::Entry;
 use crate::app::Root;
 use crate::state::lesson::catalogue::next_of;
 use crate::state::lesson::resume::ResumePoint;
-use crate::state::lesson::stops::{locate, stops, Stop};
+use crate::state::lesson::stops::{locate, place, stops, Stop};
 use crate::state::msg::{Msg, Start};
 
 /// Virtual time shown before the point at which a solved run diverges from the lesson.
@@ -38,16 +38,42 @@ impl Root {
         self.state.selection = None;
     }
 
-    /// Returns the stop that a passage leads to, until its last tokens have arrived.
+    /// Returns the step or the question that a passage leads to.
     pub(in crate::app) fn destination(&self) -> Option<Stop> {
-        let at_ms = self.passage_end_ms()?;
-        let stop = self.visited().filter(|stop| !stop.is_closing() && !self.has_diverged())?;
-        self.stops().contains(&(stop, at_ms)).then_some(stop)
+        let (stop, _) = self.play.playhead()?.passage.to;
+        matches!(stop, Stop::Step(_) | Stop::Question(_)).then_some(stop)
     }
 
-    fn passage_end_ms(&self) -> Option<Ms> {
-        let is_arriving = !self.play.clock.playing() && self.play.stage_ms().is_some();
-        self.play.destination_ms().or(is_arriving.then(|| self.play.now()))
+    /// Completes the way to a stop at once, so that a second press skips no caption. Returns false at rest.
+    pub(in crate::app) fn finish_passage(&mut self) -> bool {
+        let Some(at_ms) = self.play.destination_ms() else { return false };
+        self.jump_to(at_ms);
+        true
+    }
+
+    /// Pauses at a position on the timeline, but not beyond an unanswered question.
+    pub(super) fn drag_to(&mut self, wanted: f64) {
+        let all = self.stops();
+        let current = match self.play.playhead() {
+            Some(playhead) => playhead.place(&all),
+            None => place(&all, (self.current_stop(), self.play.now())),
+        };
+        let is_open = |index: &usize| matches!(all[*index].0, Stop::Question(ask) if self.play.given.answer(ask).is_none());
+        let limit = (current.ceil() as usize..all.len()).find(is_open).unwrap_or(all.len() - 1);
+
+        let position = wanted.min(limit as f64);
+        let from = all[position.floor() as usize];
+        let to = all[position.ceil() as usize];
+        if from.1 == to.1 || to.0.is_closing() {
+            return self.go_to(all[position.round() as usize].0);
+        }
+
+        if self.play.playhead().is_none_or(|at| at.passage.from != from || at.passage.to != to) {
+            self.go_to(from.0);
+            self.visit(to.0);
+            self.play.play_to(from.0, to);
+        }
+        self.play.drag(position.fract());
     }
 
     /// Whether the run has diverged from the lesson, so that its steps no longer describe it.
@@ -78,13 +104,12 @@ impl Root {
     }
 
     pub(super) fn next_stop(&mut self) {
-        // A press on the way to a stop completes that way, and skips no caption.
-        if let Some(at_ms) = self.passage_end_ms() {
-            return self.jump_to(at_ms);
+        if self.finish_passage() {
+            return;
         }
         let (all, current, now_ms) = (self.stops(), self.current_stop(), self.play.now());
         if self.has_diverged() && now_ms < self.play.until_ms() && current != Stop::Takeaway {
-            return self.play.play_to(self.play.until_ms());
+            return self.play.play_to(current, (current, self.play.until_ms()));
         }
         let index = all.iter().position(|(stop, _)| *stop == current);
         // The outcome of a changed run takes the place of the remaining steps.
@@ -97,7 +122,7 @@ impl Root {
         self.play.clock.set_playing(false);
         self.visit(stop);
         if !stop.is_closing() {
-            self.play.play_to(at_ms);
+            self.play.play_to(current, (stop, at_ms));
         }
     }
 
@@ -112,6 +137,10 @@ impl Root {
     }
 
     pub(super) fn previous_stop(&mut self) {
+        if let Some(playhead) = self.play.playhead().filter(|_| self.destination().is_some()) {
+            return self.go_to(playhead.passage.from.0);
+        }
+
         let (all, current, now_ms) = (self.stops(), self.current_stop(), self.play.now());
         let index = all.iter().position(|(stop, _)| *stop == current);
         let first_closing = all.iter().position(|(stop, _)| stop.is_closing());
@@ -175,16 +204,20 @@ impl Root {
     }
 
     pub(super) fn replay(&mut self) {
-        let (current, now_ms) = (self.current_stop(), self.play.now());
-        let (from_ms, to_ms) = if self.has_diverged() {
-            (self.lead_in_ms(), self.play.until_ms())
-        } else {
-            let earlier = self.stops().into_iter().rfind(|(_, at_ms)| *at_ms < now_ms);
-            (earlier.filter(|_| !current.is_closing()).map_or(0, |(_, at_ms)| at_ms), now_ms)
+        self.finish_passage();
+        let current = self.current_stop();
+        let now_ms = self.play.now();
+
+        let earlier = self.stops().into_iter().rfind(|(_, at_ms)| *at_ms < now_ms);
+        let ((from, from_ms), to_ms) = match earlier {
+            _ if self.has_diverged() => ((current, self.lead_in_ms()), self.play.until_ms()),
+            Some(earlier) if !current.is_closing() => (earlier, now_ms),
+            _ => ((current, 0), now_ms),
         };
+
         self.jump_to(from_ms);
         self.visit(current);
-        self.play.play_to(to_ms);
+        self.play.play_to(from, (current, to_ms));
     }
 
     /// Returns the time from which a changed run is worth watching.
@@ -226,7 +259,7 @@ impl Root {
         self.rerun(&source);
         self.jump_to(self.lead_in_ms());
         self.visit(Stop::Exercise);
-        self.play.play_to(self.play.until_ms());
+        self.play.play_to(Stop::Exercise, (Stop::Exercise, self.play.until_ms()));
     }
 
     fn open_attempt(&self) -> Option<&Attempt> {

@@ -113,14 +113,15 @@ impl Root {
             (self.state.picker_open, self.state.shows_results) = (false, false);
             self.dispatch(Msg::EndCompare);
         }
-        if self.play.destination_ms().is_some() {
-            self.play.clock.set_playing(false);
-        }
         self.set_screen(screen);
         self.show_question();
     }
 
     pub(in crate::app) fn set_screen(&mut self, screen: Screen) {
+        if screen == Screen::Workbench && self.play.playhead().is_some() {
+            self.play.seek_time(self.play.now());
+        }
+
         self.setup.returns_to_playground &= screen == Screen::Workbench;
         let has_playground = self.playground.is_some() || self.is_challenge();
         if has_playground && self.play.is_playground() != (screen == Screen::Focus) {
@@ -144,6 +145,7 @@ impl Root {
     pub(in crate::app) fn follow_message(&mut self, msg: &Msg) {
         match msg {
             Msg::OpenTab(Tab::Lesson) => {}
+            Msg::Play | Msg::Toggle if self.play.playhead().is_some() => {}
             Msg::OpenTab(_) | Msg::New | Msg::Tell(_) | Msg::SeeWhy(_) => self.require_workbench(),
             Msg::SeekBeat(_) | Msg::Play | Msg::Toggle if self.play.written.is_none() => {
                 self.focus.forget_visit();

@@ -2,6 +2,7 @@
 
 mod navigation;
 mod pacing;
+mod passage;
 mod questions;
 mod seeking;
 
@@ -21,6 +22,7 @@ use super::actions::EditedSource;
 use super::bookmarks::Bookmarks;
 use crate::platform::real_time;
 use crate::state::clock::Clock;
+use crate::state::focus_view::Opened;
 use crate::state::lesson::answers::Answers;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::StopAt;
@@ -53,6 +55,9 @@ pub struct Playback {
     is_playground: bool,
     /// The run before the current one, until the playground takes it to compare the two.
     pub(super) replaced: Option<Replay>,
+    /// Set while the focus view shows a lesson, which then plays in passages, to its open node.
+    pub(super) lesson_view: Option<Opened>,
+    passage: Option<passage::Playing>,
     pacing: Pacing,
     pending: Option<PendingSeek>,
 }
@@ -101,6 +106,8 @@ impl Playback {
             written,
             is_playground: false,
             replaced: None,
+            lesson_view: None,
+            passage: None,
             pacing,
             pending: None,
         };
@@ -152,6 +159,7 @@ impl Playback {
     /// Adds a second run and seeks it to the current time.
     pub fn put_beside(&mut self, scenario: Rc<Scenario>, session: Session) {
         self.run += 1;
+        self.leave_passage();
         self.leave_reading_mode();
         let written = EditedSource::of(&scenario.text, &session);
         self.second = Some(SecondRun { core: RunOwner::new(session), scenario, written });
@@ -247,7 +255,8 @@ impl Playback {
         let next_beat = self.beat().map_or(0, |beat| beat + 1);
         let (question_ms, before_ms) = (self.next_question(), self.now());
         let mut target = self.advance_clock(real_ms, lang);
-        if !self.clock.playing() {
+        // A planned passage moves the session itself.
+        if !self.clock.playing() || self.playhead().is_some_and(|at| at.motion().is_some()) {
             return false;
         }
         let mut end = self.until_ms() as f64;
@@ -315,7 +324,7 @@ impl Playback {
 
     /// Starts playback, rewinding first if the run is at its end.
     pub fn play(&mut self) {
-        if !self.clock.playing() && self.now() >= self.until_ms() {
+        if !self.clock.playing() && self.now() >= self.until_ms() && self.passage.is_none() {
             self.seek_time(0);
         }
         self.clock.set_playing(true);

@@ -7,6 +7,7 @@ use super::Playback;
 use crate::platform::real_time;
 use crate::platform::storage::{read_for_tab, write_for_tab};
 use crate::state::guide::{Guide, GUIDED};
+use crate::state::lesson::welcome::is_welcome;
 use crate::state::run::RunOwner;
 use crate::state::slice::{Slice, FIRST_SLICE_MS};
 use crate::state::trail::Pace;
@@ -23,17 +24,8 @@ pub struct Pacing {
     read_beat: Option<usize>,
     /// Real time of the last animation frame.
     last_real_ms: f64,
-    /// The time that [`Playback::play_to`] is heading for, and its pacing.
-    passage: Option<(Ms, Guide)>,
     /// The time of the last rendered caption.
     drawn_ms: Ms,
-}
-
-impl Pacing {
-    /// Returns the guide that sets the pace now.
-    fn active_guide(&self) -> Option<&Guide> {
-        self.passage.as_ref().map(|(_, guide)| guide).or(self.guide.as_ref())
-    }
 }
 
 impl Playback {
@@ -60,6 +52,7 @@ impl Playback {
     /// Chooses the pacing for a scenario that has just opened: guided if it has lesson steps,
     /// unless the user has chosen.
     pub(super) fn reset_pacing(&mut self) {
+        self.leave_passage();
         let is_guided = match read_for_tab(PACING_KEY) {
             _ if self.is_playground => false,
             Some(choice) => choice == "guided",
@@ -76,11 +69,9 @@ impl Playback {
         let now_ms = self.clock.now_ms();
         let target_ms = self.clock.advance(real_ms);
         let passed_ms = (target_ms - now_ms) / self.clock.speed();
-        if let Some((end_ms, mut guide)) =
-            self.pacing.passage.take().filter(|_| self.clock.playing())
-        {
-            self.guide_clock(&mut guide, now_ms, passed_ms, end_ms);
-            self.pacing.passage = Some((end_ms, guide));
+        if let Some(playing) = &mut self.passage {
+            playing.playhead.position_ms += passed_ms;
+            self.clock.set_now(playing.playhead.now_ms() as f64);
             return self.clock.now_ms();
         }
         let Some(mut guide) = self.pacing.guide.take() else { return target_ms };
@@ -91,7 +82,9 @@ impl Playback {
         if let Some(beat) = beat.filter(|_| is_new) {
             guide.read(self.scenario.program.beats[beat].text.get(lang));
         }
-        if self.clock.playing() {
+        if self.clock.playing() && self.lesson_view.is_some() && !guide.is_reading() {
+            self.play_stretch(true);
+        } else if self.clock.playing() {
             self.guide_clock(&mut guide, now_ms, passed_ms, self.stretch_end_ms());
         } else {
             // Whoever resumes has read the caption.
@@ -117,21 +110,12 @@ impl Playback {
         self.clock.set_now(reached_ms);
     }
 
-    /// Plays up to `end_ms` and pauses there, whatever the speed and the auto-pause condition.
-    pub(in crate::app) fn play_to(&mut self, end_ms: Ms) {
-        if end_ms > self.now() {
-            self.pacing.passage = Some((end_ms, Guide::for_passage()));
-            self.clock.set_playing(true);
-        }
-    }
-
-    /// Returns the time that [`Self::play_to`] is heading for.
-    pub(in crate::app) fn destination_ms(&self) -> Option<Ms> {
-        self.pacing.passage.as_ref().filter(|_| self.clock.playing()).map(|(end_ms, _)| *end_ms)
-    }
-
     /// Returns the time that captions describe: the last one whose events are all drawn.
     pub(in crate::app) fn caption_ms(&self) -> Ms {
+        if let Some(playhead) = self.playhead() {
+            return playhead.passage.from.1;
+        }
+
         let now_ms = self.shown_ms() as Ms;
         // A step within one millisecond does not take back that millisecond's caption.
         self.stage_ms().map_or(now_ms, |ms| (ms - 1).max(self.pacing.drawn_ms).min(now_ms))
@@ -144,12 +128,12 @@ impl Playback {
 
     /// Returns the time that the clock displays: the picture's, unless it runs at a fixed speed.
     pub(in crate::app) fn displayed_ms(&self) -> f64 {
-        let is_fixed = self.clock.playing() && self.pacing.active_guide().is_none();
+        let is_fixed = self.clock.playing() && self.pacing.guide.is_none();
         self.stage_ms().filter(|_| !is_fixed).map_or(self.shown_ms(), |ms| ms as f64)
     }
 
     /// Returns the time of the next beat or open question, or the end of the run.
-    fn stretch_end_ms(&self) -> Ms {
+    pub(super) fn stretch_end_ms(&self) -> Ms {
         let next = self.beats().find(|at_ms| *at_ms > self.now());
         self.limit_to_next_question(next.unwrap_or(Ms::MAX).min(self.until_ms()))
     }
@@ -178,30 +162,42 @@ impl Playback {
     /// Advances the animation by one frame. Returns true if the stage has to be rendered at once.
     pub fn animate_frame(&mut self, real_ms: f64) -> bool {
         let passed_ms = real_ms - std::mem::replace(&mut self.pacing.last_real_ms, real_ms);
-        let pace = self.pacing.active_guide().map_or(Pace::Fixed(self.clock.speed()), Guide::pace);
-        let status = self.pacing.active_guide().map(Guide::skipping_ms);
-        let mut changed = false;
+        let mut changed = self.show_passage() | self.complete_passage();
+        if changed && !self.clock.playing() {
+            self.pacing.read_beat = self.beat();
+        }
+
+        let pace = match self.playhead() {
+            Some(playhead) if playhead.motion().is_some() => return changed,
+            Some(_) => Pace::Flow,
+            None => self.pacing.guide.as_ref().map_or(Pace::Fixed(self.clock.speed()), Guide::pace),
+        };
+        let status = self.pacing.guide.as_ref().map(Guide::skipping_ms);
         for run in self.owners() {
             let mut run = run.write();
             changed |= run.advance_trail(passed_ms.max(0.0)) | run.follow(pace);
             changed |= run.set_guidance(status);
+            // A lesson animates only the decisions that its steps are about.
+            if self.lesson_view.is_none() && !is_welcome(&self.scenario) {
+                changed |= run.follow_decisions(self.clock.speed());
+            }
         }
         changed
     }
 
     /// Whether animation frames are needed even though the clock may be stopped.
     pub fn is_animating(&self) -> bool {
-        self.owners().any(|run| run.read().trail().is_active())
+        self.owners().any(|run| run.read().trail().is_active() || !run.read().recent().is_empty())
     }
 
     /// Returns the virtual time that the stage shows, if it is behind the clock.
     pub fn stage_ms(&self) -> Option<Ms> {
-        self.owners().filter_map(|run| Some(run.read().trail().travel()?.wave.at_ms)).min()
+        self.owners().filter_map(|run| run.read().stage_ms()).min()
     }
 
     /// Publishes the pacing to components, for a frame that is built outside an animation frame.
     pub fn publish_pacing(&self) {
-        let status = self.pacing.active_guide().map(Guide::skipping_ms);
+        let status = self.pacing.guide.as_ref().map(Guide::skipping_ms);
         for run in self.owners() {
             run.write().set_guidance(status);
         }

@@ -39,6 +39,7 @@ pub struct PendingSeek {
 impl Playback {
     /// Runs the first slice of a seek, which replaces a pending one.
     pub(in crate::app) fn start_seek(&mut self, seek: Seek, kind: SeekKind) {
+        self.leave_passage();
         let from_event = self.core.read().session.event();
         self.pending = Some(PendingSeek { seek, kind, from_event, is_animated: false });
         self.run_seek(FIRST_SLICE_MS);

@@ -36,7 +36,9 @@ impl Root {
             _ if self.is_in_exercise() => find(SlideKind::Goals).or(find(SlideKind::Fix)),
             _ => None,
         };
-        let slide = closing.unwrap_or_else(|| locate(&slides, play.now(), &play.given, visited));
+        let slide = closing.unwrap_or_else(|| {
+            locate(&slides, play.destination_ms().unwrap_or(play.now()), &play.given, visited)
+        });
         let awaits_fix = slides[slide].kind == SlideKind::Fix && solved.is_none();
         Position { scenario, slides, slide, awaits_fix, course }
     }
@@ -62,6 +64,10 @@ impl Root {
     }
 
     pub(super) fn next_slide(&mut self) {
+        if self.finish_passage() {
+            return;
+        }
+
         let position = self.position();
         if position.awaits_fix {
             return self.turn_to(position.slide, true);
@@ -187,11 +193,19 @@ impl Root {
         (self.state.selection, self.state.told) = (None, None);
         // Only the way from the slide before is animated, however fast the presenter clicks.
         self.play.core_of(Side::First).write().end_animation();
-        self.play.seek_time(slide.at_ms);
-        if is_animated {
-            self.play.animate_step();
+        if is_animated
+            && self.shows_focus_view()
+            && slide.at_ms > self.play.now()
+            && !slide.kind.is_closing()
+        {
+            self.play.play_to(position.kind().into(), (slide.kind.into(), slide.at_ms));
         } else {
-            self.play.core_of(Side::First).write().end_animation();
+            self.play.seek_time(slide.at_ms);
+            if is_animated {
+                self.play.animate_step();
+            } else {
+                self.play.core_of(Side::First).write().end_animation();
+            }
         }
         let uses_panel = matches!(
             slide.kind,

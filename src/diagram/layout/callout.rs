@@ -40,13 +40,7 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     (picture.subject, picture.is_dim) = (None, false);
     if let Some((radius, away)) = radius.filter(|_| !is_alert) {
         // Behind the tokens, whose badges reach beyond them.
-        let outline = Item {
-            shape: Shape::Panel("outline", radius + away),
-            rect: subject.grown(away),
-            subject: None,
-            related: None,
-            is_dim: false,
-        };
+        let outline = Item::new(Shape::Panel("outline", radius + away), subject.grown(away));
         let panel = picture.items.iter().position(|item| item.rect == subject).unwrap_or(0);
         picture.items.insert(panel + usize::from(away == 0.0), outline);
     }
@@ -67,18 +61,7 @@ fn point(
 ) {
     let metrics = picture.metrics;
     let (px, line) = (Style::Callout.measuring_px(metrics.px), metrics.line() + 2.0);
-    let content = picture.items.iter().filter(|item| is_content(&item.shape)).map(extent);
-    let controls =
-        picture.slots().into_iter().map(|(_, rect)| rect).chain(picture.at(&Anchor::Close));
-    // In an open broker, the arrows are the path that the step is about.
-    let is_broker_open = picture.at(&Anchor::Log).is_some();
-    let arrows = picture.anchors().filter(|(anchor, _)| is_broker_open && *anchor == Anchor::Arrow);
-    let content = content.chain(arrows.map(|(_, rect)| *rect));
-    let room = Room {
-        whole: Rect { x: 2.0, y: 2.0, w: metrics.width - 4.0, h: metrics.height - 4.0 },
-        taken: content.chain(controls).chain([subject]).collect(),
-        subject,
-    };
+    let room = room_around(picture, subject);
     let size = |lines: &[&str]| {
         let w = lines.iter().map(|line| width(line, px)).fold(0.0, f64::max) + metrics.px * 1.2;
         (w, lines.len() as f64 * line + metrics.px * 0.6)
@@ -137,6 +120,24 @@ fn point(
     let mut rest = rect.centred(rect.w, lines.len() as f64 * line);
     for text in lines {
         picture.label(rest.take_top(line), Style::Callout, Align::Middle, text);
+    }
+}
+
+/// Returns the space that nothing important takes.
+pub(super) fn room_around(picture: &Picture, subject: Rect) -> Room {
+    let content = picture.items.iter().filter(|item| is_content(&item.shape)).map(extent);
+    let controls =
+        picture.slots().into_iter().map(|(_, rect)| rect).chain(picture.at(&Anchor::Close));
+
+    // In an open broker, the arrows are the path that the step is about.
+    let is_broker_open = picture.at(&Anchor::Log).is_some();
+    let arrows = picture.anchors().filter(|(anchor, _)| is_broker_open && *anchor == Anchor::Arrow);
+    let content = content.chain(arrows.map(|(_, rect)| *rect));
+
+    Room {
+        whole: picture.metrics.whole().grown(-2.0),
+        taken: content.chain(controls).chain([subject]).collect(),
+        subject,
     }
 }
 

@@ -8,6 +8,7 @@ use super::panel::ringed;
 use super::strip::Cell;
 use super::{strip, Align, Anchor, Area as _, Context, Glyph, Picture, Shape, Style};
 use crate::diagram::geometry::Rect;
+use crate::diagram::scene::Task;
 use crate::diagram::scene::{Consumer, Lane, Lock, Producer, Row, Shelf, ShelfKind, Sign, Tone};
 
 impl Context<'_> {
@@ -47,8 +48,8 @@ impl Context<'_> {
         picture.anchor(Anchor::Lock(lane.queue), ring);
         let glyph = match lock.lease {
             _ if lock.is_order_block => Glyph::Clock,
-            Some(_) => Glyph::Locked,
-            None => Glyph::Unlocked,
+            Some((_, end_ms)) if end_ms >= self.scene.now_ms => Glyph::Locked,
+            _ => Glyph::Unlocked,
         };
         ringed(picture, ring, lock.lease, glyph);
     }
@@ -107,23 +108,25 @@ impl Context<'_> {
         }
     }
 
+    /// Draws the note of a task, behind the ring of its wait for a retry.
+    pub(super) fn task_note(picture: &mut Picture, task: &Task, mut line: Rect, align: Align) {
+        let side = picture.metrics.line();
+        let ring_w = side + picture.metrics.gap() / 2.0;
+        if task.pause.is_some() && ring_w + picture.least_width(&task.note) <= line.w {
+            picture.add(Shape::Ring(task.pause), Rect { w: side, ..line }.centred(side, side));
+            line.take_left(ring_w);
+        }
+        picture.status(line, align, &task.note);
+    }
+
     /// Draws the message of a task, or the sign of what it waits for.
     pub(super) fn sign(&self, picture: &mut Picture, id: ClientId, sign: &Sign, rect: Rect) {
-        let Rect { w, h, .. } = rect;
+        let h = rect.h;
         match sign {
             Sign::Vacant => picture.add(Shape::Panel("vacancy", h * 0.17), rect),
             Sign::Message(chip) => {
                 strip::token(picture, self.cue, chip, rect);
                 picture.anchor(Anchor::Held(id, chip.name.msg), rect);
-            }
-            Sign::Paused(from_ms, until_ms) => {
-                let side = w.min(h) * 0.8;
-                ringed(
-                    picture,
-                    rect.centred(side, side),
-                    Some((*from_ms, *until_ms)),
-                    Glyph::Pause,
-                );
             }
             Sign::Waiting => {
                 picture.add(

@@ -120,6 +120,16 @@ impl Metrics {
         }
     }
 
+    /// Whether wires lead along the tokens of a queue.
+    pub(crate) fn has_rails(&self) -> bool {
+        self.detail == Detail::Tiles && !self.is_vertical
+    }
+
+    /// Returns the height of the rail that leads to a token, and of the one that leads away from it.
+    pub(super) fn rails(&self, token: Rect) -> (f64, f64) {
+        (token.y - self.rail() + 1.0, token.bottom() + self.rail() - 3.0)
+    }
+
     /// Height of the rails above and below a queue's tokens.
     pub(crate) fn rail(&self) -> f64 {
         match self.token.1 {

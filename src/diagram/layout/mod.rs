@@ -13,19 +13,22 @@ mod picture;
 mod room;
 mod rows;
 mod ruler;
+pub(crate) mod signs;
 mod strip;
 mod text;
 mod tiles;
 mod time_chart;
 mod transit;
+mod transition;
 mod wire;
 
 pub(crate) use boxes::Area;
 pub(crate) use controls::Slot;
 pub(crate) use metrics::{is_vertical, Detail, Metrics};
-pub(crate) use paths::{passed_tokens, token_path};
+pub(crate) use paths::{passed_tokens, request_path, token_path};
 pub(crate) use picture::{Align, Anchor, Glyph, Item, Picture, Shape, Style};
 pub(crate) use text::{truncated, width};
+pub(crate) use transition::Transition;
 
 use super::scene::{Cue, Scene, Status};
 use super::text::DiagramText;
@@ -62,6 +65,7 @@ static ROWS: Deferred<fn(&Context<'_>, &mut Picture)> = Deferred::new();
 pub(crate) fn install_rows() {
     super::scene::inside::install();
     super::scene::details::install();
+    super::motion::install();
     ROWS.install(rows::place);
 }
 

@@ -7,17 +7,43 @@ use lockstep_view::itinerary::{Leg, Station};
 use super::boxes::Area as _;
 use super::picture::{Anchor, Item, Picture, Shape};
 use super::transit;
+use crate::diagram::geometry::{ease, lerp};
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::scene::ShelfKind;
 use crate::state::activity::LegKind;
 
 /// Number of segments that approximate a curve.
-const SEGMENTS: u32 = 10;
+const SEGMENTS: u32 = 16;
 /// The distance at which a token passes the others of a row, in token heights.
 const ROW_CLEARANCE: f64 = 0.6;
 
 /// Returns the path of a leg inside an open node, with the arguments of [`leg_path`].
 pub(super) type InnerPath = fn(&Leg, &str, &Picture, &Picture) -> Option<Vec<Point>>;
+
+impl Picture {
+    /// Whether a leg moves a token. Only an open consumer shows the way between its cache and its listener.
+    fn shows_leg(&self, leg: &Leg, kind: LegKind) -> bool {
+        match (kind, leg.from, leg.to) {
+            (LegKind::WithinConsumer, Station::Consumer { client, queue, .. }, _)
+            | (LegKind::WithinConsumer, _, Station::Consumer { client, queue, .. }) => {
+                self.at(&Anchor::PullsInto(client, queue)).is_some()
+            }
+            _ => kind == LegKind::Travelling,
+        }
+    }
+}
+
+/// Returns the way of a request from a consumer to the edge of its target, for a pill of this size.
+pub(crate) fn request_path(from: Rect, target: Rect, pill: Rect) -> Vec<Point> {
+    let (x, y) = target.centre();
+    let is_beside = from.x >= target.right();
+    let (start, end) = if is_beside {
+        ((from.x.max(target.right() + pill.w), from.middle()), (target.right() + pill.w / 2.0, y))
+    } else {
+        (from.centre(), (x, y + (from.y - y).signum() * (target.h + pill.h) / 2.0))
+    };
+    curve(start, end, !is_beside).collect()
+}
 
 /// Returns the points of a leg of a run, from the picture `before` it to the picture `after` it.
 /// `world` must contain the message of the leg.
@@ -28,17 +54,12 @@ pub(crate) fn token_path(
     before: &Picture,
     after: &Picture,
 ) -> Vec<Point> {
-    if kind == LegKind::Stationary {
+    if !before.shows_leg(leg, kind) {
         return Vec::new();
     }
     // The token of an earlier attempt is on its way already.
     if matches!(leg.from, Station::Producer(_)) && before.at(&Anchor::Sending(leg.msg)).is_some() {
         return Vec::new();
-    }
-    if kind == LegKind::WithinConsumer {
-        if let Some(path) = retry_path(leg, before, after) {
-            return path;
-        }
     }
 
     let mut path = leg_path(leg, &world.shared.label(leg.msg).series, before, after);
@@ -132,6 +153,18 @@ fn pass_row(path: &mut Vec<Point>, picture: &Picture, shift: f64) {
 /// Returns the points of a leg of a message of `series`. The path is empty if one of its stations is
 /// not drawn. An acknowledged message travels on to the Processed column.
 fn leg_path(leg: &Leg, series: &str, before: &Picture, after: &Picture) -> Vec<Point> {
+    // A send that does not stop at the router still passes it.
+    if let (Station::Producer(id), false) = (leg.from, before.metrics.has_rails()) {
+        if leg.to != Station::Routing(id) {
+            let mut halves = [*leg; 2];
+            halves[0].to = Station::Routing(id);
+            halves[1].from = Station::Routing(id);
+            let mut path = leg_path(&halves[0], series, before, after);
+            path.extend(leg_path(&halves[1], series, before, after));
+            return path;
+        }
+    }
+
     if let Some(path) = before.inner_path.and_then(|inner| inner(leg, series, before, after)) {
         return path;
     }
@@ -169,6 +202,10 @@ fn leg_path(leg: &Leg, series: &str, before: &Picture, after: &Picture) -> Vec<P
         return through_channel(&before.channels, start.centre(), end.centre());
     }
 
+    if before.metrics.has_rails() {
+        return super::tiles::along_wires(leg, series, start, end, before);
+    }
+
     let lock = match (leg.from, leg.to) {
         (Station::Queue { queue, .. }, Station::Consumer { .. }) => before.at(&Anchor::Lock(queue)),
         _ => None,
@@ -176,23 +213,6 @@ fn leg_path(leg: &Leg, series: &str, before: &Picture, after: &Picture) -> Vec<P
     let stops: Vec<Point> =
         [Some(start), lock, Some(end)].into_iter().flatten().map(|rect| rect.centre()).collect();
     stops.windows(2).flat_map(|pair| curve(pair[0], pair[1], before.metrics.is_vertical)).collect()
-}
-
-/// Returns the path of a failed message to its consumer's cache, or of its retry from there. It is
-/// `None` for an open consumer, which draws that cache.
-fn retry_path(leg: &Leg, before: &Picture, after: &Picture) -> Option<Vec<Point>> {
-    let (client, queue, picture) = match (leg.from, leg.to) {
-        (Station::Consumer { client, queue, .. }, Station::Queue { .. }) => (client, queue, before),
-        (Station::Queue { .. }, Station::Consumer { client, queue, .. }) => (client, queue, after),
-        _ => return None,
-    };
-    if picture.at(&Anchor::PullsInto(client, queue)).is_some() {
-        return None;
-    }
-
-    let card = picture.at(&Anchor::Consumer(client));
-    let thread = picture.at(&Anchor::Held(client, leg.msg)).or(card);
-    Some(thread.map_or_else(Vec::new, |thread| vec![thread.centre(); 2]))
 }
 
 /// Returns a path along the wires of rows, which changes its height in a channel.
@@ -245,12 +265,12 @@ pub(super) fn station(
     }
 }
 
-/// Samples an S-curve that starts and ends in the direction of the flow.
-fn curve(from: Point, to: Point, is_vertical: bool) -> impl Iterator<Item = Point> {
+/// Samples the S-curve of a wire, which starts and ends in the direction of the flow.
+pub(super) fn curve(from: Point, to: Point, is_vertical: bool) -> impl Iterator<Item = Point> {
     (0..=SEGMENTS).map(move |segment| {
         let t = f64::from(segment) / f64::from(SEGMENTS);
-        let across = t * t * (3.0 - 2.0 * t);
-        let (x, y) = if is_vertical { (across, t) } else { (t, across) };
-        (from.0 + (to.0 - from.0) * x, from.1 + (to.1 - from.1) * y)
+        let along = 1.5 * t * (1.0 - t) + t * t * t;
+        let (x, y) = if is_vertical { (ease(t), along) } else { (along, ease(t)) };
+        (lerp(from.0, to.0, x), lerp(from.1, to.1, y))
     })
 }

@@ -45,6 +45,15 @@ pub(crate) struct Item {
     /// The node that holds a token, or the queue of a consumer's task.
     pub related: Option<Subject>,
     pub is_dim: bool,
+    /// Less than 1 only while it fades.
+    pub opacity: f64,
+}
+
+impl Item {
+    /// Creates an item that belongs to no entity.
+    pub(crate) fn new(shape: Shape, rect: Rect) -> Self {
+        Self { shape, rect, subject: None, related: None, is_dim: false, opacity: 1.0 }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -79,12 +88,12 @@ pub(crate) enum Glyph {
     Producer,
     Locked,
     Unlocked,
-    Pause,
     Clock,
     Hourglass,
     Check,
     Cross,
     Alert,
+    FastForward,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -199,7 +208,7 @@ pub(crate) enum Anchor {
 
 impl Picture {
     /// Whether the queues show the states of another consumer group than this one.
-    pub(super) fn is_other_group(&self, group: GroupId) -> bool {
+    pub(crate) fn is_other_group(&self, group: GroupId) -> bool {
         self.group.is_some_and(|shown| shown != group)
     }
 
@@ -220,11 +229,9 @@ impl Picture {
 
     pub(super) fn add(&mut self, shape: Shape, rect: Rect) {
         self.items.push(Item {
-            shape,
-            rect,
             subject: self.subject,
-            related: None,
             is_dim: self.is_dim,
+            ..Item::new(shape, rect)
         });
     }
 

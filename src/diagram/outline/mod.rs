@@ -324,14 +324,17 @@ impl Outline {
     /// Returns the number of queues of the user's topics, and of retry queues in use.
     pub(crate) fn queue_total(&self) -> usize {
         let names = &self.world.shared.names;
-        let queues =
-            (0..names.topics.len() as u16).map(TopicId).flat_map(|topic| names.read_queues(topic));
         let is_drawn = |queue: &MessageQueue| match names.topics[queue.topic.index()].usage {
             TopicUse::User => true,
             TopicUse::Retry(_) | TopicUse::PopRetry(..) => self.depth(*queue) > 0,
             _ => false,
         };
-        queues.filter(is_drawn).count()
+        self.queues().filter(is_drawn).count()
+    }
+
+    pub(crate) fn queues(&self) -> impl Iterator<Item = MessageQueue> + '_ {
+        let names = &self.world.shared.names;
+        (0..names.topics.len() as u16).map(TopicId).flat_map(|topic| names.read_queues(topic))
     }
 
     /// Returns the thread of the call that a consumer started for a message at `at_ms`.

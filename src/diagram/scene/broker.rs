@@ -514,7 +514,11 @@ fn lock(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Option<Lock> 
                 || source.display_name(name),
                 |twins| twins.map(|id| source.display_name(&names.clients[id.index()])).join(", "),
             );
-            let holder = if *until_ms < source.now_ms { name.clone() } else { text.held_by(&name) };
+            let holder = if *until_ms < source.now_ms {
+                source.diagram_text().free_to_take().to_owned()
+            } else {
+                text.held_by(&name)
+            };
             ((*from_ms, *until_ms), Some(*owner), [holder, name])
         }
         LockView::Block { name, from_ms, until_ms } => {

@@ -83,7 +83,7 @@ impl Builder<'_> {
         };
         let has_ended = process.is_some_and(ConsumerState::has_ended);
         let has_crashed = status == Some(Liveness::Crashed);
-        tasks.retain(|task| !has_ended || matches!(task.sign, Sign::Message(..)));
+        tasks.retain(|task| !has_ended || task.chip().is_some() && task.pause.is_none());
         if let Some(id) = id {
             for task in tasks.iter_mut().filter(|task| matches!(task.sign, Sign::Vacant)) {
                 if task.sources.iter().any(|queue| source.is_between_calls(id, *queue)) {
@@ -310,6 +310,9 @@ impl Builder<'_> {
                 }
             }
         }
+
+        // A message that waits for its retry has no thread, but is still in the consumer.
+        tasks.extend(self.queues(id).into_iter().filter(|task| task.pause.is_some()));
         tasks
     }
 
@@ -393,7 +396,10 @@ impl Builder<'_> {
                 task.short_titles = [stage.suspended(), self.source.diagram_text().retry()]
                     .map(String::from)
                     .into();
-                task.sign = Sign::Paused(*from_ms, *until_ms);
+                let failures = self.source.past.attempts(failed.msg).find(|one| one.client == id);
+                let state = MessageState::WaitingForRetry(failures.map_or(0, |last| last.number));
+                task.sign = Sign::Message(self.source.chip(failed, state));
+                task.pause = Some((*from_ms, *until_ms));
                 task.note = self.source.time_left(Tone::Waiting, *until_ms);
             }
             Some(RowState::Relock { .. } | RowState::Idle(Idle::NoLock)) => {
@@ -499,7 +505,8 @@ impl Builder<'_> {
                 let is_short = until_ms - from_ms < MIN_COUNTDOWN_MS;
                 task.title = if is_short { "" } else { text.running() }.to_owned();
             }
-            HoldState::BackOff { until_ms, .. } if nth == 0 => {
+            HoldState::BackOff { from_ms, until_ms, .. } if nth == 0 => {
+                task.pause = Some((from_ms, until_ms));
                 (task.title, task.link) = (text.failed().to_owned(), Link::Stopped);
                 let words = [stage.in_again_before(), stage.again_after()];
                 task.note = source.countdown(Tone::Waiting, words, until_ms);

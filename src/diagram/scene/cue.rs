@@ -12,6 +12,8 @@ use lockstep_sim::world::World;
 use crate::diagram::outline::Outline;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::Locale;
+#[cfg(target_arch = "wasm32")]
+use crate::state::focus_view::Opened;
 use crate::state::lesson::focus;
 use crate::state::lesson::scenario::{lang, Scenario};
 use crate::state::lesson::stops::Stop;
@@ -380,6 +382,16 @@ impl Cue {
             is_lesson,
             open,
             ..Self::default()
+        }
+    }
+
+    /// Applies the user's choice of the open node.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn apply(&mut self, opened: &Opened) {
+        match opened {
+            Opened::ByStep => {}
+            Opened::Closed => self.open = None,
+            Opened::Node(name) => self.look_inside(Rc::clone(name)),
         }
     }
 

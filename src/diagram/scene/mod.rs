@@ -209,8 +209,8 @@ impl Source<'_> {
         self.label(name).unwrap_or_else(|| name.to_owned())
     }
 
-    fn node_name(&self, node: Party) -> String {
-        self.display_name(self.world.shared.names.party_name(node))
+    pub(super) fn node_name(&self, node: Party) -> String {
+        self.display_name(self.session.world().shared.names.party_name(node))
     }
 
     /// Writes a list of tags as a subscription expression.
@@ -228,7 +228,7 @@ impl Source<'_> {
         Some(self.scenario.presentation().event(label)?.get(lang(self.locale)).to_owned())
     }
 
-    fn chip(&self, name: &Named, state: MessageState) -> Chip {
+    pub(super) fn chip(&self, name: &Named, state: MessageState) -> Chip {
         let event = self.event(&name.label);
         Chip { name: name.clone(), state, event, is_alert: false, is_offline: false, badge: None }
     }
@@ -244,7 +244,7 @@ impl Source<'_> {
         topics.flat_map(|topic| self.past.unstored(self.world, topic, MAX_UNSTORED)).collect()
     }
 
-    fn name(&self, msg: MsgId) -> Named {
+    pub(super) fn name(&self, msg: MsgId) -> Named {
         named(self.session.world(), msg)
     }
 

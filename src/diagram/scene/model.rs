@@ -6,6 +6,7 @@ use lockstep_sim::base::ids::{
     BrokerId, ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, ProducerId, ProxyId,
     TopicId,
 };
+use lockstep_view::stage::Rule;
 use lockstep_view::stage::{Named, StageView};
 
 use super::inside::Inside;
@@ -212,6 +213,7 @@ pub(crate) struct Route {
     pub series: String,
     pub hue: u8,
     pub key: String,
+    pub rule: Rule,
     pub arithmetic: Option<String>,
     pub topic: TopicId,
     /// `None` for round robin.
@@ -344,6 +346,8 @@ pub(crate) struct Task {
     pub routine_title: String,
     pub note: Status,
     pub sign: Sign,
+    /// The start and the end of the wait for a retry.
+    pub pause: Option<(Ms, Ms)>,
     /// The queues that lead to it.
     pub sources: Vec<MessageQueue>,
     pub link: Link,
@@ -356,8 +360,6 @@ pub(crate) enum Sign {
     #[default]
     Vacant,
     Message(Chip),
-    /// A suspension from one time to another.
-    Paused(Ms, Ms),
     Waiting,
 }
 

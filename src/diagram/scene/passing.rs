@@ -36,7 +36,10 @@ impl Source<'_> {
                 None | Some(StallCause::Suspended { .. } | StallCause::BackOff { .. }) => false,
                 // The attempts of a failing message belong to its stall.
                 Some(StallCause::Retrying { .. }) => {
-                    self.blocks_queue() && transfers.any(|one| one.is_ack)
+                    self.blocks_queue() && self.legs.iter().any(|leg| {
+                        leg.group == group
+                            && matches!(leg.to, Station::Acked { queue, .. } if queue == lane.queue)
+                    })
                 }
                 Some(_) => transfers.next().is_some(),
             };
@@ -52,9 +55,7 @@ impl Source<'_> {
         let upcoming = self.past.upcoming_transfers(self.now_ms);
         let travelling = self.legs.iter().filter_map(|leg| match (leg.from, leg.to) {
             (Station::Consumer { client, queue, .. }, _)
-            | (_, Station::Consumer { client, queue, .. }) => {
-                Some(Transfer { client, queue, is_ack: matches!(leg.to, Station::Acked { .. }) })
-            }
+            | (_, Station::Consumer { client, queue, .. }) => Some(Transfer { client, queue }),
             _ => None,
         });
         upcoming.chain(travelling)

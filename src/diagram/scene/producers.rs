@@ -179,6 +179,15 @@ pub(crate) fn routes(
                 route.queue = None;
                 route.is_invalid = true;
             }
+            // On the way to a step, the first message of a series shows how its hash is divided.
+            if source.cue.is_lesson
+                && !source.cue.is_settled
+                && route.queue.is_some()
+                && !has_only(source.world, &route, &|_| true)
+            {
+                route.arithmetic = None;
+            }
+
             if source.cue.is_lesson && is_rejected(source, unstored, &route) {
                 continue;
             }
@@ -240,6 +249,7 @@ fn route(source: &Source<'_>, view: &StageView, index: usize, port: &PortView) -
         series: port.letter.to_string(),
         hue: port.hue,
         key: port.key.to_string(),
+        rule: port.rule,
         arithmetic,
         topic: view.lanes.iter().find(|lane| !lane.retry).unwrap_or(&view.lanes[0]).queue.topic,
         queue: port.lane.map(|lane| view.lanes[lane].queue),

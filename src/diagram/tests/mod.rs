@@ -14,6 +14,8 @@ mod generated;
 mod geometry;
 #[cfg(not(target_arch = "wasm32"))]
 mod inside;
+#[cfg(not(target_arch = "wasm32"))]
+mod motion;
 mod passing;
 mod playground;
 mod rows;

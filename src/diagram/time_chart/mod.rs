@@ -85,6 +85,20 @@ impl TimeChart {
         Self::up_to_now(&whole, cue).map(|chart| Self { ahead, ..chart })
     }
 
+    /// Returns the chart that a step will have when the run has reached it.
+    pub(crate) fn on_arrival(
+        source: &ChartSource<'_>,
+        cue: &Cue,
+        session: &Session,
+    ) -> Option<Self> {
+        let ChartCue { step_ms, until_ms, .. } = *cue.chart.as_ref()?;
+        let replay = source.outline.replay(until_ms, || Replay::of(session, until_ms))?;
+        let run = &Run::of(&replay.session, &replay.index);
+        let arrived =
+            ChartSource { run, event: replay.session.event(), now_ms: step_ms, ..*source };
+        Self::of(&arrived, &Cue { is_settled: true, ..cue.clone() }, session)
+    }
+
     fn up_to_now(source: &ChartSource<'_>, cue: &Cue) -> Option<Self> {
         let chart = cue.chart.as_ref()?;
         if chart.from_ms >= chart.until_ms || source.facts().len() > MAX_FACTS {

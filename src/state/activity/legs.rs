@@ -41,7 +41,6 @@ impl LegKind {
 pub(crate) struct Transfer {
     pub client: ClientId,
     pub queue: MessageQueue,
-    pub is_ack: bool,
 }
 
 impl<'a> Past<'a> {
@@ -52,12 +51,8 @@ impl<'a> Past<'a> {
 
         simultaneous.filter_map(|record| match record.fact {
             Fact::HandlingStarted { client, queue, .. }
-            | Fact::Pop(PopFact::Received { client, queue, .. }) => {
-                Some(Transfer { client, queue, is_ack: false })
-            }
-            Fact::MessageAcknowledged { client, queue, .. } => {
-                Some(Transfer { client, queue, is_ack: true })
-            }
+            | Fact::Pop(PopFact::Received { client, queue, .. })
+            | Fact::MessageAcknowledged { client, queue, .. } => Some(Transfer { client, queue }),
             _ => None,
         })
     }

@@ -179,6 +179,11 @@ pub(crate) struct Past<'a> {
 }
 
 impl<'a> Past<'a> {
+    /// Returns the past of the same run up to another event.
+    pub(crate) fn at(self, event: u32) -> Self {
+        self.activity.until(event, self.facts, self.messages)
+    }
+
     fn record(self, index: u32) -> &'a FactRecord {
         &self.facts[index as usize]
     }

@@ -35,6 +35,15 @@ impl From<SlideKind> for Stop {
 }
 
 impl Stop {
+    /// Whether it describes the run at a time. Only steps and questions have one of their own.
+    pub(crate) fn describes(self, program: &Program, now_ms: Ms) -> bool {
+        match self {
+            Self::Step(index) => program.beats.get(index).is_some_and(|beat| beat.at_ms == now_ms),
+            Self::Question(index) => program.asks.get(index).is_some_and(|ask| ask.at_ms == now_ms),
+            _ => true,
+        }
+    }
+
     /// Whether it follows the lesson's steps and does not depend on the time.
     pub(crate) fn is_closing(self) -> bool {
         matches!(self, Self::Exercise | Self::Takeaway)
@@ -51,6 +60,22 @@ pub(crate) fn stops(program: &Program, asks: bool) -> Vec<(Stop, Ms)> {
         all.push((Stop::Takeaway, all.last().map_or(0, |last| last.1)));
     }
     all
+}
+
+/// Returns a position on the timeline, on which the stops are one unit apart.
+pub(crate) fn place(stops: &[(Stop, Ms)], (stop, now_ms): (Stop, Ms)) -> f64 {
+    let passed =
+        || stops.iter().rposition(|(other, at_ms)| *at_ms <= now_ms && !other.is_closing());
+    let index = stops.iter().position(|(other, _)| *other == stop).or_else(passed).unwrap_or(0);
+    let share = match stops[index..] {
+        [(_, from_ms), (next, to_ms), ..]
+            if !next.is_closing() && (from_ms..to_ms).contains(&now_ms) =>
+        {
+            (now_ms - from_ms) as f64 / (to_ms - from_ms) as f64
+        }
+        _ => 0.0,
+    };
+    index as f64 + share
 }
 
 /// Returns the stop that playback is at or has last passed. Several stops can share a time;

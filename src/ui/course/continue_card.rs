@@ -76,7 +76,7 @@ fn position(point: &ResumePoint, locale: Locale) -> Html {
         html! { <i class={classes!((step < point.step).then_some(state))}></i> }
     };
     html! {<>
-        <span class="caption-dots" aria-hidden="true">{ for (0..steps).map(dot) }</span>
+        <span class="course-dots" aria-hidden="true">{ for (0..steps).map(dot) }</span>
         <span class="course-step">{ name }</span>
     </>}
 }

@@ -8,19 +8,22 @@ use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
 use super::clicks::{select_by_arrow, use_clicks};
-use super::drawing::{picture, Drawing, Shapes};
+use super::drawing::draw;
 use super::marker::skipping;
 use super::overlay::{locate, Overlay};
 use super::scrolling::{use_scroll_to, use_size, use_visible};
+use super::sections::Sections;
 use super::shapes;
-use super::travellers::use_travellers;
+use super::sprites::Sprites;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{Anchor, Detail, Picture};
+use crate::diagram::motion::{Choice, Drawing, Occasion};
 use crate::diagram::outline::Outline;
 use crate::diagram::scene::{inside, Cue, PlaygroundCue, Target};
 use crate::diagram::svg::num;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::stage::StageText;
+use crate::platform::media::prefers_reduced_motion;
 use crate::platform::paint::use_painter;
 use crate::state::focus_view::{use_focus_view, Opened, Request};
 use crate::state::frame::Frame;
@@ -73,7 +76,7 @@ pub(crate) fn Diagram(
     let host = use_node_ref();
     use_size(&host, on);
     let run = frame.core.read();
-    let travel = run.trail().travel();
+    let is_moving = run.stage_ms().is_some();
     let orders = playground.as_ref().map(|playground| playground.orders.clone());
     // Each second run of a comparison counts its generations from the start.
     let version = (frame.core.clone(), frame.generation);
@@ -86,7 +89,8 @@ pub(crate) fn Diagram(
             None => outline,
         }
     });
-    let is_settled = travel.is_none() && heading.is_none() && is_at(frame, *stop);
+    let heading = run.playhead().map(|playhead| playhead.passage.to.0).or(*heading);
+    let is_settled = !is_moving && heading.is_none() && is_at(frame, *stop);
     let cue_stop = heading.unwrap_or(*stop);
     let topic = frame.stage.lanes.first().map(|lane| lane.queue.topic);
 
@@ -106,36 +110,47 @@ pub(crate) fn Diagram(
         _ => None,
     };
     let key = (version, cue_stop, is_settled, topic, frame.locale, playground.clone());
-    let cue = use_memo(
-        (key, selected, selected_route, *expansions, view.opened.clone(), frame.asked),
-        |_| {
-            let mut cue = match playground {
-                Some(playground) => Cue::playground(&outline, playground)
-                    .with_lesson_parts(&frame.scenario, &outline),
-                None => {
-                    Cue::new(&frame.scenario, &outline, (cue_stop, is_settled), topic, frame.locale)
-                }
-            };
-            match &view.opened {
-                Opened::ByStep => {}
-                Opened::Closed => cue.open = None,
-                Opened::Node(name) => cue.look_inside(Rc::clone(name)),
+    let cue_at = |stop, is_settled| {
+        let mut cue = match playground {
+            Some(playground) => {
+                Cue::playground(&outline, playground).with_lesson_parts(&frame.scenario, &outline)
             }
-            // A node that the step opens looks as it does in the lesson.
-            if has_panel && (cue.open.is_none() || view.opened != Opened::ByStep) {
-                cue.show_details(&outline, frame.asked.is_some());
-            }
-            Cue { selected, selected_route, keeps_scale: has_panel, expansions: *expansions, ..cue }
-        },
-    );
+            None => Cue::new(&frame.scenario, &outline, (stop, is_settled), topic, frame.locale),
+        };
+        cue.apply(&view.opened);
+
+        // A node that the step opens looks as it does in the lesson.
+        if has_panel && (cue.open.is_none() || view.opened != Opened::ByStep) {
+            cue.show_details(&outline, frame.asked.is_some());
+        }
+        Cue { selected, selected_route, keeps_scale: has_panel, expansions: *expansions, ..cue }
+    };
+    let key = (key, selected, selected_route, *expansions, view.opened.clone(), frame.asked);
+    let cue = use_memo(key, |_| cue_at(cue_stop, is_settled));
 
     let open = cue.open_node(run.shown_world());
     use_inner_legs(frame, open);
 
     let inputs = (frame.revision, Rc::clone(&cue), inside::is_installed(), run.is_fed());
-    let drawing = use_memo(inputs, |_| Drawing::of(frame, &run, &outline, &cue));
+    let resting_cue =
+        |(stop, at_ms): (Stop, _)| cue_at(stop, stop.describes(&frame.scenario.program, at_ms));
+    let drawing = use_memo(inputs, |_| draw(frame, &outline, &cue, &resting_cue));
     let Drawing { scene, picture: shown, .. } = &*drawing;
-    let travellers = use_travellers(frame, drawing.travellers.clone());
+    let is_reduced = prefers_reduced_motion();
+    let opened_name = if view.opened == Opened::ByStep {
+        None
+    } else {
+        Some(cue.open.clone().unwrap_or_default())
+    };
+    let occasion = Occasion {
+        title: frame.scenario.title(frame.locale).to_owned(),
+        width: frame.size.0,
+        can_move: !is_reduced && inside::is_installed(),
+        height: frame.size.1,
+        choice: Choice { group: scene.group, topic, open: opened_name, expansions: *expansions },
+        now_ms: frame.now_ms,
+        is_running: frame.playing || is_moving,
+    };
     let metrics = shown.metrics;
     let scale = f64::from(frame.size.0) / metrics.width;
 
@@ -145,10 +160,12 @@ pub(crate) fn Diagram(
     let opened = shown.at(&Anchor::Open).filter(|_| matches!(view.opened, Opened::Node(_)));
     let subject = selection
         .and_then(|selection| locate(shown, selection))
+        .or(drawing.subject())
         .or(opened)
         .or_else(|| subject(shown, &cue, queue));
-    let occasion = (
+    let reason = (
         cue_stop,
+        drawing.subject(),
         selection,
         open,
         queue,
@@ -157,7 +174,7 @@ pub(crate) fn Diagram(
         metrics.detail,
         playground.as_ref().map(|playground| playground.kind),
     );
-    use_scroll_to(&host, occasion, subject.map(|rect| rect.y * scale..rect.bottom() * scale));
+    use_scroll_to(&host, reason, subject.map(|rect| rect.y * scale..rect.bottom() * scale));
 
     let inputs = (on.clone(), view.send.clone(), selected_host);
     let select = use_callback(inputs, move |target, (on, send, selected_host)| {
@@ -255,9 +272,11 @@ pub(crate) fn Diagram(
     let class = classes!(
         (!has_panel).then_some("stage"),
         "diagram",
-        travel.is_some().then_some("is-travelling"),
+        is_moving.then_some("is-travelling"),
+        (drawing.motion.is_some() && frame.playing).then_some("is-following"),
         (!run.is_fed()).then_some("is-incomplete")
     );
+    let is_paused = drawing.motion.is_some() && !frame.playing;
     let has_marks = has_panel || playground.is_some() && !run.trail().flow().is_empty();
     let view_box = AttrValue::from(format!("0 0 {width} {height}"));
     let font = AttrValue::from(format!("font-size:{}px", num(metrics.px)));
@@ -267,12 +286,14 @@ pub(crate) fn Diagram(
                 aria-label={StageText(frame.locale).arrows()} onkeydown={arrow} onmousedown={&onclick} onmouseup={&onclick} onclick={&onclick} {onscroll} oncontextmenu={menu}>
                 <div class="stage-canvas" style={format!("height:{}px", (metrics.height * scale) as u32)}>
                     <svg viewBox={view_box.clone()} role="img" aria-label={SceneText(frame.locale).picture()}>
-                        <g class="scene" style={font.clone()}><Shapes drawing={Rc::clone(&drawing)} {selection} {drawn} /></g>
+                        <Sections drawing={Rc::clone(&drawing)} {occasion} run={frame.core.clone()} {selection} {drawn} />
                     </svg>
                     // A separate element, so that moving tokens do not repaint the rest.
                     <svg class="is-moving" viewBox={view_box} aria-hidden="true">
                         <g class="marks">if has_marks { { lazy(Part::Marks(shown), frame, on) } }</g>
-                        <g class="scene" style={font}>{ travellers }</g>
+                        <g class="scene" style={font}>
+                            <Sprites drawing={Rc::clone(&drawing)} run={frame.core.clone()} {is_reduced} {is_paused} />
+                        </g>
                     </svg>
                     if has_controls { { lazy(Part::Controls(controls), calm, on) } }
                 </div>
@@ -318,7 +339,7 @@ pub(crate) fn still(frame: &Frame, stop: Stop) -> Html {
     let outline = Outline::of(&run.session, frame.until_ms);
     let topic = frame.stage.lanes.first().map(|lane| lane.queue.topic);
     let cue = Cue::new(&frame.scenario, &outline, (stop, true), topic, frame.locale);
-    let (_, shown) = picture(frame, &run, (&outline, &cue), run.shown_world(), &[]);
+    let shown = draw(frame, &outline, &cue, &|_| cue.clone()).picture;
     let view_box = format!("0 0 {} {}", num(shown.metrics.width), num(shown.metrics.height));
     html! {
         <svg viewBox={view_box} role="img" aria-label={frame.scenario.title(frame.locale).to_owned()}>
@@ -356,14 +377,8 @@ fn subject(picture: &Picture, cue: &Cue, queue: Option<MessageQueue>) -> Option<
 
 /// Whether the run is at the instant that a stop describes.
 fn is_at(frame: &Frame, stop: Stop) -> bool {
-    let program = &frame.scenario.program;
     match stop {
-        Stop::Step(index) => {
-            program.beats.get(index).is_some_and(|beat| beat.at_ms == frame.now_ms)
-        }
-        Stop::Question(index) => {
-            program.asks.get(index).is_some_and(|ask| ask.at_ms == frame.now_ms)
-        }
+        Stop::Step(_) | Stop::Question(_) => stop.describes(&frame.scenario.program, frame.now_ms),
         _ => !frame.playing,
     }
 }

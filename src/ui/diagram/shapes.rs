@@ -42,6 +42,9 @@ pub(super) fn draw_items(
 
         let mut draw = Draw::new();
         let class = shape(&mut draw, item, metrics);
+        if item.opacity < 1.0 {
+            draw = draw.faded(item.opacity);
+        }
         if let Shape::Host(host, _) = item.shape {
             let class = if selection == Some(host) { "is-chosen" } else { class };
             match host {
@@ -118,7 +121,8 @@ fn shape(draw: &mut Draw, Item { shape, rect, .. }: &Item, metrics: Metrics) -> 
             }
         }
         Shape::Token(chip) | Shape::Sending(chip) => {
-            let (look, lettering) = appearance(chip, metrics);
+            let (look, lettering) =
+                appearance(chip, Metrics { token: (rect.w, rect.h), ..metrics });
             shape_lettered(draw, &look, (rect.x, rect.y), Some(&lettering));
             return "tok";
         }
@@ -171,11 +175,14 @@ fn style_class(style: Style) -> &'static str {
     }
 }
 
+/// The greatest font size of an event, as a part of its token's height.
+const EVENT_SHARE: f64 = 0.32;
+
 /// A span that never begins, which keeps the progress band of a merely held message empty.
 const NOT_STARTED: (i64, i64) = (i64::MAX / 2, i64::MAX);
 
 /// Returns the look and the texts of a token.
-pub(crate) fn appearance(chip: &Chip, metrics: Metrics) -> (Look, Lettering) {
+fn appearance(chip: &Chip, metrics: Metrics) -> (Look, Lettering) {
     let state = match chip.state {
         _ if chip.is_offline => TokenState::Acknowledged,
         MessageState::Held => TokenState::InFlight(Some(NOT_STARTED)),
@@ -191,11 +198,13 @@ pub(crate) fn appearance(chip: &Chip, metrics: Metrics) -> (Look, Lettering) {
     let fitting = ((w - 8.0) / width(label, 1.04)).floor();
     let px = (h * 0.36).round().min(fitting).max(metrics.px);
     let event = chip.event.as_ref().filter(|_| metrics.has_events);
+    let small_px =
+        if event.is_some() { metrics.px.min((h * EVENT_SHARE).floor()) } else { metrics.px };
     let lettering = Lettering {
         px,
         width: (width(label, px) > w - 4.0).then_some(w - 4.0),
-        small_px: metrics.px,
-        event: event.map(|event| truncated(event, metrics.px, w - 6.0)),
+        small_px,
+        event: event.map(|event| truncated(event, small_px, w - 6.0)),
         badge: chip
             .badge
             .filter(|text| width(text, metrics.px) + metrics.px / 2.0 <= w)
@@ -218,7 +227,7 @@ fn glyph(draw: &mut Draw, kind: Glyph, tone: Tone, rect: Rect) {
         Glyph::Producer => Icon::Send.paths(),
         Glyph::Locked => Icon::Lock.paths(),
         Glyph::Unlocked => Icon::Unlock.paths(),
-        Glyph::Pause => Icon::Pause.paths(),
+        Glyph::FastForward => ("", "M1 3v10l7-5zM8.5 3v10l7-5z"),
         Glyph::Clock => Icon::Clock.paths(),
         Glyph::Hourglass => Icon::Hourglass.paths(),
         Glyph::Check => Icon::Check.paths(),

@@ -37,7 +37,13 @@ pub(super) fn view(frame: &Frame, outline: &Outline, scene: &Scene, cue: &Cue) -
 
     let picture = Picture::of_time_chart(&chart, source.width);
     let metrics = picture.metrics;
-    let view_box = format!("0 0 {} {}", num(metrics.width), num(metrics.height));
+    // The chart has its final height all the way, or the diagram above it would shake.
+    let last =
+        if cue.is_settled { None } else { TimeChart::on_arrival(&source, cue, &core.session) };
+    let height = last
+        .map_or(metrics.height, |last| Picture::of_time_chart(&last, source.width).metrics.height);
+    let view_box = format!("0 0 {} {}", num(metrics.width), num(height));
+
     Some(html! {
         <svg class="time-chart" viewBox={view_box} role="img" aria-label={rows.join(". ")}>
             <g class="scene" style={format!("font-size:{}px", num(metrics.px))}>

@@ -9,6 +9,7 @@ use crate::i18n::embed::EmbedText;
 use crate::i18n::shell::Shell;
 use crate::i18n::timeline::TransportText;
 use crate::platform::paint::Timed;
+use crate::state::focus_view::{use_focus_view, Request};
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, StepSize};
 use crate::ui::icon::{icon, Icon};
@@ -39,15 +40,24 @@ pub(super) fn Controls(props: &Props) -> Html {
     };
     let (play_icon, play) =
         if frame.playing { (Icon::Pause, texts.pause()) } else { (Icon::Play, texts.play()) };
-    let button = |class: &'static str, name: &'static str, sign: Icon, msg: Msg| {
-        let onclick = on.reform(move |_: MouseEvent| msg.clone());
+    let view = use_focus_view();
+    let emit = |msg: Msg| on.reform(move |_: MouseEvent| msg.clone());
+    let onward = if view.is_shown && steps > 0 {
+        view.on(Request::NextStep)
+    } else {
+        emit(Msg::StepForward(size))
+    };
+    let button = |class: &'static str,
+                  name: &'static str,
+                  sign: Icon,
+                  onclick: Callback<MouseEvent>| {
         html! { <button {class} aria-label={name} title={name} {onclick}>{ icon(sign) }</button> }
     };
     html! {
         <footer class="embed-controls">
-            { button("icon-button framed", back, Icon::Back, Msg::StepBack(size)) }
-            { button("button primary", play, play_icon, Msg::Toggle) }
-            { button("icon-button framed", forward, Icon::Forward, Msg::StepForward(size)) }
+            { button("icon-button framed", back, Icon::Back, emit(Msg::StepBack(size))) }
+            { button("button primary", play, play_icon, emit(Msg::Toggle)) }
+            { button("icon-button framed", forward, Icon::Forward, onward) }
             <input ref={slider} class="transport-slider" type="range" min="0" max={frame.until_ms.to_string()} step="1"
                 aria-label={texts.clock()} {oninput} />
             <span class="embed-step">{ frame.beat.map(|step| Shell(frame.locale).beat_of(step + 1, steps)) }</span>

@@ -56,6 +56,7 @@ pub(crate) fn Player(props: &Props) -> Html {
         None if is_focus_view => html! {
             <div key="focus" class="embed-focus">
                 <Diagram frame={frame.clone()} calm={calm.clone()} stop={frame.beat.map_or(Stop::Outcome, Stop::Step)} on={on.clone()} />
+                <>{ lazy(Part::MotionLine, frame, &on) }</>
                 <Narration frame={calm.clone()} on={on.clone()} />
             </div>
         },

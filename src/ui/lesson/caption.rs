@@ -6,8 +6,6 @@ use lockstep_scenario::{Ask, Choice};
 use yew::prelude::*;
 
 use super::navigation::Navigation;
-use crate::diagram::scene::Callout;
-use crate::diagram::text::DiagramText;
 use crate::i18n::focus_view::FocusText;
 use crate::state::focus_view::{use_focus_view, FocusView, Request};
 use crate::state::frame::Frame;
@@ -29,11 +27,13 @@ use crate::ui::workbench::stage::drawn_sentence;
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub frame: Rc<Frame>,
+    /// The line that covers the caption during a passage.
+    pub line: Html,
     pub on: Callback<Msg>,
 }
 
 #[component]
-pub(crate) fn Caption(Props { frame, on }: &Props) -> Html {
+pub(crate) fn Caption(Props { frame, line, on }: &Props) -> Html {
     let (view, is_in_track) = (use_focus_view(), use_teaching().course.is_some());
     let (program, language) = (&frame.scenario.program, lang(frame.locale));
     let place = LessonPosition::of_scenario(&frame.scenario);
@@ -91,16 +91,13 @@ pub(crate) fn Caption(Props { frame, on }: &Props) -> Html {
     // Events follow each other too fast to be read aloud.
     let live = if kind == "outcome" && frame.playing { "off" } else { "polite" };
 
-    let watched =
-        view.heading().and_then(|stop| Callout::subject_name(&frame.scenario, stop, frame.locale));
-    let hint = watched.map(|name| DiagramText(frame.locale).watch(&name));
     html! {
         <section class="caption" data-kind={kind} aria-label={FocusText(frame.locale).caption()}>
+            <>{ line.clone() }</>
             <div class="caption-body" aria-live={live} aria-atomic="true" tabindex={(!frame.presenting).then_some("0")}>
-                <key={format!("{kind}{}", view.stops.iter().position(|stop| *stop == view.stop).unwrap_or(0))}>{ content }</>
+                <key={format!("{kind}{}", view.index().unwrap_or(0))}>{ content }</>
             </div>
             <Navigation frame={frame.clone()} on={on.clone()} />
-            <p class="watch-hint" hidden={hint.is_none()}>{ hint }</p>
         </section>
     }
 }

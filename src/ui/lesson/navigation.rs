@@ -1,4 +1,4 @@
-//! The controls of the caption area: the step dots, Back, Replay and the primary button.
+//! The controls of the caption area: the timeline, Back, Replay and the primary button.
 
 use std::rc::Rc;
 
@@ -19,6 +19,7 @@ use crate::state::msg::{Msg, StepSize};
 use crate::state::teaching::context::use_teaching;
 use crate::state::teaching::slides::SlideKind;
 use crate::ui::icon::{sized, Icon};
+use crate::ui::lazy::{lazy, Part};
 use crate::ui::presenter::WorkshopText;
 use crate::ui::workbench::transport::use_slider;
 
@@ -34,7 +35,7 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
     let (text, shell, transport) =
         (FocusText(frame.locale), Shell(frame.locale), TransportText(frame.locale));
     let emit = |msg: Msg| on.reform(move |_: MouseEvent| msg.clone());
-    let is_lesson = view.stops.iter().any(|stop| !matches!(stop, Stop::Intro | Stop::Outcome));
+    let is_lesson = view.stops.iter().any(|(stop, _)| !matches!(stop, Stop::Intro | Stop::Outcome));
     let has_steps = is_lesson && !frame.is_welcome() || frame.presenting;
     let (play_icon, play) = if frame.playing {
         (Icon::Pause, transport.pause())
@@ -47,10 +48,7 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
     // A run without steps is played like a video.
     let (back, second, primary) = match has_steps {
         true => {
-            let second = match frame.playing {
-                true => (sized(Icon::Pause, 18), transport.pause(), emit(Msg::Pause)),
-                false => (replay_icon(), text.replay(), view.on(Request::Replay)),
-            };
+            let second = (replay_icon(), text.replay(), view.on(Request::Replay));
             let label = if awaits_fix {
                 WorkshopText(frame.locale).show_fix()
             } else {
@@ -72,21 +70,27 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
     // A track's fix slide uses the exercise's stop.
     let is_fix = !awaits_fix && position.is_some_and(|position| position.kind() == SlideKind::Fix);
     let slide = is_fix.then(|| PresenterText(frame.locale).fix().to_owned());
-    let is_first = frame.now_ms == 0 && view.stops.first() == Some(&view.stop) && !frame.presenting;
-    html! {
+    let is_first =
+        frame.now_ms == 0 && view.index() == Some(0) && !view.is_moving && !frame.presenting;
+    html! {<>
         <nav class="caption-nav" aria-label={shell.beats()}>
-            <div class="caption-place">
-                if has_steps { { dots(frame, &view) } } else { <Scrubber frame={frame.clone()} on={on.clone()} /> }
-                <span class="caption-count">{ has_steps.then(|| slide.unwrap_or_else(|| name(frame, view.stop))) }</span>
-                <span class="clock" data-timed={Timed::Clock.value()}></span>
-            </div>
             <button class="button caption-back" aria-label={back.0} title={back.0} aria-disabled={is_first.to_string()} onclick={back.1}>{ sized(Icon::Left, 18) }</button>
             <button class="button caption-replay" aria-label={second.1} title={second.1} onclick={second.2}>
-                { second.0 }<span hidden={!has_steps}>{ second.1 }</span>
+                { second.0 }
             </button>
             <button class="button primary caption-next" onclick={primary.2} data-testid="next"><span>{ primary.1 }</span>{ primary.0 }</button>
         </nav>
-    }
+        <div class="caption-place">
+            if has_steps {
+                <button class="icon-button framed" aria-label={play} title={play} onclick={emit(Msg::Toggle)}>{ sized(play_icon, 16) }</button>
+                <div class="lesson-timeline">{ lazy(Part::Timeline, frame, on) }</div>
+            } else {
+                <Scrubber frame={frame.clone()} on={on.clone()} />
+            }
+            <span class="caption-count">{ has_steps.then(|| slide.unwrap_or_else(|| name(frame, view.stop))) }</span>
+            <span class="clock" data-timed={Timed::Clock.value()}></span>
+        </div>
+    </>}
 }
 
 pub(crate) fn replay_icon() -> Html {
@@ -118,7 +122,7 @@ fn onward(frame: &Frame, view: &FocusView) -> &'static str {
     }
 }
 
-fn name(frame: &Frame, stop: Stop) -> String {
+pub(super) fn name(frame: &Frame, stop: Stop) -> String {
     let text = FocusText(frame.locale);
     let name = match stop {
         Stop::Step(index) => {
@@ -131,23 +135,6 @@ fn name(frame: &Frame, stop: Stop) -> String {
         Stop::Takeaway => text.to_takeaway(),
     };
     name.to_owned()
-}
-
-/// Renders a dot for each stop. They are for the pointer; the keyboard has Back and Next.
-fn dots(frame: &Frame, view: &FocusView) -> Html {
-    let current = view.stops.iter().position(|stop| *stop == view.stop);
-    let shown = view
-        .stops
-        .iter()
-        .enumerate()
-        .filter(|(_, stop)| !frame.presenting || **stop != Stop::Takeaway);
-    let dot = |(index, stop): (usize, &Stop)| {
-        let state = current.and_then(|at| {
-            (index <= at).then_some(if index == at { "is-current" } else { "is-seen" })
-        });
-        html! { <i class={classes!(state)} title={name(frame, *stop)} onclick={view.on(Request::GoTo(*stop))}></i> }
-    };
-    html! { <span class="caption-dots" aria-hidden="true">{ for shown.map(dot) }</span> }
 }
 
 /// The time slider of a run without steps.

@@ -55,7 +55,7 @@ pub(crate) fn FocusPage(Props { frame, calm, on }: &Props) -> Html {
                 <key="done">{ lazy(Part::LastAction, calm, on) }</>
                 <key="presenter">if calm.presenting { { lazy(Part::Presenter, frame, on) } }</>
             </main>
-            <Caption key="caption" frame={calm.clone()} on={on.clone()} />
+            <Caption key="caption" frame={calm.clone()} line={lazy(Part::MotionLine, frame, on)} on={on.clone()} />
             <Keys key="keys" frame={frame.clone()} on={on.clone()} />
             <key="dialogs">{ lazy(Part::Dialogs, calm, on) }</>
         </div>

@@ -135,7 +135,7 @@ fn draw_line(
     } else if rect.h >= 2.0 * metrics.line() {
         let mut lines = rect.centred(rect.w, 2.0 * metrics.line());
         picture.label(lines.take_top(metrics.line()), style, Align::Start, &title);
-        picture.status(lines, Align::Start, &task.note);
+        Context::task_note(picture, task, lines, Align::Start);
     } else {
         picture.label(rect, style, Align::Start, &title);
     }

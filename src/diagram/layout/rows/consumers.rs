@@ -74,7 +74,7 @@ fn aligned<'a>(
 
         let mut card = Card { consumer, rect: column, lines, hidden: 0 };
         let lacks_line = card.other_tasks().any(|task| match task.sign {
-            Sign::Message(_) | Sign::Paused(..) => true,
+            Sign::Message(_) => true,
             // A queue that two consumers have has no holder.
             Sign::Vacant => context.cue.is_lesson && task.sources.len() == 1,
             Sign::Waiting => false,
@@ -124,7 +124,7 @@ fn stacked<'a>(
     let total = counts.iter().sum::<usize>() as f64;
     let queues_h = rows.iter().map(Rect::bottom).fold(0.0, f64::max) - column.y;
     let spare = (queues_h + gap - total * least_pitch) / all.len() as f64;
-    let padding = spare.clamp(0.0, least_pitch);
+    let padding = spare.clamp(0.0, rows.iter().map(|row| row.h).fold(least_pitch, f64::max));
 
     let mut cards = Vec::new();
     for (consumer, count) in all.iter().zip(counts) {

@@ -151,6 +151,6 @@ impl Context<'_> {
         self.sign(picture, id, &task.sign, sign);
         let style = if task.note.tone == Tone::Alert { Style::Alert } else { Style::Strong };
         picture.text(title, style, align, &Vec::from_iter(task.titles().map(Into::into)));
-        picture.status(note, align, &task.note);
+        Self::task_note(picture, task, note, align);
     }
 }

@@ -7,12 +7,15 @@ mod producer;
 mod queue;
 mod route;
 mod shelf;
+mod travel;
 mod vertical;
 mod wires;
 
 use super::{Anchor, Area as _, Context, Metrics, Picture, Shape};
 use crate::diagram::geometry::Rect;
 use crate::diagram::scene::{Host, Status};
+
+pub(super) use travel::along_wires;
 
 /// In a lower diagram, such as a small player, rows would scroll. A lesson keeps its tiles and counts
 /// the nodes that have no room.

@@ -8,6 +8,7 @@ use crate::diagram::layout::strip::Cell;
 use crate::diagram::layout::{
     strip, width, Align, Anchor, Area as _, Context, Metrics, Picture, Style,
 };
+use crate::diagram::layout::{Item, Shape};
 use crate::diagram::scene::{Chip, Lane, Lock, Status, Tone};
 use crate::state::message::MessageState;
 
@@ -40,7 +41,11 @@ impl Context<'_> {
         );
         let below = rest.take_bottom(if has_line { metrics.line() } else { 0.0 });
         let cells = strip::window(picture, &lane.strip, rest, strip::ONE_LINE);
+        let first_item = picture.items.len();
         self.stored_messages(picture, lane, &cells);
+        if !self.cue.is_detailed {
+            self.hand_on_retries(lane, &mut picture.items[first_item..]);
+        }
         if self.cue.is_detailed && has_line {
             return label_offsets(picture, lane, &cells, below);
         }
@@ -67,6 +72,22 @@ impl Context<'_> {
             let word_w = width(self.stage.in_flight(), Style::Note.measuring_px(metrics.px));
             if has_line && (self.cue.parts.offsets || word_w <= line.w) {
                 picture.text(line, Style::Note, Align::Middle, &words);
+            }
+        }
+    }
+
+    /// Leaves only the outline of a message that waits for its retry in a consumer.
+    fn hand_on_retries(&self, lane: &Lane, items: &mut [Item]) {
+        let members = self.scene.consumers.iter().filter(|one| Some(one.group) == lane.group);
+        let paused = members.flat_map(|one| &one.tasks).filter(|task| task.pause.is_some());
+        for held in paused.filter_map(|task| task.chip()) {
+            for item in items.iter_mut() {
+                match &mut item.shape {
+                    Shape::Token(chip) if chip.name == held.name => {
+                        chip.state = MessageState::HandedOn
+                    }
+                    _ => {}
+                }
             }
         }
     }

@@ -1,4 +1,4 @@
-//! The wires between tiles. An end bar means that a lock was refused.
+//! The wires between tiles.
 
 use lockstep_sim::base::ids::ClientId;
 
@@ -89,11 +89,7 @@ impl Wires<'_> {
     fn write_point(&self, lane: &Lane) -> Option<Point> {
         let rect = self.picture.at(&Anchor::Lane(lane.queue))?;
         let slot = self.slot(lane, usize::MAX).filter(|_| !self.is_vertical());
-        Some(
-            slot.map_or(self.entry(rect), |slot| {
-                (rect.x, slot.y - self.picture.metrics.rail() + 1.0)
-            }),
-        )
+        Some(slot.map_or(self.entry(rect), |slot| (rect.x, self.picture.metrics.rails(slot).0)))
     }
 
     fn sends(&mut self) {
@@ -349,8 +345,7 @@ impl Wires<'_> {
             }
             match link {
                 _ if self.is_cut(id, lane) => self.curve(class(link), from, to, End::Cut),
-                Link::Refused => self.refusal(from, to),
-                Link::Stopped => self.curve(class(link), from, to, End::Plain),
+                Link::Refused | Link::Stopped => self.curve(class(link), from, to, End::Plain),
                 _ => self.curve(class(link), from, to, End::Arrow),
             }
         }
@@ -375,36 +370,15 @@ impl Wires<'_> {
         let Some(last) = self.slot(lane, usize::MAX).filter(|_| !self.is_vertical()) else {
             return self.exit(rect);
         };
-        let y = last.bottom() + self.picture.metrics.rail() - 3.0;
+        let (_, y) = self.picture.metrics.rails(last);
         let start = match self.picture.at(&Anchor::Slot(lane.queue, position)) {
             Some(slot) => Path::at(slot.centre().0, slot.bottom() + 2.0).v(y),
             None if self.slot(lane, position).is_none() => Path::at(rect.x + HEAD, y),
             None => Path::at(last.centre().0, y),
         };
-        let end = lock.map_or((rect.right(), y), |lock| (rect.right() - 3.0, lock.middle()));
+        let end = lock.map_or((rect.right(), y), |lock| (rect.right(), lock.middle()));
         self.picture.path(class, start.h(end.0).v(end.1));
         end
-    }
-
-    /// Draws a request that ends at a bar before it reaches the lock.
-    fn refusal(&mut self, lock: Point, task: Point) {
-        let (bar, end) = match self.is_vertical() {
-            true => {
-                let end = (lock.0 + HEAD * 2.0 * (task.0 - lock.0).signum(), lock.1);
-                (Path::at(end.0 - HEAD, end.1).dh(2.0 * HEAD), end)
-            }
-            false => {
-                let end = (lock.0, lock.1 + HEAD * 2.0 * (task.1 - lock.1).signum());
-                (Path::at(end.0 - HEAD, end.1).dh(2.0 * HEAD), end)
-            }
-        };
-        match self.is_vertical() {
-            true => self.curve("wire is-pending", end, task, End::Plain),
-            false => {
-                self.picture.path("wire is-pending", Path::at(end.0, end.1).v(task.1).h(task.0))
-            }
-        }
-        self.picture.path("wire is-bar", bar);
     }
 
     /// Connects each row of the Processed column with the consumer that last added to it.

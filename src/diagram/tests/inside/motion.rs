@@ -160,7 +160,8 @@ fn an_orderly_retry_stays_in_its_consumer() {
         let mut all = drawn("at 1s A1 fails once\nat 3s p1 sends A1\n", node);
         all.retain(|drawn| (5_000..=6_000).contains(&drawn.leg.at_ms));
         all.retain(|drawn| !matches!(drawn.leg.to, Station::CommittedOffset { .. }));
-        assert_eq!(all.len(), 2, "{node:?}");
+        // Only an open consumer shows the way to its cache and back.
+        assert_eq!(all.len(), if node == Some("c1") { 2 } else { 0 }, "{node:?}");
 
         for drawn in all {
             let queue = drawn.after.find(|anchor| matches!(anchor, Anchor::Lane(_)));

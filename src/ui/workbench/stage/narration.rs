@@ -61,7 +61,7 @@ pub fn Narration(props: &Props) -> Html {
     });
     // Announce a question that is hidden because its tab or the panel is closed.
     let closed = || frame.tab != Tab::Lesson || (!frame.panel_open && frame.has_drawer());
-    let is_drawn = frame.core.read().trail().travel().is_none();
+    let is_drawn = frame.core.read().stage_ms().is_none();
     let question = frame.asked.filter(|_| is_drawn && closed());
     let waits = question.and_then(|index| frame.scenario.program.asks.get(index));
     let answer = use_callback(on.clone(), |_: MouseEvent, on| on.emit(Msg::OpenTab(Tab::Lesson)));

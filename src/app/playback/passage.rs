@@ -1,0 +1,136 @@
+//! Playing and dragging a passage. Its position sets the clock, and the session follows.
+
+use std::rc::Rc;
+
+use lockstep_sim::base::ids::Ms;
+
+use super::Playback;
+use crate::diagram::motion::interest;
+use crate::diagram::outline::Outline;
+use crate::diagram::scene::Cue;
+use crate::i18n::Locale;
+use crate::platform::real_time;
+use crate::state::lesson::stops::{locate, stops, Stop};
+use crate::state::motion::{Lookahead, Passage, Playhead};
+use crate::state::msg::StopAt;
+use crate::state::slice::{Slice, FIRST_SLICE_MS};
+
+/// Most recorded events that a passage waits for, if a seek to its start is still on its way.
+const MAX_AWAITED_EVENTS: u32 = 20_000;
+
+pub(super) struct Playing {
+    pub playhead: Playhead,
+    /// Whether playback goes on after it.
+    continues: bool,
+}
+
+impl Playback {
+    pub(in crate::app) fn playhead(&self) -> Option<&Playhead> {
+        self.passage.as_ref().map(|playing| &playing.playhead)
+    }
+
+    /// Returns the time at which the current passage ends.
+    pub(in crate::app) fn destination_ms(&self) -> Option<Ms> {
+        self.playhead().map(|playhead| playhead.passage.to.1)
+    }
+
+    /// Plays from the present to a stop and pauses there, whatever the speed and the auto-pause condition.
+    pub(in crate::app) fn play_to(&mut self, from: Stop, to: (Stop, Ms)) {
+        if to.1 <= self.now() {
+            return;
+        }
+
+        while self.is_seeking() && self.core.read().session.recorded_events() < MAX_AWAITED_EVENTS {
+            self.continue_seek();
+        }
+        let passage = self.plan(from, to).unwrap_or_else(|| Passage::flow((from, self.now()), to));
+        let playhead = Playhead { passage: Rc::new(passage), position_ms: 0.0 };
+
+        self.core.write().end_animation();
+        self.passage = Some(Playing { playhead, continues: false });
+        self.clock.set_playing(true);
+        self.show_passage();
+    }
+
+    /// Plays to the next step or question. With `may_continue`, the auto-pause condition applies there.
+    pub(in crate::app) fn play_stretch(&mut self, may_continue: bool) {
+        let asks = self.asks_questions() && self.stop != StopAt::Never;
+        let all = stops(&self.scenario.program, asks);
+        let end_ms = self.stretch_end_ms();
+        let [from, to] = [self.now(), end_ms].map(|at_ms| locate(&all, at_ms, &self.given, None));
+
+        let pauses = self.stop == StopAt::Beat
+            || matches!(to, Stop::Question(_))
+            || end_ms >= self.until_ms();
+        self.play_to(from, (to, end_ms));
+        if let Some(playing) = &mut self.passage {
+            playing.continues = may_continue && !pauses;
+        }
+    }
+
+    fn plan(&self, from: Stop, (to, to_ms): (Stop, Ms)) -> Option<Passage> {
+        if self.is_seeking() {
+            return None;
+        }
+
+        // Built-in lessons are light, and have to play alike on every machine.
+        let slice = Slice::new(real_time::now_ms, FIRST_SLICE_MS);
+        let is_late = || self.scenario.lesson_id().is_none() && slice.is_over();
+        let session = &self.core.read().session;
+        let ahead = Lookahead::of(session, self.now(), to_ms, &is_late)?;
+
+        let outline = Outline::of(session, self.until_ms());
+        let mut cue = Cue::new(&self.scenario, &outline, (to, false), None, Locale::En);
+        cue.apply(&self.lesson_view.clone().unwrap_or_default());
+        Some(Passage::plan(&ahead, from, to, &interest(&cue, &outline)))
+    }
+
+    /// Pauses at a part of the current passage, from 0 to 1.
+    pub(in crate::app) fn drag(&mut self, share: f64) {
+        let Some(mut playing) = self.passage.take() else { return };
+        let playhead = &mut playing.playhead;
+        playhead.position_ms = share * playhead.passage.duration_ms();
+
+        self.clock.set_playing(false);
+        if playhead.motion().is_none() {
+            self.seek_time(playhead.now_ms());
+            self.core.write().end_animation();
+        }
+        self.passage = Some(playing);
+        self.show_passage();
+    }
+
+    /// Moves the session and the picture to the playhead. Returns true if the stage has to be rendered.
+    pub(super) fn show_passage(&mut self) -> bool {
+        let Some(Playing { playhead, .. }) = &self.passage else { return false };
+        let mut run = self.core.write();
+
+        // A flow is too heavy for one frame. The session follows it in slices, as it does the clock.
+        if playhead.motion().is_some() {
+            self.clock.set_now(playhead.now_ms() as f64);
+            run.session.seek_time(playhead.now_ms());
+            run.feed(usize::MAX);
+        }
+        run.show(playhead)
+    }
+
+    /// Ends a passage that has been played. Returns whether it has.
+    pub(super) fn complete_passage(&mut self) -> bool {
+        let Some(Playing { playhead, continues }) = &self.passage else { return false };
+        if playhead.share() < 1.0 || self.now() < playhead.passage.to.1 {
+            return false;
+        }
+
+        let continues = *continues;
+        self.seek_time(self.now());
+        self.clock.set_playing(continues);
+        true
+    }
+
+    /// Lets the picture show the session's present again.
+    pub(in crate::app) fn leave_passage(&mut self) {
+        if self.passage.take().is_some() {
+            self.core.write().end_animation();
+        }
+    }
+}

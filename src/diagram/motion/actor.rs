@@ -1,0 +1,223 @@
+//! The vocabulary of motion: how a token, a pill and a badge look at each point of their progress.
+
+use std::ops::Range;
+use std::rc::Rc;
+
+use lockstep_view::itinerary::Leg;
+
+use crate::diagram::geometry::{along, ease, length, lerp, share_of, Point, Rect};
+use crate::diagram::layout::{Area as _, Item, Shape};
+use crate::diagram::svg::Path;
+use crate::state::motion::{Decision, ANSWER_ENDS, ANSWER_STARTS};
+
+/// The part of its time in which a sprite appears, and in which it disappears.
+const FADE: f64 = 0.1;
+/// The scale from which a badge grows.
+const POP_SCALE: f64 = 0.7;
+/// The scale of a token while it passes another.
+const PASSING_SCALE: f64 = 0.55;
+/// The height to which a larger token shrinks on a wire.
+const WIRE_TOKEN_H: f64 = 38.0;
+/// With reduced motion, a token is at its destination from this progress on.
+const REDUCED_ARRIVAL: f64 = 0.3;
+/// Space between a shape and the ring that marks it.
+const RING_GAP: f64 = 4.0;
+const CHEVRON: f64 = 6.0;
+
+/// The reason for an actor, whose progress it follows.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Cause {
+    Leg(Leg),
+    Decision(Decision),
+    Wait,
+}
+
+pub(crate) struct Actor {
+    pub cause: Cause,
+    pub(super) script: Script,
+}
+
+/// Shapes around the origin.
+pub(super) type Look = Rc<[Item]>;
+
+pub(super) enum Script {
+    Token(Token),
+    /// A request goes out hollow, and becomes its answer at the end of the path.
+    Pill {
+        path: Vec<Point>,
+        request: Look,
+        answer: Look,
+        returns: bool,
+    },
+    /// A sign takes its looks in turn.
+    Badge {
+        place: Rect,
+        looks: Vec<Look>,
+        is_solid: bool,
+    },
+    /// A ring around the subject, or a lit wire, in the picture's coordinates.
+    Mark(Look),
+}
+
+pub(super) struct Token {
+    /// At least one point.
+    pub path: Vec<Point>,
+    pub item: Item,
+    /// Its shapes at the ends of the path, and between them.
+    pub whole: Look,
+    pub small: Look,
+    /// Whether it takes the place of a token at rest. Otherwise it fades in.
+    pub has_origin: bool,
+    /// The part of its time for which it stays at its start.
+    pub rest: f64,
+    /// The centres of the resting tokens that it passes.
+    pub passed: Vec<Point>,
+}
+
+/// Shapes at one place.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Sprite {
+    pub class: &'static str,
+    pub items: Rc<[Item]>,
+    pub at: Point,
+    pub scale: f64,
+    pub opacity: f64,
+}
+
+impl Sprite {
+    fn new(class: &'static str, items: &Look, at: Point, opacity: f64) -> Self {
+        Self { class, items: Rc::clone(items), at, scale: 1.0, opacity }
+    }
+}
+
+pub(super) fn ring(rect: Rect, radius: f64) -> Item {
+    Item::new(Shape::Panel("ring", radius + RING_GAP), rect.grown(RING_GAP))
+}
+
+impl Actor {
+    /// Returns its sprite, and the chevrons that show its direction. With reduced motion, nothing
+    /// is between its places.
+    pub(crate) fn sprites(&self, progress: f64, is_reduced: bool) -> (Sprite, Option<Sprite>) {
+        let appeared = if is_reduced { 1.0 } else { share_of(0.0..FADE, progress) };
+        let opacity =
+            if is_reduced { 1.0 } else { appeared.min(share_of(0.0..FADE, 1.0 - progress)) };
+
+        match &self.script {
+            Script::Token(token) if is_reduced => (token.marked_at_station(progress), None),
+            Script::Token(token) => token.sprites(progress, appeared),
+            Script::Pill { path, request, answer, returns } => {
+                let gone = |part: Range<f64>| {
+                    if is_reduced {
+                        share_of(part, progress).floor()
+                    } else {
+                        ease(share_of(part, progress))
+                    }
+                };
+                let (class, look, share, direction) = if progress < ANSWER_STARTS {
+                    ("sign", request, gone(0.0..ANSWER_STARTS), 1.0)
+                } else {
+                    (
+                        "sign is-solid",
+                        answer,
+                        if *returns { 1.0 - gone(ANSWER_ENDS..1.0) } else { 1.0 },
+                        -1.0,
+                    )
+                };
+                let (at, _) = along(path, share);
+                (
+                    Sprite::new(class, look, at, opacity),
+                    chevrons(path, share, direction, look[0].rect),
+                )
+            }
+            Script::Badge { place, looks, is_solid } => {
+                let look = &looks[((progress * looks.len() as f64) as usize).min(looks.len() - 1)];
+                let class = if *is_solid { "sign is-solid" } else { "sign" };
+                let sprite = Sprite::new(class, look, place.centre(), opacity);
+                (Sprite { scale: lerp(POP_SCALE, 1.0, appeared), ..sprite }, None)
+            }
+            Script::Mark(look) => (Sprite::new("highlight", look, (0.0, 0.0), opacity), None),
+        }
+    }
+
+    /// Returns the place at which it has its result.
+    pub(super) fn focus(&self) -> Option<Rect> {
+        match &self.script {
+            Script::Token(_) => self.landed().map(|item| item.rect),
+            Script::Pill { path, answer, .. } => Some(moved(answer[0].rect, *path.last()?)),
+            Script::Badge { place, .. } => Some(*place),
+            Script::Mark(_) => None,
+        }
+    }
+
+    /// Returns its token at the end of its path.
+    pub(super) fn landed(&self) -> Option<Item> {
+        let Script::Token(Token { item, path, .. }) = &self.script else { return None };
+        Some(Item { rect: moved(item.rect, *path.last()?), ..item.clone() })
+    }
+
+    /// Takes its token out of the picture that was shown last. Without one there, it fades in.
+    pub(super) fn set_out_from(&mut self, items: &mut Vec<Item>) {
+        let Script::Token(token) = &mut self.script else { return };
+        let origin = items.iter().rposition(|item| token.starts_as(item));
+        token.has_origin = origin.is_some();
+        if let Some(index) = origin {
+            token.path[0] = items.remove(index).rect.centre();
+        }
+    }
+}
+
+impl Token {
+    pub(super) fn starts_as(&self, item: &Item) -> bool {
+        item.message() == self.item.message()
+            && item.rect.overlap(&moved(self.item.rect, self.path[0])) > 0.0
+    }
+
+    fn sprites(&self, progress: f64, appeared: f64) -> (Sprite, Option<Sprite>) {
+        let share = ease(share_of(self.rest..1.0, progress));
+        let (at, _) = along(&self.path, share);
+        let Rect { w, h, .. } = self.item.rect;
+
+        // At its full size on top of another token, it would seem to have taken that one's place.
+        let distance = |(x, y): &Point| ((at.0 - x).abs() / w).max((at.1 - y).abs() / h);
+        let nearest = self.passed.iter().map(distance).fold(1.0, f64::min);
+        let away = share_of(0.0..h / 2.0, length(&self.path) * share.min(1.0 - share));
+        let on_wire = lerp(1.0, (WIRE_TOKEN_H / h).min(1.0), away);
+        let scale = on_wire.min((2.0 * nearest - 1.0).max(PASSING_SCALE));
+
+        let look = if away < 1.0 { &self.whole } else { &self.small };
+        let opacity = if self.has_origin { 1.0 } else { appeared };
+        let sprite = Sprite { scale, ..Sprite::new("traveller", look, at, opacity) };
+        let size = Rect { w: w * scale, h: h * scale, ..Rect::default() };
+        (sprite, chevrons(&self.path, share, 1.0, size).filter(|_| away == 1.0))
+    }
+
+    fn marked_at_station(&self, progress: f64) -> Sprite {
+        let at = self.path[if progress < REDUCED_ARRIVAL { 0 } else { self.path.len() - 1 }];
+        let look = [ring(self.item.rect, RING_GAP), self.item.clone()].into();
+        Sprite::new("traveller", &look, at, 1.0)
+    }
+}
+
+fn moved(rect: Rect, (x, y): Point) -> Rect {
+    Rect { x: rect.x + x, y: rect.y + y, ..rect }
+}
+
+/// Returns two chevrons ahead of a shape that is between the ends of a path.
+fn chevrons(path: &[Point], share: f64, direction: f64, shape: Rect) -> Option<Sprite> {
+    let (at, segment) = along(path, share);
+    let ends = path.get(segment..segment + 2).filter(|_| 0.0 < share && share < 1.0)?;
+    let step = Some(length(ends)).filter(|step| *step > 0.0)?;
+    let dx = direction * (ends[1].0 - ends[0].0) / step;
+    let dy = direction * (ends[1].1 - ends[0].1) / step;
+    let edge = (shape.w / dx.abs()).min(shape.h / dy.abs()) / 2.0;
+
+    let mut lines = Path::default();
+    for ahead in [edge + CHEVRON, edge + 2.0 * CHEVRON] {
+        lines = lines
+            .m(dx * ahead - dy * CHEVRON, dy * ahead + dx * CHEVRON)
+            .l((dx + dy) * CHEVRON, (dy - dx) * CHEVRON)
+            .l((dy - dx) * CHEVRON, -(dx + dy) * CHEVRON);
+    }
+    let look = [Item::new(Shape::Path("wire is-active", lines.done()), Rect::default())].into();
+    Some(Sprite::new("chevrons", &look, at, 1.0))
+}

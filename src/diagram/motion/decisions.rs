@@ -1,0 +1,285 @@
+//! The signs of decisions and waits, and their places in a picture.
+
+use lockstep_sim::base::ids::{ClientId, MessageQueue};
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::actions::ActionTarget;
+use lockstep_view::stage::Rule;
+
+use super::actor::{ring, Actor, Cause, Look, Script};
+use super::{Drawing, MotionText};
+use crate::diagram::geometry::Rect;
+use crate::diagram::layout::{request_path, signs, Anchor, Area as _, Glyph};
+use crate::diagram::scene::{Source, Target};
+use crate::i18n::number;
+use crate::state::motion::{Action, Decision, Kind, Request, Wait};
+
+/// More signs at once would hide the diagram.
+const MAX_SIGNS: usize = 8;
+
+pub(super) fn actors(source: &Source<'_>, drawing: &Drawing, action: &Action) -> Vec<Actor> {
+    let mut cast = Cast {
+        source,
+        drawing,
+        text: MotionText(source.locale),
+        actors: Vec::new(),
+        subjects: Vec::new(),
+    };
+    match action {
+        Action::Decide(decisions) => {
+            for decision in decisions {
+                cast.add_decision(*decision);
+            }
+        }
+        Action::Wait(wait) => cast.add_wait(wait),
+        _ => {}
+    }
+    cast.actors
+}
+
+/// Collects the actors of one action.
+struct Cast<'a> {
+    source: &'a Source<'a>,
+    drawing: &'a Drawing,
+    text: MotionText,
+    actors: Vec<Actor>,
+    /// The places that have a sign of some kind.
+    subjects: Vec<(Rect, Kind)>,
+}
+
+impl Cast<'_> {
+    /// Returns `None` if the picture has no place for the decision.
+    fn add_decision(&mut self, decision: Decision) -> Option<()> {
+        let metrics = self.drawing.picture.metrics;
+        let subject = self.subject(decision)?;
+        if self.subjects.len() == MAX_SIGNS || self.subjects.contains(&(subject, decision.kind)) {
+            return None;
+        }
+        self.subjects.push((subject, decision.kind));
+
+        let cause = Cause::Decision(decision);
+        let script = match decision.kind {
+            Kind::Request(request) => self.pill(decision, request, subject)?,
+            Kind::Routed => {
+                let rows = self.routing_rows(decision)?;
+                let looks =
+                    (1..=rows.len() + 1).map(|known| signs::card(metrics, &rows, known).into());
+                self.badge(subject, looks.collect(), false)
+            }
+            _ => self.badge(subject, vec![self.result(decision, None)], true),
+        };
+
+        // A picture that does not wait may have moved on, and a ring around a lock would be its lease.
+        let is_lock =
+            decision.queue.and_then(|queue| self.drawing.at(Anchor::Lock(queue))) == Some(subject);
+        if self.source.cue.is_lesson && !is_lock && !matches!(script, Script::Pill { .. }) {
+            self.actors.insert(
+                0,
+                Actor { cause, script: Script::Mark([ring(subject, metrics.pad())].into()) },
+            );
+        }
+        self.actors.push(Actor { cause, script });
+        Some(())
+    }
+
+    fn add_wait(&mut self, wait: &Wait) {
+        let Some(skipped_ms) = wait.skipped_ms else { return };
+        let picture = &self.drawing.picture;
+        let metrics = picture.metrics;
+
+        // Tokens and labels change during the wait, so its signs stay on the edges of nodes.
+        let add = |look: Look, node: Rect, y: f64, is_solid| {
+            let (x, y) = signs::within(metrics, (node.centre().0, y), look[0].rect);
+            let place = Rect { x, y, w: 0.0, h: 0.0 }.centred(look[0].rect.w, look[0].rect.h);
+            Actor {
+                cause: Cause::Wait,
+                script: Script::Badge { place, looks: vec![look], is_solid },
+            }
+        };
+
+        let about = wait.repeated.map(|(decision, _)| decision).or(wait.until);
+        let clock = about.filter(|_| metrics.has_rails()).and_then(|one| self.countdown(one));
+        let look =
+            signs::pill(metrics, Some(Glyph::FastForward), &self.text.skipped(skipped_ms)).into();
+        self.actors.push(match clock {
+            Some(clock) => add(look, clock, clock.y - metrics.title(), false),
+            None => add(look, metrics.whole(), metrics.line(), false),
+        });
+
+        // The token of a failing message has its own count.
+        if let Some((decision, count @ 1..)) =
+            wait.repeated.filter(|(one, _)| one.kind != Kind::Failed)
+        {
+            if let Some(card) = decision.client.and_then(|id| picture.at(&Anchor::Consumer(id))) {
+                self.actors.push(add(
+                    self.result(decision, Some(count)),
+                    card,
+                    card.bottom() - metrics.pad(),
+                    true,
+                ));
+            }
+        }
+    }
+
+    /// Returns the place in a tile above which the wait for a decision is marked.
+    fn countdown(&self, decision: Decision) -> Option<Rect> {
+        let drawing = self.drawing;
+        match decision.kind {
+            Kind::Failed => self.task(decision.client?, decision.queue?),
+            Kind::Due => {
+                let msg = decision.msg?;
+                let shelf = drawing
+                    .scene
+                    .shelves
+                    .iter()
+                    .find(|shelf| shelf.strip.position(msg).is_some())?;
+                let tile = drawing.at(Anchor::Shelf(shelf.kind))?;
+                Some(tile.below(tile.bottom() + drawing.picture.metrics.title()))
+            }
+            kind if kind.is_about_lock() || kind == Kind::InvisibleTimeExpired => {
+                drawing.at(Anchor::Lock(decision.queue?))
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns the place at which a decision is made.
+    fn subject(&self, decision: Decision) -> Option<Rect> {
+        let Decision { kind, group, client, queue, msg, .. } = decision;
+        let drawing = self.drawing;
+        let lane = drawing.scene.lanes.iter().find(|lane| Some(lane.queue) == queue);
+        let own_lane = lane.filter(|lane| lane.group == group);
+        let row = || drawing.at(Anchor::Lane(lane?.queue));
+        let lock = || drawing.at(Anchor::Lock(own_lane?.queue));
+        let consumer = || drawing.at(Anchor::Consumer(client?));
+        let message = || drawing.picture.locate(Target::Entity(Subject::Message(msg?)));
+        let producer = || {
+            drawing.at(Anchor::Producer(self.source.session.world().shared.message(msg?).producer))
+        };
+
+        match kind {
+            // The workbench has the arithmetic beside each route.
+            Kind::Routed if self.source.cue.is_detailed => None,
+            Kind::Routed if self.source.cue.is_lesson => {
+                drawing.at(Anchor::Sending(msg?)).or_else(producer)
+            }
+            Kind::Routed => {
+                let series = self.source.session.world().shared.label(msg?).series;
+                drawing.at(Anchor::Route(series, queue))
+            }
+            Kind::SendFailed => producer(),
+            Kind::Request(Request::Commit(_)) => drawing.at(Anchor::Committed(queue?)).or_else(row),
+            Kind::Request(_) => lock().or_else(row),
+            Kind::LeaseExpired => lock(),
+            Kind::InvisibleTimeExpired | Kind::InvisibleTimeChanged | Kind::AckIgnored => {
+                lock().or_else(|| own_lane.and(drawing.at(Anchor::Stored(msg?))))
+            }
+            Kind::CommitIgnored | Kind::OffsetReset(_) | Kind::OffsetCorrected(_) => {
+                own_lane.and_then(|_| row())
+            }
+            Kind::GivenUp if drawing.picture.is_other_group(group?) => {
+                drawing.at(Anchor::Shelved(msg?))
+            }
+            Kind::Due | Kind::GivenUp => message(),
+            Kind::Failed | Kind::Repeated | Kind::ResultDiscarded => {
+                drawing.at(Anchor::Held(client?, msg?)).or_else(consumer)
+            }
+            Kind::QueueTaken | Kind::QueueGivenUp => self.task(client?, lane?.queue),
+            Kind::BrokerStopped(id) | Kind::BrokerStarted(id) => {
+                let host = ActionTarget::Broker(id);
+                drawing.at(Anchor::Zone(host)).or_else(|| drawing.at(Anchor::Host(host)))
+            }
+            Kind::Unanswered
+            | Kind::ReceivedNothing
+            | Kind::Started
+            | Kind::Stopped(_)
+            | Kind::Resumed => consumer(),
+        }
+    }
+
+    /// Returns the part of a consumer that serves a queue, or else its card.
+    fn task(&self, client: ClientId, queue: MessageQueue) -> Option<Rect> {
+        let drawing = self.drawing;
+        let consumer = drawing.scene.consumers.iter().find(|one| one.ids.contains(&client))?;
+        let index = consumer.tasks.iter().position(|task| task.sources.contains(&queue));
+        let part = drawing.picture.find(|anchor| match *anchor {
+            Anchor::Task(id, own) => id == client && Some(own) == index,
+            Anchor::Inlet(id, own, _) | Anchor::PullsInto(id, own) => id == client && own == queue,
+            _ => false,
+        });
+        part.or_else(|| drawing.at(Anchor::Consumer(client)))
+    }
+
+    fn pill(&self, decision: Decision, request: Request, target: Rect) -> Option<Script> {
+        let metrics = self.drawing.picture.metrics;
+        let from = self.task(decision.client?, decision.queue?)?;
+        let answer = self.result(decision, None);
+
+        let size = answer[0].rect;
+        let path = request_path(from, target, size);
+        Some(Script::Pill {
+            path: path.into_iter().map(|point| signs::within(metrics, point, size)).collect(),
+            request: signs::pill(metrics, None, &self.text.sign(decision)).into(),
+            answer,
+            returns: request.returns(),
+        })
+    }
+
+    /// Returns the solid sign of a decision, with the number of its repetitions.
+    fn result(&self, decision: Decision, count: Option<usize>) -> Look {
+        let glyph = match decision.kind {
+            Kind::Request(request) if request.is_refused() => Some(Glyph::Cross),
+            Kind::Request(_) | Kind::Due => Some(Glyph::Check),
+            Kind::Failed | Kind::SendFailed | Kind::GivenUp | Kind::Unanswered => {
+                Some(Glyph::Cross)
+            }
+            _ => None,
+        };
+        let text = match (count, decision.kind) {
+            (None, _) => self.text.sign(decision),
+            (Some(count), Kind::Request(request)) => {
+                self.text.times(self.text.request(request), count)
+            }
+            (Some(count), _) => self.text.times(&self.text.sign(decision), count),
+        };
+        signs::pill(self.drawing.picture.metrics, glyph, &text).into()
+    }
+
+    fn badge(&self, subject: Rect, looks: Vec<Look>, is_solid: bool) -> Script {
+        let taken: Vec<Rect> = self.actors.iter().filter_map(Actor::focus).collect();
+        let place = signs::place(&self.drawing.picture, subject, looks[0][0].rect, &taken);
+        Script::Badge { place, looks, is_solid }
+    }
+
+    /// Returns the steps from the key of a message to its queue.
+    fn routing_rows(&self, decision: Decision) -> Option<Vec<(String, String)>> {
+        let text = self.text;
+        let scene = &self.drawing.scene;
+        let shared = &self.source.session.world().shared;
+        let msg = decision.msg?;
+        let lane = scene.lanes.iter().find(|lane| Some(lane.queue) == decision.queue)?;
+        let route = scene.routes.iter().find(|route| {
+            route.series == shared.label(msg).series
+                && route.producers.contains(&shared.message(msg).producer)
+                && route.queue.is_none_or(|queue| queue == lane.queue)
+        })?;
+
+        let row = |name: &str, value: &str| (name.to_owned(), value.to_owned());
+        let key = row(text.key(), &route.key);
+        let mut rows = match route.rule {
+            Rule::Remainder { of, n } => {
+                let remainder = of.checked_rem(n.into())?.abs();
+                let hash = (route.key.parse() != Ok(of)).then(|| row(text.hash(), &number(of)));
+                [key]
+                    .into_iter()
+                    .chain(hash)
+                    .chain([row(&format!("% {n}"), &number(remainder))])
+                    .collect()
+            }
+            Rule::Consistent { .. } => vec![key, row(text.selector(), route.arithmetic.as_ref()?)],
+            Rule::RoundRobin => vec![row(text.selector(), route.arithmetic.as_ref()?)],
+            Rule::Fixed => Vec::new(),
+        };
+        rows.push(row(text.queue(), &lane.title));
+        Some(rows)
+    }
+}

@@ -1,0 +1,206 @@
+//! One frame of the diagram: the picture of a state, and the sprites that move over it.
+//!
+//! A [`Drawing`] is laid out once for each motion. Its frames depend only on the progress.
+
+mod actor;
+mod continuity;
+mod decisions;
+mod narration;
+mod text;
+mod travellers;
+
+use lockstep_sim::base::ids::{Ms, Party};
+use lockstep_sim::world::World;
+use lockstep_view::itinerary::{Leg, Station};
+
+use super::geometry::Rect;
+use super::layout::{Anchor, Picture, Transition, Viewport};
+use super::outline::Outline;
+use super::scene::{Cue, Scene, Source};
+use crate::state::activity::LegKind;
+use crate::state::deferred::Deferred;
+use crate::state::lesson::stops::Stop;
+use crate::state::motion::{Action, Decision, Interest, Motion, Playhead};
+
+pub(crate) use actor::{Actor, Cause, Sprite};
+pub(crate) use continuity::{Choice, Continuity, Occasion};
+pub(crate) use narration::Narrator;
+pub(crate) use text::MotionText;
+
+/// The parts that are in the lesson chunk. Until that arrives, only tokens move.
+#[derive(Clone, Copy)]
+struct Code {
+    signs: fn(&Source<'_>, &Drawing, &Action) -> Vec<Actor>,
+    transition: fn(&Picture, &Picture) -> Transition,
+}
+
+static CODE: Deferred<Code> = Deferred::new();
+
+/// Makes signs and transitions available. In the page, only the lesson chunk may call this.
+pub(crate) fn install() {
+    CODE.install(Code { signs: decisions::actors, transition: Transition::new });
+}
+
+fn transition(from: &Picture, to: &Picture) -> Option<Transition> {
+    Some((CODE.get()?.transition)(from, to))
+}
+
+/// Returns what the passage to a step animates: the parts that the step shows.
+pub(crate) fn interest(cue: &Cue, outline: &Outline) -> Interest {
+    let open = cue.open_node(&outline.world);
+    let open_consumer = match open {
+        Some(Party::Client(id)) => Some(id),
+        _ => None,
+    };
+    Interest {
+        routing: cue.parts.hash && open.is_none(),
+        locks: cue.parts.locks,
+        offsets: cue.parts.offsets,
+        receives: cue.parts.receives,
+        queues: outline.queues().filter(|queue| outline.depth(*queue) > 0).collect(),
+        subject: cue.targets.iter().find_map(|target| target.message()),
+        open_consumer,
+    }
+}
+
+pub(crate) struct Drawing {
+    pub scene: Scene,
+    pub picture: Picture,
+    pub actors: Vec<Actor>,
+    /// The motion of a passage that it shows, and the change from the motion before.
+    pub motion: Option<Motion>,
+    entry: Option<Transition>,
+}
+
+/// Comparing the contents would cost as much as rendering them.
+impl PartialEq for Drawing {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+impl Drawing {
+    /// Lays out a state, without the tokens that its legs carry away.
+    pub(crate) fn still(source: &Source<'_>, viewport: Viewport) -> Self {
+        let scene = Scene::of(source);
+        let picture = Picture::of(&scene, source.cue, viewport, source.locale);
+        Self { scene, picture, actors: Vec::new(), motion: None, entry: None }
+    }
+
+    /// Lays out a state with the tokens of `moving`, which are its legs and any that have set out
+    /// early. `after` is the state on arrival.
+    pub(crate) fn travelling(
+        source: &Source<'_>,
+        viewport: Viewport,
+        after: &World,
+        moving: &[Leg],
+    ) -> Self {
+        // A message that a closed consumer retries stays where it is.
+        let mut legs = source.legs.to_vec();
+        if source.cue.open.is_none() {
+            legs.retain(|leg| {
+                LegKind::of(leg, after, source.session.facts()) != LegKind::WithinConsumer
+            });
+        }
+        let mut drawing = Self::still(&Source { legs: &legs, ..*source }, viewport);
+
+        // A producer and a position in a queue keep their places when a token has left them.
+        let keeps_place =
+            |leg: &Leg| matches!(leg.from, Station::Producer(_) | Station::Queue { .. });
+        let has_all_starts = drawing.scene.inside.is_none() && legs.iter().all(keeps_place);
+        let at_rest = |world| Self::still(&source.at(world, source.now_ms), viewport).picture;
+        let before = (!has_all_starts).then(|| at_rest(source.world));
+        let before = before.as_ref().unwrap_or(&drawing.picture);
+
+        drawing.actors = travellers::actors(source, moving, before, &at_rest(after));
+        drawing
+    }
+
+    /// Adds the signs of decisions that the picture does not wait for.
+    pub(crate) fn with_decisions(self, source: &Source<'_>, decisions: Vec<Decision>) -> Self {
+        self.with_signs(source, &Action::Decide(decisions))
+    }
+
+    /// Lays out the current motion of a passage. The cue of `source` is that on the way, and
+    /// `resting_cue` returns the one at either end.
+    pub(crate) fn in_passage(
+        source: &Source<'_>,
+        viewport: Viewport,
+        playhead: &Playhead,
+        resting_cue: &dyn Fn((Stop, Ms)) -> Cue,
+    ) -> Self {
+        let passage = &playhead.passage;
+        let index = playhead.index();
+        let motion = &passage.motions[index];
+        let earlier = &passage.motions[index.saturating_sub(1)];
+        let earlier_world = source.session.world_at(earlier.event, None);
+
+        let lay_out = |motion: &Motion, world: &World, end: Option<(Stop, Ms)>| {
+            let cue = end.map(resting_cue);
+            let source = Source {
+                cue: cue.as_ref().unwrap_or(source.cue),
+                legs: motion.legs(),
+                ..source.at(world, motion.time.start)
+            };
+            match &motion.action {
+                Action::Travel { legs, arrival_event } => {
+                    let after = source.session.world_at(*arrival_event, Some(world.clone()));
+                    Self::travelling(&source, viewport, &after, legs)
+                }
+                _ => Self::still(&source, viewport),
+            }
+        };
+        let previous = lay_out(earlier, &earlier_world, (index == 0).then_some(passage.from));
+        let end = matches!(motion.action, Action::Arrive).then_some(passage.to);
+        let mut drawing = lay_out(motion, source.world, end).with_signs(source, &motion.action);
+
+        // A token that has arrived is now part of the picture, and one that sets out no longer is.
+        let mut from = previous.picture;
+        from.items.extend(previous.actors.iter().filter_map(Actor::landed));
+        for actor in &mut drawing.actors {
+            actor.set_out_from(&mut from.items);
+        }
+
+        drawing.entry = transition(&from, &drawing.picture);
+        drawing.motion = Some(motion.clone());
+        drawing
+    }
+
+    fn with_signs(mut self, source: &Source<'_>, action: &Action) -> Self {
+        if let Some(code) = CODE.get() {
+            self.actors.extend((code.signs)(source, &self, action));
+        }
+        self
+    }
+
+    /// Returns the picture at a position in the passage, while it differs from [`Self::picture`].
+    pub(crate) fn changing_picture(&self, position_ms: f64) -> Option<Picture> {
+        Some(self.entry.as_ref()?.at(self.entry_ms(position_ms)?))
+    }
+
+    /// Returns how far the change from the motion before has come, until it is complete.
+    pub(crate) fn entry_ms(&self, position_ms: f64) -> Option<f64> {
+        let entry = self.entry.as_ref()?;
+        let motion = self.motion.as_ref()?;
+        let hurry = (entry.duration_ms / motion.duration_ms).max(1.0);
+        let elapsed_ms = (position_ms - motion.start_ms) * hurry;
+        (elapsed_ms < entry.duration_ms).then_some(elapsed_ms)
+    }
+
+    /// Returns the place that has to be in view during a motion of a passage.
+    pub(crate) fn subject(&self) -> Option<Rect> {
+        self.motion.as_ref()?;
+        self.actors.iter().find_map(Actor::focus)
+    }
+
+    fn at(&self, anchor: Anchor) -> Option<Rect> {
+        self.picture.at(&anchor)
+    }
+}
+
+impl<'a> Source<'a> {
+    /// Returns the same inputs for another state, at rest.
+    fn at(&self, world: &'a World, now_ms: Ms) -> Self {
+        Self { world, now_ms, past: self.past.at(world.event()), legs: &[], ..*self }
+    }
+}

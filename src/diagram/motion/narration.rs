@@ -1,0 +1,171 @@
+//! The line that says what is happening during a passage.
+
+use std::mem::discriminant;
+
+use lockstep_sim::base::ids::{MessageQueue, MsgId, Party};
+use lockstep_sim::protocol::fact::StopKind;
+use lockstep_sim::runtime::names::TopicUse;
+use lockstep_sim::world::World;
+use lockstep_view::itinerary::{Leg, Station};
+
+use super::MotionText;
+use crate::i18n::focus_view::SceneText;
+use crate::state::lesson::scenario::{lang, Scenario};
+use crate::state::motion::{Action, Decision, Kind, Motion, Playhead, Request};
+
+/// A shorter travel ends before its line could be read.
+const READABLE_MS: f64 = 450.0;
+/// Most messages or queues that a line names.
+const MAX_NAMES: usize = 3;
+
+pub(crate) struct Narrator<'a> {
+    pub scenario: &'a Scenario,
+    /// The state at the end of the playhead's millisecond.
+    pub world: &'a World,
+    pub text: MotionText,
+}
+
+impl Narrator<'_> {
+    /// Returns the line of the latest motion that has one.
+    pub(crate) fn line(&self, playhead: &Playhead) -> Option<String> {
+        let played = playhead.passage.motions.get(..=playhead.index())?;
+        played.iter().rev().find_map(|motion| self.describe(motion))
+    }
+
+    fn describe(&self, motion: &Motion) -> Option<String> {
+        let text = self.text;
+        match &motion.action {
+            Action::Travel { .. } if motion.duration_ms < READABLE_MS => {
+                Some(text.messages_move().to_owned())
+            }
+            Action::Travel { legs, .. } => self.travel(legs),
+            Action::Decide(decisions) => Some(self.decisions(decisions, motion.part.end == 1.0)),
+            Action::Wait(wait) => Some(match (wait.skipped_ms?, wait.repeated) {
+                (_, Some((decision, 1..))) => {
+                    SceneText(text.0).about(text.fast_forward(), &self.decisions(&[decision], true))
+                }
+                (0, _) => text.fast_forward().to_owned(),
+                (ms, _) => text.skips(&text.skipped(ms)),
+            }),
+            Action::Depart | Action::Arrive => None,
+        }
+    }
+
+    /// Describes the first leg, together with the rest of its batch.
+    fn travel(&self, legs: &[Leg]) -> Option<String> {
+        let text = self.text;
+        let first = legs.first()?;
+        let batch = legs.iter().filter(|leg| {
+            leg.event == first.event && discriminant(&leg.to) == discriminant(&first.to)
+        });
+        let msg = &self.list(batch.map(|leg| self.message(leg.msg)).collect());
+        let consumer = |id| self.node(Party::Client(id));
+
+        Some(match (first.from, first.to) {
+            (Station::Producer(id), _) => text.sends(&self.node(Party::Producer(id)), msg),
+            (_, Station::Producer(_)) => text.send_fails(msg),
+            (_, Station::DeadLetter) => text.dead_letters(msg),
+            (Station::Consumer { client, .. }, Station::Acked { .. }) => {
+                text.finishes(&consumer(client), msg)
+            }
+            (Station::Consumer { client, .. }, _) => text.sends_back(&consumer(client), msg),
+            (Station::LocalOffset { client, queue, .. }, _) => {
+                text.commits(&consumer(client), &self.queue(queue))
+            }
+            (_, Station::Queue { queue, .. }) => {
+                text.stores(&self.queue(queue), &self.message(first.msg))
+            }
+            (_, Station::Delay(_)) => text.delays(msg),
+            (_, Station::Half(_)) => text.prepares(msg),
+            (_, Station::Cache { client, .. }) => text.pulls(&consumer(client), msg),
+            (_, Station::Consumer { client, .. }) => text.gets(&consumer(client), msg),
+            _ => return None,
+        })
+    }
+
+    /// Describes decisions of one kind, as far as they concern the consumer of the first.
+    fn decisions(&self, all: &[Decision], has_result: bool) -> String {
+        let text = self.text;
+        let first = all[0];
+        let own = all.iter().filter(|one| one.client == first.client);
+        let consumer = &first.client.map(|id| self.node(Party::Client(id))).unwrap_or_default();
+        let queue =
+            &self.list(own.clone().filter_map(|one| Some(self.queue(one.queue?))).collect());
+        let msg = &self.list(own.filter_map(|one| Some(self.message(one.msg?))).collect());
+
+        match first.kind {
+            Kind::Routed => text.routes(msg),
+            Kind::Request(Request::Lock | Request::LockRefused) if !has_result => {
+                text.asks_for_lock(consumer, queue)
+            }
+            Kind::Request(Request::Lock) => text.gets_lock(consumer, queue),
+            Kind::Request(Request::LockRefused) => text.is_refused(consumer, queue),
+            Kind::Request(Request::Renew) => text.renews(consumer, queue),
+            Kind::Request(Request::Unlock) => text.unlocks(consumer, queue),
+            Kind::Request(Request::Commit(_)) => text.commits(consumer, queue),
+            Kind::Request(Request::Receive) => text.receives(consumer),
+            Kind::Request(Request::AckRejected) if has_result => text.ack_is_rejected(msg),
+            Kind::Request(Request::Ack | Request::AckRejected) => text.acknowledges(consumer, msg),
+            Kind::Unanswered => text.is_unanswered(consumer),
+            Kind::SendFailed => text.send_fails(msg),
+            Kind::Failed => text.fails(consumer, msg),
+            Kind::GivenUp => text.is_given_up(msg),
+            Kind::Due => text.is_due(msg),
+            Kind::Repeated => text.repeats(consumer, msg),
+            Kind::ResultDiscarded => text.is_discarded(msg),
+            Kind::LeaseExpired => text.lease_expires(consumer, queue),
+            Kind::InvisibleTimeExpired => text.time_expires(msg),
+            Kind::InvisibleTimeChanged => text.time_changes(msg),
+            Kind::AckIgnored => text.ack_is_ignored(msg),
+            Kind::ReceivedNothing => text.receives_nothing(consumer),
+            Kind::CommitIgnored => text.commit_is_ignored(queue),
+            Kind::OffsetReset(_) => text.is_reset(queue),
+            Kind::OffsetCorrected(_) => text.is_corrected(consumer, queue),
+            Kind::QueueTaken => text.takes_queue(consumer, queue),
+            Kind::QueueGivenUp => text.gives_up_queue(consumer, queue),
+            Kind::Started => text.starts(consumer),
+            Kind::Stopped(StopKind::Clean) => text.stops(consumer),
+            Kind::Stopped(StopKind::Hang) => text.hangs(consumer),
+            Kind::Stopped(_) => text.crashes(consumer),
+            Kind::Resumed => text.resumes(consumer),
+            Kind::BrokerStopped(id) => text.goes_down(&self.node(Party::Broker(id))),
+            Kind::BrokerStarted(id) => text.starts(&self.node(Party::Broker(id))),
+        }
+    }
+
+    fn list(&self, mut names: Vec<String>) -> String {
+        names.dedup();
+        let more = names.len().saturating_sub(MAX_NAMES);
+        let named = names[..names.len() - more].join(self.text.separator());
+        if more > 0 {
+            self.text.and_more(&named, more)
+        } else {
+            named
+        }
+    }
+
+    fn node(&self, node: Party) -> String {
+        let name = self.world.shared.names.party_name(node);
+        self.scenario
+            .presentation()
+            .label(name)
+            .map_or(name, |label| label.get(lang(self.text.0)))
+            .to_owned()
+    }
+
+    fn message(&self, msg: MsgId) -> String {
+        self.world.shared.label(msg).to_string()
+    }
+
+    fn queue(&self, queue: MessageQueue) -> String {
+        let names = &self.world.shared.names;
+        let topic = &names.topics[queue.topic.index()];
+        if topic.usage != TopicUse::User {
+            topic.name.clone()
+        } else if names.master_count() > 1 {
+            format!("{} q{}", names.brokers[queue.broker.index()], queue.id)
+        } else {
+            format!("q{}", queue.id)
+        }
+    }
+}

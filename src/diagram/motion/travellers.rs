@@ -1,0 +1,167 @@
+//! The tokens that travel: one for each leg, or for each batch.
+
+use lockstep_sim::base::ids::MsgId;
+use lockstep_sim::world::World;
+use lockstep_view::itinerary::{Leg, Station};
+use lockstep_view::stage::NO_HUE;
+
+use super::actor::{ring, Actor, Cause, Script, Token};
+use crate::diagram::geometry::{Point, Rect};
+use crate::diagram::layout::{
+    passed_tokens, token_path, Anchor, Area as _, Item, Picture, Shape, Style,
+};
+use crate::diagram::scene::{Chip, Source};
+use crate::diagram::svg::Path;
+use crate::state::activity::LegKind;
+use crate::state::message::MessageState;
+
+/// The part of its delivery for which a message that has just been stored rests in its queue.
+const QUEUE_REST: f64 = 0.3;
+
+/// Returns the tokens of legs from one picture to another, above the wires that they light.
+pub(super) fn actors(
+    source: &Source<'_>,
+    legs: &[Leg],
+    before: &Picture,
+    after: &Picture,
+) -> Vec<Actor> {
+    let world = source.session.world();
+    let mut actors = Vec::new();
+    for (leg, others) in batches(world, legs) {
+        let kind = LegKind::of(leg, world, source.session.facts());
+        let path = token_path(leg, kind, world, before, after);
+        if path.is_empty() {
+            continue;
+        }
+
+        let cause = Cause::Leg(*leg);
+        if before.metrics.has_rails() && !matches!(leg.to, Station::Acked { .. }) {
+            if let [_, wire @ .., _] = &path[..] {
+                actors.insert(
+                    0,
+                    Actor { cause, script: Script::Mark([lit_wire(wire, before)].into()) },
+                );
+            }
+        }
+        actors.push(Actor {
+            cause,
+            script: Script::Token(token(source, leg, &others, path, before)),
+        });
+    }
+    actors
+}
+
+/// Returns the first leg of each batch, with its other messages. Separate tokens would overtake one another.
+fn batches<'a>(world: &World, legs: &'a [Leg]) -> Vec<(&'a Leg, Vec<MsgId>)> {
+    let mut batches: Vec<(&Leg, Vec<MsgId>)> = Vec::new();
+    for leg in legs {
+        let is_same = |first: &Leg| first.event == leg.event && is_same_batch(world, first, leg);
+        match batches.iter_mut().rfind(|(first, _)| is_same(first)) {
+            Some((_, others)) => others.push(leg.msg),
+            None => batches.push((leg, Vec::new())),
+        }
+    }
+    batches
+}
+
+fn token(
+    source: &Source<'_>,
+    leg: &Leg,
+    others: &[MsgId],
+    path: Vec<Point>,
+    before: &Picture,
+) -> Token {
+    let metrics = before.metrics;
+    let rect = Rect::default().centred(metrics.token.0, metrics.token.1);
+    let chip = chip(source, leg);
+    let item = Item::new(Shape::Token(chip.clone()), rect);
+
+    let mut whole = vec![item.clone()];
+    if source.cue.is_lesson && source.cue.followed().next() == Some(leg.msg) {
+        whole.push(ring(rect, metrics.pad()));
+    }
+    if !others.is_empty() {
+        // "+1" would read like a count of attempts.
+        let text = match others {
+            [second] => format!("+{}", source.name(*second).label),
+            _ => format!("+{}", others.len()),
+        };
+        let corner = Rect { x: rect.right() - metrics.px, w: 0.0, h: 0.0, ..rect };
+        let badge =
+            corner.centred(metrics.measure(Style::Strong, &text) + metrics.pad(), metrics.line());
+        whole.push(Item::new(Shape::Overflow(text), badge));
+    }
+
+    let mut small = whole.clone();
+    small[0].shape = Shape::Token(Chip { event: None, ..chip });
+
+    let rest =
+        if others.is_empty() && is_new_in_queue(source.world, leg) { QUEUE_REST } else { 0.0 };
+    let passed = passed_tokens(&path, before);
+    let mut token = Token {
+        path,
+        item,
+        whole: whole.into(),
+        small: small.into(),
+        has_origin: false,
+        rest,
+        passed,
+    };
+    token.has_origin = before.items.iter().any(|item| token.starts_as(item));
+    token
+}
+
+fn chip(source: &Source<'_>, leg: &Leg) -> Chip {
+    let mut name = source.name(leg.msg);
+    if let Station::LocalOffset { offset, .. } = leg.from {
+        name.label = offset.to_string().into();
+        name.hue = NO_HUE;
+    }
+
+    let state = match (leg.from, leg.to) {
+        (_, Station::Acked { .. }) => MessageState::Acknowledged,
+        (_, Station::Routing(_) | Station::Producer(_)) => MessageState::Initialized,
+        (Station::Consumer { .. }, _) => MessageState::WaitingForRetry(0),
+        _ => MessageState::Ready,
+    };
+    source.chip(&name, state)
+}
+
+/// Returns a line through points, which routes and locks interrupt.
+fn lit_wire(points: &[Point], picture: &Picture) -> Item {
+    let mut line = Path::default();
+    for [from, to] in points.array_windows() {
+        let middle = Rect { x: from.0.midpoint(to.0), y: from.1.midpoint(to.1), w: 0.1, h: 0.1 };
+        let mut stops = picture
+            .anchors()
+            .filter(|(anchor, _)| matches!(anchor, Anchor::Route(..) | Anchor::Lock(_)));
+        if stops.all(|(_, rect)| rect.overlap(&middle) == 0.0) {
+            line = line.m(from.0, from.1).l(to.0 - from.0, to.1 - from.1);
+        }
+    }
+    Item::new(Shape::Path("wire is-active", line.done()), Rect::default())
+}
+
+/// Whether two legs of one event lead from the same place to the same place.
+fn is_same_batch(world: &World, one: &Leg, other: &Leg) -> bool {
+    let place = |station| match station {
+        Station::Queue { queue, .. } => Station::Queue { queue, offset: 0 },
+        Station::Acked { queue, .. } => Station::Acked { queue, offset: 0 },
+        Station::Consumer { client, queue, .. } => Station::Consumer { client, queue, offset: 0 },
+        other => other,
+    };
+
+    // Each message group has its own route, and its own row of processed messages.
+    let is_by_series = matches!(one.to, Station::Routing(_) | Station::Acked { .. });
+    let series = |leg: &Leg| world.shared.message(leg.msg).series;
+
+    (one.group, place(one.from), place(one.to)) == (other.group, place(other.from), place(other.to))
+        && (!is_by_series || series(one) == series(other))
+}
+
+/// Whether a leg delivers the newest message of a queue.
+fn is_new_in_queue(world: &World, leg: &Leg) -> bool {
+    let Station::Queue { queue, offset } = leg.from else { return false };
+    let (_, max) = world.brokers[queue.broker.index()].store.range(queue);
+    offset + 1 == max
+}

@@ -1,0 +1,273 @@
+//! The rules that hold for the frames of every passage.
+
+use std::rc::Rc;
+
+use fastrand::Rng;
+use lockstep_sim::base::ids::MsgId;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::participants::participants;
+use lockstep_sim::protocol::pop::PopFact;
+
+use super::Film;
+use crate::diagram::geometry::{Point, Rect};
+use crate::diagram::layout::{Area as _, Picture, Viewport};
+use crate::diagram::motion::{Drawing, Sprite};
+use crate::diagram::tests::generated::{system, END_MS};
+use crate::diagram::tests::{Player, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS};
+use crate::state::lesson::stops::{stops, Stop};
+use crate::state::motion::{Action, Decision, Kind, Motion, Request};
+
+/// The diagram areas of a desktop, a slide, a phone and a window of 1366x650.
+const SIZES: [Viewport; 4] = [
+    VIEWPORTS[0],
+    VIEWPORTS[1],
+    VIEWPORTS[2],
+    Viewport { size: (1_366.0, 398.0), is_slide: false },
+];
+
+/// All that is on the screen at one position.
+struct Frame {
+    picture: Picture,
+    sprites: Vec<Sprite>,
+}
+
+impl Frame {
+    fn of(drawing: &Drawing, position_ms: f64) -> Self {
+        let progress = drawing.motion.as_ref().map_or(0.0, |motion| motion.progress(position_ms));
+        Self {
+            picture: drawing
+                .changing_picture(position_ms)
+                .unwrap_or_else(|| drawing.picture.clone()),
+            sprites: drawing.actors.iter().map(|actor| actor.sprites(progress, false).0).collect(),
+        }
+    }
+
+    fn is_same(&self, other: &Self) -> bool {
+        self.picture.items == other.picture.items && self.sprites == other.sprites
+    }
+
+    fn tokens(&self) -> Vec<(MsgId, Point)> {
+        let resting =
+            self.picture.items.iter().map(|item| (item, item.rect.centre(), item.opacity));
+        let moving =
+            self.sprites.iter().map(|sprite| (&sprite.items[0], sprite.at, sprite.opacity));
+        let visible = resting.chain(moving).filter(|(.., opacity)| *opacity > 0.5);
+        visible.filter_map(|(item, at, _)| Some((item.message()?, at))).collect()
+    }
+
+    /// Returns the differences from a frame at the same position.
+    fn jumps_from(&self, last: &Self) -> Vec<String> {
+        let is_near = |one: Point, other: Point| (one.0 - other.0).hypot(one.1 - other.1) < 1.0;
+        let mut found = Vec::new();
+
+        for (anchor, rect) in self.picture.anchors().filter(|(anchor, _)| anchor.is_node()) {
+            let earlier: Vec<Rect> = last.picture.all_at(anchor).collect();
+            let is_same = |other: &Rect| {
+                is_near(rect.centre(), other.centre())
+                    && is_near((rect.w, rect.h), (other.w, other.h))
+            };
+            if earlier.len() == self.picture.all_at(anchor).count() && !earlier.iter().any(is_same)
+            {
+                found.push(format!("{anchor:?} jumps"));
+            }
+        }
+
+        for (own, others, verb) in
+            [(self.tokens(), last.tokens(), "appears"), (last.tokens(), self.tokens(), "vanishes")]
+        {
+            for (msg, at) in own {
+                if !others.iter().any(|(other, place)| *other == msg && is_near(at, *place)) {
+                    found.push(format!("{msg:?} {verb} at {at:?}"));
+                }
+            }
+        }
+        found
+    }
+}
+
+impl Film<'_> {
+    fn faults(&mut self, viewport: Viewport) -> Vec<String> {
+        let passage = Rc::clone(&self.passage);
+        assert!(passage.duration_ms() <= 12_000.5);
+
+        let mut found = Vec::new();
+        let mut middles = Vec::new();
+        let mut last = Frame::of(&self.at_rest(passage.from, viewport), 0.0);
+        for motion in &passage.motions {
+            let drawing = self.drawing(motion.start_ms, viewport);
+            let mut own = Frame::of(&drawing, motion.start_ms).jumps_from(&last);
+            own.extend(self.untruths(motion, &drawing));
+            if drawing.subject().is_some_and(|rect| {
+                drawing.picture.metrics.whole().overlap(&rect) < rect.w * rect.h / 2.0
+            }) {
+                own.push("the subject is out of view".to_owned());
+            }
+            found.extend(own.iter().map(|fault| format!("{fault} in {:?}", motion.action)));
+
+            let middle_ms = motion.start_ms + motion.duration_ms / 3.0;
+            middles.push((middle_ms, Frame::of(&drawing, middle_ms)));
+            last = Frame::of(&drawing, motion.end_ms() + 1e-6);
+        }
+
+        if !passage.motions.is_empty()
+            && !last.is_same(&Frame::of(&self.at_rest(passage.to, viewport), 0.0))
+        {
+            found.push("the last frame is not the resting picture".to_owned());
+        }
+        for (position_ms, played) in middles.iter().rev().step_by(3) {
+            if !Frame::of(&self.drawing(*position_ms, viewport), *position_ms).is_same(played) {
+                found.push(format!("dragging back to {position_ms} gives another frame"));
+            }
+        }
+        found
+    }
+
+    /// Returns what a motion shows too early, too late or without a fact.
+    fn untruths(&self, motion: &Motion, drawing: &Drawing) -> Vec<String> {
+        let mut found = Vec::new();
+        let mut earlier =
+            self.passage.motions.iter().take_while(|other| other.start_ms < motion.start_ms);
+        if first_event(motion)
+            .is_some_and(|own| earlier.any(|other| first_event(other) > Some(own)))
+        {
+            found.push("a later event has been shown".to_owned());
+        }
+        if motion
+            .legs()
+            .iter()
+            .any(|leg| leg.event <= motion.event || leg.at_ms != motion.time.start)
+        {
+            found.push("a token has arrived before it travels".to_owned());
+        }
+
+        if let Action::Decide(decisions) = &motion.action {
+            if !decisions.iter().all(|decision| self.is_true(*decision, drawing)) {
+                found.push("a sign has no fact".to_owned());
+            }
+        }
+        found
+    }
+
+    fn is_true(&self, decision: Decision, drawing: &Drawing) -> bool {
+        let lane = drawing
+            .scene
+            .lanes
+            .iter()
+            .find(|lane| Some(lane.queue) == decision.queue && lane.group == decision.group);
+        let lock = lane.and_then(|lane| lane.lock.as_ref());
+        let session = &self.player.session;
+        let is_about = |fact: &Fact| {
+            let named = participants(fact);
+            named.msg == decision.msg && named.client.is_none_or(|id| Some(id) == decision.client)
+        };
+
+        match decision.kind {
+            Kind::LeaseExpired => lock.is_none_or(|lock| lock.lease.is_some_and(|(_, end_ms)| end_ms + 1 == decision.at_ms)),
+            Kind::InvisibleTimeExpired => session.facts().iter().filter(|record| is_about(&record.fact)).any(|record| {
+                matches!(record.fact, Fact::Pop(PopFact::Popped { until_ms, .. } | PopFact::InvisibleChanged { until_ms, .. }) if until_ms == decision.at_ms)
+            }),
+            kind => session.facts_of(decision.event).iter().any(|record| is_about(&record.fact) && records(record.fact, kind)),
+        }
+    }
+}
+
+fn first_event(motion: &Motion) -> Option<u32> {
+    match &motion.action {
+        Action::Decide(decisions) => Some(decisions[0].event),
+        _ => motion.legs().first().map(|leg| leg.event),
+    }
+}
+
+/// Whether a fact has the name that a kind of decision needs.
+fn records(fact: Fact, kind: Kind) -> bool {
+    let names: &[&str] = match kind {
+        Kind::Routed => &["SendStarted"],
+        Kind::Request(Request::Lock) => &["how: Free", "how: Expired"],
+        Kind::Request(Request::Renew) => &["how: Renewed"],
+        Kind::Request(Request::LockRefused) => &["LockRefused"],
+        Kind::Request(Request::Unlock) => &["LockReleased"],
+        Kind::Request(Request::Commit(own)) => {
+            return matches!(fact, Fact::OffsetCommitted { offset, .. } if offset == own)
+        }
+        Kind::Request(Request::Receive) => &["Received "],
+        Kind::Request(Request::Ack) | Kind::AckIgnored => &["Acked"],
+        Kind::Request(Request::AckRejected) => &["act: Ack, code: Some"],
+        Kind::Unanswered => &["request: Lock", "act: Ack, code: None"],
+        Kind::SendFailed => &["SendFailed"],
+        Kind::Failed => &["Later", "Rollback", "Null", "Exception"],
+        Kind::GivenUp => &["DeadLettered"],
+        Kind::Due => &["MessagePutBack"],
+        Kind::Repeated => &["HandlingStarted"],
+        Kind::ResultDiscarded => &["ResultDiscarded"],
+        Kind::InvisibleTimeChanged => &["InvisibleChanged"],
+        Kind::ReceivedNothing => &["ReceivedNothing"],
+        Kind::CommitIgnored => &["OffsetUpdateIgnored"],
+        Kind::OffsetReset(_) => &["OffsetReset"],
+        Kind::OffsetCorrected(_) => &["OffsetCorrected"],
+        Kind::QueueTaken => &["QueueAdded"],
+        Kind::QueueGivenUp => &["Reallocated"],
+        Kind::Started => &["ConsumerStarted"],
+        Kind::Stopped(_) => &["ConsumerStopped"],
+        Kind::Resumed => &["ConsumerResumed"],
+        Kind::BrokerStopped(_) => &["BrokerStopped"],
+        Kind::BrokerStarted(_) => &["BrokerStarted"],
+        Kind::LeaseExpired | Kind::InvisibleTimeExpired => &[],
+    };
+    names.iter().any(|name| format!("{fact:?}").contains(name))
+}
+
+#[track_caller]
+fn assert_sound_lessons(is_core: bool) {
+    let mut found = Vec::new();
+    let mut motions = 0;
+    for (id, text) in LESSONS.iter().filter(|(id, _)| id.starts_with("core") == is_core) {
+        let mut player = Player::with_id(id, text);
+        let all = stops(&player.scenario.program, true);
+        for &[from, to] in
+            all.array_windows().filter(|[from, to]| from.1 < to.1 && !to.0.is_closing())
+        {
+            for viewport in SIZES {
+                let mut film = Film::new(&mut player, from, to, None);
+                motions += film.passage.motions.len();
+                found.extend(
+                    film.faults(viewport)
+                        .iter()
+                        .map(|fault| format!("{id} {:?} {:?}: {fault}", to.0, viewport.size)),
+                );
+            }
+        }
+    }
+    assert!(motions > 2_000, "{motions}");
+    assert!(found.is_empty(), "{} faults:\n{}", found.len(), found.join("\n"));
+}
+
+#[test]
+fn the_passages_of_the_core_course_are_continuous_and_true() {
+    assert_sound_lessons(true);
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_passages_of_the_library_are_continuous_and_true() {
+    assert_sound_lessons(false);
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_passages_of_generated_playground_runs_are_continuous_and_true() {
+    let mut found = Vec::new();
+    for seed in 0..24 {
+        let mut rng = Rng::with_seed(seed);
+        let mut player = Player::new(&system(&mut rng));
+        let cue = player.open_playground();
+        let from_ms = rng.i64(0..END_MS / 3);
+        let to_ms = from_ms + rng.i64(5_000..END_MS / 2);
+
+        let mut film =
+            Film::new(&mut player, (Stop::Outcome, from_ms), (Stop::Outcome, to_ms), Some(cue));
+        assert!(!film.passage.motions.is_empty());
+        let faults = film.faults(PLAYGROUND_VIEWPORTS[seed as usize % PLAYGROUND_VIEWPORTS.len()]);
+        found.extend(faults.iter().map(|fault| format!("seed {seed}: {fault}")));
+    }
+    assert!(found.is_empty(), "{} faults:\n{}", found.len(), found.join("\n"));
+}

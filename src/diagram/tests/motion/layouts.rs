@@ -1,0 +1,70 @@
+//! The transitions between layouts that the user chooses.
+
+use std::rc::Rc;
+
+use lockstep_sim::base::ids::{ClientId, MsgId};
+
+use super::Film;
+use crate::diagram::layout::{Anchor, Area as _, Picture};
+use crate::diagram::motion::{Continuity, Drawing, Occasion};
+use crate::diagram::tests::{one_queue, VIEWPORTS};
+use crate::state::lesson::stops::Stop;
+
+const CONSUMER: Anchor = Anchor::Consumer(ClientId(0));
+
+/// Returns a consumer that is processing A1, closed and open.
+fn drawings() -> [Rc<Drawing>; 2] {
+    let mut player = one_queue("consumer c1 in g\nat 0 g handles in 2s\nat 3s p1 sends A1 A2\n");
+    let mut film = Film::new(&mut player, (Stop::Outcome, 0), (Stop::Outcome, 4_000), None);
+    film.seek(4_000);
+
+    let mut open = film.cue.clone();
+    open.look_inside("c1".into());
+    [&film.cue, &open].map(|cue| {
+        Rc::new(Drawing::still(&film.source(film.player.session.world(), 4_000, cue), VIEWPORTS[0]))
+    })
+}
+
+fn movable() -> Occasion {
+    Occasion { can_move: true, ..Occasion::default() }
+}
+
+#[test]
+fn a_consumer_grows_in_place_with_its_token_and_can_turn_back_halfway() {
+    let [closed, open] = drawings();
+    let mut continuity = Continuity::default();
+    let mut frames: Vec<Picture> = Vec::new();
+    for (drawing, count) in [(&closed, 1), (&open, 12), (&closed, 5), (&open, 30)] {
+        for _ in 0..count {
+            frames.push(continuity.picture(drawing, &movable(), 0.0).clone());
+            continuity.advance(16.0);
+        }
+    }
+
+    let width = |picture: &Picture| picture.at(&CONSUMER).unwrap().w;
+    let growth = width(&open.picture) - width(&closed.picture);
+    for [last, next] in frames.array_windows() {
+        assert!((width(next) - width(last)).abs() < growth / 10.0);
+
+        let card = next.at(&CONSUMER).unwrap();
+        let mut tokens = next.items.iter().filter(|item| item.message() == Some(MsgId(0)));
+        assert!(tokens.any(|item| item.opacity == 1.0 && card.overlap(&item.rect) > 0.0));
+    }
+    assert_eq!(frames.last().unwrap().items, open.picture.items);
+    assert!(!continuity.is_changing());
+}
+
+#[test]
+fn a_seek_a_resize_a_new_scenario_and_reduced_motion_cut() {
+    let [closed, open] = drawings();
+    for earlier in [
+        Occasion { now_ms: 1, ..movable() },
+        Occasion { width: 1, ..movable() },
+        Occasion { title: "Other".into(), ..movable() },
+        Occasion::default(),
+    ] {
+        let mut continuity = Continuity::default();
+        continuity.picture(&closed, &earlier, 0.0);
+        assert_eq!(continuity.picture(&open, &movable(), 0.0).items, open.picture.items);
+    }
+}

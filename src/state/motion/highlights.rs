@@ -1,0 +1,207 @@
+//! The things worth watching in a stretch of a run, in the order of cause and effect.
+
+use lockstep_analysis::explain::Run;
+use lockstep_sim::base::compact_sort::CompactSort as _;
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
+use lockstep_view::itinerary::{waves_inside, Leg, Station};
+
+use super::deadlines::expiries;
+use super::decision::Precedents;
+use super::{Decision, Kind, Lookahead, Request};
+use crate::state::activity::LegKind;
+
+/// The parts of the system that a passage animates.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Interest {
+    pub routing: bool,
+    /// Queue locks, or the invisible time.
+    pub locks: bool,
+    pub offsets: bool,
+    pub receives: bool,
+    /// The queues whose locks and offsets matter.
+    pub queues: Vec<MessageQueue>,
+    pub subject: Option<MsgId>,
+    pub open_consumer: Option<ClientId>,
+}
+
+impl Interest {
+    fn includes(&self, decision: Decision, run: &Run<'_>) -> bool {
+        if decision.msg.is_none()
+            && decision.queue.is_some_and(|queue| !self.queues.contains(&queue))
+        {
+            return false;
+        }
+
+        match decision.kind {
+            Kind::Routed => self.routing,
+            // The commit of an open consumer is a leg.
+            Kind::Request(Request::Commit(_)) => {
+                self.offsets && decision.client != self.open_consumer
+            }
+            Kind::CommitIgnored => self.offsets,
+            Kind::Request(Request::Receive | Request::Ack) => self.locks || self.receives,
+            Kind::ReceivedNothing => self.receives,
+            Kind::Unanswered | Kind::InvisibleTimeChanged => self.locks,
+            Kind::QueueTaken => decision.group.is_some_and(|group| self.shows_takeover(group, run)),
+            kind => self.locks || !kind.is_about_lock(),
+        }
+    }
+
+    /// Whether queues can change hands, and no request for a lock shows that.
+    fn shows_takeover(&self, group: GroupId, run: &Run<'_>) -> bool {
+        let all = run.world.clients.iter().filter_map(|process| process.classic());
+        let second = all.filter(|client| client.group == group).nth(1);
+        second.is_some_and(|client| !(self.locks && client.locks_queues()))
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(super) enum Content {
+    Legs(Vec<Leg>),
+    Decisions(Vec<Decision>),
+    /// A decision with the same result as the last on its matter. It is only counted.
+    Repetition(Decision),
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Highlight {
+    pub content: Content,
+    pub at_ms: Ms,
+    /// The events whose states have to be shown when it starts, and when it has its result.
+    pub before: u32,
+    pub after: u32,
+    /// Its event, and its place among the highlights of that event.
+    order: (u32, Place),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Place {
+    BeforeLegs,
+    Legs,
+    AfterLegs,
+}
+
+pub(super) fn highlights(ahead: &Lookahead, interest: &Interest) -> Vec<Highlight> {
+    let mut all = of_legs(ahead, interest);
+    let decisions = of_decisions(ahead, interest, &all);
+    all.extend(decisions);
+    all.order_by_key(|one| (one.at_ms, one.order));
+
+    // Repetitions take no time, and must not separate what belongs together.
+    all.order_by_key(|one| (one.at_ms, !matches!(one.content, Content::Repetition(_))));
+    all.dedup_by(|next, last| last.at_ms == next.at_ms && last.join(next));
+    all.dedup_by(|next, last| last.at_ms == next.at_ms && last.continue_send(next));
+    all
+}
+
+/// Returns the legs of each event. Those of one wave have the same `before`.
+fn of_legs(ahead: &Lookahead, interest: &Interest) -> Vec<Highlight> {
+    let run = ahead.run();
+    let mut all = Vec::new();
+    for mut wave in waves_inside(&run, ahead.first_event, interest.open_consumer) {
+        wave.legs.retain(|leg| LegKind::of(leg, run.world, run.facts) == LegKind::Travelling);
+        for legs in wave.legs.chunk_by(|one, other| one.event == other.event) {
+            all.push(Highlight {
+                content: Content::Legs(legs.to_vec()),
+                at_ms: wave.at_ms,
+                before: wave.before_event,
+                after: legs[0].event,
+                order: (legs[0].event, Place::Legs),
+            });
+        }
+    }
+    all
+}
+
+fn of_decisions(ahead: &Lookahead, interest: &Interest, legs: &[Highlight]) -> Vec<Highlight> {
+    let run = ahead.run();
+    let first = run.facts.partition_point(|record| record.event <= ahead.first_event);
+    let mut decisions = expiries(ahead);
+    decisions.extend((first..run.facts.len()).filter_map(|index| Decision::of(&run, index)));
+    decisions.retain(|decision| interest.includes(*decision, &run));
+    decisions.order_by_key(|decision| decision.at_ms);
+
+    let mut precedents = Precedents::default();
+    let mut all = Vec::new();
+    for decision in decisions {
+        let Decision { event, at_ms, .. } = decision;
+
+        // A step may be about the repetition at which it stops.
+        let content = if precedents.is_repeated(decision, run.world) && at_ms < ahead.to_ms {
+            Content::Repetition(decision)
+        } else {
+            Content::Decisions(vec![decision])
+        };
+
+        // In the state after a decision that sends a message away, its token would be gone.
+        let (after, place) = if starts_leg(decision, legs) {
+            (ahead.first_event, Place::BeforeLegs)
+        } else {
+            (event, Place::AfterLegs)
+        };
+        all.push(Highlight {
+            content,
+            at_ms,
+            before: ahead.first_event,
+            after,
+            order: (event, place),
+        });
+    }
+    all
+}
+
+/// Whether the message of a decision leaves its place because of it.
+fn starts_leg(decision: Decision, legs: &[Highlight]) -> bool {
+    if matches!(decision.kind, Kind::Routed | Kind::Repeated) {
+        return false;
+    }
+
+    let later = &legs[legs.partition_point(|one| one.after < decision.event)..];
+    later.iter().take_while(|one| one.at_ms == decision.at_ms).any(|one| one.moves(decision.msg))
+}
+
+impl Highlight {
+    pub(super) fn moves(&self, msg: Option<MsgId>) -> bool {
+        matches!(&self.content, Content::Legs(legs) if legs.iter().any(|leg| Some(leg.msg) == msg))
+    }
+
+    /// Takes in the legs of the same wave, or decisions of the same kind.
+    fn join(&mut self, next: &mut Self) -> bool {
+        match (&mut self.content, &mut next.content) {
+            (Content::Legs(own), Content::Legs(more)) if self.before == next.before => {
+                own.append(more)
+            }
+            (Content::Decisions(own), Content::Decisions(more))
+                if own[0].kind.is_like(more[0].kind) && own[0].kind != Kind::Routed =>
+            {
+                own.append(more)
+            }
+            _ => return false,
+        }
+        self.after = self.after.max(next.after);
+        true
+    }
+
+    /// Lets messages pass the router without a stop, if they leave it next.
+    fn continue_send(&mut self, next: &mut Self) -> bool {
+        let (Content::Legs(own), Content::Legs(onward)) = (&mut self.content, &next.content) else {
+            return false;
+        };
+        let continues = |(first, second): (&Leg, &Leg)| {
+            first.msg == second.msg
+                && matches!(first.to, Station::Routing(_))
+                && second.to != first.from
+        };
+        if own.len() != onward.len() || !own.iter().zip(onward).all(continues) {
+            return false;
+        }
+
+        for (first, second) in own.iter_mut().zip(onward) {
+            let producer = first.from;
+            *first = *second;
+            first.from = producer;
+        }
+        self.after = next.after;
+        true
+    }
+}

@@ -1,0 +1,71 @@
+//! A stretch of a run, simulated on a copy, so that the session records nothing that is not yet seen.
+
+use lockstep_analysis::explain::Run;
+use lockstep_analysis::index::FactIndex;
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::fact::FactRecord;
+use lockstep_sim::session::Session;
+use lockstep_sim::world::World;
+
+/// A stretch with more events, or in a run with more facts, is shown as flow.
+const MAX_EVENTS: usize = 20_000;
+const MAX_FACTS: usize = 40_000;
+/// Events between two checks of the planning time. A stretch with fewer is planned on every machine.
+const TIMED_EVENTS: usize = 2_048;
+
+pub(crate) struct Lookahead {
+    pub from_ms: Ms,
+    pub to_ms: Ms,
+    /// The last event before the stretch.
+    pub(super) first_event: u32,
+    /// The time of each later event.
+    times: Vec<Ms>,
+    world: World,
+    /// From the start of the run.
+    facts: Vec<FactRecord>,
+    index: FactIndex,
+}
+
+impl Lookahead {
+    /// Runs from the session's present, which is `from_ms`. Returns `None` if that is too much work,
+    /// or if `is_late` says so.
+    pub(crate) fn of(
+        session: &Session,
+        from_ms: Ms,
+        to_ms: Ms,
+        is_late: &dyn Fn() -> bool,
+    ) -> Option<Self> {
+        if session.facts().len() > MAX_FACTS {
+            return None;
+        }
+
+        let mut world = session.world().clone();
+        let mut facts = session.facts().to_vec();
+        let mut times = Vec::new();
+        while world.next_event_at().is_some_and(|at_ms| at_ms <= to_ms) {
+            session.step_apart(&mut world)?;
+            let at_ms = world.now_ms();
+            let event = world.event();
+            facts.extend(world.facts().iter().map(|&fact| FactRecord { at_ms, event, fact }));
+            times.push(at_ms);
+
+            if times.len() > MAX_EVENTS || times.len().is_multiple_of(TIMED_EVENTS) && is_late() {
+                return None;
+            }
+        }
+
+        let index = FactIndex::of(&facts);
+        Some(Self { from_ms, to_ms, first_event: session.event(), times, world, facts, index })
+    }
+
+    /// Returns the run at the end of the stretch, without its journal.
+    pub(super) fn run(&self) -> Run<'_> {
+        let model = &self.world.shared.model;
+        Run { world: &self.world, facts: &self.facts, journal: &[], model, ledger: &self.index }
+    }
+
+    /// Returns the last event at or before a time.
+    pub(super) fn event_at(&self, at_ms: Ms) -> u32 {
+        self.first_event + self.times.partition_point(|time| *time <= at_ms) as u32
+    }
+}

@@ -1,0 +1,17 @@
+//! The motion of a run, without positions: its decisions, and the plan of a passage.
+//!
+//! A [`Passage`] sets the clock, so every decision gets its time. Where the clock sets the pace,
+//! [`Recent`] shows the same decisions without holding it.
+
+mod deadlines;
+mod decision;
+mod highlights;
+mod lookahead;
+mod passage;
+mod recent;
+
+pub(crate) use decision::{Decision, Kind, Request, ANSWER_ENDS, ANSWER_STARTS};
+pub(crate) use highlights::Interest;
+pub(crate) use lookahead::Lookahead;
+pub(crate) use passage::{Action, Motion, Passage, Playhead, Wait, TRANSITION_MS};
+pub(crate) use recent::Recent;

@@ -1,0 +1,391 @@
+//! A passage: the way from one stop to the next, as a list of motions with durations.
+//!
+//! Each motion shows one state of the run, so a position in real time decides the whole frame.
+
+use std::ops::Range;
+use std::rc::Rc;
+
+use lockstep_sim::base::compact_sort::CompactSort as _;
+use lockstep_sim::base::ids::{Ms, MsgId};
+use lockstep_view::itinerary::Leg;
+
+use super::highlights::{highlights, Content, Highlight};
+use super::{Decision, Interest, Kind, Lookahead};
+use crate::state::lesson::stops::{place, Stop};
+
+/// Real time in which one picture becomes another.
+pub(crate) const TRANSITION_MS: f64 = 400.0;
+
+/// Beyond the usual length, all but the decisions and the subject are hurried. Beyond the greatest,
+/// those are hurried too, and then motions drop out.
+const USUAL_MS: f64 = 6_000.0;
+const MAX_MS: f64 = 12_000.0;
+
+const TRAVEL: Length = Length { full: 600.0, hurried: 450.0, least: 200.0 };
+const SUBJECT_TRAVEL: Length = Length { full: 900.0, hurried: 900.0, least: 500.0 };
+const PAUSE: Length = Length { full: 700.0, hurried: 200.0, least: 130.0 };
+const FAST_FORWARD: Length = Length { full: 1_600.0, hurried: 900.0, least: 700.0 };
+const LEAST_DECISION_SHARE: f64 = 0.75;
+
+/// A shorter wait in virtual time has no motion, and a longer one is a fast-forward.
+const PAUSE_RANGE_MS: Range<Ms> = 200..3_000;
+/// The least real time for which a wait shows one state.
+const SLICE_MS: f64 = 150.0;
+/// No more highlights than this fit a passage.
+const MAX_HIGHLIGHTS: usize = (MAX_MS / TRAVEL.least) as usize;
+
+#[derive(Debug)]
+pub(crate) struct Passage {
+    pub from: (Stop, Ms),
+    pub to: (Stop, Ms),
+    /// Empty if the traffic is too heavy for single motions.
+    pub motions: Vec<Motion>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Motion {
+    pub action: Action,
+    /// The event whose state it shows, and the virtual time that passes.
+    pub event: u32,
+    pub time: Range<Ms>,
+    /// Its real time within the passage.
+    pub start_ms: f64,
+    pub duration_ms: f64,
+    /// The part of its action that it plays. An action that changes the state has several motions.
+    pub part: Range<f64>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Action {
+    /// The picture takes the parts and the layout of the next stop.
+    Depart,
+    Travel {
+        legs: Vec<Leg>,
+        arrival_event: u32,
+    },
+    Decide(Vec<Decision>),
+    Wait(Wait),
+    /// The picture comes to rest.
+    Arrive,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Wait {
+    /// The virtual time of the whole wait, if it is a fast-forward.
+    pub skipped_ms: Option<Ms>,
+    /// The decision that is repeated meanwhile, and how often so far.
+    pub repeated: Option<(Decision, usize)>,
+    /// The decision that ends it.
+    pub until: Option<Decision>,
+}
+
+/// A position in a passage.
+#[derive(Clone, Debug)]
+pub(crate) struct Playhead {
+    pub passage: Rc<Passage>,
+    pub position_ms: f64,
+}
+
+/// The real time of an action.
+#[derive(Clone, Copy, Default)]
+struct Length {
+    full: f64,
+    hurried: f64,
+    least: f64,
+}
+
+impl Length {
+    fn total(segments: &[Segment<'_>]) -> Self {
+        let ends = 2.0 * TRANSITION_MS;
+        let mut total = Self { full: ends, hurried: ends, least: ends };
+        for length in segments.iter().flat_map(|segment| [segment.wait, segment.length]) {
+            total.full += length.full;
+            total.hurried += length.hurried;
+            total.least += length.least;
+        }
+        total
+    }
+
+    /// Returns the time that the action gets in a passage of this total length.
+    fn within(self, total: Self) -> f64 {
+        let share = |room: f64, short: f64, long: f64| {
+            ((room - short) / (long - short).max(1.0)).clamp(0.0, 1.0)
+        };
+        self.least
+            + (self.hurried - self.least) * share(MAX_MS, total.least, total.hurried)
+            + (self.full - self.hurried) * share(USUAL_MS, total.hurried, total.full)
+    }
+}
+
+/// A wait, and the highlight that ends it. The last segment of a passage has none.
+struct Segment<'a> {
+    time: Range<Ms>,
+    /// The highlights of the wait, which get no motion.
+    skipped: &'a [Highlight],
+    is_fast_forward: bool,
+    wait: Length,
+    highlight: Option<&'a Highlight>,
+    length: Length,
+}
+
+impl Passage {
+    /// Returns a passage in which the clock runs evenly, and the traffic is a flow.
+    pub(crate) fn flow(from: (Stop, Ms), to: (Stop, Ms)) -> Self {
+        Self { from, to, motions: Vec::new() }
+    }
+
+    pub(crate) fn plan(ahead: &Lookahead, from: Stop, to: Stop, interest: &Interest) -> Self {
+        let all = highlights(ahead, interest);
+        let segments = fitting_segments(ahead, &all, interest.subject);
+        let total = Length::total(&segments);
+
+        let mut writer = Writer { ahead, motions: Vec::new(), event: ahead.first_event };
+        writer.push(Action::Depart, ahead.from_ms..ahead.from_ms, TRANSITION_MS, 0.0..1.0);
+        for segment in &segments {
+            writer.wait(segment, segment.wait.within(total));
+            if let Some(highlight) = segment.highlight {
+                writer.highlight(highlight, segment.length.within(total));
+            }
+        }
+        writer.reach(ahead.event_at(ahead.to_ms));
+        writer.push(Action::Arrive, ahead.to_ms..ahead.to_ms, TRANSITION_MS, 0.0..1.0);
+
+        Self { from: (from, ahead.from_ms), to: (to, ahead.to_ms), motions: writer.motions }
+    }
+
+    pub(crate) fn duration_ms(&self) -> f64 {
+        match self.motions.last() {
+            Some(last) => last.end_ms(),
+            None => USUAL_MS.min((self.to.1 - self.from.1) as f64),
+        }
+    }
+}
+
+/// Divides a stretch at as many of its highlights as have time.
+fn fitting_segments<'a>(
+    ahead: &Lookahead,
+    all: &'a [Highlight],
+    subject: Option<MsgId>,
+) -> Vec<Segment<'a>> {
+    let mut shown: Vec<usize> = (0..all.len()).collect();
+    shown.retain(|index| !matches!(all[*index].content, Content::Repetition(_)));
+
+    // The start shows the pattern, and the end leads to the caption.
+    shown.order_by_key(|&index| {
+        let is_routine = match &all[index].content {
+            Content::Decisions(decisions) => decisions[0].kind == Kind::Routed,
+            _ => !all[index].moves(subject),
+        };
+        (is_routine, index.min(all.len() - 1 - index))
+    });
+    shown.truncate(MAX_HIGHLIGHTS);
+
+    loop {
+        let segments = segments(ahead, all, shown.clone(), subject);
+        if Length::total(&segments).least <= MAX_MS {
+            return segments;
+        }
+        shown.pop();
+    }
+}
+
+fn segments<'a>(
+    ahead: &Lookahead,
+    all: &'a [Highlight],
+    mut shown: Vec<usize>,
+    subject: Option<MsgId>,
+) -> Vec<Segment<'a>> {
+    shown.order();
+    shown.push(all.len());
+
+    let mut segments = Vec::new();
+    let mut from_ms = ahead.from_ms;
+    let mut first = 0;
+    for index in shown {
+        let highlight = all.get(index);
+        let to_ms = highlight.map_or(ahead.to_ms, |one| one.at_ms);
+        let gap_ms = to_ms - from_ms;
+        let skipped = &all[first..index];
+
+        let skips_motion = skipped.iter().any(|one| !matches!(one.content, Content::Repetition(_)));
+        let is_fast_forward = gap_ms >= PAUSE_RANGE_MS.end || skips_motion;
+        let wait = if is_fast_forward {
+            FAST_FORWARD
+        } else if PAUSE_RANGE_MS.contains(&gap_ms) {
+            Length { full: PAUSE.full.min(gap_ms as f64), ..PAUSE }
+        } else {
+            Length::default()
+        };
+
+        let length = highlight.map_or(Length::default(), |one| length_of(one, subject));
+        segments.push(Segment {
+            time: from_ms..to_ms,
+            skipped,
+            is_fast_forward,
+            wait,
+            highlight,
+            length,
+        });
+        from_ms = to_ms;
+        first = index + 1;
+    }
+    segments
+}
+
+fn length_of(highlight: &Highlight, subject: Option<MsgId>) -> Length {
+    match &highlight.content {
+        Content::Decisions(decisions) => {
+            let full = decisions[0].kind.duration_ms();
+            Length { full, hurried: full, least: full * LEAST_DECISION_SHARE }
+        }
+        _ if highlight.moves(subject) => SUBJECT_TRAVEL,
+        _ => TRAVEL,
+    }
+}
+
+/// Appends motions, whose states never go back.
+struct Writer<'a> {
+    ahead: &'a Lookahead,
+    motions: Vec<Motion>,
+    event: u32,
+}
+
+impl Writer<'_> {
+    fn reach(&mut self, event: u32) {
+        self.event = self.event.max(event);
+    }
+
+    /// Appends a part of an action that takes `whole_ms`.
+    fn push(&mut self, action: Action, time: Range<Ms>, whole_ms: f64, part: Range<f64>) {
+        let duration_ms = whole_ms * (part.end - part.start);
+        if duration_ms > 0.0 {
+            let start_ms = self.motions.last().map_or(0.0, Motion::end_ms);
+            self.motions.push(Motion {
+                action,
+                event: self.event,
+                time,
+                start_ms,
+                duration_ms,
+                part,
+            });
+        }
+    }
+
+    fn wait(&mut self, segment: &Segment<'_>, whole_ms: f64) {
+        let Range { start: from_ms, end: to_ms } = segment.time;
+        let repetitions = segment.skipped.iter().filter_map(|one| match one.content {
+            Content::Repetition(decision) if decision.kind != Kind::Routed => Some(decision),
+            _ => None,
+        });
+        let until = segment.highlight.and_then(|next| match &next.content {
+            Content::Decisions(decisions) => Some(decisions[0]),
+            _ => None,
+        });
+
+        let slices = ((whole_ms / SLICE_MS) as Ms).max(1);
+        let time_of = |slice: Ms| from_ms + (to_ms - from_ms) * slice / slices;
+        for slice in 0..slices {
+            let now_ms = time_of(slice);
+            if now_ms < to_ms {
+                self.reach(self.ahead.event_at(now_ms));
+            }
+
+            let past = repetitions.clone().filter(|one| one.event <= self.event);
+            let repeated = repetitions.clone().next().map(|first| {
+                let same = |one: &Decision| {
+                    one.kind.is_like(first.kind)
+                        && (one.client, one.queue) == (first.client, first.queue)
+                };
+                (first, past.filter(same).count())
+            });
+            let skipped_ms = segment.is_fast_forward.then_some(to_ms - from_ms);
+            let part = slice as f64 / slices as f64..(slice + 1) as f64 / slices as f64;
+            self.push(
+                Action::Wait(Wait { skipped_ms, repeated, until }),
+                now_ms..time_of(slice + 1),
+                whole_ms,
+                part,
+            );
+        }
+
+        self.reach(self.ahead.event_at(to_ms - 1));
+        for one in
+            segment.skipped.iter().filter(|one| !matches!(one.content, Content::Repetition(_)))
+        {
+            self.reach(one.after);
+        }
+    }
+
+    fn highlight(&mut self, highlight: &Highlight, whole_ms: f64) {
+        let (action, result) = match &highlight.content {
+            Content::Legs(legs) => {
+                (Action::Travel { legs: legs.clone(), arrival_event: highlight.after }, 1.0)
+            }
+            Content::Decisions(all) => (Action::Decide(all.clone()), all[0].kind.resolves_at()),
+            Content::Repetition(_) => return,
+        };
+
+        let time = highlight.at_ms..highlight.at_ms;
+        self.reach(highlight.before);
+        self.push(action.clone(), time.clone(), whole_ms, 0.0..result);
+        self.reach(highlight.after);
+        self.push(action, time, whole_ms, result..1.0);
+    }
+}
+
+impl Motion {
+    pub(crate) fn end_ms(&self) -> f64 {
+        self.start_ms + self.duration_ms
+    }
+
+    pub(crate) fn legs(&self) -> &[Leg] {
+        match &self.action {
+            Action::Travel { legs, .. } => legs,
+            _ => &[],
+        }
+    }
+
+    /// Returns the progress of its action at a position in the passage.
+    pub(crate) fn progress(&self, position_ms: f64) -> f64 {
+        self.part.start + (self.part.end - self.part.start) * self.share(position_ms)
+    }
+
+    fn share(&self, position_ms: f64) -> f64 {
+        ((position_ms - self.start_ms) / self.duration_ms).clamp(0.0, 1.0)
+    }
+}
+
+impl Playhead {
+    /// Returns the index of the current motion.
+    pub(crate) fn index(&self) -> usize {
+        self.passage
+            .motions
+            .partition_point(|motion| motion.start_ms <= self.position_ms)
+            .saturating_sub(1)
+    }
+
+    /// Returns the current motion; `None` in a flow.
+    pub(crate) fn motion(&self) -> Option<&Motion> {
+        self.passage.motions.get(self.index())
+    }
+
+    /// Returns the part of the passage that has been played, from 0 to 1.
+    pub(crate) fn share(&self) -> f64 {
+        (self.position_ms / self.passage.duration_ms()).min(1.0)
+    }
+
+    /// Returns its position on the timeline of a lesson.
+    pub(crate) fn place(&self, stops: &[(Stop, Ms)]) -> f64 {
+        let from = place(stops, self.passage.from);
+        from + (place(stops, self.passage.to) - from) * self.share()
+    }
+
+    /// Returns the virtual time.
+    pub(crate) fn now_ms(&self) -> Ms {
+        let (time, share) = match self.motion() {
+            Some(motion) => (motion.time.clone(), motion.share(self.position_ms)),
+            None => (self.passage.from.1..self.passage.to.1, self.share()),
+        };
+        time.start + ((time.end - time.start) as f64 * share) as Ms
+    }
+}

@@ -1,0 +1,34 @@
+//! The line that takes the place of the caption during a passage.
+
+use yew::prelude::*;
+
+use crate::diagram::motion::{MotionText, Narrator};
+use crate::diagram::scene::Callout;
+use crate::diagram::text::DiagramText;
+use crate::state::frame::Frame;
+use crate::ui::prose::chips;
+
+/// Renders a live region, which is empty at rest.
+pub(crate) fn motion_line(frame: &Frame) -> Html {
+    let line = line(frame);
+    let class = classes!("motion-line", line.is_some().then_some("is-shown"));
+    html! { <p {class} aria-live="polite" aria-atomic="true">{ line.map(|line| chips(frame, &line, false)) }</p> }
+}
+
+fn line(frame: &Frame) -> Option<String> {
+    let run = frame.core.read();
+    let playhead = run.playhead()?;
+
+    // The controls of an exercise stay in reach.
+    let (destination, _) = playhead.passage.to;
+    if destination.is_closing() {
+        return None;
+    }
+
+    let text = MotionText(frame.locale);
+    let narrator = Narrator { scenario: &frame.scenario, world: run.session.world(), text };
+    let watched = || Callout::subject_name(&frame.scenario, destination, frame.locale);
+    let line =
+        narrator.line(playhead).or_else(|| Some(DiagramText(frame.locale).watch(&watched()?)));
+    Some(line.unwrap_or_else(|| text.time_passes().to_owned()))
+}

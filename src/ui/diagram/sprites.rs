@@ -1,0 +1,79 @@
+//! The sprites above the picture: travelling tokens, pills and badges.
+
+use std::rc::Rc;
+
+use lockstep_sim::world::subject::Subject;
+use yew::prelude::*;
+
+use super::sections::Section;
+use crate::diagram::layout::Metrics;
+use crate::diagram::motion::{Cause, Drawing, Sprite};
+use crate::diagram::svg::{num, subject_id, translate};
+use crate::platform::paint::use_painter;
+use crate::state::run::{RunData, RunHandle};
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub drawing: Rc<Drawing>,
+    pub run: RunHandle,
+    pub is_reduced: bool,
+    /// Whether a passage is paused, so that only chevrons can show a direction.
+    pub is_paused: bool,
+}
+
+/// The actors of a drawing. It renders whenever one of them has advanced.
+#[component]
+pub(super) fn Sprites(Props { drawing, run, is_reduced, is_paused }: &Props) -> Html {
+    let drawn = progress(drawing, &run.read());
+    let metrics = drawing.picture.metrics;
+
+    let mut all = Vec::new();
+    for (actor, progress) in drawing.actors.iter().zip(&drawn) {
+        let Some(progress) = *progress else { continue };
+        let subject = match actor.cause {
+            Cause::Leg(leg) => Some(Subject::Message(leg.msg)),
+            _ => None,
+        };
+
+        let (sprite, chevrons) = actor.sprites(progress, *is_reduced);
+        for sprite in chevrons.filter(|_| *is_paused).into_iter().chain([sprite]) {
+            all.push(view(all.len(), sprite, subject, metrics));
+        }
+    }
+
+    let painter = use_painter();
+    let render = use_force_update();
+    let inputs = (Rc::clone(drawing), run.clone());
+    use_effect(move || {
+        let (drawing, run) = inputs;
+        let painting = painter.add(move |_| {
+            if progress(&drawing, &run.read()) != drawn {
+                render.force_update();
+            }
+            false
+        });
+        move || drop(painting)
+    });
+
+    html! { <g class="travellers">{ for all }</g> }
+}
+
+/// Returns the progress of each actor, unless it has ended.
+fn progress(drawing: &Drawing, run: &RunData) -> Vec<Option<f64>> {
+    let of = |cause| match (&drawing.motion, cause) {
+        (Some(motion), _) => Some(motion.progress(run.playhead()?.position_ms)),
+        (None, Cause::Leg(leg)) => run.trail().progress_of(&leg),
+        (None, Cause::Decision(decision)) => run.recent().progress_of(decision),
+        (None, Cause::Wait) => None,
+    };
+    drawing.actors.iter().map(|actor| of(actor.cause)).collect()
+}
+
+fn view(key: usize, sprite: Sprite, subject: Option<Subject>, metrics: Metrics) -> Html {
+    let Sprite { class, items, at: (x, y), scale, opacity } = sprite;
+    let transform = format!("{} scale({})", translate(x, y), num(scale));
+    let subject = subject.filter(|_| class == "traveller").map(subject_id);
+    html! {
+        <g {key} {class} {transform} opacity={num(opacity)} data-subject={subject}><Section {items} {metrics} /></g>
+    }
+}
