@@ -23,6 +23,7 @@ Usage: cargo xtask COMMAND
   real-broker [FILE...]     record scenarios or check advice on real RocketMQ clusters
   bench [OPTION]            run the benchmarks
   pictures [NAME...]        save the documentation's screenshots from dist/
+  filmstrip LESSON STEP     save the frames of a passage as one PNG
   animation                 record the README animation from dist/
   env                       print the shell settings for running trunk directly
 
@@ -161,6 +162,22 @@ Saves screenshots of the existing dist/ in docs/pictures: all that the documenta
 shows, or the named ones, such as `two-runs`. No test compares them. Commit only those
 that a reader would find outdated, because each version stays in the history.";
 
+const FILMSTRIP: &str = "\
+Usage: cargo xtask filmstrip LESSON STEP [OPTIONS]
+       cargo xtask filmstrip FILE FROM..TO [OPTIONS]
+
+Saves evenly spaced frames of a passage from the existing dist/ as one PNG: the way to a
+step, as in `core-07-consumer-crash 4`, or a period of a scenario without steps, as in
+`crash.scn 20s..90s`.
+
+  --out FILE     default: target/filmstrip.png
+  --frames N     default: 15
+  --size WxH     the window; default: 1366x650
+  --inside NODE  open a node
+  --dark, --zh   the dark theme; Chinese
+  --bare         without lines, callouts and time charts
+  --dev          make a development build and use that instead";
+
 const ANIMATION: &str = "\
 Usage: cargo xtask animation
 
@@ -225,6 +242,7 @@ pub fn for_command(command: &str) -> Result<&'static str> {
         "lint-js" => Ok(LINT_JS),
         "bench" => Ok(BENCH),
         "pictures" => Ok(PICTURES),
+        "filmstrip" => Ok(FILMSTRIP),
         "animation" => Ok(ANIMATION),
         "soak" => Ok(SOAK),
         "real-broker" => Ok(REAL_BROKER),

@@ -96,6 +96,7 @@ fn run(args: &[&str]) -> Result<ExitCode> {
         ("bench", ["--serve"]) => bench::serve_build()?,
         ("bench", ["--against", commit]) => bench::compare(commit)?,
         ("pictures", names) => return suite::pictures(names),
+        ("filmstrip", rest) => bench::filmstrip(rest)?,
         ("animation", []) => bench::animation()?,
         ("soak", rest) => return soak::soak(soak::parse_minutes(rest)?),
         ("real-broker", ["--advice", rest @ ..]) => return real_broker::advice::check(rest),

@@ -65,6 +65,22 @@ pub fn animation() -> Result {
     }
 }
 
+/// Saves the frames of a passage, from `dist/` or with `--dev` from a fresh development build.
+pub fn filmstrip(args: &[&str]) -> Result {
+    let profile = if args.contains(&"--dev") { Profile::Dev } else { Profile::Release };
+    let wasm = setup::for_browser_tests(profile)?;
+    if args.contains(&"--dev") && !build::page(wasm, profile)?.success {
+        return Err(Error::from("the page failed to build"));
+    }
+
+    let script =
+        browser_script(&static_server::start(profile.output_dir())?, "tests/e2e/filmstrip.mjs")?;
+    if !script.args(args.iter().filter(|arg| **arg != "--dev")).run_streaming()?.success {
+        return Err(Error::from("no filmstrip was saved; see `cargo xtask help filmstrip`"));
+    }
+    Ok(())
+}
+
 fn browser_benchmarks() -> Result<bool> {
     let url = static_server::start(paths::dist())?;
     let core = run_browser_script(&url, "tests/e2e/bench.mjs")?;
