@@ -13,6 +13,7 @@ use crate::diagram::scene::{Host, Shelf};
 
 /// The greatest distance between the tops of two rows.
 const MAX_PITCH: f64 = 72.0;
+const MAX_FILLING_PITCH: f64 = 180.0;
 const MAX_PHONE_PITCH: f64 = 56.0;
 /// Up to this many rows scroll instead of becoming strips.
 const ALWAYS_ROWS: usize = 4;
@@ -147,11 +148,17 @@ fn header(context: &Context<'_>, picture: &mut Picture, section: &Section<'_>, z
     }
 }
 
-/// Returns the distance between rows at which the whole run fits a height. If that is too small for
-/// two lines of text, the picture changes to strips.
-fn choose_pitch(context: &Context<'_>, picture: &mut Picture, height: f64) -> f64 {
+/// Whether every queue and consumer of the run has a row for tokens of this size, below the headings.
+pub(super) fn has_room(context: &Context<'_>, metrics: Metrics) -> bool {
+    let height = metrics.height - 2.0 * metrics.control();
+    let (_, pitch) = rows_and_pitch(context, metrics, height);
+    let tasks: usize = context.scene.consumers.iter().map(|consumer| consumer.final_tasks).sum();
+    pitch.min(height / tasks as f64) >= metrics.token_line() + 2.0 * metrics.row_gap()
+}
+
+/// Returns the number of rows in the whole run, and the distance at which they fill a height.
+fn rows_and_pitch(context: &Context<'_>, metrics: Metrics, height: f64) -> (usize, f64) {
     let extent = context.scene.extent;
-    let metrics = &mut picture.metrics;
 
     // A lesson shows what a slave has copied, and needs no room in the queues that stay empty.
     let shelves = extent.shelves + usize::from(context.scene.dead_letters.is_some());
@@ -163,11 +170,18 @@ fn choose_pitch(context: &Context<'_>, picture: &mut Picture, height: f64) -> f6
     let rows = (extent.used_queues + shelves + optional_rows).max(1);
     let sections = extent.masters + usize::from(extent.masters > 1 && shelves > 0);
 
-    let fixed = (sections + extent.proxies) as f64 * context.host_height(*metrics)
+    let fixed = (sections + extent.proxies) as f64 * context.host_height(metrics)
         + sections as f64 * SECTION_GAP
         + thin_lines as f64 * metrics.strip_pitch()
-        + legend_height(context, *metrics);
-    let pitch = ((height - fixed) / rows as f64).floor();
+        + legend_height(context, metrics);
+    (rows, ((height - fixed) / rows as f64).floor())
+}
+
+/// Returns the distance between rows. If that is too small for two lines of text, the picture changes to strips.
+fn choose_pitch(context: &Context<'_>, picture: &mut Picture, height: f64) -> f64 {
+    let extent = context.scene.extent;
+    let metrics = &mut picture.metrics;
+    let (rows, pitch) = rows_and_pitch(context, *metrics, height);
 
     let least = metrics.two_lines() + metrics.row_gap();
     let has_few_queues = extent.used_queues + extent.empty_queues <= ALWAYS_ROWS;
@@ -177,8 +191,19 @@ fn choose_pitch(context: &Context<'_>, picture: &mut Picture, height: f64) -> f6
         return queue::height_with_offsets(*metrics) + metrics.row_gap();
     }
     if pitch >= least || rows <= ALWAYS_ROWS || keeps_rows {
-        let is_tight = metrics.is_vertical && context.cue.playground.is_some();
-        return pitch.clamp(least, if is_tight { MAX_PHONE_PITCH } else { MAX_PITCH });
+        // Elsewhere, the room below the rows is for other parts.
+        let fills = !metrics.is_vertical
+            && !context.cue.is_detailed
+            && context.scene.inside.is_none()
+            && context.scene.ruler.is_empty();
+        let most = if fills {
+            MAX_FILLING_PITCH
+        } else if metrics.is_vertical && context.cue.playground.is_some() {
+            MAX_PHONE_PITCH
+        } else {
+            MAX_PITCH
+        };
+        return pitch.clamp(least, most);
     }
 
     metrics.detail = Detail::Strips;

@@ -70,7 +70,7 @@ pub(super) fn draw(context: &Context<'_>, picture: &mut Picture, card: &Card<'_>
     let Some(id) = consumer.id else { return };
     for line in &card.lines {
         let inset =
-            if line.rect.h >= metrics.two_lines() + 2.0 * LINE_INSET { LINE_INSET } else { 1.0 };
+            if line.rect.h >= metrics.token_line() + 2.0 * LINE_INSET { LINE_INSET } else { 1.0 };
         let rect = Rect { x: tasks.x + LINE_INSET, w: tasks.w - LINE_INSET, ..line.rect }
             .inner(0.0, inset);
 

@@ -117,7 +117,7 @@ fn stacked<'a>(
 ) -> Vec<Card<'a>> {
     let all = &context.scene.consumers;
     let gap = metrics.row_gap();
-    let least_pitch = metrics.two_lines() + gap;
+    let least_pitch = metrics.token_line() + gap;
     let counts = line_counts(context, ((column.h + gap) / least_pitch) as usize);
 
     // The cards grow until they end with the queues, or have the height of two rows.

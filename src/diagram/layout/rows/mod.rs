@@ -15,14 +15,23 @@ mod shelf;
 mod sizes;
 mod wires;
 
+use super::Metrics;
 use super::{Area as _, Context, Picture};
 use crate::diagram::geometry::Rect;
 use sizes::{Columns, SECTION_GAP};
 
 pub(super) fn place(context: &Context<'_>, picture: &mut Picture) {
+    let event_token = sizes::event_token(context, picture.metrics);
     picture.metrics = sizes::row_metrics(picture.metrics);
     if let Some(open) = &context.scene.inside {
-        return inside::place(context, picture, open);
+        return inside::place(context, picture, open, event_token);
+    }
+
+    if let Some(token) = event_token {
+        let large = Metrics { token, has_events: true, ..picture.metrics };
+        if brokers::has_room(context, large) {
+            picture.metrics = large;
+        }
     }
 
     let metrics = picture.metrics;

@@ -107,7 +107,7 @@ fn line_pitch(metrics: Metrics) -> f64 {
 
 fn card_height(metrics: Metrics, is_wide: bool) -> f64 {
     if is_wide {
-        metrics.two_lines() + metrics.pad()
+        metrics.token_line() + metrics.pad()
     } else {
         metrics.title() + metrics.token.1 + metrics.pad()
     }

@@ -15,6 +15,8 @@ const SMALL_MARGIN: f64 = 6.0;
 const TOKEN: (f64, f64) = (40.0, 32.0);
 const SLIDE_TOKEN: (f64, f64) = (48.0, 40.0);
 const SMALL_TOKEN: (f64, f64) = (29.0, 30.0);
+const EVENT_TOKEN_H: f64 = 44.0;
+const EVENTS_WIDTH: f64 = 1_260.0;
 const TEXT_PX: f64 = 14.0;
 const SLIDE_TEXT_PX: f64 = 18.0;
 
@@ -64,7 +66,20 @@ pub(super) fn row_metrics(tiles: Metrics) -> Metrics {
     Metrics { px, token, has_events: false, detail: Detail::Rows, ..tiles }
 }
 
+/// Returns the size of a token with its event in rows, unless the diagram is too narrow or projected.
+pub(super) fn event_token(context: &Context<'_>, tiles: Metrics) -> Option<(f64, f64)> {
+    let has_room =
+        tiles.width >= EVENTS_WIDTH && tiles.px < SLIDE_TEXT_PX && !context.cue.is_detailed;
+    (has_room && tiles.has_events)
+        .then(|| ((tiles.token.0 * TEXT_PX / tiles.px).ceil(), EVENT_TOKEN_H))
+}
+
 impl Metrics {
+    /// Least height of a card with a token beside two lines of text.
+    pub(super) fn token_line(&self) -> f64 {
+        self.two_lines().max(self.token.1 + SECTION_GAP)
+    }
+
     /// Space between two rows.
     pub(super) fn row_gap(&self) -> f64 {
         if self.detail == Detail::Strips {

@@ -50,7 +50,12 @@ const MEDIUM: (f64, (f64, f64)) = (16.0, (48.0, 44.0));
 /// A broker with delay queues needs the width for their entries.
 const DENSE: (f64, (f64, f64)) = (15.0, (40.0, 32.0));
 
-pub(super) fn place(context: &Context<'_>, picture: &mut Picture, inside: &Inside) {
+pub(super) fn place(
+    context: &Context<'_>,
+    picture: &mut Picture,
+    inside: &Inside,
+    event_token: Option<(f64, f64)>,
+) {
     // This column has the same place beside every kind of node.
     let processed_w = picture
         .metrics
@@ -60,6 +65,14 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture, inside: &Insid
     if context.cue.playground.is_none() {
         enlarge(&mut picture.metrics, inside);
     }
+    // The records of a broker and the sends of a producer have their texts beside their tokens.
+    let has_room =
+        matches!(inside, Inside::Consumer(_)) && (is_short(inside) || picture.metrics.is_tall());
+    if let Some(token) = event_token.filter(|_| has_room) {
+        picture.metrics.token = token;
+        picture.metrics.has_events = true;
+    }
+
     picture.inner_path = Some(travel::path);
 
     let bottom = if picture.metrics.has_columns() {
