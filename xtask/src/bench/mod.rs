@@ -50,7 +50,9 @@ fn compare_with_dist(wasm: WasmToolchain) -> Result {
     }
     let script = browser_script(&static_server::start(paths::dist())?, "tests/e2e/bench-page.mjs")?;
     let development = static_server::start(Profile::Dev.output_dir())?;
-    if script.env("DEVELOPMENT_URL", development).run_streaming()?.success {
+    let page = script.env("DEVELOPMENT_URL", &development).run_streaming()?.success;
+    println!("\n== motion in the development build");
+    if run_browser_script(&development, "tests/e2e/bench-motion.mjs")? && page {
         return Ok(());
     }
     Err(Error::from("the benchmark of the development build failed"))
@@ -88,13 +90,15 @@ fn browser_benchmarks() -> Result<bool> {
     let page = run_browser_script(&url, "tests/e2e/bench-page.mjs")?;
     println!("\n== playground in Chromium");
     let playground = run_browser_script(&url, "tests/e2e/bench-playground.mjs")?;
+    println!("\n== motion in Chromium");
+    let motion = run_browser_script(&url, "tests/e2e/bench-motion.mjs")?;
     println!("\n== Results in Chromium");
     let results = run_browser_script(&url, "tests/e2e/bench-results.mjs")?;
     println!("\n== loading in Chromium");
     let loading = run_browser_script(&url, "tests/e2e/bench-loading.mjs")?;
     println!("\n== long seeks in Chromium");
     let seeks = run_browser_script(&url, "tests/e2e/bench-long-tasks.mjs")?;
-    Ok(core && page && playground && results && loading && seeks)
+    Ok(core && page && playground && motion && results && loading && seeks)
 }
 
 /// Runs a Node.js script that drives the browser and returns whether it succeeded.
