@@ -61,8 +61,8 @@ pub(crate) struct Outline {
     /// The labels of the first messages, whose business events decide the width of a token.
     pub labels: Vec<String>,
     pub sends: Sends,
-    /// By producer: its messages.
-    sent: Vec<Vec<MsgId>>,
+    /// By the name of a producer: the labels of its messages, if they are known in advance.
+    plans: Vec<(String, Vec<String>)>,
     /// By message group.
     streams: Vec<Vec<Stream>>,
     /// Listener calls in order of their start, each with the thread that it is drawn on.
@@ -114,7 +114,7 @@ impl Outline {
             has_failures: false,
             labels: Vec::new(),
             sends: Sends::default(),
-            sent: Vec::new(),
+            plans: Vec::new(),
             streams: Vec::new(),
             calls: Vec::new(),
             consumers: Vec::new(),
@@ -122,9 +122,14 @@ impl Outline {
         };
         for (at_ms, command) in session.journal() {
             outline.read_command(command, *at_ms);
+            if let Command::CreateProducer { name, .. } = command {
+                outline.plans.extend(
+                    sends::plan(session.journal(), name, until_ms).map(|plan| (name.clone(), plan)),
+                );
+            }
         }
         for record in session.facts().iter().take(MAX_FACTS) {
-            outline.read(record.fact, record.at_ms, record.event);
+            outline.read(record.fact, record.at_ms);
         }
         for _ in 0..MAX_EVENTS {
             let world = &mut outline.world;
@@ -133,9 +138,9 @@ impl Outline {
             {
                 break;
             }
-            let (at_ms, event) = (world.now_ms(), world.event());
+            let at_ms = world.now_ms();
             for fact in world.facts().to_vec() {
-                outline.read(fact, at_ms, event);
+                outline.read(fact, at_ms);
             }
         }
         outline.sends.link(&outline.world);
@@ -148,7 +153,6 @@ impl Outline {
             }
 
             let message = shared.message(msg);
-            entry(&mut outline.sent, message.producer.index(), Vec::new()).push(msg);
             if outline.sends.resend(msg).is_some() {
                 continue;
             }
@@ -162,7 +166,7 @@ impl Outline {
             }
             let is_delayed =
                 message.delay_level > 0 || message.timer_delay_ms > 0 || message.transaction;
-            if is_delayed && outline.sends.state(msg, &outline.world) != SendState::Failed {
+            if is_delayed && !outline.sends.fails(msg) {
                 let kind = if message.transaction {
                     ShelfKind::Half
                 } else {
@@ -213,8 +217,8 @@ impl Outline {
         }
     }
 
-    fn read(&mut self, fact: Fact, at_ms: Ms, event: u32) {
-        self.sends.read(fact, at_ms, event);
+    fn read(&mut self, fact: Fact, at_ms: Ms) {
+        self.sends.read(fact, at_ms);
         match fact {
             Fact::MessageScheduled { level, due_ms, .. } => {
                 let latest_ms = entry(&mut self.due_ms, level.into(), 0);
@@ -299,8 +303,8 @@ impl Outline {
         broker.map_or(0, |broker| broker.store.range(queue).1 as usize)
     }
 
-    pub(crate) fn sent_by(&self, producer: ProducerId) -> &[MsgId] {
-        self.sent.get(producer.index()).map_or(&[], Vec::as_slice)
+    pub(crate) fn plan_of(&self, producer: &str) -> Option<&[String]> {
+        self.plans.iter().find(|(name, _)| name == producer).map(|(_, plan)| &plan[..])
     }
 
     /// Returns all streams, in the order of their message groups.

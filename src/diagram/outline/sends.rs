@@ -1,8 +1,10 @@
-//! The progress of every send of a run.
+//! The sends of a whole run, including those that are still to come.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId};
+use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, SendFailure};
+use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::world::World;
 
@@ -10,61 +12,50 @@ use super::entry;
 use crate::diagram::scene::SendState;
 use crate::state::activity::{is_rejection, label_of};
 
+/// A producer with more messages has no plan.
+const MAX_PLANNED: usize = 1_000;
+
 /// The sends, by message.
 #[derive(Default)]
 pub(crate) struct Sends(Vec<SendLog>);
 
-#[derive(Clone, Copy)]
-struct Instant {
-    event: u32,
-    at_ms: Ms,
-}
-
 #[derive(Clone, Default)]
 struct SendLog {
     /// The first attempt.
-    start: Option<Instant>,
+    start: Option<Ms>,
     is_repeated: bool,
     /// The queue that the producer chose, unless a proxy chooses it.
     queue: Option<MessageQueue>,
     /// Its arrival in the broker's store.
-    arrival: Option<Instant>,
-    /// The time at which the producer got a successful response.
-    response_ms: Option<Ms>,
+    arrival: Option<Ms>,
     /// Its failure, unless it is sent again.
-    failure: Option<Instant>,
+    failure: Option<Ms>,
     reason: Option<SendFailure>,
     /// The next message with its label, if its send fails.
     resend: Option<MsgId>,
     is_resend: bool,
 }
 
-fn has_happened(instant: Option<Instant>, world: &World) -> bool {
-    instant.is_some_and(|instant| instant.event <= world.event())
-}
-
 impl Sends {
-    pub(super) fn read(&mut self, fact: Fact, at_ms: Ms, event: u32) {
-        let now = Instant { event, at_ms };
+    pub(super) fn read(&mut self, fact: Fact, at_ms: Ms) {
         match fact {
             Fact::SendStarted { msg, .. } | Fact::Pop(PopFact::EndpointChosen { msg, .. }) => {
                 let send = self.log(msg);
-                send.start.get_or_insert(now);
+                send.start.get_or_insert(at_ms);
                 send.failure = None;
                 if let Fact::SendStarted { queue, .. } = fact {
                     send.is_repeated |= send.queue.replace(queue).is_some();
                 }
             }
-            Fact::SendCompleted { msg, .. } => self.log(msg).response_ms = Some(at_ms),
             Fact::SendFailed { msg, reason, .. } => {
                 let send = self.log(msg);
-                send.failure = Some(now);
+                send.failure = Some(at_ms);
                 send.reason = Some(reason);
             }
             Fact::MessageStored { msg, .. }
             | Fact::MessageScheduled { msg, .. }
             | Fact::TransactionPrepared { msg, .. } => {
-                self.log(msg).arrival.get_or_insert(now);
+                self.log(msg).arrival.get_or_insert(at_ms);
             }
             _ => {}
         }
@@ -99,32 +90,16 @@ impl Sends {
     /// Returns the time that a message takes to reach the broker, unless that is no time.
     pub(crate) fn transit_ms(&self, msg: MsgId) -> Option<Ms> {
         let send = self.0.get(msg.index()).filter(|send| !send.is_repeated)?;
-        Some(send.arrival?.at_ms - send.start?.at_ms).filter(|transit_ms| *transit_ms > 0)
+        Some(send.arrival? - send.start?).filter(|transit_ms| *transit_ms > 0)
     }
 
-    /// Returns the state of a message's send in a state of the run.
-    pub(crate) fn state(&self, msg: MsgId, world: &World) -> SendState {
-        let Some(send) = self.0.get(msg.index()) else { return SendState::Unsent };
-        let is_open = || {
-            let producer = world.producers.get(world.shared.message(msg).producer.index());
-            send.response_ms.is_none_or(|at_ms| at_ms > world.now_ms())
-                && producer.is_some_and(|own| own.sending.iter().any(|open| open.msg == msg))
-        };
-        if has_happened(send.failure, world) {
-            SendState::Failed
-        } else if !has_happened(send.start, world) {
-            SendState::Unsent
-        } else if !is_open() {
-            SendState::Sent
-        } else if has_happened(send.arrival, world) {
-            SendState::Awaiting
-        } else {
-            SendState::InTransit
-        }
+    /// Whether the last attempt to send a message fails.
+    pub(super) fn fails(&self, msg: MsgId) -> bool {
+        self.0.get(msg.index()).is_some_and(|send| send.failure.is_some())
     }
 
     /// Returns the message that is sent with the same label after the send of `msg` has failed.
-    pub(crate) fn resend(&self, msg: MsgId) -> Option<MsgId> {
+    pub(super) fn resend(&self, msg: MsgId) -> Option<MsgId> {
         self.0.get(msg.index())?.resend
     }
 
@@ -143,14 +118,51 @@ impl Sends {
     /// Returns the message that a label means at a time: the last one with the label of `msg` that
     /// has been sent, or else `msg`. `world` has all messages.
     pub(crate) fn latest(&self, world: &World, msg: MsgId, at_ms: Ms) -> MsgId {
-        let is_sent = |send: &SendLog| send.start.is_some_and(|start| start.at_ms <= at_ms);
+        let is_sent = |send: &SendLog| send.start.is_some_and(|start_ms| start_ms <= at_ms);
         let sent = self.all().filter(|(_, send)| is_sent(send)).map(|(other, _)| other);
         sent.rev().find(|other| label_of(world, msg) == label_of(world, *other)).unwrap_or(msg)
     }
 
     /// Whether a message is between its producer and the broker at a time.
     pub(crate) fn has_transit_at(&self, at_ms: Ms) -> bool {
-        let is_past = |instant: Option<Instant>| instant.is_some_and(|past| past.at_ms <= at_ms);
+        let is_past = |instant: Option<Ms>| instant.is_some_and(|past_ms| past_ms <= at_ms);
         self.0.iter().any(|s| is_past(s.start) && !is_past(s.arrival) && !is_past(s.failure))
     }
+}
+
+/// Returns the distinct labels that a journal gives a producer to send, in order. Generated traffic
+/// has none in advance, so a producer with some has no plan.
+pub(super) fn plan(journal: &[(Ms, Command)], name: &str, until_ms: Ms) -> Option<Vec<String>> {
+    let mut all: Vec<(Ms, String)> = Vec::new();
+    for (at_ms, command) in journal {
+        let (messages, every_ms) = match command {
+            Command::Send { producer, messages, every_ms, .. } if producer == name => {
+                (&messages[..], *every_ms)
+            }
+            Command::Pop(PopCommand::SendTogether { producer, messages, .. })
+                if producer == name =>
+            {
+                (&messages[..], 0)
+            }
+            Command::SendTransaction { producer, message, .. } if producer == name => {
+                (std::slice::from_ref(message), 0)
+            }
+            Command::SendLoad { producer, .. } if producer == name => return None,
+            _ => continue,
+        };
+        if all.len() + messages.len() > MAX_PLANNED {
+            return None;
+        }
+
+        for (message, index) in messages.iter().zip(0..) {
+            let label = message.label.to_string();
+            let due_ms = at_ms + index * every_ms;
+            if due_ms <= until_ms && all.iter().all(|(_, other)| *other != label) {
+                all.push((due_ms, label));
+            }
+        }
+    }
+
+    all.order_by_key(|(due_ms, _)| *due_ms);
+    Some(all.into_iter().map(|(_, label)| label).collect())
 }

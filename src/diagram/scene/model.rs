@@ -13,6 +13,8 @@ use super::inside::Inside;
 use super::{Extent, Host, SendPath, Tab};
 use crate::state::message::MessageState;
 
+pub(crate) use crate::state::activity::SendState;
+
 /// Everything that the diagram can show at one instant. The layout omits what does not fit.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Scene {
@@ -192,17 +194,6 @@ pub(crate) enum SendLine {
     Thread(String),
     /// A label with its event.
     Message(String, SendState),
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum SendState {
-    Unsent,
-    /// The request has not reached the broker.
-    InTransit,
-    Sent,
-    /// The message is stored, but the producer has no response yet.
-    Awaiting,
-    Failed,
 }
 
 /// The way of one message group from its producers to its queue.

@@ -1,5 +1,6 @@
 //! The sending side of a scene: producers, routes and messages in transit.
 
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{MsgId, Party, ProducerId};
 use lockstep_sim::protocol::command::{Command, MessageSpec};
 use lockstep_sim::world::subject::Subject;
@@ -14,9 +15,8 @@ use super::{
 use crate::state::activity::{is_rejection, Unstored};
 use crate::state::message::MessageState;
 
-/// Most messages that a producer lists, and most that are counted for its total.
+/// Most messages that a producer lists.
 const MAX_LISTED: usize = 8;
-const MAX_COUNTED: usize = 1_000;
 /// Most messages in transit that are drawn.
 const MAX_SENDING: usize = 4;
 
@@ -26,33 +26,9 @@ pub(crate) fn producers(source: &Source<'_>, views: &[StageView]) -> Vec<Produce
 }
 
 fn producer(source: &Source<'_>, view: &ProducerView) -> Producer {
-    let shared = &source.outline.world.shared;
-    let all = source.outline.sent_by(view.id);
-    let counted = if all.len() <= MAX_COUNTED { all } else { &[] };
-    let sends = &source.outline.sends;
-    let mut own: Vec<Send> = Vec::new();
-    // A failed send and its resend share a line.
-    let mut resends: Vec<(MsgId, usize)> = Vec::new();
-    let mut failed = view.failed as usize;
-    for &msg in counted {
-        let is_travelling =
-            source.legs.iter().any(|leg| leg.msg == msg && matches!(leg.from, Station::Routing(_)));
-        let state = match sends.state(msg, source.world) {
-            SendState::Sent | SendState::Awaiting if is_travelling => SendState::InTransit,
-            state => state,
-        };
-        let earlier = resends.iter().find(|(resend, _)| *resend == msg).map(|(_, line)| *line);
-        match earlier {
-            None => own.push(Send { label: shared.label(msg).to_string(), state }),
-            Some(_) if state == SendState::Unsent => {}
-            Some(line) => {
-                failed = failed.saturating_sub(usize::from(own[line].state == SendState::Failed));
-                own[line].state = state;
-            }
-        }
-        let line = earlier.unwrap_or(own.len() - 1);
-        resends.extend(sends.resend(msg).map(|resend| (resend, line)));
-    }
+    let plan = source.outline.plan_of(&view.name);
+    let (own, repeated) = plan.map(|plan| sends(source, view.id, plan)).unwrap_or_default();
+    let failed = (view.failed as usize).saturating_sub(repeated);
     let listed = if own.len() <= MAX_LISTED { &own[..] } else { &[] };
     let threads = by_thread(source, view, listed);
     let mut lines = Vec::new();
@@ -82,6 +58,47 @@ fn producer(source: &Source<'_>, view: &ProducerView) -> Producer {
 struct Send {
     label: String,
     state: SendState,
+}
+
+/// Returns the past and the planned sends of a producer, and the number of failed ones that it has repeated.
+fn sends(source: &Source<'_>, id: ProducerId, plan: &[String]) -> (Vec<Send>, usize) {
+    let mut all: Vec<Send> = Vec::new();
+    let mut failed: Vec<usize> = Vec::new();
+    let mut repeated = 0;
+    for msg in source.past.built_by(id) {
+        let label = source.world.shared.label(msg).to_string();
+        let is_travelling =
+            source.legs.iter().any(|leg| leg.msg == msg && matches!(leg.from, Station::Routing(_)));
+        let state = match source.past.send_state(msg, source.world) {
+            SendState::Sent | SendState::Awaiting if is_travelling => SendState::InTransit,
+            state => state,
+        };
+
+        // A failed send and its resend share a line.
+        let line = match failed.iter().position(|line| all[*line].label == label) {
+            Some(_) if state == SendState::Unsent => continue,
+            Some(index) => {
+                repeated += 1;
+                failed.remove(index)
+            }
+            None => {
+                all.push(Send { label, state });
+                all.len() - 1
+            }
+        };
+        all[line].state = state;
+        if state == SendState::Failed {
+            failed.push(line);
+        }
+    }
+
+    let mut built: Vec<&str> = all.iter().map(|send| &*send.label).collect();
+    built.order();
+    let unbuilt = plan.iter().filter(|label| built.binary_search(&label.as_str()).is_err());
+    let upcoming: Vec<Send> =
+        unbuilt.map(|label| Send { label: label.clone(), state: SendState::Unsent }).collect();
+    all.extend(upcoming);
+    (all, repeated)
 }
 
 /// The number of a sending thread, from 1, and its messages.

@@ -66,6 +66,39 @@ fn a_failed_send_stays() {
 }
 
 #[test]
+fn a_producer_names_and_counts_its_sends_beyond_the_outline() {
+    let rest = "consumer c1 in g\nat 5s p1 sends A1\nat 6s broker stops\nat 7s p1 sends A2\nat 40s p1 sends A3\n";
+    for (now_ms, label) in [(5_500, "1 of 3 sent"), (30_000, "A2")] {
+        let [quiet, busy] = [5, 2_500].map(|count| {
+            let source =
+                format!("{}at 1s noisy sends Z1..Z{count} every 1ms\n", system("orderly", rest));
+            let (scene, _) = Player::new(&source).scene((Stop::Outcome, now_ms), Locale::En);
+            assert!(
+                scene.producers[0].status.words[0].text.contains(label),
+                "{:?}",
+                scene.producers[0]
+            );
+            format!("{:?}", scene.producers[0])
+        });
+        assert_eq!(quiet, busy);
+    }
+}
+
+#[test]
+fn an_open_broker_follows_a_delayed_message_behind_other_records() {
+    let rest = "topic later 1 queue\nproducer p2 to later, selects by hash\nat 3s p2 sends D1, delay level 3\nat 4s noisy sends Z1..Z50\n";
+    let mut player = Player::new(&system("orderly", rest));
+    let cue = opened(&player.open_playground(), "broker");
+    let scene = player.scene_with(&cue, (0, None), 6_000, Locale::En);
+
+    assert_texts(
+        &texts(&Picture::of(&scene, &cue, VIEWPORTS[0], Locale::En)),
+        &["Stored at 3 s"],
+        &[],
+    );
+}
+
+#[test]
 fn the_facts_about_the_selection_stay() {
     let rest = "consumer c1 in g\nat 3s p1 sends A1\nat 9s noisy sends Z1..Z2000 every 1ms\n";
     let mut session = Player::new(&system("orderly", rest)).session;

@@ -2,9 +2,10 @@
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::protocol::pop::PopFact;
 
-use super::Past;
+use super::{Key, Past};
 
 /// A listener call for a message.
 #[derive(Clone, Copy)]
@@ -60,6 +61,12 @@ impl<'a> Past<'a> {
             Fact::MessageStored { queue, .. } if record.event == release.event => Some(queue),
             _ => None,
         })
+    }
+
+    /// Returns the message whose delay or transaction last began or ended, and the time of that.
+    pub(crate) fn latest_delayed(self) -> Option<(MsgId, Ms)> {
+        let record = self.newest(Key::Delays).next()?;
+        Some((participants(&record.fact).msg?, record.at_ms))
     }
 
     /// Whether the broker has checked the status of a transaction.

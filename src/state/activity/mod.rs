@@ -18,7 +18,7 @@ use lockstep_sim::protocol::pop::{ActKind, PopFact};
 
 pub(crate) use consumers::{Incident, QueueEvent};
 pub(crate) use legs::{LegKind, Transfer};
-pub(crate) use sends::{is_rejection, label_of, SendRecord, Unstored};
+pub(crate) use sends::{is_rejection, label_of, SendRecord, SendState, Unstored};
 
 /// A subject, and the kind of facts that are listed for it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,9 +34,12 @@ enum Key {
     QueueEvents(ClientId, MessageQueue),
     Resets(GroupId, MessageQueue),
     FilteredByClient(MessageQueue),
+    Built(ProducerId),
     Sends(ProducerId),
     SendsTo(TopicId),
     FailedSends,
+    /// The starts and the ends of delays and transactions.
+    Delays,
     RouteChanges(ProducerId),
 }
 
@@ -108,6 +111,11 @@ impl Activity {
             }
             Fact::ResultDiscarded { client, .. } => self.add(Key::Incidents(client)),
             Fact::OffsetReset { group, queue, .. } => self.add(Key::Resets(group, queue)),
+            Fact::MessageBuilt { producer, .. } => self.add(Key::Built(producer)),
+            Fact::MessageScheduled { .. }
+            | Fact::MessagePutBack { .. }
+            | Fact::TransactionPrepared { .. }
+            | Fact::TransactionEnded { .. } => self.add(Key::Delays),
             Fact::SendStarted { producer, queue, .. } => {
                 self.add(Key::Sends(producer));
                 self.add(Key::SendsTo(queue.topic));

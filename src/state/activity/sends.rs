@@ -5,6 +5,7 @@ use lockstep_sim::base::ids::{
     MessageGroupId, MessageQueue, Ms, MsgId, Party, ProducerId, TopicId,
 };
 use lockstep_sim::protocol::fact::{Fact, SendFailure};
+use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::world::World;
 
@@ -22,6 +23,17 @@ pub(crate) struct SendRecord {
     pub failure: Option<SendFailure>,
     /// Whether the producer's list of queues is still that of the first attempt.
     pub has_same_route: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum SendState {
+    Unsent,
+    /// The request has not reached the broker.
+    InTransit,
+    Sent,
+    /// The message is stored, but the producer has no response yet.
+    Awaiting,
+    Failed,
 }
 
 /// A message whose send has failed without storing it.
@@ -77,6 +89,38 @@ impl<'a> Past<'a> {
     /// Iterates over the message of each attempt and failure of a producer, newest first.
     pub(crate) fn sent_by(self, producer: ProducerId) -> impl Iterator<Item = MsgId> + 'a {
         self.newest(Key::Sends(producer)).filter_map(|record| Some(send_of(record.fact)?.1))
+    }
+
+    /// Iterates over the messages that a producer has built, oldest first.
+    pub(crate) fn built_by(self, producer: ProducerId) -> impl Iterator<Item = MsgId> + 'a {
+        self.newest(Key::Built(producer)).rev().filter_map(|record| participants(&record.fact).msg)
+    }
+
+    /// Returns the state of a message's send. `world` is the present.
+    pub(crate) fn send_state(self, msg: MsgId, world: &World) -> SendState {
+        let mut facts = self.newest_of(msg).map(|record| record.fact);
+        match facts.find(|fact| send_of(*fact).is_some()) {
+            None => return SendState::Unsent,
+            Some(Fact::SendFailed { .. }) => return SendState::Failed,
+            Some(_) => {}
+        }
+
+        // A response within this millisecond is no wait.
+        let producer = &world.producers[world.shared.message(msg).producer.index()];
+        let mut upcoming =
+            self.facts[self.count..].iter().take_while(|record| record.at_ms == world.now_ms());
+        let is_open = producer.sending.iter().any(|open| open.msg == msg)
+            && !upcoming.any(
+                |record| matches!(record.fact, Fact::SendCompleted { msg: own, .. } if own == msg),
+            );
+
+        if !is_open {
+            SendState::Sent
+        } else if self.newest_of(msg).any(|record| appends_record(record.fact)) {
+            SendState::Awaiting
+        } else {
+            SendState::InTransit
+        }
     }
 
     /// Iterates over the failed sends of all producers, newest first.

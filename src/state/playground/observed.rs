@@ -74,10 +74,9 @@ impl<'a> Observed<'a> {
         self.world.shared.names.topics[queue.topic.index()].usage == TopicUse::User
     }
 
-    /// Returns the newest messages, oldest first.
-    pub(super) fn newest_messages(&self, count: usize) -> impl DoubleEndedIterator<Item = MsgId> {
-        let end = self.world.shared.messages.len();
-        (end.saturating_sub(count)..end).map(|index| MsgId(index as u32))
+    /// Iterates over all messages, oldest first.
+    pub(super) fn messages(&self) -> impl DoubleEndedIterator<Item = MsgId> {
+        (0..self.world.shared.messages.len() as u32).map(MsgId)
     }
 
     /// Returns the first facts from a time on.
@@ -114,8 +113,7 @@ impl<'a> Observed<'a> {
                 && self.results(*msg, group).next().is_none_or(is_failure)
         };
 
-        let open =
-            self.newest_messages(usize::MAX).rev().filter(|msg| !self.is_busy() || is_open(msg));
+        let open = self.messages().rev().filter(|msg| !self.is_busy() || is_open(msg));
         let mut messages: Vec<MsgId> = open.take(MAX_MESSAGES).collect();
         messages.reverse();
         messages

@@ -12,8 +12,8 @@ use crate::i18n::{clock, span};
 use crate::state::message::MessageState;
 use crate::state::system::BrokerState;
 
-/// Number of the latest records among which a delayed message is followed without being selected.
-const RECENT_RECORDS: usize = 8;
+/// The time for which a delayed message is followed without being selected.
+const FOLLOWED_MS: Ms = 60_000;
 /// An instant before this one is written in seconds, as in the lessons.
 const SHORT_RUN_MS: Ms = 60_000;
 
@@ -153,8 +153,8 @@ impl<'a> Reader<'a> {
         if self.source.cue.is_lesson {
             return None;
         }
-        let mut recent = self.newest().take(RECENT_RECORDS).map(|(_, record)| record);
-        Some(recent.find(|record| is_parked(record) || self.is_released(record))?.msg)
+        let (msg, at_ms) = self.source.past.latest_delayed()?;
+        (self.source.now_ms - at_ms < FOLLOWED_MS).then_some(msg)
     }
 
     /// Whether a record is the second of a delayed or transactional message.

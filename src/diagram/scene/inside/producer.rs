@@ -324,7 +324,7 @@ fn send(source: &Source<'_>, producer: ProducerState<'_>, recorded: &SendRecord)
 fn pending(source: &Source<'_>, msg: MsgId) -> String {
     let text = source.inside_text();
     let sends = &source.outline.sends;
-    let is_in_transit = sends.state(msg, source.world) == SendState::InTransit;
+    let is_in_transit = source.past.send_state(msg, source.world) == SendState::InTransit;
 
     match sends.transit_ms(msg) {
         _ if source.world.awaits_slaves(msg) => text.awaits_slave().to_owned(),

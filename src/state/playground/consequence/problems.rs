@@ -42,9 +42,8 @@ pub(in crate::state::playground) fn failed_sends<'a>(
     run: &'a Observed<'_>,
 ) -> impl Iterator<Item = Claim> + 'a {
     let count = run.session.facts().len();
-    let unstored = run
-        .newest_messages(usize::MAX)
-        .filter(move |msg| run.index.places_of(*msg, count).next().is_none());
+    let unstored =
+        run.messages().filter(move |msg| run.index.places_of(*msg, count).next().is_none());
     unstored.filter_map(|msg| {
         run.facts_of(msg).find_map(|record| match record.fact {
             Fact::SendFailed { reason: failure, .. } => {
@@ -86,5 +85,5 @@ pub(super) fn rerouted(run: &Observed<'_>) -> Vec<Claim> {
         let previous_queue = run.queue_of(previous).filter(|other| *other != queue)?;
         Some(Claim::of_run(Consequence::Rerouted { msg, queue, previous, previous_queue }))
     };
-    run.newest_messages(MAX_MESSAGES).filter_map(moved).collect()
+    run.messages().filter_map(moved).collect()
 }

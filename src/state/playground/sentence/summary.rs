@@ -82,10 +82,7 @@ impl Writer<'_> {
         }
 
         let is_done = |msg| run.groups().all(|group| run.state(msg, group) == Reason::Done);
-        if counters.processed < 2
-            || counters.waiting > 0
-            || !run.newest_messages(MAX_MESSAGES).all(is_done)
-        {
+        if counters.processed < 2 || counters.waiting > 0 || !run.messages().all(is_done) {
             return run.groups().find_map(|group| self.hot_queue(group));
         }
 
