@@ -2,8 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::Ms;
-use lockstep_sim::base::ids::Party;
+use lockstep_sim::base::ids::{Ms, Party};
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::compare::Side;
 use yew::prelude::*;

@@ -11,8 +11,7 @@ use super::component::RootMsg;
 use super::Root;
 use crate::i18n::Locale;
 use crate::platform::paint::Painter;
-use crate::state::focus_view::TIMELINE_STEPS;
-use crate::state::focus_view::{FocusView, Opened, Request, Screen, SelectedHost};
+use crate::state::focus_view::{FocusView, Opened, Request, Screen, SelectedHost, TIMELINE_STEPS};
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::next_of;
 use crate::state::lesson::stops::Stop;
@@ -113,8 +112,9 @@ impl Root {
         let last = &self.focus.shared;
         let destination = self.destination();
 
-        // A caption appears when its events are drawn.
+        // A caption appears when its events are drawn, and stays while they are replayed.
         let stop = match (self.current_stop(), self.frame.beat) {
+            _ if destination == Some(last.stop) && self.play.clock.playing() => last.stop,
             _ if let Some(playhead) = self.play.playhead() => playhead.passage.from.0,
             (stop, _) if !is_travelling || stop.is_closing() || stop == Stop::Outcome => stop,
             (_, Some(step)) if has_new_step => Stop::Step(step),

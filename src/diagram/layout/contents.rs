@@ -8,8 +8,9 @@ use super::panel::ringed;
 use super::strip::Cell;
 use super::{strip, Align, Anchor, Area as _, Context, Glyph, Picture, Shape, Style};
 use crate::diagram::geometry::Rect;
-use crate::diagram::scene::Task;
-use crate::diagram::scene::{Consumer, Lane, Lock, Producer, Row, Shelf, ShelfKind, Sign, Tone};
+use crate::diagram::scene::{
+    Consumer, Lane, Lock, Producer, Row, Shelf, ShelfKind, Sign, Task, Tone, Words,
+};
 
 impl Context<'_> {
     pub(super) fn producer_panel(&self, picture: &mut Picture, producer: &Producer, rect: Rect) {
@@ -108,11 +109,13 @@ impl Context<'_> {
         }
     }
 
-    /// Draws the note of a task, behind the ring of its wait for a retry.
+    /// Draws the note of a task, behind the ring of its wait for a retry if both fit.
     pub(super) fn task_note(picture: &mut Picture, task: &Task, mut line: Rect, align: Align) {
         let side = picture.metrics.line();
         let ring_w = side + picture.metrics.gap() / 2.0;
-        if task.pause.is_some() && ring_w + picture.least_width(&task.note) <= line.w {
+        let fits =
+            |words: &Words| ring_w + picture.metrics.measure(Style::Strong, &words.text) <= line.w;
+        if task.pause.is_some() && task.note.words.iter().all(fits) {
             picture.add(Shape::Ring(task.pause), Rect { w: side, ..line }.centred(side, side));
             line.take_left(ring_w);
         }

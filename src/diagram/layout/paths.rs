@@ -7,8 +7,7 @@ use lockstep_view::itinerary::{Leg, Station};
 use super::boxes::Area as _;
 use super::picture::{Anchor, Item, Picture, Shape};
 use super::transit;
-use crate::diagram::geometry::{ease, lerp};
-use crate::diagram::geometry::{Point, Rect};
+use crate::diagram::geometry::{ease, lerp, Point, Rect};
 use crate::diagram::scene::ShelfKind;
 use crate::state::activity::LegKind;
 

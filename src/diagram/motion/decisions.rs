@@ -1,6 +1,6 @@
 //! The signs of decisions and waits, and their places in a picture.
 
-use lockstep_sim::base::ids::{ClientId, MessageQueue};
+use lockstep_sim::base::ids::{ClientId, MessageQueue, Party};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::stage::Rule;
@@ -10,6 +10,7 @@ use super::{Drawing, MotionText};
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{request_path, signs, Anchor, Area as _, Glyph};
 use crate::diagram::scene::{Source, Target};
+use crate::i18n::focus_view::SceneText;
 use crate::i18n::number;
 use crate::state::motion::{Action, Decision, Kind, Request, Wait};
 
@@ -102,7 +103,10 @@ impl Cast<'_> {
             signs::pill(metrics, Some(Glyph::FastForward), &self.text.skipped(skipped_ms)).into();
         self.actors.push(match clock {
             Some(clock) => add(look, clock, clock.y - metrics.title(), false),
-            None => add(look, metrics.whole(), metrics.line(), false),
+            None => {
+                let top = Rect { h: metrics.title(), ..metrics.whole() };
+                Actor { cause: Cause::Wait, script: self.badge(top, vec![look], false) }
+            }
         });
 
         // The token of a failing message has its own count.
@@ -162,12 +166,16 @@ impl Cast<'_> {
             Kind::Routed if self.source.cue.is_lesson => {
                 drawing.at(Anchor::Sending(msg?)).or_else(producer)
             }
+            // On a phone, the card would cover the queue while the message arrives there.
+            Kind::Routed if drawing.picture.metrics.is_vertical => None,
             Kind::Routed => {
                 let series = self.source.session.world().shared.label(msg?).series;
                 drawing.at(Anchor::Route(series, queue))
             }
             Kind::SendFailed => producer(),
-            Kind::Request(Request::Commit(_)) => drawing.at(Anchor::Committed(queue?)).or_else(row),
+            Kind::Request(Request::Commit(offset)) => {
+                drawing.at(Anchor::Slot(queue?, offset as usize - 1)).or_else(row)
+            }
             Kind::Request(_) => lock().or_else(row),
             Kind::LeaseExpired => lock(),
             Kind::InvisibleTimeExpired | Kind::InvisibleTimeChanged | Kind::AckIgnored => {
@@ -235,6 +243,11 @@ impl Cast<'_> {
             _ => None,
         };
         let text = match (count, decision.kind) {
+            // It stays at the lock, where it could be beside another consumer.
+            (None, Kind::Request(Request::Unlock)) if let Some(id) = decision.client => {
+                SceneText(self.text.0)
+                    .about(&self.source.node_name(Party::Client(id)), self.text.unlock())
+            }
             (None, _) => self.text.sign(decision),
             (Some(count), Kind::Request(request)) => {
                 self.text.times(self.text.request(request), count)
@@ -268,12 +281,9 @@ impl Cast<'_> {
         let mut rows = match route.rule {
             Rule::Remainder { of, n } => {
                 let remainder = of.checked_rem(n.into())?.abs();
+                let operation = if of < 0 { format!("% {n}, abs") } else { format!("% {n}") };
                 let hash = (route.key.parse() != Ok(of)).then(|| row(text.hash(), &number(of)));
-                [key]
-                    .into_iter()
-                    .chain(hash)
-                    .chain([row(&format!("% {n}"), &number(remainder))])
-                    .collect()
+                [key].into_iter().chain(hash).chain([row(&operation, &number(remainder))]).collect()
             }
             Rule::Consistent { .. } => vec![key, row(text.selector(), route.arithmetic.as_ref()?)],
             Rule::RoundRobin => vec![row(text.selector(), route.arithmetic.as_ref()?)],

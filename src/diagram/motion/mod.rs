@@ -14,7 +14,7 @@ use lockstep_sim::world::World;
 use lockstep_view::itinerary::{Leg, Station};
 
 use super::geometry::Rect;
-use super::layout::{Anchor, Picture, Transition, Viewport};
+use super::layout::{Anchor, Area as _, Picture, Transition, Viewport};
 use super::outline::Outline;
 use super::scene::{Cue, Scene, Source};
 use crate::state::activity::LegKind;
@@ -55,7 +55,7 @@ pub(crate) fn interest(cue: &Cue, outline: &Outline) -> Interest {
     Interest {
         routing: cue.parts.hash && open.is_none(),
         locks: cue.parts.locks,
-        offsets: cue.parts.offsets,
+        offsets: cue.parts.offsets && cue.shows_commits(outline),
         receives: cue.parts.receives,
         queues: outline.queues().filter(|queue| outline.depth(*queue) > 0).collect(),
         subject: cue.targets.iter().find_map(|target| target.message()),
@@ -112,7 +112,21 @@ impl Drawing {
         let before = (!has_all_starts).then(|| at_rest(source.world));
         let before = before.as_ref().unwrap_or(&drawing.picture);
 
-        drawing.actors = travellers::actors(source, moving, before, &at_rest(after));
+        let mut after = at_rest(after);
+        drawing.actors = travellers::actors(source, moving, before, &after);
+
+        // A retry queue is drawn from its first message on, and has to be there before that arrives.
+        let is_new = |queue| {
+            drawing.at(Anchor::Lane(queue)).is_none() && after.at(&Anchor::Lane(queue)).is_some()
+        };
+        if legs.iter().any(|leg| matches!(leg.to, Station::Queue { queue, .. } if is_new(queue))) {
+            for token in drawing.actors.iter().filter_map(Actor::landed) {
+                after.items.retain(|item| {
+                    item.message() != token.message() || item.rect.overlap(&token.rect) == 0.0
+                });
+            }
+            drawing.picture = after;
+        }
         drawing
     }
 

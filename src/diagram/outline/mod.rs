@@ -10,13 +10,13 @@ use lockstep_sim::base::ids::{
 };
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::fact::{Fact, GrantKind, StoredKind};
+use lockstep_sim::protocol::fact::{Fact, GrantKind, StopKind, StoredKind};
 use lockstep_sim::protocol::pop::{PopCommand, PopFact};
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
-use crate::diagram::scene::{SendState, ShelfKind};
+use crate::diagram::scene::ShelfKind;
 use crate::diagram::time_chart::Replay;
 use sends::Sends;
 
@@ -41,6 +41,8 @@ pub(crate) struct Outline {
     due_ms: Vec<Ms>,
     pub has_broker_outage: bool,
     pub has_proxy_outage: bool,
+    /// Whether a crash or a reset replaces the offset in a consumer.
+    pub has_offset_loss: bool,
     pub has_disk_use: bool,
     /// Whether the list of queues from which producers select can change during the run.
     pub has_route_change: bool,
@@ -102,6 +104,7 @@ impl Outline {
             due_ms: Vec::new(),
             has_broker_outage: false,
             has_proxy_outage: false,
+            has_offset_loss: false,
             has_disk_use: false,
             has_route_change: false,
             has_half_messages: false,
@@ -209,6 +212,9 @@ impl Outline {
                 self.has_route_change = true;
             }
             Command::Pop(PopCommand::RunProxy { up: false, .. }) => self.has_proxy_outage = true,
+            Command::StopConsumer { how: StopKind::Crash | StopKind::Silent, .. } => {
+                self.has_offset_loss = true
+            }
             Command::SetDisk { .. } => self.has_disk_use = true,
             Command::UpdateTopic { .. } | Command::AddBroker { .. } => {
                 self.has_route_change |= at_ms > 0
@@ -237,7 +243,11 @@ impl Outline {
             }
             Fact::TransactionPrepared { .. } => self.has_half_messages = true,
             Fact::DeadLettered { .. } => self.has_dead_letters = true,
-            Fact::OffsetReset { .. } | Fact::OffsetCorrected { .. } => self.has_offset_jump = true,
+            Fact::OffsetReset { .. } => {
+                self.has_offset_jump = true;
+                self.has_offset_loss = true;
+            }
+            Fact::OffsetCorrected { .. } => self.has_offset_jump = true,
             Fact::LockRefused { client, queue, .. }
             | Fact::LockGranted { client, queue, how: GrantKind::Expired { .. }, .. } => {
                 let topic = &self.world.shared.names.topics[queue.topic.index()];

@@ -4,12 +4,10 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, SendFailure};
-use lockstep_sim::protocol::pop::PopCommand;
-use lockstep_sim::protocol::pop::PopFact;
+use lockstep_sim::protocol::pop::{PopCommand, PopFact};
 use lockstep_sim::world::World;
 
 use super::entry;
-use crate::diagram::scene::SendState;
 use crate::state::activity::{is_rejection, label_of};
 
 /// A producer with more messages has no plan.

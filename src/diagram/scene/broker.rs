@@ -431,15 +431,14 @@ fn invisible_time(source: &Source<'_>, lane: &LaneView) -> Option<Status> {
     ))
 }
 
-/// Describes the committed offset if it is behind the one in the consumer, and a step's chart can show
-/// that.
+/// Describes the committed offset if it is behind the one in the consumer, and the step shows that.
 fn older_committed(source: &Source<'_>, group: GroupId, lane: &LaneView) -> Option<String> {
     let broker = source.system().broker(lane.queue.broker);
     let committed = broker.committed(group, lane.queue);
     let is_classic = source.system().members(group).any(|member| member.is_classic());
 
     let is_behind = committed.unwrap_or(lane.min) < lane.next;
-    (source.cue.chart.is_some() && is_classic && is_behind).then(|| match committed {
+    (source.cue.shows_commits(source.outline) && is_classic && is_behind).then(|| match committed {
         Some(offset) => source.diagram_text().committed(offset),
         None => source.diagram_text().not_committed().to_owned(),
     })
@@ -523,7 +522,7 @@ fn lock(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Option<Lock> 
         }
         LockView::Block { name, from_ms, until_ms } => {
             let label = name.label.to_string();
-            let has_expired = *until_ms < source.now_ms;
+            let has_expired = *until_ms <= source.now_ms;
             let long = if has_expired { label.clone() } else { text.invisible(&label) };
             let since_ms = source.past.invisible_since(group_of(view)?, name.msg, *from_ms);
             ((since_ms, *until_ms), None, [long, label])

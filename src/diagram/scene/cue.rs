@@ -430,6 +430,12 @@ impl Cue {
         self.reserved = self.parts;
     }
 
+    /// Whether a step tells the committed offset from the consumer's. In a run that never returns to
+    /// the committed one, a single offset is enough.
+    pub(crate) fn shows_commits(&self, outline: &Outline) -> bool {
+        self.chart.is_some() || self.is_lesson && (self.open.is_some() || outline.has_offset_loss)
+    }
+
     /// Whether rows have the route of each message group, and not only the path of one send.
     pub(crate) fn has_routes(&self) -> bool {
         self.is_lesson || self.is_detailed

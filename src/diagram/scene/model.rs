@@ -6,8 +6,7 @@ use lockstep_sim::base::ids::{
     BrokerId, ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, ProducerId, ProxyId,
     TopicId,
 };
-use lockstep_view::stage::Rule;
-use lockstep_view::stage::{Named, StageView};
+use lockstep_view::stage::{Named, Rule, StageView};
 
 use super::inside::Inside;
 use super::{Extent, Host, SendPath, Tab};

@@ -45,10 +45,9 @@ impl Recent {
                 last.kind == Kind::Routed || decision.at_ms - last.at_ms < REMINDER_MS
             });
 
-            // The message of a receive has arrived by now, and a PushConsumer polls all the time.
-            let is_routine =
-                matches!(decision.kind, Kind::Request(Request::Receive) | Kind::ReceivedNothing);
-            if decision.at_ms == 0 || is_routine || self.precedents.is_repeated(decision, run.world)
+            if decision.at_ms == 0
+                || !needs_sign(decision.kind)
+                || self.precedents.is_repeated(decision, run.world)
             {
                 continue;
             }
@@ -83,4 +82,19 @@ impl Recent {
     pub(crate) fn progress_of(&self, decision: Decision) -> Option<f64> {
         self.shown.iter().find(|(own, _)| *own == decision).map(|(_, progress)| *progress)
     }
+}
+
+/// The message of a receive has arrived by now, a PushConsumer polls all the time, and a node
+/// already has its new status.
+fn needs_sign(kind: Kind) -> bool {
+    !matches!(
+        kind,
+        Kind::Request(Request::Receive)
+            | Kind::ReceivedNothing
+            | Kind::Started
+            | Kind::Stopped(_)
+            | Kind::Resumed
+            | Kind::BrokerStopped(_)
+            | Kind::BrokerStarted(_)
+    )
 }

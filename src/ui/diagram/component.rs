@@ -285,9 +285,8 @@ pub(crate) fn Diagram(
             <div key="drawing" class="diagram-scroll" ref={&host} tabindex="0" role="group"
                 aria-label={StageText(frame.locale).arrows()} onkeydown={arrow} onmousedown={&onclick} onmouseup={&onclick} onclick={&onclick} {onscroll} oncontextmenu={menu}>
                 <div class="stage-canvas" style={format!("height:{}px", (metrics.height * scale) as u32)}>
-                    <svg viewBox={view_box.clone()} role="img" aria-label={SceneText(frame.locale).picture()}>
-                        <Sections drawing={Rc::clone(&drawing)} {occasion} run={frame.core.clone()} {selection} {drawn} />
-                    </svg>
+                    <Sections drawing={Rc::clone(&drawing)} {occasion} run={frame.core.clone()} {selection} {drawn}
+                        view_box={&view_box} label={SceneText(frame.locale).picture()} />
                     // A separate element, so that moving tokens do not repaint the rest.
                     <svg class="is-moving" viewBox={view_box} aria-hidden="true">
                         <g class="marks">if has_marks { { lazy(Part::Marks(shown), frame, on) } }</g>

@@ -1,5 +1,6 @@
 //! The picture below the sprites, in sections that are rendered only when they change.
 
+use std::cell::Cell;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -22,15 +23,19 @@ pub(super) struct Props {
     pub selection: Option<ActionTarget>,
     /// The vertical range to draw.
     pub drawn: Range<f64>,
+    pub view_box: AttrValue,
+    pub label: &'static str,
 }
 
 /// The picture of a drawing. During a transition, it renders in every animation frame.
 #[component]
-pub(super) fn Sections(Props { drawing, occasion, run, selection, drawn }: &Props) -> Html {
+pub(super) fn Sections(
+    Props { drawing, occasion, run, selection, drawn, view_box, label }: &Props,
+) -> Html {
     let position_ms = |run: &RunHandle| run.read().playhead().map_or(0.0, |at| at.position_ms);
     let continuity = use_mut_ref(Continuity::default);
     let last_real_ms = use_mut_ref(|| 0.0);
-    let is_own_render = use_ref(std::cell::Cell::<bool>::default);
+    let is_own_render = use_ref(Cell::<bool>::default);
     let painter = use_painter();
     let render = use_force_update();
 
@@ -66,8 +71,10 @@ pub(super) fn Sections(Props { drawing, occasion, run, selection, drawn }: &Prop
     let picture = continuity.picture(drawing, occasion, position_ms(run));
     let style = format!("font-size:{}px", num(picture.metrics.px));
     let sections = sections(picture, *selection, drawn);
-    let class = if continuity.is_changing() { "scene is-changing" } else { "scene" };
-    html! { <g {class} {style}>{ sections }</g> }
+    let class = continuity.is_changing().then_some("is-changing");
+    html! {
+        <svg {class} viewBox={view_box} role="img" aria-label={*label}><g class="scene" {style}>{ sections }</g></svg>
+    }
 }
 
 fn sections(picture: &Picture, selection: Option<ActionTarget>, drawn: &Range<f64>) -> Html {

@@ -15,8 +15,7 @@ mod shelf;
 mod sizes;
 mod wires;
 
-use super::Metrics;
-use super::{Area as _, Context, Picture};
+use super::{Area as _, Context, Metrics, Picture};
 use crate::diagram::geometry::Rect;
 use sizes::{Columns, SECTION_GAP};
 

@@ -6,9 +6,8 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::layout::offsets::label_offsets;
 use crate::diagram::layout::strip::Cell;
 use crate::diagram::layout::{
-    strip, width, Align, Anchor, Area as _, Context, Metrics, Picture, Style,
+    strip, width, Align, Anchor, Area as _, Context, Item, Metrics, Picture, Shape, Style,
 };
-use crate::diagram::layout::{Item, Shape};
 use crate::diagram::scene::{Chip, Lane, Lock, Status, Tone};
 use crate::state::message::MessageState;
 

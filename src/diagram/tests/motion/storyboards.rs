@@ -113,7 +113,7 @@ fn the_same_signs_serve_any_run() {
             "at 3s p1 sends A1\nat 4s c1 crashes\nat 5s c2 joins g",
             &["crashed", "✕ lock", "✓ lock", "again"],
         ),
-        ("at 3s p1 sends A1\nat 5s c0 joins g", &["gives up q0", "✓ unlock", "✓ lock"]),
+        ("at 3s p1 sends A1\nat 5s c0 joins g", &["gives up q0", "✓ c1: unlock", "✓ lock"]),
         ("at 3s p1 sends A1\nat 15s cut c1 from broker", &["✕ no response", "expired"]),
         ("at 1s A1 fails always\nat 3s p1 sends A1", &["✕ failed", ">>"]),
     ];
@@ -123,6 +123,20 @@ fn the_same_signs_serve_any_run() {
         ));
         assert_story(&mut player, 2_000, 0, story);
     }
+}
+
+#[test]
+fn a_retry_queue_is_drawn_before_its_first_message_arrives() {
+    let mut player = Player::new("topic t 1 queue\ngroup g reads t concurrent\nproducer p1 selects by hash\nconsumer c1 in g\n\
+         at 0s A1 fails once\nat 3s p1 sends A1\nbeat 20s End.\n");
+    let mut film = film(&mut player, 5_000, 0);
+    let release = film.passage.motions.iter().find(|motion| !motion.legs().is_empty()).unwrap();
+
+    let picture = film.drawing(release.start_ms, VIEWPORTS[0]).picture;
+    assert_eq!(
+        picture.anchors().filter(|(anchor, _)| matches!(anchor, Anchor::Lane(_))).count(),
+        2
+    );
 }
 
 #[test]

@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::protocol::fact::Fact;
 
-use super::{waits, Claim, Consequence, MAX_MESSAGES};
+use super::{waits, Claim, Consequence};
 use crate::state::playground::{outcomes, Observed};
 
 /// Returns the most important problem. Of several alike, it is the first since the last of
