@@ -9,7 +9,11 @@ const LEVELS = '07-3-what-level-3-means';
 test.use({ viewport: { width: 1440, height: 900 } });
 
 const log = (page) => scene(page).locator('.log');
-const openLog = (page) => page.getByRole('button', { name: 'Look inside: broker' }).click();
+
+async function openLog(page) {
+  await page.getByRole('button', { name: 'Look inside: broker' }).click();
+  await arrived(page);
+}
 
 /** Returns the texts that are drawn on each card within `area`, which may itself be a card. */
 const cardsIn = (area) =>

@@ -58,7 +58,7 @@ function watchTokens(selectors) {
   // The dead letters and the rows of Processed have no subject. A card's title follows it.
   const otherRegions = () =>
     [...document.querySelectorAll('.scene > g:not([data-subject]):has(> .card)')].map((card) => {
-      const name = card.nextElementSibling.textContent.startsWith('Dead letters') ? 'dead' : 'processed';
+      const name = card.nextElementSibling?.textContent.startsWith('Dead letters') ? 'dead' : 'processed';
       return [name, [card.getBoundingClientRect()]];
     });
 
@@ -72,7 +72,7 @@ function watchTokens(selectors) {
       const box = token.querySelector('text').getBoundingClientRect();
       const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
       const inside = (area) => x >= area.left && x <= area.right && y >= area.top && y <= area.bottom;
-      const isRouting = x > right && x < lanes[0].left && y < Math.max(...lanes.map((lane) => lane.bottom)) + 80;
+      const isRouting = x > right && x < lanes[0]?.left && y < Math.max(...lanes.map((lane) => lane.bottom)) + 80;
       const region = regions.find(([, areas]) => areas.some(inside))?.[0] ?? (isRouting ? 'routing' : null);
       const seen = (visits[token.querySelector('text').textContent] ??= []);
       if (region && seen.at(-1) !== region) seen.push(region);
@@ -112,6 +112,7 @@ async function expectJourneys(page, id, control, [endMs, journeys] = LESSONS[id]
   // The first events of a run are at time 0, which a link to that time has already passed.
   await page.getByRole('button', { name: 'Go to the start' }).click();
   await page.getByLabel('Stop at').selectOption({ label: control === 'Play' ? 'next lesson step' : 'end of run' });
+  await arrived(page);
   await page.evaluate(watchTokens, REGIONS);
   for (let now = await state(page); now.time < endMs; now = await state(page)) {
     await CONTROLS[control](page);

@@ -69,7 +69,7 @@ test('no node jumps when the playground gets another queue', async ({ page }) =>
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await settled(page);
   const seen = await record(page, async () => {
-    await page.getByRole('button', { name: /^(Add a|One more) queue/ }).click();
+    await page.getByRole('button', { name: 'One queue more' }).click();
     await page.waitForFunction(() => Object.keys(window.seen.at(-1).nodes).length > Object.keys(window.seen[0].nodes).length);
   });
   expectContinuous(seen);
@@ -136,7 +136,7 @@ test('an embedded player with reduced motion has the same signs and lines, witho
 });
 
 test('the playground shows a failure in its consumer while the clock runs', async ({ page }) => {
-  const source = 'topic t 1 queue\ngroup g reads t orderly, handles in 1s\nproducer p1\nconsumer c1 in g\nat 0s A1 fails once\nat 3s p1 sends A1\n';
+  const source = 'topic t 1 queue\ngroup g reads t orderly, handles in 1s\nproducer p1 selects by hash\nconsumer c1 in g\nat 0s A1 fails once\nat 3s p1 sends A1\n';
   await page.goto(`./#x=${encodeURIComponent(source)}&t=3500&view=playground`);
   await settled(page);
   await page.getByRole('button', { name: 'Play', exact: true }).click();

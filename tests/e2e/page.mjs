@@ -106,7 +106,7 @@ const chooseScreen = (screen) => {
 const withoutServiceWorker = () => delete Navigator.prototype.serviceWorker;
 
 /** Waits until every travelling token has arrived. */
-export const arrived = (page) => expect(page.locator('.stage.is-travelling, .scene.is-changing')).toHaveCount(0, { timeout: 40_000 });
+export const arrived = (page) => expect(page.locator('.stage.is-travelling, .is-changing, .travellers > .sign')).toHaveCount(0, { timeout: 40_000 });
 
 // Every test fails when the page complains on the console, throws, or misses a file.
 export const test = base.extend({

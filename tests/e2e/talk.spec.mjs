@@ -9,6 +9,10 @@ test.use({ viewport: { width: 1280, height: 720 }, chosenScreen: null, pacing: n
 
 const atSlide = (page, name) => expect(page.locator('.focus-shell')).toHaveAttribute('data-slide', name);
 
+/** Presses Next if a passage is playing. The check and the press are one task, so it cannot end in between. */
+const finishPassage = (page) =>
+  page.getByTestId('next').evaluate((button) => document.body.dataset.playing === 'true' && button.click());
+
 /** Returns a sentence for each text of the slide that is too small or cut off. Runs in the page. */
 function faults() {
   const card = document.querySelector('.present-card');
@@ -40,6 +44,7 @@ for (const locale of ['en-US', 'zh-CN']) {
         await page.keyboard.press('ArrowRight');
         await atSlide(page, slide.name);
         if (slide.solved) await page.keyboard.press('ArrowRight');
+        await finishPassage(page);
       }
       const found = [];
       // Going backwards shows each slide's final state without the animation.
@@ -69,6 +74,7 @@ test('the notes window has the note of each slide and a picture of the next', { 
       await expect(preview).toContainText(slide.solved);
       await page.keyboard.press('ArrowRight');
     }
+    await finishPassage(page);
     const next = slides[index + 1];
     if (!next) break;
     const isCard = ['text', 'intro', 'takeaway'].includes(next.name);

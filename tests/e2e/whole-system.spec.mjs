@@ -3,7 +3,7 @@ import AxeBuilder from '@axe-core/playwright';
 
 import { QUEUE, WORKBENCH, scene, token } from './diagram.mjs';
 import { openAt, settled } from './focus-view.mjs';
-import { expect, openLesson, openText, state, test, until } from './page.mjs';
+import { arrived, expect, openLesson, openText, state, test, until } from './page.mjs';
 import { WINDOWS, diagramFaults } from './sizes.mjs';
 
 test.use({ pacing: null, chosenScreen: null, viewport: WINDOWS.desktop.viewport });
@@ -102,6 +102,7 @@ test('a count opens the rows that it stands for', async ({ page }) => {
   await open(page, shop(4, 'at 26s p1 sends G1 H1 I1 J1 K1 L1 M1 N1'));
   const count = button(page, /more message groups$/);
   await count.click();
+  await arrived(page);
   for (const series of 'ABCDEFGHIJKLMN') await expect(drawn(page, series)).toBeAttached();
 
   await button(page, 'Show fewer').click();
