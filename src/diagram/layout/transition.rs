@@ -163,7 +163,9 @@ impl Transition {
     pub(crate) fn at(&self, elapsed_ms: f64) -> Picture {
         let share = share_of(0.0..TRANSITION_MS, elapsed_ms);
         let moved = ease(share);
-        let px = lerp(self.from_px, self.metrics.px, moved);
+
+        // For each new font size, the browser shapes all text again.
+        let px = lerp(self.from_px, self.metrics.px, moved).round();
         let mut picture = Picture::new(Metrics { px, ..self.metrics }, None);
 
         for Node { anchor, from, to } in &self.nodes {
