@@ -41,7 +41,7 @@ pub(crate) struct Actor {
 pub(super) type Look = Rc<[Item]>;
 
 pub(super) enum Script {
-    Token(Token),
+    Token(Box<Token>),
     /// A request goes out hollow, and becomes its answer at the end of the path.
     Pill {
         path: Vec<Point>,
@@ -151,8 +151,8 @@ impl Actor {
 
     /// Returns its token at the end of its path.
     pub(super) fn landed(&self) -> Option<Item> {
-        let Script::Token(Token { item, path, .. }) = &self.script else { return None };
-        Some(Item { rect: moved(item.rect, *path.last()?), ..item.clone() })
+        let Script::Token(token) = &self.script else { return None };
+        Some(Item { rect: moved(token.item.rect, *token.path.last()?), ..token.item.clone() })
     }
 
     /// Takes its token out of the picture that was shown last. Without one there, it fades in.

@@ -45,7 +45,7 @@ pub(super) fn actors(
         }
         actors.push(Actor {
             cause,
-            script: Script::Token(token(source, leg, &others, path, before)),
+            script: Script::Token(Box::new(token(source, leg, &others, path, before))),
         });
     }
     actors
