@@ -142,10 +142,14 @@ pub(crate) fn Diagram(
     } else {
         Some(cue.open.clone().unwrap_or_default())
     };
+
+    // The workbench can step through the creation of the nodes. The first token must not
+    // leave one that is still fading in.
+    let is_setting_up = has_panel && scene.now_ms == 0;
     let occasion = Occasion {
         title: frame.scenario.title(frame.locale).to_owned(),
         width: frame.size.0,
-        can_move: !is_reduced && inside::is_installed(),
+        can_move: !is_reduced && !is_setting_up && inside::is_installed(),
         height: frame.size.1,
         choice: Choice { group: scene.group, topic, open: opened_name, expansions: *expansions },
         now_ms: frame.now_ms,
