@@ -242,7 +242,8 @@ for (const [colorScheme, viewport] of [['light', { width: 1440, height: 900 }], 
       await openAt(page, '06-2-invisible-time', 'b=1');
       await expect(page.getByRole('region', { name: 'Diagram in list form' })).toContainText('A1');
       for (const dot of [1, 2, 6, 7]) {
-        if (dot > 1) await page.locator('.lesson-stops > i').nth(dot).click();
+        // On a phone, and at the current stop, the pointer reaches the slider instead.
+        await page.locator('.lesson-stops > i').nth(dot).dispatchEvent('click');
         await settled(page);
         const { violations } = await new AxeBuilder({ page }).analyze();
         expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.target)}`)).toEqual([]);

@@ -66,11 +66,11 @@ for (const [name, viewport] of Object.entries({ laptop: { width: 1366, height: 6
 
 test('no node jumps when the playground gets another queue', async ({ page }) => {
   await page.goto('./#playground');
-  await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await settled(page);
   const seen = await record(page, async () => {
     await page.getByRole('button', { name: 'One queue more' }).click();
     await page.waitForFunction(() => Object.keys(window.seen.at(-1).nodes).length > Object.keys(window.seen[0].nodes).length);
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
   });
   expectContinuous(seen);
 });
