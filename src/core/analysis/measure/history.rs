@@ -23,8 +23,6 @@ const CACHED: usize = 1_024;
 /// Number of facts from which the histories of a message stay cached. They cover all consumer
 /// groups, so building them again for each group would take quadratic time.
 const LONG_HISTORY: usize = 64;
-/// Number of recent calls among which the end of a call looks for its start.
-const RECENT_CALLS: usize = 8;
 
 /// A listener call for one message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,6 +50,8 @@ pub(crate) struct History {
     pub group: Option<GroupId>,
     pub facts: Vec<(u32, Fact)>,
     pub calls: Vec<Call>,
+    /// The indices of the calls that have not ended.
+    running: Vec<usize>,
 }
 
 impl History {
@@ -115,15 +115,16 @@ impl History {
         match fact {
             Fact::HandlingStarted { client, queue, offset, msg, .. } => {
                 let (start, end, succeeded) = (index, None, false);
+                self.running.push(self.calls.len());
                 self.calls.push(Call { client, msg, queue, offset, start, end, succeeded });
             }
             Fact::HandlingEnded { client, queue, offset, outcome, .. } => {
-                let is_it = |c: &Call| {
-                    c.end.is_none() && (c.client, c.queue, c.offset) == (client, queue, offset)
-                };
+                let is_it =
+                    |call: &Call| (call.client, call.queue, call.offset) == (client, queue, offset);
                 // Simultaneous calls of one consumer for one copy end in the order of their starts.
-                let recent = self.calls.iter_mut().rev().take(RECENT_CALLS);
-                if let Some(call) = recent.filter(|call| is_it(call)).last() {
+                if let Some(found) = self.running.iter().position(|call| is_it(&self.calls[*call]))
+                {
+                    let call = &mut self.calls[self.running.remove(found)];
                     call.end = Some(index);
                     call.succeeded = matches!(outcome, Outcome::Success | Outcome::Commit);
                 }
@@ -230,7 +231,8 @@ impl<'a> Observer<'a> {
     }
 
     fn histories_of(&self, msg: MsgId) -> Histories {
-        let mut common = History { msg, group: None, facts: Vec::new(), calls: Vec::new() };
+        let mut common =
+            History { msg, group: None, facts: Vec::new(), calls: Vec::new(), running: Vec::new() };
         let mut groups: BTreeMap<GroupId, History> = BTreeMap::new();
         for index in self.run.ledger.message(msg, self.run.facts.len()) {
             let fact = self.fact(index);
@@ -333,4 +335,37 @@ fn is_incident(fact: &Fact) -> bool {
             | Fact::ClockJumped { .. }
             | Fact::OffsetReset { .. }
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use lockstep_sim::base::ids::{BrokerId, TopicId};
+
+    use super::*;
+
+    #[test]
+    fn a_long_call_ends_after_any_number_of_later_ones() {
+        let msg = MsgId(0);
+        let queue = MessageQueue { topic: TopicId(0), broker: BrokerId(0), id: 0 };
+        let mut history =
+            History { msg, group: None, facts: Vec::new(), calls: Vec::new(), running: Vec::new() };
+        for client in (0..20).map(ClientId) {
+            history.push(
+                client.index() as u32,
+                Fact::HandlingStarted { client, queue, offset: 0, msg, attempt: 1 },
+            );
+        }
+
+        history.push(
+            20,
+            Fact::HandlingEnded {
+                client: ClientId(0),
+                queue,
+                offset: 0,
+                msg,
+                outcome: Outcome::Success,
+            },
+        );
+        assert_eq!(history.calls[0].end, Some(20));
+    }
 }
