@@ -9,7 +9,7 @@ use crate::diagram::layout::{Picture, Transition};
 
 /// The circumstances of a drawing.
 #[derive(Clone, Default, PartialEq)]
-pub(crate) struct Occasion {
+pub(crate) struct ViewConditions {
     /// The scenario's title and the width of the area. With others, the diagram cuts.
     pub title: String,
     pub width: u32,
@@ -34,7 +34,7 @@ pub(crate) struct Choice {
 /// Follows the drawings of one diagram.
 #[derive(Default)]
 pub(crate) struct Continuity {
-    last: Option<(Rc<Drawing>, Occasion)>,
+    last: Option<(Rc<Drawing>, ViewConditions)>,
     /// The picture on the screen, if it is not that of the last drawing.
     shown: Option<Picture>,
     change: Option<Change>,
@@ -53,18 +53,18 @@ impl Continuity {
     pub(crate) fn picture<'a>(
         &'a mut self,
         drawing: &'a Rc<Drawing>,
-        occasion: &Occasion,
+        conditions: &ViewConditions,
         position_ms: f64,
     ) -> &'a Picture {
-        if let Some((last, earlier)) = self.last.replace((Rc::clone(drawing), occasion.clone())) {
+        if let Some((last, earlier)) = self.last.replace((Rc::clone(drawing), conditions.clone())) {
             if last != *drawing {
-                self.follow(&last, &earlier, drawing, occasion);
+                self.follow(&last, &earlier, drawing, conditions);
             }
         }
 
         self.shown = match &self.change {
             Some(change) => Some(change.transition.at(change.elapsed_ms)),
-            None if occasion.can_move => drawing.changing_picture(position_ms),
+            None if conditions.can_move => drawing.changing_picture(position_ms),
             None => None,
         };
         self.shown.as_ref().unwrap_or(&drawing.picture)
@@ -73,27 +73,27 @@ impl Continuity {
     fn follow(
         &mut self,
         last: &Drawing,
-        earlier: &Occasion,
+        earlier: &ViewConditions,
         drawing: &Drawing,
-        occasion: &Occasion,
+        conditions: &ViewConditions,
     ) {
-        let is_resized = earlier.height != occasion.height;
+        let is_resized = earlier.height != conditions.height;
         let is_seek =
-            earlier.now_ms != occasion.now_ms && !earlier.is_running && !occasion.is_running;
-        let is_other = earlier.title != occasion.title || earlier.width != occasion.width;
+            earlier.now_ms != conditions.now_ms && !earlier.is_running && !conditions.is_running;
+        let is_other = earlier.title != conditions.title || earlier.width != conditions.width;
         if is_other
             || is_seek
             || !earlier.can_move
-            || is_resized && !self.has_played && !occasion.is_running
+            || is_resized && !self.has_played && !conditions.is_running
         {
             self.change = None;
             self.has_played = false;
             return;
         }
-        self.has_played |= occasion.is_running;
+        self.has_played |= conditions.is_running;
 
         let is_planned =
-            drawing.motion.is_some() && earlier.choice == occasion.choice && !is_resized;
+            drawing.motion.is_some() && earlier.choice == conditions.choice && !is_resized;
         let start = if is_planned || last.picture.has_same_layout(&drawing.picture) {
             self.change.take().map(|change| (change.from, change.elapsed_ms))
         } else {

@@ -5,7 +5,7 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::stage::Rule;
 
-use super::actor::{ring, Actor, Cause, Look, Script};
+use super::animation::{ring, Animation, Cause, Effect, Look};
 use super::{Drawing, MotionText};
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{request_path, signs, Anchor, Area as _, Glyph};
@@ -17,37 +17,41 @@ use crate::state::motion::{Action, Decision, Kind, Request, Wait};
 /// More signs at once would hide the diagram.
 const MAX_SIGNS: usize = 8;
 
-pub(super) fn actors(source: &Source<'_>, drawing: &Drawing, action: &Action) -> Vec<Actor> {
-    let mut cast = Cast {
+pub(super) fn animations(
+    source: &Source<'_>,
+    drawing: &Drawing,
+    action: &Action,
+) -> Vec<Animation> {
+    let mut builder = SignBuilder {
         source,
         drawing,
         text: MotionText(source.locale),
-        actors: Vec::new(),
+        animations: Vec::new(),
         subjects: Vec::new(),
     };
     match action {
         Action::Decide(decisions) => {
             for decision in decisions {
-                cast.add_decision(*decision);
+                builder.add_decision(*decision);
             }
         }
-        Action::Wait(wait) => cast.add_wait(wait),
+        Action::Wait(wait) => builder.add_wait(wait),
         _ => {}
     }
-    cast.actors
+    builder.animations
 }
 
-/// Collects the actors of one action.
-struct Cast<'a> {
+/// Collects the animations of one action.
+struct SignBuilder<'a> {
     source: &'a Source<'a>,
     drawing: &'a Drawing,
     text: MotionText,
-    actors: Vec<Actor>,
+    animations: Vec<Animation>,
     /// The places that have a sign of some kind.
     subjects: Vec<(Rect, Kind)>,
 }
 
-impl Cast<'_> {
+impl SignBuilder<'_> {
     /// Returns `None` if the picture has no place for the decision.
     fn add_decision(&mut self, decision: Decision) -> Option<()> {
         let metrics = self.drawing.picture.metrics;
@@ -58,7 +62,7 @@ impl Cast<'_> {
         self.subjects.push((subject, decision.kind));
 
         let cause = Cause::Decision(decision);
-        let script = match decision.kind {
+        let effect = match decision.kind {
             Kind::Request(request) => self.pill(decision, request, subject)?,
             Kind::Routed => {
                 let rows = self.routing_rows(decision)?;
@@ -72,13 +76,13 @@ impl Cast<'_> {
         // A picture that does not wait may have moved on, and a ring around a lock would be its lease.
         let is_lock =
             decision.queue.and_then(|queue| self.drawing.at(Anchor::Lock(queue))) == Some(subject);
-        if self.source.cue.is_lesson && !is_lock && !matches!(script, Script::Pill { .. }) {
-            self.actors.insert(
+        if self.source.cue.is_lesson && !is_lock && !matches!(effect, Effect::Pill { .. }) {
+            self.animations.insert(
                 0,
-                Actor { cause, script: Script::Mark([ring(subject, metrics.pad())].into()) },
+                Animation { cause, effect: Effect::Mark([ring(subject, metrics.pad())].into()) },
             );
         }
-        self.actors.push(Actor { cause, script });
+        self.animations.push(Animation { cause, effect });
         Some(())
     }
 
@@ -91,9 +95,9 @@ impl Cast<'_> {
         let add = |look: Look, node: Rect, y: f64, is_solid| {
             let (x, y) = signs::within(metrics, (node.centre().0, y), look[0].rect);
             let place = Rect { x, y, w: 0.0, h: 0.0 }.centred(look[0].rect.w, look[0].rect.h);
-            Actor {
+            Animation {
                 cause: Cause::Wait,
-                script: Script::Badge { place, looks: vec![look], is_solid },
+                effect: Effect::Badge { place, looks: vec![look], is_solid },
             }
         };
 
@@ -101,11 +105,11 @@ impl Cast<'_> {
         let clock = about.filter(|_| metrics.has_rails()).and_then(|one| self.countdown(one));
         let look =
             signs::pill(metrics, Some(Glyph::FastForward), &self.text.skipped(skipped_ms)).into();
-        self.actors.push(match clock {
+        self.animations.push(match clock {
             Some(clock) => add(look, clock, clock.y - metrics.title(), false),
             None => {
                 let top = Rect { h: metrics.title(), ..metrics.whole() };
-                Actor { cause: Cause::Wait, script: self.badge(top, vec![look], false) }
+                Animation { cause: Cause::Wait, effect: self.badge(top, vec![look], false) }
             }
         });
 
@@ -114,7 +118,7 @@ impl Cast<'_> {
             wait.repeated.filter(|(one, _)| one.kind != Kind::Failed)
         {
             if let Some(card) = decision.client.and_then(|id| picture.at(&Anchor::Consumer(id))) {
-                self.actors.push(add(
+                self.animations.push(add(
                     self.result(decision, Some(count)),
                     card,
                     card.bottom() - metrics.pad(),
@@ -217,14 +221,14 @@ impl Cast<'_> {
         part.or_else(|| drawing.at(Anchor::Consumer(client)))
     }
 
-    fn pill(&self, decision: Decision, request: Request, target: Rect) -> Option<Script> {
+    fn pill(&self, decision: Decision, request: Request, target: Rect) -> Option<Effect> {
         let metrics = self.drawing.picture.metrics;
         let from = self.task(decision.client?, decision.queue?)?;
         let answer = self.result(decision, None);
 
         let size = answer[0].rect;
         let path = request_path(from, target, size);
-        Some(Script::Pill {
+        Some(Effect::Pill {
             path: path.into_iter().map(|point| signs::within(metrics, point, size)).collect(),
             request: signs::pill(metrics, None, &self.text.sign(decision)).into(),
             answer,
@@ -257,10 +261,10 @@ impl Cast<'_> {
         signs::pill(self.drawing.picture.metrics, glyph, &text).into()
     }
 
-    fn badge(&self, subject: Rect, looks: Vec<Look>, is_solid: bool) -> Script {
-        let taken: Vec<Rect> = self.actors.iter().filter_map(Actor::focus).collect();
+    fn badge(&self, subject: Rect, looks: Vec<Look>, is_solid: bool) -> Effect {
+        let taken: Vec<Rect> = self.animations.iter().filter_map(Animation::focus).collect();
         let place = signs::place(&self.drawing.picture, subject, looks[0][0].rect, &taken);
-        Script::Badge { place, looks, is_solid }
+        Effect::Badge { place, looks, is_solid }
     }
 
     /// Returns the steps from the key of a message to its queue.

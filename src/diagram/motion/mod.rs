@@ -2,7 +2,7 @@
 //!
 //! A [`Drawing`] is laid out once for each motion. Its frames depend only on the progress.
 
-mod actor;
+mod animation;
 mod continuity;
 mod decisions;
 mod narration;
@@ -22,15 +22,15 @@ use crate::state::deferred::Deferred;
 use crate::state::lesson::stops::Stop;
 use crate::state::motion::{Action, Decision, Interest, Motion, Playhead};
 
-pub(crate) use actor::{Actor, Cause, Sprite};
-pub(crate) use continuity::{Choice, Continuity, Occasion};
+pub(crate) use animation::{Animation, Cause, Sprite};
+pub(crate) use continuity::{Choice, Continuity, ViewConditions};
 pub(crate) use narration::Narrator;
 pub(crate) use text::MotionText;
 
 /// The parts that are in the lesson chunk. Until that arrives, only tokens move.
 #[derive(Clone, Copy)]
 struct Code {
-    signs: fn(&Source<'_>, &Drawing, &Action) -> Vec<Actor>,
+    signs: fn(&Source<'_>, &Drawing, &Action) -> Vec<Animation>,
     transition: fn(&Picture, &Picture) -> Transition,
 }
 
@@ -38,7 +38,7 @@ static CODE: Deferred<Code> = Deferred::new();
 
 /// Makes signs and transitions available. In the page, only the lesson chunk may call this.
 pub(crate) fn install() {
-    CODE.install(Code { signs: decisions::actors, transition: Transition::new });
+    CODE.install(Code { signs: decisions::animations, transition: Transition::new });
 }
 
 fn transition(from: &Picture, to: &Picture) -> Option<Transition> {
@@ -66,7 +66,7 @@ pub(crate) fn interest(cue: &Cue, outline: &Outline) -> Interest {
 pub(crate) struct Drawing {
     pub scene: Scene,
     pub picture: Picture,
-    pub actors: Vec<Actor>,
+    pub animations: Vec<Animation>,
     /// The motion of a passage that it shows, and the change from the motion before.
     pub motion: Option<Motion>,
     entry: Option<Transition>,
@@ -84,7 +84,7 @@ impl Drawing {
     pub(crate) fn still(source: &Source<'_>, viewport: Viewport) -> Self {
         let scene = Scene::of(source);
         let picture = Picture::of(&scene, source.cue, viewport, source.locale);
-        Self { scene, picture, actors: Vec::new(), motion: None, entry: None }
+        Self { scene, picture, animations: Vec::new(), motion: None, entry: None }
     }
 
     /// Lays out a state with the tokens of `moving`, which are its legs and any that have set out
@@ -113,14 +113,14 @@ impl Drawing {
         let before = before.as_ref().unwrap_or(&drawing.picture);
 
         let mut after = at_rest(after);
-        drawing.actors = travellers::actors(source, moving, before, &after);
+        drawing.animations = travellers::animations(source, moving, before, &after);
 
         // A retry queue is drawn from its first message on, and has to be there before that arrives.
         let is_new = |queue| {
             drawing.at(Anchor::Lane(queue)).is_none() && after.at(&Anchor::Lane(queue)).is_some()
         };
         if legs.iter().any(|leg| matches!(leg.to, Station::Queue { queue, .. } if is_new(queue))) {
-            for token in drawing.actors.iter().filter_map(Actor::landed) {
+            for token in drawing.animations.iter().filter_map(Animation::landed) {
                 after.items.retain(|item| {
                     item.message() != token.message() || item.rect.overlap(&token.rect) == 0.0
                 });
@@ -170,9 +170,9 @@ impl Drawing {
 
         // A token that has arrived is now part of the picture, and one that sets out no longer is.
         let mut from = previous.picture;
-        from.items.extend(previous.actors.iter().filter_map(Actor::landed));
-        for actor in &mut drawing.actors {
-            actor.set_out_from(&mut from.items);
+        from.items.extend(previous.animations.iter().filter_map(Animation::landed));
+        for animation in &mut drawing.animations {
+            animation.set_out_from(&mut from.items);
         }
 
         drawing.entry = transition(&from, &drawing.picture);
@@ -182,7 +182,7 @@ impl Drawing {
 
     fn with_signs(mut self, source: &Source<'_>, action: &Action) -> Self {
         if let Some(code) = CODE.get() {
-            self.actors.extend((code.signs)(source, &self, action));
+            self.animations.extend((code.signs)(source, &self, action));
         }
         self
     }
@@ -204,7 +204,7 @@ impl Drawing {
     /// Returns the place that has to be in view during a motion of a passage.
     pub(crate) fn subject(&self) -> Option<Rect> {
         self.motion.as_ref()?;
-        self.actors.iter().find_map(Actor::focus)
+        self.animations.iter().find_map(Animation::focus)
     }
 
     fn at(&self, anchor: Anchor) -> Option<Rect> {

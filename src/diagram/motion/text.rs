@@ -61,11 +61,11 @@ catalogue! {
         dead_letters(msg: &str) = "The dead-letter queue gets {msg}", "{msg} 进入死信队列";
 
         routes(msg: &str) = "A queue is selected for {msg}", "为 {msg} 选择队列";
-        asks_for_lock(consumer: &str, queue: &str) = "{consumer} asks for the lock of {queue}", "{consumer} 申请 {queue} 的锁";
-        gets_lock(consumer: &str, queue: &str) = "{consumer} gets the lock of {queue}", "{consumer} 获得 {queue} 的锁";
-        is_refused(consumer: &str, queue: &str) = "The broker refuses {consumer} the lock of {queue}", "Broker 拒绝把 {queue} 的锁交给 {consumer}";
+        asks_for_lock(consumer: &str, queue: &str) = "{consumer} asks for the lock on {queue}", "{consumer} 申请 {queue} 的锁";
+        gets_lock(consumer: &str, queue: &str) = "{consumer} gets the lock on {queue}", "{consumer} 获得 {queue} 的锁";
+        is_refused(consumer: &str, queue: &str) = "The broker refuses {consumer} the lock on {queue}", "Broker 拒绝把 {queue} 的锁交给 {consumer}";
         renews(consumer: &str, queue: &str) = "{consumer} renews its lease on {queue}", "{consumer} 为 {queue} 的锁续期";
-        unlocks(consumer: &str, queue: &str) = "{consumer} releases the lock of {queue}", "{consumer} 释放 {queue} 的锁";
+        unlocks(consumer: &str, queue: &str) = "{consumer} releases the lock on {queue}", "{consumer} 释放 {queue} 的锁";
         commits(consumer: &str, queue: &str) = "{consumer} commits its offset in {queue}", "{consumer} 提交 {queue} 的位点";
         receives(consumer: &str) = "{consumer} asks for messages", "{consumer} 请求接收消息";
         acknowledges(consumer: &str, msg: &str) = "{consumer} acknowledges {msg}", "{consumer} 确认 {msg}";

@@ -5,7 +5,7 @@ use lockstep_sim::world::World;
 use lockstep_view::itinerary::{Leg, Station};
 use lockstep_view::stage::NO_HUE;
 
-use super::actor::{ring, Actor, Cause, Script, Token};
+use super::animation::{ring, Animation, Cause, Effect, Token};
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::layout::{
     passed_tokens, token_path, Anchor, Area as _, Item, Picture, Shape, Style,
@@ -19,14 +19,14 @@ use crate::state::message::MessageState;
 const QUEUE_REST: f64 = 0.3;
 
 /// Returns the tokens of legs from one picture to another, above the wires that they light.
-pub(super) fn actors(
+pub(super) fn animations(
     source: &Source<'_>,
     legs: &[Leg],
     before: &Picture,
     after: &Picture,
-) -> Vec<Actor> {
+) -> Vec<Animation> {
     let world = source.session.world();
-    let mut actors = Vec::new();
+    let mut animations = Vec::new();
     for (leg, others) in batches(world, legs) {
         let kind = LegKind::of(leg, world, source.session.facts());
         let path = token_path(leg, kind, world, before, after);
@@ -37,18 +37,18 @@ pub(super) fn actors(
         let cause = Cause::Leg(*leg);
         if before.metrics.has_rails() && !matches!(leg.to, Station::Acked { .. }) {
             if let [_, wire @ .., _] = &path[..] {
-                actors.insert(
+                animations.insert(
                     0,
-                    Actor { cause, script: Script::Mark([lit_wire(wire, before)].into()) },
+                    Animation { cause, effect: Effect::Mark([lit_wire(wire, before)].into()) },
                 );
             }
         }
-        actors.push(Actor {
+        animations.push(Animation {
             cause,
-            script: Script::Token(Box::new(token(source, leg, &others, path, before))),
+            effect: Effect::Token(Box::new(token(source, leg, &others, path, before))),
         });
     }
-    actors
+    animations
 }
 
 /// Returns the first leg of each batch, with its other messages. Separate tokens would overtake one another.

@@ -312,9 +312,9 @@ fn is_success(outcome: Outcome) -> bool {
 
 /// The latest decision on each matter.
 #[derive(Default)]
-pub(super) struct Precedents(pub Vec<Decision>);
+pub(super) struct LatestDecisions(pub Vec<Decision>);
 
-impl Precedents {
+impl LatestDecisions {
     /// Records a decision, and returns whether the last one on its matter had the same result.
     pub(super) fn is_repeated(&mut self, decision: Decision, world: &World) -> bool {
         match self.0.iter_mut().find(|last| is_same_matter(**last, decision, world)) {

@@ -6,7 +6,7 @@ use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_view::itinerary::{waves_inside, Leg, Station};
 
 use super::deadlines::expiries;
-use super::decision::Precedents;
+use super::decision::LatestDecisions;
 use super::{Decision, Kind, Lookahead, Request};
 use crate::state::activity::LegKind;
 
@@ -121,13 +121,13 @@ fn of_decisions(ahead: &Lookahead, interest: &Interest, legs: &[Highlight]) -> V
     decisions.retain(|decision| interest.includes(*decision, &run));
     decisions.order_by_key(|decision| decision.at_ms);
 
-    let mut precedents = Precedents::default();
+    let mut latest = LatestDecisions::default();
     let mut all = Vec::new();
     for decision in decisions {
         let Decision { event, at_ms, .. } = decision;
 
         // A step may be about the repetition at which it stops.
-        let content = if precedents.is_repeated(decision, run.world) && at_ms < ahead.to_ms {
+        let content = if latest.is_repeated(decision, run.world) && at_ms < ahead.to_ms {
             Content::Repetition(decision)
         } else {
             Content::Decisions(vec![decision])

@@ -5,7 +5,7 @@
 use lockstep_analysis::explain::Run;
 use lockstep_sim::base::ids::Ms;
 
-use super::decision::Precedents;
+use super::decision::LatestDecisions;
 use super::{Decision, Kind, Request};
 
 /// More decisions at once would hide the diagram.
@@ -19,7 +19,7 @@ const REMINDER_MS: Ms = 10_000;
 pub(crate) struct Recent {
     /// The last event that has been read.
     event: u32,
-    precedents: Precedents,
+    latest: LatestDecisions,
     /// Each with its progress.
     shown: Vec<(Decision, f64)>,
 }
@@ -41,13 +41,13 @@ impl Recent {
 
         let before = self.shown.len();
         for decision in new.filter_map(|index| Decision::of(run, index)) {
-            self.precedents.0.retain(|last| {
+            self.latest.0.retain(|last| {
                 last.kind == Kind::Routed || decision.at_ms - last.at_ms < REMINDER_MS
             });
 
             if decision.at_ms == 0
                 || !needs_sign(decision.kind)
-                || self.precedents.is_repeated(decision, run.world)
+                || self.latest.is_repeated(decision, run.world)
             {
                 continue;
             }

@@ -17,7 +17,7 @@ use super::shapes;
 use super::sprites::Sprites;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{Anchor, Detail, Picture};
-use crate::diagram::motion::{Choice, Drawing, Occasion};
+use crate::diagram::motion::{Choice, Drawing, ViewConditions};
 use crate::diagram::outline::Outline;
 use crate::diagram::scene::{inside, Cue, PlaygroundCue, Target};
 use crate::diagram::svg::num;
@@ -146,7 +146,7 @@ pub(crate) fn Diagram(
     // The workbench can step through the creation of the nodes. The first token must not
     // leave one that is still fading in.
     let is_setting_up = has_panel && scene.now_ms == 0;
-    let occasion = Occasion {
+    let conditions = ViewConditions {
         title: frame.scenario.title(frame.locale).to_owned(),
         width: frame.size.0,
         can_move: !is_reduced && !is_setting_up && inside::is_installed(),
@@ -289,7 +289,7 @@ pub(crate) fn Diagram(
             <div key="drawing" class="diagram-scroll" ref={&host} tabindex="0" role="group"
                 aria-label={StageText(frame.locale).arrows()} onkeydown={arrow} onmousedown={&onclick} onmouseup={&onclick} onclick={&onclick} {onscroll} oncontextmenu={menu}>
                 <div class="stage-canvas" style={format!("height:{}px", (metrics.height * scale) as u32)}>
-                    <Sections drawing={Rc::clone(&drawing)} {occasion} run={frame.core.clone()} {selection} {drawn}
+                    <Sections drawing={Rc::clone(&drawing)} {conditions} run={frame.core.clone()} {selection} {drawn}
                         view_box={&view_box} label={SceneText(frame.locale).picture()} />
                     // A separate element, so that moving tokens do not repaint the rest.
                     <svg class="is-moving" viewBox={view_box} aria-hidden="true">

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::shapes;
 use crate::diagram::layout::{Item, Metrics, Picture, Shape};
-use crate::diagram::motion::{Continuity, Drawing, Occasion};
+use crate::diagram::motion::{Continuity, Drawing, ViewConditions};
 use crate::diagram::svg::{num, subject_id};
 use crate::platform::paint::use_painter;
 use crate::state::run::RunHandle;
@@ -18,7 +18,7 @@ use crate::state::trail::MAX_FRAME_MS;
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
     pub drawing: Rc<Drawing>,
-    pub occasion: Occasion,
+    pub conditions: ViewConditions,
     pub run: RunHandle,
     pub selection: Option<ActionTarget>,
     /// The vertical range to draw.
@@ -30,7 +30,7 @@ pub(super) struct Props {
 /// The picture of a drawing. During a transition, it renders in every animation frame.
 #[component]
 pub(super) fn Sections(
-    Props { drawing, occasion, run, selection, drawn, view_box, label }: &Props,
+    Props { drawing, conditions, run, selection, drawn, view_box, label }: &Props,
 ) -> Html {
     let position_ms = |run: &RunHandle| run.read().playhead().map_or(0.0, |at| at.position_ms);
     let continuity = use_mut_ref(Continuity::default);
@@ -68,7 +68,7 @@ pub(super) fn Sections(
     });
 
     let mut continuity = continuity.borrow_mut();
-    let picture = continuity.picture(drawing, occasion, position_ms(run));
+    let picture = continuity.picture(drawing, conditions, position_ms(run));
     let style = format!("font-size:{}px", num(picture.metrics.px));
     let sections = sections(picture, *selection, drawn);
     let class = continuity.is_changing().then_some("is-changing");

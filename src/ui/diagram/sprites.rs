@@ -21,21 +21,21 @@ pub(super) struct Props {
     pub is_paused: bool,
 }
 
-/// The actors of a drawing. It renders whenever one of them has advanced.
+/// The animations of a drawing. It renders whenever one of them has advanced.
 #[component]
 pub(super) fn Sprites(Props { drawing, run, is_reduced, is_paused }: &Props) -> Html {
     let drawn = progress(drawing, &run.read());
     let metrics = drawing.picture.metrics;
 
     let mut all = Vec::new();
-    for (actor, progress) in drawing.actors.iter().zip(&drawn) {
+    for (animation, progress) in drawing.animations.iter().zip(&drawn) {
         let Some(progress) = *progress else { continue };
-        let subject = match actor.cause {
+        let subject = match animation.cause {
             Cause::Leg(leg) => Some(Subject::Message(leg.msg)),
             _ => None,
         };
 
-        let (sprite, chevrons) = actor.sprites(progress, *is_reduced);
+        let (sprite, chevrons) = animation.sprites(progress, *is_reduced);
         for sprite in chevrons.filter(|_| *is_paused).into_iter().chain([sprite]) {
             all.push(view(all.len(), sprite, subject, metrics));
         }
@@ -58,7 +58,7 @@ pub(super) fn Sprites(Props { drawing, run, is_reduced, is_paused }: &Props) -> 
     html! { <g class="travellers">{ for all }</g> }
 }
 
-/// Returns the progress of each actor, unless it has ended.
+/// Returns the progress of each animation, unless it has ended.
 fn progress(drawing: &Drawing, run: &RunData) -> Vec<Option<f64>> {
     let of = |cause| match (&drawing.motion, cause) {
         (Some(motion), _) => Some(motion.progress(run.playhead()?.position_ms)),
@@ -66,7 +66,7 @@ fn progress(drawing: &Drawing, run: &RunData) -> Vec<Option<f64>> {
         (None, Cause::Decision(decision)) => run.recent().progress_of(decision),
         (None, Cause::Wait) => None,
     };
-    drawing.actors.iter().map(|actor| of(actor.cause)).collect()
+    drawing.animations.iter().map(|animation| of(animation.cause)).collect()
 }
 
 fn view(key: usize, sprite: Sprite, subject: Option<Subject>, metrics: Metrics) -> Html {

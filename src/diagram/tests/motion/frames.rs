@@ -38,7 +38,11 @@ impl Frame {
             picture: drawing
                 .changing_picture(position_ms)
                 .unwrap_or_else(|| drawing.picture.clone()),
-            sprites: drawing.actors.iter().map(|actor| actor.sprites(progress, false).0).collect(),
+            sprites: drawing
+                .animations
+                .iter()
+                .map(|animation| animation.sprites(progress, false).0)
+                .collect(),
         }
     }
 

@@ -6,7 +6,7 @@ use lockstep_sim::base::ids::{ClientId, MsgId};
 
 use super::Film;
 use crate::diagram::layout::{Anchor, Area as _, Picture};
-use crate::diagram::motion::{Continuity, Drawing, Occasion};
+use crate::diagram::motion::{Continuity, Drawing, ViewConditions};
 use crate::diagram::tests::{one_queue, VIEWPORTS};
 use crate::state::lesson::stops::Stop;
 
@@ -25,8 +25,8 @@ fn drawings() -> [Rc<Drawing>; 2] {
     })
 }
 
-fn movable() -> Occasion {
-    Occasion { can_move: true, ..Occasion::default() }
+fn movable() -> ViewConditions {
+    ViewConditions { can_move: true, ..ViewConditions::default() }
 }
 
 #[test]
@@ -58,10 +58,10 @@ fn a_consumer_grows_in_place_with_its_token_and_can_turn_back_halfway() {
 fn a_seek_a_resize_a_new_scenario_and_reduced_motion_cut() {
     let [closed, open] = drawings();
     for earlier in [
-        Occasion { now_ms: 1, ..movable() },
-        Occasion { width: 1, ..movable() },
-        Occasion { title: "Other".into(), ..movable() },
-        Occasion::default(),
+        ViewConditions { now_ms: 1, ..movable() },
+        ViewConditions { width: 1, ..movable() },
+        ViewConditions { title: "Other".into(), ..movable() },
+        ViewConditions::default(),
     ] {
         let mut continuity = Continuity::default();
         continuity.picture(&closed, &earlier, 0.0);

@@ -25,8 +25,8 @@ fn film(player: &mut Player, from_ms: Ms, step: usize) -> Film<'_> {
 fn signs(film: &mut Film<'_>) -> Vec<String> {
     let mut all = Vec::new();
     for motion in &Rc::clone(&film.passage).motions {
-        for actor in film.drawing(motion.start_ms, VIEWPORTS[0]).actors {
-            let (sprite, _) = actor.sprites(motion.progress(motion.end_ms() - 1.0), false);
+        for animation in film.drawing(motion.start_ms, VIEWPORTS[0]).animations {
+            let (sprite, _) = animation.sprites(motion.progress(motion.end_ms() - 1.0), false);
             let words = sprite.items.iter().filter_map(|item| match &item.shape {
                 Shape::Text(.., words) => Some(words.text.as_str()),
                 Shape::Glyph(Glyph::Check, _) => Some("✓"),
@@ -170,7 +170,7 @@ fn a_line_tells_the_result_of_a_request_only_with_its_answer() {
     }
     assert_eq!(
         lines[2..],
-        ["The lease of c1 on q0 expires", "c2 asks for the lock of q0", "c2 gets the lock of q0"]
+        ["The lease of c1 on q0 expires", "c2 asks for the lock on q0", "c2 gets the lock on q0"]
     );
 }
 

@@ -24,7 +24,7 @@ const REDUCED_ARRIVAL: f64 = 0.3;
 const RING_GAP: f64 = 4.0;
 const CHEVRON: f64 = 6.0;
 
-/// The reason for an actor, whose progress it follows.
+/// The reason for an animation, whose progress it follows.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Cause {
     Leg(Leg),
@@ -32,15 +32,15 @@ pub(crate) enum Cause {
     Wait,
 }
 
-pub(crate) struct Actor {
+pub(crate) struct Animation {
     pub cause: Cause,
-    pub(super) script: Script,
+    pub(super) effect: Effect,
 }
 
 /// Shapes around the origin.
 pub(super) type Look = Rc<[Item]>;
 
-pub(super) enum Script {
+pub(super) enum Effect {
     Token(Box<Token>),
     /// A request goes out hollow, and becomes its answer at the end of the path.
     Pill {
@@ -94,7 +94,7 @@ pub(super) fn ring(rect: Rect, radius: f64) -> Item {
     Item::new(Shape::Panel("ring", radius + RING_GAP), rect.grown(RING_GAP))
 }
 
-impl Actor {
+impl Animation {
     /// Returns its sprite, and the chevrons that show its direction. With reduced motion, nothing
     /// is between its places.
     pub(crate) fn sprites(&self, progress: f64, is_reduced: bool) -> (Sprite, Option<Sprite>) {
@@ -102,10 +102,10 @@ impl Actor {
         let opacity =
             if is_reduced { 1.0 } else { appeared.min(share_of(0.0..FADE, 1.0 - progress)) };
 
-        match &self.script {
-            Script::Token(token) if is_reduced => (token.marked_at_station(progress), None),
-            Script::Token(token) => token.sprites(progress, appeared),
-            Script::Pill { path, request, answer, returns } => {
+        match &self.effect {
+            Effect::Token(token) if is_reduced => (token.marked_at_station(progress), None),
+            Effect::Token(token) => token.sprites(progress, appeared),
+            Effect::Pill { path, request, answer, returns } => {
                 let gone = |part: Range<f64>| {
                     if is_reduced {
                         share_of(part, progress).floor()
@@ -129,35 +129,35 @@ impl Actor {
                     chevrons(path, share, direction, look[0].rect),
                 )
             }
-            Script::Badge { place, looks, is_solid } => {
+            Effect::Badge { place, looks, is_solid } => {
                 let look = &looks[((progress * looks.len() as f64) as usize).min(looks.len() - 1)];
                 let class = if *is_solid { "sign is-solid" } else { "sign" };
                 let sprite = Sprite::new(class, look, place.centre(), opacity);
                 (Sprite { scale: lerp(POP_SCALE, 1.0, appeared), ..sprite }, None)
             }
-            Script::Mark(look) => (Sprite::new("highlight", look, (0.0, 0.0), opacity), None),
+            Effect::Mark(look) => (Sprite::new("highlight", look, (0.0, 0.0), opacity), None),
         }
     }
 
     /// Returns the place at which it has its result.
     pub(super) fn focus(&self) -> Option<Rect> {
-        match &self.script {
-            Script::Token(_) => self.landed().map(|item| item.rect),
-            Script::Pill { path, answer, .. } => Some(moved(answer[0].rect, *path.last()?)),
-            Script::Badge { place, .. } => Some(*place),
-            Script::Mark(_) => None,
+        match &self.effect {
+            Effect::Token(_) => self.landed().map(|item| item.rect),
+            Effect::Pill { path, answer, .. } => Some(moved(answer[0].rect, *path.last()?)),
+            Effect::Badge { place, .. } => Some(*place),
+            Effect::Mark(_) => None,
         }
     }
 
     /// Returns its token at the end of its path.
     pub(super) fn landed(&self) -> Option<Item> {
-        let Script::Token(token) = &self.script else { return None };
+        let Effect::Token(token) = &self.effect else { return None };
         Some(Item { rect: moved(token.item.rect, *token.path.last()?), ..token.item.clone() })
     }
 
     /// Takes its token out of the picture that was shown last. Without one there, it fades in.
     pub(super) fn set_out_from(&mut self, items: &mut Vec<Item>) {
-        let Script::Token(token) = &mut self.script else { return };
+        let Effect::Token(token) = &mut self.effect else { return };
         let origin = items.iter().rposition(|item| token.starts_as(item));
         token.has_origin = origin.is_some();
         if let Some(index) = origin {
