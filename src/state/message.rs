@@ -1,6 +1,7 @@
 //! The state of a message in one place: a producer, a queue, a consumer or the Processed column.
 
 use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::listener::Outcome;
 use lockstep_view::stage::{SlotState, TokenState};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,4 +77,8 @@ impl From<TokenState> for MessageState {
             TokenState::Dead => Self::DeadLetter,
         }
     }
+}
+
+pub(crate) fn is_failure(outcome: Outcome) -> bool {
+    !matches!(outcome, Outcome::Success | Outcome::Commit)
 }

@@ -4,7 +4,6 @@ use std::mem::discriminant;
 
 use lockstep_analysis::explain::Run;
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party};
-use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{
     DropReason, Fact, FactRecord, GrantKind, RequestKind, StopKind,
 };
@@ -12,6 +11,8 @@ use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::protocol::pop::{AckResult, ActKind, PopFact};
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::World;
+
+use crate::state::message::is_failure;
 
 const REQUEST_MS: f64 = 1_400.0;
 const BADGE_MS: f64 = 860.0;
@@ -81,8 +82,8 @@ impl Request {
         matches!(self, Self::LockRefused | Self::AckRejected)
     }
 
-    /// Whether an answer travels back. A consumer waits for none after a commit or an unlock, and
-    /// the answer to a receive is the message.
+    /// Whether an answer travels back. Commits and unlocks are usually one-way, and have no result
+    /// that changes anything. The answer to a receive is the message.
     pub(crate) fn returns(self) -> bool {
         !matches!(self, Self::Unlock | Self::Commit(_) | Self::Receive)
     }
@@ -195,7 +196,7 @@ impl Reader<'_> {
             Fact::HandlingStarted { client, msg, .. } if self.was_processed(client, msg) => {
                 Kind::Repeated
             }
-            Fact::HandlingEnded { outcome, .. } if !is_success(outcome) => Kind::Failed,
+            Fact::HandlingEnded { outcome, .. } if is_failure(outcome) => Kind::Failed,
             Fact::ResultDiscarded { .. } => Kind::ResultDiscarded,
             Fact::DeadLettered { .. } => Kind::GivenUp,
             Fact::QueueAdded { .. } => Kind::QueueTaken,
@@ -241,7 +242,7 @@ impl Reader<'_> {
         let group = self.group_of(by);
         let broadcasts = self.run.world.shared.names.group_broadcasts(group);
         self.earlier_about(msg).any(|fact| match fact {
-            Fact::HandlingEnded { client, outcome, .. } if is_success(outcome) => {
+            Fact::HandlingEnded { client, outcome, .. } if !is_failure(outcome) => {
                 client == by || !broadcasts && self.group_of(client) == group
             }
             _ => false,
@@ -261,9 +262,17 @@ impl Reader<'_> {
         let world = self.run.world;
         let queue = commit.queue?;
         let last = world.brokers[queue.broker.index()].store.at(queue, i64::from(offset) - 1)?;
-        let client =
-            self.earlier_about(last.msg).find_map(|fact| self.acknowledged_by(fact, commit))?;
-        world.clients[client.index()].classic().map(|_| client)
+        let facts = self.run.facts;
+        let mut earlier =
+            self.run.ledger.newest_of(last.msg, self.index).map(|index| index as usize);
+        let (since, client) = earlier
+            .find_map(|index| Some((index, self.acknowledged_by(facts[index].fact, commit)?)))?;
+
+        // The facts do not tell which of two owners has committed.
+        let has_other_owner = facts[since..self.index].iter().any(|record| {
+ matches!(record.fact, Fact::QueueAdded { client: other, queue: added, .. } if added == queue && other != client && Some(self.group_of(other)) == commit.group)
+});
+        (world.clients[client.index()].classic().is_some() && !has_other_owner).then_some(client)
     }
 
     /// Returns the consumer that gets the response to an acknowledgement. A proxy's own has none.
@@ -304,10 +313,6 @@ impl Reader<'_> {
         let earlier = self.run.facts[..self.index].iter().rev();
         earlier.take_while(move |record| record.at_ms == at_ms).map(|record| record.fact)
     }
-}
-
-fn is_success(outcome: Outcome) -> bool {
-    matches!(outcome, Outcome::Success | Outcome::Commit)
 }
 
 /// The latest decision on each matter.

@@ -16,6 +16,7 @@ use lockstep_view::actions::{available_actions, ActionCategory, ActionTarget, Dr
 
 use super::actions::{source_with, Script};
 use super::{board, orders, Addition, Clients, Conversion, SendStyle};
+use crate::state::message::is_failure;
 
 /// The least processing time of a slow message.
 const SLOW_MS: Ms = 10_000;
@@ -304,8 +305,4 @@ impl Behaviour {
             Self::FailOnce | Self::FailAlways => vec![succeeds],
         }
     }
-}
-
-pub(super) fn is_failure(outcome: Outcome) -> bool {
-    !matches!(outcome, Outcome::Success | Outcome::Commit)
 }

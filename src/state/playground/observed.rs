@@ -12,7 +12,7 @@ use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
 use super::consequence::MAX_MESSAGES;
-use super::controls::is_failure;
+use crate::state::message::is_failure;
 
 /// Most facts that one search reads.
 const MAX_FACTS: usize = 20_000;

@@ -6,7 +6,7 @@ use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
-use super::controls::is_failure;
+use crate::state::message::is_failure;
 
 /// The search ends after this many events, or a little beyond the highest default delay level.
 const MAX_EVENTS: usize = 20_000;

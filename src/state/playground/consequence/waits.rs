@@ -8,7 +8,7 @@ use lockstep_sim::base::ids::{GroupId, MsgId};
 use lockstep_sim::base::listener::ListenerKind;
 
 use super::Consequence;
-use crate::state::playground::controls::is_failure;
+use crate::state::message::is_failure;
 use crate::state::playground::Observed;
 
 /// Returns the states of the newest unfinished messages, except those that `baseline` shares.

@@ -10,9 +10,10 @@ use lockstep_sim::protocol::pop::PopCommand;
 
 use super::Writer;
 use crate::i18n::span;
+use crate::state::message::is_failure;
 use crate::state::playground::board;
 use crate::state::playground::consequence::blame::is_routine;
-use crate::state::playground::controls::{is_failure, Change};
+use crate::state::playground::controls::Change;
 
 impl Writer<'_> {
     /// Says what the user did.

@@ -9,8 +9,8 @@ use lockstep_sim::protocol::fact::{Fact, StoredKind};
 
 use super::Writer;
 use crate::i18n::span;
+use crate::state::message::is_failure;
 use crate::state::playground::consequence::{Claim, MAX_MESSAGES};
-use crate::state::playground::controls::is_failure;
 use crate::state::playground::Counters;
 
 /// A message that took less than this from its send to its outcome is not mentioned.

@@ -13,7 +13,7 @@ use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 
 use super::super::consequence::{Claim, Consequence};
-use super::super::controls::is_failure;
+use crate::state::message::is_failure;
 
 struct Facts<'a> {
     session: &'a Session,
