@@ -197,13 +197,14 @@ impl RunData {
     }
 
     /// Starts the decisions that the stage has reached. Returns true if there are any.
-    pub(crate) fn follow_decisions(&mut self, speed: f64) -> bool {
+    pub(crate) fn follow_decisions(&mut self, speed: f64, now_ms: Ms) -> bool {
         let event = self.shown_world().event();
         if !self.trail.is_light() || speed > MAX_DECISION_SPEED || !self.is_fed() {
             self.recent = Recent::after(event);
             return false;
         }
-        self.recent.follow(&Run::of(&self.session, &self.ledger.borrow()), event)
+        let shown_ms = self.stage_ms().unwrap_or(now_ms);
+        self.recent.follow(&Run::of(&self.session, &self.ledger.borrow()), event, shown_ms)
     }
 
     /// Ends any animation, so that the stage shows the session's present.

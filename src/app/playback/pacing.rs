@@ -179,7 +179,7 @@ impl Playback {
             changed |= run.set_guidance(status);
             // A lesson animates only the decisions that its steps are about.
             if self.lesson_view.is_none() && !is_welcome(&self.scenario) {
-                changed |= run.follow_decisions(self.clock.speed());
+                changed |= run.follow_decisions(self.clock.speed(), self.now());
             }
         }
         changed

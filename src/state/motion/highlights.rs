@@ -5,7 +5,7 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_view::itinerary::{waves_inside, Leg, Station};
 
-use super::deadlines::expiries;
+use super::deadlines::Deadlines;
 use super::decision::LatestDecisions;
 use super::{Decision, Kind, Lookahead, Request};
 use crate::state::activity::LegKind;
@@ -116,7 +116,11 @@ fn of_legs(ahead: &Lookahead, interest: &Interest) -> Vec<Highlight> {
 fn of_decisions(ahead: &Lookahead, interest: &Interest, legs: &[Highlight]) -> Vec<Highlight> {
     let run = ahead.run();
     let first = run.facts.partition_point(|record| record.event <= ahead.first_event);
-    let mut decisions = expiries(ahead);
+    let mut decisions = Deadlines::default().expiries(&run, ahead.from_ms, ahead.to_ms);
+    for expiry in &mut decisions {
+        expiry.event = ahead.event_at(expiry.at_ms - 1);
+    }
+
     decisions.extend((first..run.facts.len()).filter_map(|index| Decision::of(&run, index)));
     decisions.retain(|decision| interest.includes(*decision, &run));
     decisions.order_by_key(|decision| decision.at_ms);

@@ -3,8 +3,10 @@
 //! The picture cannot wait for them, so each starts at its result: a pill only returns.
 
 use lockstep_analysis::explain::Run;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 
+use super::deadlines::Deadlines;
 use super::decision::LatestDecisions;
 use super::{Decision, Kind, Request};
 
@@ -19,6 +21,9 @@ const REMINDER_MS: Ms = 10_000;
 pub(crate) struct Recent {
     /// The last event that has been read.
     event: u32,
+    /// The time up to which expiries have been read.
+    now_ms: Option<Ms>,
+    deadlines: Deadlines,
     latest: LatestDecisions,
     /// Each with its progress.
     shown: Vec<(Decision, f64)>,
@@ -31,16 +36,25 @@ impl Recent {
     }
 
     /// Adds the decisions up to the event that the diagram shows. Returns whether there are any.
-    pub(crate) fn follow(&mut self, run: &Run<'_>, event: u32) -> bool {
+    pub(crate) fn follow(&mut self, run: &Run<'_>, event: u32, now_ms: Ms) -> bool {
         let count = |event| run.facts.partition_point(|record| record.event <= event);
         let new = count(self.event)..count(event);
         self.event = self.event.max(event);
+        let last_ms = self.now_ms.replace(now_ms).unwrap_or(now_ms);
         if new.len() > MAX_NEW_FACTS {
             return false;
         }
 
+        let mut decisions = if last_ms < now_ms {
+            self.deadlines.expiries(run, last_ms, now_ms)
+        } else {
+            Vec::new()
+        };
+        decisions.extend(new.filter_map(|index| Decision::of(run, index)));
+        decisions.order_by_key(|decision| decision.at_ms);
+
         let before = self.shown.len();
-        for decision in new.filter_map(|index| Decision::of(run, index)) {
+        for decision in decisions {
             self.latest.0.retain(|last| {
                 last.kind == Kind::Routed || decision.at_ms - last.at_ms < REMINDER_MS
             });
@@ -97,4 +111,40 @@ fn needs_sign(kind: Kind) -> bool {
             | Kind::BrokerStopped(_)
             | Kind::BrokerStarted(_)
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use lockstep_analysis::index::FactIndex;
+    use lockstep_sim::session::Session;
+
+    use super::*;
+
+    #[test]
+    fn a_lease_expires_before_its_takeover_while_the_clock_runs() {
+        let source = "topic t FIFO 1 queue\ngroup g reads t orderly\nconsumer c1 in g\nat 25s c1 crashes\nat 26s c2 joins g\nrun until 90s\n";
+        let program = lockstep_scenario::load(source).unwrap();
+        let mut session = Session::new(program.seed, program.model.clone(), program.journal());
+        session.seek_time(80_000);
+
+        let mut recent = Recent::after(session.event());
+        for now_ms in (80_000..82_200).step_by(16) {
+            session.seek_time(now_ms);
+            recent.follow(
+                &Run::of(&session, &FactIndex::of(session.facts())),
+                session.event(),
+                now_ms,
+            );
+        }
+
+        let shown = recent.decisions().filter(|one| one.kind.is_about_lock());
+        assert_eq!(
+            Vec::from_iter(shown.map(|one| (one.kind, one.at_ms))),
+            [
+                (Kind::Request(Request::LockRefused), 81_000),
+                (Kind::LeaseExpired, 81_001),
+                (Kind::Request(Request::Lock), 82_000)
+            ]
+        );
+    }
 }

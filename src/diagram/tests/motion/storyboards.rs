@@ -184,7 +184,11 @@ fn at_a_fixed_speed_a_sign_follows_its_fact_and_is_not_repeated_at_once() {
     for now_ms in (25_500..40_000).step_by(100) {
         session.seek_time(now_ms);
         recent.advance(100.0);
-        recent.follow(&Run::of(&session, &FactIndex::of(session.facts())), session.event());
+        recent.follow(
+            &Run::of(&session, &FactIndex::of(session.facts())),
+            session.event(),
+            session.world().now_ms(),
+        );
         for decision in
             recent.decisions().filter(|one| one.kind == Kind::Request(Request::LockRefused))
         {
