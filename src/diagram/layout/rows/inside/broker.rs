@@ -101,7 +101,7 @@ pub(super) fn place(
         rest = rest.below(table::draw(context, picture, &inside.table, rest));
     }
 
-    let panel = panel.end_at(picture, rest.y + metrics.gap());
+    let panel = panel.fill_to(picture, rest.y + metrics.gap());
     picture.anchor(Anchor::Zone(host.id), panel);
     picture.anchor(Anchor::Open, panel);
     panel.bottom()

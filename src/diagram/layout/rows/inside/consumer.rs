@@ -7,6 +7,7 @@ use super::queue::{self, Lines};
 use super::{cache, neighbours, Growing, CHANNEL, SECTION_GAP};
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::wire::{self, HEAD};
+use crate::diagram::layout::Metrics;
 use crate::diagram::layout::{Align, Anchor, Area as _, Context, Picture, Shape, Style};
 use crate::diagram::scene::inside::{ConsumerInside, Served};
 use crate::diagram::scene::{Consumer, Host, Lane, Link, Lock};
@@ -125,7 +126,7 @@ fn side_by_side(
 ) -> (Rect, f64) {
     let metrics = picture.metrics;
     let lock_w = if rows.iter().any(|row| row.lock.is_some()) { LOCK_EM * metrics.px } else { 0.0 };
-    let pitch = lines.height(metrics) + SECTION_GAP;
+    let card_h = lines.height(metrics);
 
     let mut left = area;
     let right = left.take_right((area.w - lock_w) * CONSUMER_FRACTION);
@@ -133,6 +134,9 @@ fn side_by_side(
     let panel = start_panel(context, picture, inside, right);
 
     let by_broker = || rows.chunk_by(|a, b| a.lane.queue.broker == b.lane.queue.broker);
+    let titles_h = by_broker().count() as f64 * (metrics.open_title() + SECTION_GAP);
+    let rows_h = area.h - titles_h - height_below(context, metrics, inside, right.w);
+    let pitch = (rows_h / rows.len().max(1) as f64).floor().max(card_h + SECTION_GAP);
     let zone_h = |rows: &[Row<'_>]| metrics.open_title() + rows.len() as f64 * pitch;
 
     // The proxy frames the brokers below and on the consumer's side, so that every wire crosses it.
@@ -153,6 +157,7 @@ fn side_by_side(
         for row in of_broker {
             let mut card = zone.take_top(pitch).inner(metrics.gap(), 0.0);
             card.take_bottom(SECTION_GAP);
+            card = card.centred(card.w, card_h);
             let lock_cell = card.take_right(lock_w);
             let own = Rect { x: right.x, w: right.w, ..card }.inner(metrics.gap(), 0.0);
 
@@ -210,6 +215,28 @@ fn side_by_side(
     let right_bottom =
         neighbours::consumers_below(context, picture, right.below(bottom), Some(inside.index));
     (panel, left_bottom.max(right_bottom))
+}
+
+/// Returns the room that the run needs below the rows, on either side.
+fn height_below(
+    context: &Context<'_>,
+    metrics: Metrics,
+    inside: &ConsumerInside,
+    width: f64,
+) -> f64 {
+    let mut left = neighbours::hosts_height(context, metrics);
+    if !context.cue.is_lesson {
+        left += metrics.title();
+    }
+
+    let mut right = neighbours::consumers_height(context, metrics, width);
+    if inside.hidden > 0 {
+        right += metrics.least_target();
+    }
+    if context.cue.parts.threads == Some(true) {
+        right += metrics.two_lines() + 2.0 * metrics.gap();
+    }
+    left.max(right)
 }
 
 /// Draws the way of the next commit, while the broker's offset differs from the consumer's.

@@ -38,13 +38,10 @@ const PROCESSED_FRACTION: f64 = 0.135;
 /// Width of the gap between two columns.
 const CHANNEL: f64 = 18.0;
 const MARGIN: f64 = 14.0;
-/// Space above an open node that fills only half of the height.
-const SHORT_MARGIN_EM: f64 = 4.5;
 
 /// The least sizes of a lesson's diagram that have larger text and tokens than rows.
 const LARGE_AREA: (f64, f64) = (1_400.0, 560.0);
 const MEDIUM_AREA: (f64, f64) = (1_200.0, 380.0);
-const CHART_H: f64 = 70.0;
 const LARGE: (f64, (f64, f64)) = (18.0, (52.0, 48.0));
 const MEDIUM: (f64, (f64, f64)) = (16.0, (48.0, 44.0));
 /// A broker with delay queues needs the width for their entries.
@@ -86,7 +83,7 @@ pub(super) fn place(
     }
 }
 
-/// Whether an open node fills only about half of the height.
+/// Whether the content of an open node needs only about half of the height.
 fn is_short(inside: &Inside) -> bool {
     match inside {
         Inside::Consumer(own) => own.queues.len() == 1,
@@ -96,16 +93,7 @@ fn is_short(inside: &Inside) -> bool {
 }
 
 fn enlarge(metrics: &mut Metrics, inside: &Inside) {
-    // One queue leaves the room for a time chart below it.
-    let spare = if matches!(inside, Inside::Consumer(_))
-        && is_short(inside)
-        && metrics.width >= LARGE_AREA.0
-    {
-        CHART_H
-    } else {
-        0.0
-    };
-    let fits = |(w, h): (f64, f64)| metrics.width >= w && metrics.height + spare >= h;
+    let fits = |(w, h): (f64, f64)| metrics.width >= w && metrics.height >= h;
     let (px, token) = match inside {
         Inside::Consumer(_) if fits(LARGE_AREA) && is_short(inside) => LARGE,
         Inside::Broker(_) if fits(LARGE_AREA) && !is_short(inside) => DENSE,
@@ -131,13 +119,6 @@ fn in_columns(
     let is_producer = matches!(inside, Inside::Producer(_));
     let mut rest = metrics.whole().inner(MARGIN, metrics.pad());
     let mut bottom: f64 = 0.0;
-
-    if is_short(inside)
-        && (metrics.is_tall() || context.cue.chart.is_some() && metrics.token == LARGE.1)
-        && !is_playground
-    {
-        rest.take_top(SHORT_MARGIN_EM * metrics.px);
-    }
 
     if is_playground || has_all && !is_producer {
         let em = if is_playground { PRODUCERS_WITH_BUTTONS_EM } else { PRODUCERS_EM };
@@ -211,7 +192,8 @@ fn open_node(context: &Context<'_>, picture: &mut Picture, inside: &Inside, area
     picture.start_decoration();
     match inside {
         Inside::Producer(own) => {
-            let bottom = producer::place(context, picture, own, area);
+            let h = area.h - neighbours::producers_height(context, picture.metrics);
+            let bottom = producer::place(context, picture, own, Rect { h, ..area });
             neighbours::producers_below(context, picture, area.below(bottom), own.id)
         }
         Inside::Broker(own) => broker::place(context, picture, own, area),
@@ -247,6 +229,16 @@ impl Growing {
     fn start(picture: &mut Picture, shape: Shape, area: Rect) -> Self {
         picture.add(shape, area);
         Self(picture.items.len() - 1)
+    }
+
+    /// Like [`Self::end_at`], but a panel in a column keeps at least the height of its area.
+    fn fill_to(self, picture: &mut Picture, bottom: f64) -> Rect {
+        let floor = if picture.metrics.has_columns() {
+            picture.items[self.0].rect.bottom()
+        } else {
+            bottom
+        };
+        self.end_at(picture, bottom.max(floor))
     }
 
     fn end_at(self, picture: &mut Picture, bottom: f64) -> Rect {

@@ -7,6 +7,7 @@ use lockstep_sim::base::ids::{BrokerId, ProducerId};
 use super::SECTION_GAP;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::rows::{shelf, wires};
+use crate::diagram::layout::Metrics;
 use crate::diagram::layout::{wire, Align, Anchor, Area as _, Context, Picture, Shape, Style};
 use crate::diagram::scene::inside::Inside;
 use crate::diagram::scene::{Consumer, Link, Sign, Status, Task, Tone};
@@ -60,13 +61,8 @@ pub(super) fn producers_below(
     open: ProducerId,
 ) -> f64 {
     let metrics = picture.metrics;
-    if context.cue.playground.is_some() || context.scene.producers.len() == 1 {
+    if context.cue.playground.is_some() {
         return area.y;
-    }
-
-    // A callout below the open producer would otherwise seem to label the next one.
-    if context.cue.is_lesson {
-        area.take_top(metrics.two_lines());
     }
 
     for producer in context.scene.producers.iter().filter(|other| other.id != open) {
@@ -204,11 +200,11 @@ pub(super) fn consumers_below(
         .filter(|(index, own)| Some(*index) != open && own.id.is_some())
         .map(|(_, own)| own)
         .collect();
-    let per_line = ((area.w / (CARD_EM * metrics.px)) as usize).min(others.len()).max(1);
+    let per_line = cards_per_line(metrics, area.w, others.len());
 
     for line in others.chunks(per_line) {
         area.take_top(SECTION_GAP);
-        let band = area.take_top(metrics.two_lines().max(metrics.token.1 + metrics.pad()));
+        let band = area.take_top(card_height(metrics));
         for (consumer, card) in line.iter().zip(band.columns(per_line, SECTION_GAP)) {
             context.consumer_panel(picture, consumer, card);
 
@@ -246,7 +242,7 @@ pub(super) fn rest_of_brokers(context: &Context<'_>, picture: &mut Picture, mut 
     let delayed = scene.shelves.iter().filter(|_| context.cue.parts.delay_levels);
     let shelves: Vec<_> =
         delayed.chain(&scene.dead_letters).filter(|own| own.strip.len > 0).collect();
-    let row_h = metrics.two_lines().max(metrics.token.1 + metrics.pad());
+    let row_h = card_height(metrics);
 
     // Without a heading, they would seem to belong to the consumer or queue above them.
     if !shelves.is_empty() {
@@ -269,4 +265,40 @@ pub(super) fn rest_of_brokers(context: &Context<'_>, picture: &mut Picture, mut 
         area.take_top(SECTION_GAP);
     }
     area.y - SECTION_GAP
+}
+
+fn card_height(metrics: Metrics) -> f64 {
+    metrics.two_lines().max(metrics.token.1 + metrics.pad())
+}
+
+fn cards_per_line(metrics: Metrics, width: f64, count: usize) -> usize {
+    ((width / (CARD_EM * metrics.px)) as usize).min(count).max(1)
+}
+
+/// Returns the most that [`producers_below`] takes during the run.
+pub(super) fn producers_height(context: &Context<'_>, metrics: Metrics) -> f64 {
+    let others = if context.cue.playground.is_some() {
+        0
+    } else {
+        context.scene.extent.producers.saturating_sub(1)
+    };
+    others as f64 * (SECTION_GAP + metrics.title() + metrics.pad())
+}
+
+/// Returns the most that the other consumers take below an open one.
+pub(super) fn consumers_height(context: &Context<'_>, metrics: Metrics, width: f64) -> f64 {
+    let others = context.scene.extent.consumers.saturating_sub(1);
+    others.div_ceil(cards_per_line(metrics, width, others)) as f64
+        * (SECTION_GAP + card_height(metrics))
+}
+
+/// Returns the most that [`proxies`] and [`rest_of_brokers`] take during the run.
+pub(super) fn hosts_height(context: &Context<'_>, metrics: Metrics) -> f64 {
+    let scene = context.scene;
+    let shelves = scene.extent.shelves + usize::from(scene.dead_letters.is_some());
+    let heading_h = if shelves > 0 { metrics.title() + SECTION_GAP } else { 0.0 };
+
+    heading_h
+        + (shelves + scene.extent.slaves) as f64 * (card_height(metrics) + metrics.gap())
+        + scene.proxies.len() as f64 * (context.host_height(metrics) + SECTION_GAP)
 }

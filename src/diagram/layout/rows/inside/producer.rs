@@ -100,7 +100,7 @@ pub(super) fn place(
         }
     });
 
-    let panel = panel.end_at(picture, area.y);
+    let panel = panel.fill_to(picture, area.y);
     picture.anchor(Anchor::Producer(inside.id), panel);
     picture.anchor(Anchor::Open, panel);
     panel.bottom()
