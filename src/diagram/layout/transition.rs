@@ -137,6 +137,10 @@ impl Node {
         self.from.zip(self.to).is_some_and(|(from, to)| distance(from, to) > TOLERANCE)
     }
 
+    fn keeps_width(&self) -> bool {
+        self.from.zip(self.to).is_some_and(|(from, to)| (from.w - to.w).abs() < TOLERANCE)
+    }
+
     fn displacement(&self) -> Point {
         self.from.zip(self.to).map_or((0.0, 0.0), |(from, to)| (to.x - from.x, to.y - from.y))
     }
@@ -264,6 +268,7 @@ fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
         let node = nodes.get(index);
         let by = node.map_or((0.0, 0.0), Node::displacement);
         let has_moved = node.map_or_else(|| nodes.iter().any(Node::has_moved), Node::has_moved);
+        let keeps_layout = node.is_some_and(Node::keeps_width);
         let depth = entering.first().copied().unwrap_or(new.len());
 
         // The surest pairs come first. A label that changes in its place is replaced at once.
@@ -277,7 +282,8 @@ fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
             },
             &|from, to| (has_moved || !to.is_label()) && from.is_same(to),
             &|from, to| {
-                from.is_label()
+                !has_moved
+                    && from.is_label()
                     && to.is_label()
                     && discriminant(&from.shape) == discriminant(&to.shape)
                     && from.rect.overlap(&to.rect) > 0.0
@@ -293,6 +299,16 @@ fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
                 tracks.push((index, Track::Stays { from, to: to.clone(), turn_ms: 0.0 }));
                 false
             });
+        }
+
+        // A node that only makes room for another has its new status at once, as the caption does.
+        if has_moved && keeps_layout {
+            leaving.retain(|index| !old[*index].is_label());
+            for index in entering.extract_if(.., |index| new[*index].is_label()) {
+                let to = new[index].clone();
+                let from = Item { rect: shifted(to.rect, by, -1.0), ..to.clone() };
+                tracks.push((index, Track::Stays { from, to, turn_ms: 0.0 }));
+            }
         }
 
         tracks.extend(
