@@ -2,12 +2,14 @@
 
 use std::rc::Rc;
 
+use lockstep_scenario::Part;
 use lockstep_sim::base::ids::{Ms, Party};
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::compare::Side;
 use yew::prelude::*;
 
 use super::lesson::stops::Stop;
+use crate::state::lesson::scenario::Scenario;
 
 /// The positions on the timeline from one stop to the next.
 pub(crate) const TIMELINE_STEPS: f64 = 1_000.0;
@@ -70,6 +72,8 @@ pub(crate) enum Request {
     /// Opens a node, or closes the open one.
     LookInside(Option<Party>),
     SelectHost(Option<SelectedHost>),
+    /// Opens or folds the time charts of the lesson.
+    ShowChart(bool),
 }
 
 /// A broker or a proxy, with its run in a comparison. `Subject` is a released enum that has neither.
@@ -106,6 +110,8 @@ pub(crate) struct FocusView {
     pub original: Option<Rc<str>>,
     pub opened: Opened,
     pub host: Option<SelectedHost>,
+    /// The user's choice to open or fold the time charts.
+    pub shows_charts: Option<bool>,
     pub send: Callback<Request>,
 }
 
@@ -128,6 +134,16 @@ impl FocusView {
             Some(index) => stops.nth(index + 1),
             None => stops.find(|stop| stop.is_closing()),
         }
+    }
+
+    /// Whether the time chart of the stop that the diagram shows is open; `None` if it has none.
+    pub(crate) fn is_chart_open(&self, scenario: &Scenario) -> Option<bool> {
+        let line = self.heading().unwrap_or(self.stop).line(&scenario.program)?;
+        scenario.presentation().time_chart(line)?;
+        Some(
+            self.shows_charts
+                .unwrap_or(scenario.presentation().part(line, Part::FoldedChart) != Some(true)),
+        )
     }
 
     /// Returns the position of the current stop among all.

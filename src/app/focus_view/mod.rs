@@ -38,6 +38,8 @@ pub(super) struct FocusState {
     pub opened: Opened,
     /// The selected host, and the id of its scenario.
     host: Option<(SelectedHost, Rc<str>)>,
+    /// The user's choice to open or fold the time charts, and the run that it belongs to.
+    shows_charts: Option<(bool, u32)>,
 }
 
 impl FocusState {
@@ -53,6 +55,7 @@ impl FocusState {
             is_chosen: false,
             opened: Opened::ByStep,
             host: None,
+            shows_charts: None,
         }
     }
 
@@ -93,6 +96,7 @@ impl Root {
             Request::SelectHost(host) => {
                 self.focus.host = host.map(|host| (host, Rc::clone(&self.play.scenario.id)));
             }
+            Request::ShowChart(is_open) => self.focus.shows_charts = Some((is_open, self.play.run)),
             Request::Course => self.go_to_course(false),
             Request::Resume => self.fetch_suggested(false),
             Request::Solve(_)
@@ -138,6 +142,11 @@ impl Root {
             original: self.original(),
             opened: self.focus.opened.clone(),
             host: self.focus.host.as_ref().map(|(host, _)| *host),
+            shows_charts: self
+                .focus
+                .shows_charts
+                .filter(|(_, run)| *run == self.play.run)
+                .map(|(is_open, _)| is_open),
             send: last.send.clone(),
         };
         screen::publish(shared.is_shown);

@@ -4,6 +4,7 @@
 use std::rc::{Rc, Weak};
 use std::time::Duration;
 
+use lockstep_sim::base::ids::Ms;
 use yew::Callback;
 
 use crate::app::build_frame::frame;
@@ -11,12 +12,16 @@ use crate::app::lesson_focus::Follower;
 use crate::app::playback::Playback;
 use crate::app::view_state::ViewState;
 use crate::app::Root;
+use crate::diagram::outline::Outline;
+use crate::state::focus_view::Opened;
+use crate::state::frame::Frame;
 use crate::state::lesson::focus;
 use crate::state::lesson::scenario::Scenario;
+use crate::state::lesson::stops::Stop;
 use crate::state::settings::Settings;
 use crate::state::teaching::context::Drawing;
 use crate::state::teaching::slides::Slide;
-use crate::ui::diagram::still;
+use crate::ui::diagram::Stills;
 
 /// The diagram area of a 1280 x 720 slide, in px.
 const SLIDE_SIZE: (u32, u32) = (1_280, 480);
@@ -45,29 +50,84 @@ pub(super) async fn draw(
     settings: Settings,
     task: &Weak<()>,
 ) -> Option<Drawing> {
-    let pause = || async {
-        yew::platform::time::sleep(Duration::ZERO).await;
-        task.upgrade().map(drop)
-    };
-    pause().await?;
-    let mut play = Playback::new(Rc::clone(scenario));
-    let mut state = ViewState { size: SLIDE_SIZE, presenting: true, ..ViewState::default() };
-    let mut follower = Follower::default();
-    // A step that names no consumer group keeps that of the step before it.
-    let steps = scenario.program.beats.iter().map(|beat| beat.at_ms);
-    for ms in steps.filter(|ms| *ms < slide.at_ms).chain([slide.at_ms]) {
-        play.seek_time(ms);
-        while play.is_seeking() {
-            pause().await?;
-            play.continue_seek();
-        }
-        let (place, core) = ((play.run, play.beat(), play.asked()), play.core.read());
-        let group = follower.follow(place, scenario, &core.session, state.group);
-        state.group = group.unwrap_or(state.group);
-        let declared = scenario.focus(place.1, place.2);
-        state.topic = declared.and_then(|declared| focus::topic(declared, core.session.world()));
+    let mut run = OffscreenRun::new(scenario, settings, Opened::ByStep, Weak::clone(task));
+    run.pause().await?;
+    run.go_to(slide.at_ms).await?;
+    Some(run.draw(&run.frame(), slide.kind.into()))
+}
+
+/// A run at the size of a slide. Its futures give `None` once its task is dropped.
+pub(super) struct OffscreenRun {
+    pub play: Playback,
+    pub state: ViewState,
+    settings: Settings,
+    stills: Stills,
+    task: Weak<()>,
+}
+
+impl OffscreenRun {
+    pub(super) fn new(
+        scenario: &Rc<Scenario>,
+        settings: Settings,
+        opened: Opened,
+        task: Weak<()>,
+    ) -> Self {
+        let mut play = Playback::new(Rc::clone(scenario));
+        play.lesson_view = Some(opened.clone());
+
+        let outline = Outline::of(&play.core.read().session, play.until_ms());
+        let state = ViewState { size: SLIDE_SIZE, presenting: true, ..ViewState::default() };
+        Self { play, state, settings, stills: Stills::new(outline, opened), task }
     }
-    play.core.write().end_animation();
-    let svg = still(&frame(&play, &state, settings, 1, None), slide.kind.into());
-    Some(Drawing { svg, at_ms: slide.at_ms })
+
+    /// Lets the page handle its events.
+    async fn pause(&self) -> Option<()> {
+        yew::platform::time::sleep(Duration::ZERO).await;
+        self.task.upgrade().map(drop)
+    }
+
+    pub(super) async fn complete_seek(&mut self) -> Option<()> {
+        while self.play.is_seeking() {
+            self.pause().await?;
+            self.play.continue_seek();
+        }
+        self.task.upgrade().map(drop)
+    }
+
+    pub(super) async fn seek(&mut self, at_ms: Ms) -> Option<()> {
+        self.play.seek_time(at_ms);
+        self.complete_seek().await?;
+        self.play.core.write().end_animation();
+        Some(())
+    }
+
+    /// Goes to a time, and to the consumer group and topic of its step.
+    pub(super) async fn go_to(&mut self, at_ms: Ms) -> Option<()> {
+        let scenario = Rc::clone(&self.play.scenario);
+        let mut follower = Follower::default();
+
+        // A step that names no consumer group keeps that of the step before it.
+        let steps = scenario.program.beats.iter().map(|beat| beat.at_ms);
+        for ms in steps.filter(|ms| *ms < at_ms).chain([at_ms]) {
+            self.seek(ms).await?;
+
+            let Self { play, state, .. } = self;
+            let place = (play.run, play.beat(), play.asked());
+            let session = &play.core.read().session;
+            state.group =
+                follower.follow(place, &scenario, session, state.group).unwrap_or(state.group);
+            state.topic = scenario
+                .focus(place.1, place.2)
+                .and_then(|declared| focus::topic(declared, session.world()));
+        }
+        Some(())
+    }
+
+    pub(super) fn frame(&self) -> Rc<Frame> {
+        frame(&self.play, &self.state, self.settings, 1, None)
+    }
+
+    pub(super) fn draw(&self, frame: &Frame, stop: Stop) -> Drawing {
+        Drawing { svg: self.stills.draw(frame, stop), at_ms: frame.now_ms }
+    }
 }

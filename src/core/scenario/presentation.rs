@@ -217,6 +217,8 @@ pub enum Part {
     Timers,
     /// In a time chart: the broker's answers to each consumer's queries.
     Queries,
+    /// The time chart is folded away until the reader opens it.
+    FoldedChart,
 }
 
 /// A further position of an exercise's switch.

@@ -58,7 +58,10 @@ impl Picture {
         let mut picture = Self::new(metrics, None);
 
         let titles = chart.rows.iter().map(|row| metrics.measure(Style::Strong, &row.title));
-        let title_w = titles.fold(0.0, f64::max).ceil().min(width / 4.0);
+        let title_w = titles
+            .fold(metrics.measure(Style::Note, chart.title), f64::max)
+            .ceil()
+            .min(width / 4.0);
         let axis = Axis {
             chart,
             xs: title_w + 2.0 * metrics.pad() + PADDING..width - tail_em * px,
@@ -94,6 +97,8 @@ impl Picture {
             }
             picture.add(Shape::Panel("pole", 0.0), Rect { x, y: 0.0, w: 1.0, h: y });
         }
+        let corner = Rect { x: metrics.pad(), y: y + LINE_GAP, w: title_w, h: metrics.line() };
+        picture.label(corner, Style::Note, Align::Start, chart.title);
         axis.draw_times(&mut picture, y);
         picture.metrics.height = y + metrics.line() + LINE_GAP;
         picture
@@ -268,7 +273,8 @@ impl<'a> Axis<'a> {
             };
             let x = self.x(at_ms);
             let w = self.metrics.measure(Style::Strong, &text) + 2.0 * PADDING;
-            let start = (x - w / 2.0).min(self.metrics.width - w).max(0.0);
+            let start =
+                (x - w / 2.0).min(self.metrics.width - w).max(self.xs.start - self.metrics.pad());
             if taken.iter().any(|other| intersect(other, &(start..start + w))) {
                 continue;
             }

@@ -179,6 +179,7 @@ pub(crate) struct ChartCue {
     pub rows: Vec<Target>,
     /// Whether the step's view is the client log.
     pub has_client_log: bool,
+    pub is_folded: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -193,11 +194,7 @@ pub(crate) struct Callout {
 impl Callout {
     /// Returns the name of what the callout of a stop points at.
     pub(crate) fn subject_name(scenario: &Scenario, stop: Stop, locale: Locale) -> Option<String> {
-        let line = match stop {
-            Stop::Step(index) => scenario.program.beats.get(index)?.line,
-            Stop::Question(index) => scenario.program.asks.get(index)?.line,
-            _ => return None,
-        };
+        let line = stop.line(&scenario.program)?;
         Self::of(scenario.presentation().callout(line)?, scenario, locale).name
     }
 
@@ -360,7 +357,9 @@ impl Cue {
         let callout = callout.map(|callout| Callout::of(callout, scenario, locale));
         let callout = callout.filter(|_| pointed.is_some() && is_settled);
         let is_lesson = !program.beats.is_empty();
-        let open = step.and_then(|(line, _)| scenario.presentation().open_node(line)).map(Rc::from);
+        let last_line = program.beats.last().map(|beat| beat.line).filter(|_| stop.is_closing());
+        let open_line = stop.line(program).or(last_line);
+        let open = open_line.and_then(|line| scenario.presentation().open_node(line)).map(Rc::from);
         let chart = step.and_then(|(line, _)| {
             let (period, rows) = scenario.presentation().time_chart(line)?;
             let rows = rows.iter().filter_map(|row| resolve(row, world, topic)).collect();
@@ -370,7 +369,15 @@ impl Cue {
             let view = declared.and_then(|declared| declared.view.as_ref());
             let has_client_log =
                 view.is_some_and(|view| matches!(view.value, StepView::ClientLog(_)));
-            Some(ChartCue { from_ms: period.start, until_ms, step_ms, rows, has_client_log })
+            let is_folded = scenario.presentation().part(line, Part::FoldedChart) == Some(true);
+            Some(ChartCue {
+                from_ms: period.start,
+                until_ms,
+                step_ms,
+                rows,
+                has_client_log,
+                is_folded,
+            })
         });
         Self {
             chart,

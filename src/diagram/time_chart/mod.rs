@@ -9,6 +9,7 @@ mod queues;
 mod replay;
 mod requests;
 mod row;
+mod size;
 mod text;
 mod timers;
 
@@ -28,7 +29,7 @@ use crate::state::lesson::scenario::{lang, Scenario};
 pub(crate) use replay::Replay;
 use replay::{Observation, Observed};
 pub(crate) use row::{Bar, BarKind, ChartRow};
-use text::ChartText;
+pub(crate) use text::ChartText;
 
 /// A longer run has no chart, because each row reads the facts from the start.
 const MAX_FACTS: usize = 20_000;
@@ -38,6 +39,7 @@ const SHORT_CALL_W: f64 = 40.0;
 
 #[derive(Debug)]
 pub(crate) struct TimeChart {
+    pub title: &'static str,
     pub from_ms: Ms,
     pub until_ms: Ms,
     /// The time up to which the rows are filled.
@@ -121,6 +123,7 @@ impl TimeChart {
         let is_past = source.now_ms > chart.until_ms;
         let is_playing = !cue.is_settled;
         Some(Self {
+            title: source.text().title(),
             from_ms: chart.from_ms,
             until_ms: chart.until_ms,
             now_ms,

@@ -9,6 +9,7 @@ use crate::i18n::{catalogue, span};
 catalogue! {
     ChartText;
     plain {
+        title = "Time chart", "时间图";
         no_answer = "no answer", "无响应";
         awaits_slave = "the master stores it and awaits a slave", "主节点已存储，等待从节点";
         own_lease_ends = "finds its local lease expired", "发现本地租约已过期";

@@ -44,6 +44,15 @@ impl Stop {
         }
     }
 
+    /// Returns the source line of a step or a question.
+    pub(crate) fn line(self, program: &Program) -> Option<u32> {
+        match self {
+            Self::Step(index) => Some(program.beats.get(index)?.line),
+            Self::Question(index) => Some(program.asks.get(index)?.line),
+            _ => None,
+        }
+    }
+
     /// Whether it follows the lesson's steps and does not depend on the time.
     pub(crate) fn is_closing(self) -> bool {
         matches!(self, Self::Exercise | Self::Takeaway)

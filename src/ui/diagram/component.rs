@@ -8,12 +8,11 @@ use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
 use super::clicks::{select_by_arrow, use_clicks};
-use super::drawing::draw;
+use super::drawing::{draw, topic, viewport};
 use super::marker::skipping;
 use super::overlay::{locate, Overlay};
 use super::scrolling::{use_scroll_to, use_size, use_visible};
 use super::sections::Sections;
-use super::shapes;
 use super::sprites::Sprites;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{Anchor, Detail, Picture};
@@ -92,7 +91,7 @@ pub(crate) fn Diagram(
     let heading = run.playhead().map(|playhead| playhead.passage.to.0).or(*heading);
     let is_settled = !is_moving && heading.is_none() && is_at(frame, *stop);
     let cue_stop = heading.unwrap_or(*stop);
-    let topic = frame.stage.lanes.first().map(|lane| lane.queue.topic);
+    let topic = topic(frame);
 
     let view = use_focus_view();
     let side = frame.side;
@@ -134,7 +133,7 @@ pub(crate) fn Diagram(
     let inputs = (frame.revision, Rc::clone(&cue), inside::is_installed(), run.is_fed());
     let resting_cue =
         |(stop, at_ms): (Stop, _)| cue_at(stop, stop.describes(&frame.scenario.program, at_ms));
-    let drawing = use_memo(inputs, |_| draw(frame, &outline, &cue, &resting_cue));
+    let drawing = use_memo(inputs, |_| draw(frame, &outline, viewport(frame), &cue, &resting_cue));
     let Drawing { scene, picture: shown, .. } = &*drawing;
     let is_reduced = prefers_reduced_motion();
     let opened_name = if view.opened == Opened::ByStep {
@@ -334,21 +333,6 @@ fn use_inner_legs(frame: &Frame, open: Option<Party>) {
         let run = run.clone();
         move || run.read().trail().open_consumer.set(None)
     });
-}
-
-/// Draws a frame at rest at a stop, as an `svg` element without interaction.
-pub(crate) fn still(frame: &Frame, stop: Stop) -> Html {
-    let run = frame.core.read();
-    let outline = Outline::of(&run.session, frame.until_ms);
-    let topic = frame.stage.lanes.first().map(|lane| lane.queue.topic);
-    let cue = Cue::new(&frame.scenario, &outline, (stop, true), topic, frame.locale);
-    let shown = draw(frame, &outline, &cue, &|_| cue.clone()).picture;
-    let view_box = format!("0 0 {} {}", num(shown.metrics.width), num(shown.metrics.height));
-    html! {
-        <svg viewBox={view_box} role="img" aria-label={frame.scenario.title(frame.locale).to_owned()}>
-            <g class="scene" style={format!("font-size:{}px", num(shown.metrics.px))}>{ shapes::draw(&shown, None, 0.0..shown.metrics.height).finish() }</g>
-        </svg>
-    }
 }
 
 /// Returns the place of what the caption or the playground's sentence is about. Without either,

@@ -1,6 +1,7 @@
 //! The drawing of a frame. It is kept while only the text around it changes.
 
 use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::ids::TopicId;
 
 use crate::diagram::layout::Viewport;
 use crate::diagram::motion::Drawing;
@@ -13,6 +14,7 @@ use crate::state::lesson::stops::Stop;
 pub(super) fn draw(
     frame: &Frame,
     outline: &Outline,
+    viewport: Viewport,
     cue: &Cue,
     resting_cue: &dyn Fn((Stop, Ms)) -> Cue,
 ) -> Drawing {
@@ -31,12 +33,10 @@ pub(super) fn draw(
         outline,
         cue,
         group: frame.stage.group.as_ref().map_or(0, |group| group.index),
-        topic: frame.stage.lanes.first().map(|lane| lane.queue.topic),
+        topic: topic(frame),
         legs: travel.map_or(&[], |travel| &travel.wave.legs),
         locale: frame.locale,
     };
-    let size = (f64::from(frame.size.0.max(1)), f64::from(frame.size.1.max(1)));
-    let viewport = Viewport { size, is_slide: frame.presenting };
 
     if let Some(playhead) = run.playhead().filter(|playhead| playhead.motion().is_some()) {
         return Drawing::in_passage(source, viewport, playhead, resting_cue);
@@ -49,4 +49,13 @@ pub(super) fn draw(
         None => Drawing::still(source, viewport),
     };
     drawing.with_decisions(source, run.recent().decisions().collect())
+}
+
+pub(super) fn topic(frame: &Frame) -> Option<TopicId> {
+    frame.stage.lanes.first().map(|lane| lane.queue.topic)
+}
+
+pub(super) fn viewport(frame: &Frame) -> Viewport {
+    let size = (f64::from(frame.size.0.max(1)), f64::from(frame.size.1.max(1)));
+    Viewport { size, is_slide: frame.presenting }
 }

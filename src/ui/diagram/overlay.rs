@@ -11,7 +11,8 @@ use yew::prelude::*;
 use super::details::{Details, HostDetails};
 use super::lifecycle::{LifecycleBar, LifecycleStrip};
 use super::look_inside::{in_words, CloseButton};
-use super::{scrolling, time_chart};
+use super::scrolling;
+use super::time_chart::StepChart;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{Anchor, Picture};
 use crate::diagram::outline::Outline;
@@ -29,7 +30,7 @@ use crate::ui::lazy::{lazy, Part};
 pub(crate) struct Overlay<'a> {
     pub scene: &'a Scene,
     pub cue: &'a Cue,
-    pub outline: &'a Outline,
+    pub outline: &'a Rc<Outline>,
     /// Whether a panel describes the selection. Only a broker or a proxy then has a card.
     pub has_panel: bool,
     pub picture: &'a Picture,
@@ -52,8 +53,8 @@ impl Overlay<'_> {
         let has_card = self.selection.is_some_and(|selection| self.has_card(selection));
         let card = has_card.then(|| lazy(Part::Card(self), frame, on));
 
-        // The workbench has its own timeline, and a slide needs the height for its larger text.
-        let has_chart = !self.has_panel && !frame.presenting;
+        // The workbench has its own timeline.
+        let has_chart = !self.has_panel && self.cue.chart.is_some();
 
         html! {<>
             <div class="diagram-edge is-top">
@@ -66,7 +67,7 @@ impl Overlay<'_> {
                 </div>
             </div>
             <div>{ self.open_node(frame) }</div>
-            <div>if has_chart { { time_chart::view(frame, self.outline, self.scene, self.cue) } }</div>
+            <div>if has_chart { <StepChart frame={frame.clone()} outline={Rc::clone(self.outline)} cue={self.cue.clone()} /> }</div>
             <div>{ self.with_lifecycle(frame, card, on) }</div>
             <>{ lazy(Part::NodeList(self), frame, on) }</>
             { self.processed_list(ProcessedText(frame.locale)) }

@@ -25,21 +25,7 @@ pub(super) struct Props {
 #[component]
 pub(super) fn Sprites(Props { drawing, run, is_reduced, is_paused }: &Props) -> Html {
     let drawn = progress(drawing, &run.read());
-    let metrics = drawing.picture.metrics;
-
-    let mut all = Vec::new();
-    for (animation, progress) in drawing.animations.iter().zip(&drawn) {
-        let Some(progress) = *progress else { continue };
-        let subject = match animation.cause {
-            Cause::Leg(leg) => Some(Subject::Message(leg.msg)),
-            _ => None,
-        };
-
-        let (sprite, chevrons) = animation.sprites(progress, *is_reduced);
-        for sprite in chevrons.filter(|_| *is_paused).into_iter().chain([sprite]) {
-            all.push(view(all.len(), sprite, subject, metrics));
-        }
-    }
+    let sprites = at(drawing, &drawn, *is_reduced, *is_paused);
 
     let painter = use_painter();
     let render = use_force_update();
@@ -55,11 +41,36 @@ pub(super) fn Sprites(Props { drawing, run, is_reduced, is_paused }: &Props) -> 
         move || drop(painting)
     });
 
+    sprites
+}
+
+/// Renders each animation at its progress.
+pub(super) fn at(
+    drawing: &Drawing,
+    progress: &[Option<f64>],
+    is_reduced: bool,
+    is_paused: bool,
+) -> Html {
+    let metrics = drawing.picture.metrics;
+
+    let mut all = Vec::new();
+    for (animation, progress) in drawing.animations.iter().zip(progress) {
+        let Some(progress) = *progress else { continue };
+        let subject = match animation.cause {
+            Cause::Leg(leg) => Some(Subject::Message(leg.msg)),
+            _ => None,
+        };
+
+        let (sprite, chevrons) = animation.sprites(progress, is_reduced);
+        for sprite in chevrons.filter(|_| is_paused).into_iter().chain([sprite]) {
+            all.push(view(all.len(), sprite, subject, metrics));
+        }
+    }
     html! { <g class="travellers">{ for all }</g> }
 }
 
 /// Returns the progress of each animation, unless it has ended.
-fn progress(drawing: &Drawing, run: &RunData) -> Vec<Option<f64>> {
+pub(super) fn progress(drawing: &Drawing, run: &RunData) -> Vec<Option<f64>> {
     let of = |cause| match (&drawing.motion, cause) {
         (Some(motion), _) => Some(motion.progress(run.playhead()?.position_ms)),
         (None, Cause::Leg(leg)) => run.trail().progress_of(&leg),

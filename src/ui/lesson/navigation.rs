@@ -5,6 +5,7 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::diagram::time_chart::ChartText;
 use crate::i18n::course::CourseText;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::presenter::PresenterText;
@@ -89,8 +90,24 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
             }
             <span class="caption-count">{ has_steps.then(|| slide.unwrap_or_else(|| name(frame, view.stop))) }</span>
             <span class="clock" data-timed={Timed::Clock.value()}></span>
+            <>{ chart_button(frame, &view) }</>
         </div>
     </>}
+}
+
+/// Renders the disclosure of the time chart. It keeps its place during a step that has none.
+fn chart_button(frame: &Frame, view: &FocusView) -> Option<Html> {
+    let scenario = &frame.scenario;
+    let mut lines = view.stops.iter().filter_map(|(stop, _)| stop.line(&scenario.program));
+    lines.find_map(|line| scenario.presentation().time_chart(line))?;
+
+    let state = view.is_chart_open(scenario);
+    let is_open = state == Some(true);
+    Some(html! {
+        <button class="chart-toggle" disabled={state.is_none()} aria-expanded={is_open.to_string()} onclick={view.on(Request::ShowChart(!is_open))}>
+            { sized(Icon::Right, 14) }{ ChartText(frame.locale).title() }
+        </button>
+    })
 }
 
 pub(crate) fn replay_icon() -> Html {

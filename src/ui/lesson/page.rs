@@ -29,13 +29,7 @@ pub(crate) struct Props {
 pub(crate) fn FocusPage(Props { frame, calm, on }: &Props) -> Html {
     let view = use_focus_view();
     let heading = view.heading();
-    let has_chart = match heading.unwrap_or(view.stop) {
-        Stop::Step(index) => {
-            let beat = calm.scenario.program.beats.get(index);
-            beat.is_some_and(|beat| calm.scenario.presentation().time_chart(beat.line).is_some())
-        }
-        _ => false,
-    };
+    let has_chart = view.is_chart_open(&calm.scenario) == Some(true);
 
     let class = classes!(
         "focus-view",

@@ -64,6 +64,7 @@ pub(crate) const PARTS: &[(&str, Part)] = &[
     ("changes", Part::Changes),
     ("timers", Part::Timers),
     ("queries", Part::Queries),
+    ("folded-chart", Part::FoldedChart),
 ];
 
 /// The period of a time chart, and its rows.
@@ -133,7 +134,8 @@ fn item(
         ("group", _) => focus.group = Some(cursor.value(&["group"], name)?),
         (INSIDE, _) => show.inside = Some(cursor.value(&["consumer", "producer", "broker"], name)?),
         (SINCE, _) => {
-            show.chart = Some((cursor.value(&["time"], time_range)?.value, chart_rows(cursor)?))
+            show.chart =
+                Some((cursor.value(&["durations"], time_range)?.value, chart_rows(cursor)?))
         }
         ("topic", _) => focus.topic = Some(cursor.value(&["topic"], name)?),
         _ => focus.view = view(cursor, word).map(|value| Spanned { value, span }),

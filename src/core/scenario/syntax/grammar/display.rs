@@ -31,7 +31,7 @@ pub const PRESENTATION_SYNTAX: Section = Section {
             Make::Sentence,
         ),
         form(
-            "show [[no] (routing-keys | hash | locks | offsets | threads | delay-levels | dead-letters | repeats | pulls | receives | pauses | lifecycle | members | requests | changes | timers | queries)]*",
+            "show [[no] (routing-keys | hash | locks | offsets | threads | delay-levels | dead-letters | repeats | pulls | receives | pauses | lifecycle | members | requests | changes | timers | queries | folded-chart)]*",
             "Shows or hides parts of the diagram during the preceding step or question. `repeats` marks the messages that an earlier consumer group has processed too. `pulls` adds the pull position to `offsets`. For a gRPC consumer, `receives` shows its receive call, and `pauses` the time that it waited. `lifecycle` lists the states of the step's message. `members` gives each consumer's position in the member list, and `requests` adds its exchanges with the broker to a time chart, as `changes` does the scenario's faults and changes, `timers` periodic tasks and leases, and `queries` the answers to a consumer's queries. The same line may name the step's subject and view.",
             "the parts that the run uses",
             "show message A2, threads, no locks",
@@ -46,7 +46,7 @@ pub const PRESENTATION_SYNTAX: Section = Section {
         ),
         form(
             "show since <time> [message <label> | queue <queue> | lock <queue> | consumer <consumer> | producer <producer>]*",
-            "Adds a time chart below the diagram, from this time to that of the preceding step or question, or over a range such as `3s..4s`, which may end after the step. It has up to four rows: a message's states, a queue's committed offset, a lock's holders, a consumer's calls or a producer's sends. It ends the step's `show` line.",
+            "Adds a time chart below the diagram, from this time to that of the preceding step or question, or over a range such as `3s..4s`, which may end after the step. It has up to four rows: a message's states, a queue's committed offset, a lock's holders, a consumer's calls or a producer's sends. It ends the step's `show` line. After `folded-chart`, it appears only on request.",
             "none",
             "show since 1s, lock q0, consumer c1",
             Make::Sentence,
