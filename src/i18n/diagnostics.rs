@@ -16,6 +16,7 @@ crate::catalogue! {
         ends_early = "Unexpected end of line", "语句不完整";
         unclosed_quote = "Unterminated string: add the closing `\"`", "引号未闭合：请在末尾补上 `\"`";
         offset_of_no_queue = "Resetting to an offset requires a queue: specify one, as in `reset GROUP in q0 to offset 5`", "按位点重置时必须指定队列，例如 `reset GROUP in q0 to offset 5`";
+        needs_question = "`reason` must follow an `ask`: move it below the question it belongs to", "`reason` 必须位于 `ask` 之后：请将其移到所属问题的下方";
         bad_question = "A question must end with a question mark, followed by two or more answers separated by `|`; mark the correct answer with `*`", "问题必须以问号结尾，后接至少两个以 `|` 分隔的选项，并用 `*` 标记正确答案";
         goal_without_when = "A goal must end with `when` and a condition, as in `when A1 handled`", "目标必须以 `when` 和条件结尾，例如 `when A1 handled`";
         comma = "a comma", "逗号";
@@ -173,6 +174,7 @@ impl ProblemText {
             DiagnosticKind::NothingAbove {
                 word: word @ ("control" | "option" | "solved" | "allow"),
             } => self.needs_goal(word),
+            DiagnosticKind::NothingAbove { word: "reason" } => self.needs_question().to_owned(),
             DiagnosticKind::OutOfRange { name: "text width", most, .. } => self.too_wide(most),
             DiagnosticKind::Twice { word, line } => self.twice(word, line),
             DiagnosticKind::NothingAbove { word } => self.nothing_above(word),
@@ -335,6 +337,7 @@ mod tests {
         ("seed 1\nseed 2", "twice", "`seed` already appears on line 6: remove one of them.", "`seed` 已出现在第 6 行：请只保留一处。"),
         ("note x", "nothing-above", "`note` must follow a line of text: move it directly below the text it refers to.", "`note` 必须紧跟在一行文本之后：请将其移到对应文本的下一行。"),
         ("callout message A1: Late", "nothing-above", "`callout` must follow a `beat` or an `ask`: move it below", "`callout` 必须位于 `beat` 或 `ask` 之后："),
+        ("beat 1s Sent.\nreason 1: No.", "nothing-above", "`reason` must follow an `ask`: move it below", "`reason` 必须位于 `ask` 之后："),
         ("solved Done.", "nothing-above", "`solved` must follow a `goal`: move it below", "`solved` 必须位于 `goal` 之后："),
         ("event A1: paid\nevent A1: sent", "twice", "The `event` on line 6 already names this: remove one of them.", "第 6 行的 `event` 已为其命名：请只保留一处。"),
         ("event A1: payment received", "out-of-range", "The text is too long for its place in the diagram: shorten it to 12 characters", "文本过长，图中无法容纳：请缩短至 12 个字符以内"),

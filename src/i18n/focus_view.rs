@@ -154,6 +154,7 @@ crate::catalogue! {
     with {
         following(number: &str, title: &str) = "Next: {number} {title}", "下一课：{number} {title}";
         goal(text: &str) = "Goal: {text}", "目标：{text}";
+        wrong_because(chosen: &str, reason: &str) = "Not “{chosen}”. {reason}", "不是“{chosen}”。{reason}";
         wrong_answer(chosen: &str, right: &str) = "Not “{chosen}”. The answer is “{right}”.", "不是“{chosen}”。正确答案是“{right}”。";
         #[deprecated = "unused by Lockstep"]
         wrong(chosen: &str) = "Not “{chosen}”.", "不是“{chosen}”。";

@@ -23,6 +23,8 @@ pub struct Presentation {
     pub(crate) open_nodes: Vec<(u32, String)>,
     /// The line of the step, and the period and the rows of its time chart.
     pub(crate) charts: Vec<(u32, Range<Ms>, Vec<Subject>)>,
+    /// By the line of the question and the index of the answer.
+    pub(crate) reasons: Vec<((u32, usize), Text)>,
     pub(crate) control: Option<Control>,
     pub(crate) options: Vec<ExerciseOption>,
     pub(crate) solved: Option<Text>,
@@ -85,6 +87,11 @@ impl Presentation {
     pub fn time_chart(&self, step_line: u32) -> Option<(Range<Ms>, &[Subject])> {
         let (_, period, rows) = self.charts.iter().find(|(line, ..)| *line == step_line)?;
         Some((period.clone(), rows))
+    }
+
+    /// Returns why an answer to the question on a line is wrong or right. `answer` is its index.
+    pub fn reason(&self, question_line: u32, answer: usize) -> Option<&Text> {
+        self.reasons.iter().find(|(of, _)| *of == (question_line, answer)).map(|(_, text)| text)
     }
 
     /// Returns the words of the exercise's switch.

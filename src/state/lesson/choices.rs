@@ -3,7 +3,9 @@
 use lockstep_scenario::Choice;
 
 use super::catalogue::LessonPosition;
+use super::scenario::lang;
 use super::scenario::Scenario;
+use crate::i18n::Locale;
 
 /// Returns a question's answers in the order in which they are shown, each with its index in the
 /// source. Results store that index. The answers of a built-in lesson are rotated, so that the right
@@ -19,6 +21,17 @@ pub(crate) fn shown_choices(scenario: &Scenario, ask: usize) -> Vec<(usize, &Cho
         shown.rotate_left((right + count - position) % count);
     }
     shown
+}
+
+/// Returns why an answer is wrong or right, by the indices of the question and the answer.
+pub(crate) fn reason(
+    scenario: &Scenario,
+    ask: usize,
+    answer: usize,
+    locale: Locale,
+) -> Option<&str> {
+    let line = scenario.program.asks.get(ask)?.line;
+    Some(scenario.presentation().reason(line, answer)?.get(lang(locale)))
 }
 
 #[cfg(test)]

@@ -243,10 +243,10 @@ impl Scenario {
 }
 
 /// Keywords of narrative lines, which do not affect the run.
-const NARRATIVE_KEYWORDS: [&str; 25] = [
+const NARRATIVE_KEYWORDS: [&str; 26] = [
     "title", "zh", "about", "question", "source", "watch", "beat", "note", "ask", "goal", "hint",
     "twist", "repaired", "see", "show", "practice", "code", "keywords", "event", "label",
-    "callout", "control", "option", "solved", "allow",
+    "callout", "reason", "control", "option", "solved", "allow",
 ];
 
 /// Whether a source line is narrative, as opposed to a command or an expectation.

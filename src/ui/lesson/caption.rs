@@ -10,7 +10,7 @@ use crate::i18n::focus_view::FocusText;
 use crate::state::focus_view::{use_focus_view, FocusView, Request};
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::{next_of, LessonPosition};
-use crate::state::lesson::choices::shown_choices;
+use crate::state::lesson::choices::{reason, shown_choices};
 use crate::state::lesson::question::told_by;
 use crate::state::lesson::scenario::lang;
 use crate::state::lesson::stops::Stop;
@@ -108,15 +108,21 @@ fn feedback(frame: &Frame, step: usize) -> Html {
     let index = (0..program.asks.len()).rfind(|ask| told_by(program, *ask) == Some(step));
     let Some(index) = index.filter(|_| !frame.presenting) else { return Html::default() };
     let choices = &program.asks[index].choices;
-    let (sign, words) = match frame.given.answer(index).and_then(|option| choices.get(option)) {
-        Some(chosen) if chosen.right => (Icon::Check, text.correct().to_owned()),
-        Some(chosen) => {
-            let words = |choice: &Choice| choice.text.get(lang(frame.locale)).to_owned();
-            let right = choices.iter().find(|choice| choice.right).map(words).unwrap_or_default();
-            (Icon::Cross, text.wrong_answer(&words(chosen), &right))
-        }
-        None => return Html::default(),
+    let Some(answer) = frame.given.answer(index).filter(|answer| *answer < choices.len()) else {
+        return Html::default();
     };
+
+    let chosen = &choices[answer];
+    let name = |choice: &Choice| choice.text.get(lang(frame.locale)).to_owned();
+    let right = choices.iter().find(|choice| choice.right).map(name).unwrap_or_default();
+    let (sign, words) = match (chosen.right, reason(&frame.scenario, index, answer, frame.locale)) {
+        (true, reason) => {
+            (Icon::Check, format!("{} {}", text.correct(), reason.unwrap_or_default()))
+        }
+        (false, Some(reason)) => (Icon::Cross, text.wrong_because(&name(chosen), reason)),
+        (false, None) => (Icon::Cross, text.wrong_answer(&name(chosen), &right)),
+    };
+
     html! { <p class="caption-feedback" data-testid="feedback">{ sized(sign, 16) }{ words }</p> }
 }
 

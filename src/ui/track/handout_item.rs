@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::i18n::presenter::PresenterText;
 use crate::i18n::tracks::HandoutText;
 use crate::i18n::{span, Locale};
-use crate::state::lesson::choices::shown_choices;
+use crate::state::lesson::choices::{reason, shown_choices};
 use crate::state::lesson::scenario::{lang, Scenario};
 use crate::state::playground::Challenge;
 use crate::state::teaching::context::Handout;
@@ -135,12 +135,13 @@ impl Section<'_> {
                     <h3>{ text.question() }</h3>
                     { self.paragraph("", &program.asks[index].question) }
                     <ul>
-                        { for shown_choices(scenario, index).into_iter().map(|(_, choice)| {
+                        { for shown_choices(scenario, index).into_iter().map(|(answer, choice)| {
                             let is_marked = self.answers && choice.right;
                             html! {
                                 <li class={classes!(is_marked.then_some("is-correct"))}>
                                     { self.text(&choice.text) }
                                     if is_marked { <i>{ format!(" ({})", HandoutText(self.locale).correct()) }</i> }
+                                    if self.answers { <i>{ reason(scenario, index, answer, self.locale).map(|reason| format!(" — {reason}")) }</i> }
                                 </li>
                             }
                         }) }

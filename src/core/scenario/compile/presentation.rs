@@ -33,13 +33,17 @@ pub(super) fn validate(scenario: &Scenario, scope: &Scope, problems: &mut Vec<Di
                 ranges.iter().for_each(|range| check_range(range, scope, problems));
             }
             (Target::Name(name), _) => check_name(name, scope, problems),
-            (Target::Callout(subject), Above::Step(line)) => {
+            (Target::Callout(subject), Above::Step(line, _)) => {
                 let show = shows.iter().find(|show| show.focus.step_line == line);
                 let topic = show.and_then(|show| show.focus.topic.as_ref());
                 check_subject(subject, topic, scope, problems);
             }
             (
-                Target::Callout(_) | Target::Goal | Target::Replacement(_) | Target::Controls(_),
+                Target::Callout(_)
+                | Target::Answer(_)
+                | Target::Goal
+                | Target::Replacement(_)
+                | Target::Controls(_),
                 _,
             ) => {}
         }
@@ -79,8 +83,8 @@ enum Above {
     Nothing,
     /// A line with a syntax error, which already has a diagnostic.
     Unreadable,
-    /// A step or a question, and its line.
-    Step(u32),
+    /// A step or a question, with its line and the number of its answers.
+    Step(u32, usize),
     Goal,
 }
 
@@ -93,7 +97,8 @@ fn declarations(scenario: &Scenario) -> Vec<Declaration> {
         match &line.kind {
             LineKind::Statement(statement) => {
                 above = match **statement {
-                    Statement::Beat(..) | Statement::Ask(..) => Above::Step(line.number),
+                    Statement::Beat(..) => Above::Step(line.number, 0),
+                    Statement::Ask(_, ref asked) => Above::Step(line.number, asked.answers.len()),
                     Statement::Goal(..) => Above::Goal,
                     Statement::Chinese(_) | Statement::Note(_) | Statement::Hint(_) => above,
                     _ => Above::Nothing,
@@ -174,8 +179,17 @@ fn collect(
             (Target::Name(name), _) if is_first(&name.value, 0) => {
                 all.labels.push((name.value, text()));
             }
-            (Target::Callout(subject), Above::Step(line)) if is_first("", line) => {
+            (Target::Callout(subject), Above::Step(line, _)) if is_first("", line) => {
                 all.callouts.push((line, Callout { subject: subject.value, text: text() }));
+            }
+            (Target::Answer(number), Above::Step(line, count @ 1..)) => {
+                if !(1..=count).contains(&number.value) {
+                    let kind =
+                        DiagnosticKind::OutOfRange { name: word, least: 1, most: count as i64 };
+                    problems.push(Diagnostic::new(number.span, kind));
+                } else if is_first(&number.value.to_string(), line) {
+                    all.reasons.push(((line, number.value - 1), text()));
+                }
             }
             (Target::Goal, Above::Goal) if is_first("", 0) => match keyword {
                 Keyword::Solved => all.solved = Some(text()),
@@ -193,9 +207,10 @@ fn collect(
                 all.allowed = Some(controls);
             }
             (Target::Callout(_), Above::Nothing | Above::Goal)
+            | (Target::Answer(_), Above::Nothing | Above::Goal | Above::Step(..))
             | (
                 Target::Goal | Target::Replacement(_) | Target::Controls(_),
-                Above::Nothing | Above::Step(_),
+                Above::Nothing | Above::Step(..),
             ) => {
                 problems.push(Diagnostic::new(head, DiagnosticKind::NothingAbove { word }));
             }

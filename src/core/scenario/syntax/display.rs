@@ -1,6 +1,6 @@
-//! Parser of the display lines: `event`, `label`, `callout`, `control`, `option`, `solved` and
-//! `allow`. They do not affect the program, so the syntax tree holds them and their translations as
-//! [`LineKind::Comment`](super::ast::LineKind::Comment).
+//! Parser of the display lines: `event`, `label`, `callout`, `reason`, `control`, `option`,
+//! `solved` and `allow`. They do not affect the program, so the syntax tree holds them and their
+//! translations as [`LineKind::Comment`](super::ast::LineKind::Comment).
 
 use lockstep_sim::protocol::command::Label;
 
@@ -28,6 +28,7 @@ pub(crate) enum Keyword {
     Event,
     Label,
     Callout,
+    Reason,
     Control,
     Option,
     Solved,
@@ -35,10 +36,11 @@ pub(crate) enum Keyword {
 }
 
 impl Keyword {
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::Event,
         Self::Label,
         Self::Callout,
+        Self::Reason,
         Self::Control,
         Self::Option,
         Self::Solved,
@@ -56,6 +58,7 @@ impl Keyword {
             Self::Event => "event",
             Self::Label => "label",
             Self::Callout => "callout",
+            Self::Reason => "reason",
             Self::Control => "control",
             Self::Option => "option",
             Self::Solved => "solved",
@@ -65,7 +68,7 @@ impl Keyword {
 
     /// Whether names and a colon precede the text.
     pub fn has_subject(self) -> bool {
-        matches!(self, Self::Event | Self::Label | Self::Callout | Self::Option)
+        matches!(self, Self::Event | Self::Label | Self::Callout | Self::Reason | Self::Option)
     }
 
     /// Maximum width of the line's text with this index, in columns.
@@ -74,6 +77,7 @@ impl Keyword {
             Self::Event => 12,
             Self::Label => 24,
             Self::Callout => 60,
+            Self::Reason => 120,
             Self::Control => 32,
             Self::Option if index == 0 => 32,
             Self::Option | Self::Solved => 300,
@@ -88,6 +92,8 @@ pub(crate) enum Target {
     Messages(Vec<Spanned<(Label, u32)>>),
     Name(Name),
     Callout(Spanned<Subject>),
+    /// An answer of the question above the line, from 1.
+    Answer(Spanned<usize>),
     /// The goal above the line.
     Goal,
     /// The text that takes the place of the solution's, in the goal above the line.
@@ -153,6 +159,9 @@ fn target(keyword: Keyword, cursor: &mut Cursor<'_>) -> Result<Target, Box<Diagn
     }
     if keyword == Keyword::Option {
         return cursor.value(&["text"], name).map(Target::Replacement);
+    }
+    if keyword == Keyword::Reason {
+        return cursor.value(&["count"], |text| text.parse().ok()).map(Target::Answer);
     }
     if keyword == Keyword::Event {
         let mut ranges = vec![cursor.value(&["labels"], label_range)?];

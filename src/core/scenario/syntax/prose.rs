@@ -10,8 +10,8 @@ use crate::diagnostic::{Diagnostic, DiagnosticKind};
 /// Keywords of the statements that take free text.
 pub(crate) const PROSE: &[&str] = &[
     "title", "about", "zh", "note", "question", "source", "watch", "beat", "ask", "goal", "hint",
-    "twist", "see", "practice", "keywords", "event", "label", "callout", "control", "option",
-    "solved",
+    "twist", "see", "practice", "keywords", "event", "label", "callout", "reason", "control",
+    "option", "solved",
 ];
 
 /// Returns the first word of a line.

@@ -63,6 +63,8 @@ impl From<&Text> for Prose {
 pub(crate) struct Answer {
     pub text: Prose,
     pub is_correct: bool,
+    #[serde(default)]
+    reason: Prose,
 }
 
 /// A question that is asked before its step.

@@ -29,7 +29,7 @@ fn paragraphs(source: &str) -> Vec<Paragraph> {
                 above.text += &text
             }
             _ => {
-                let is_attached = matches!(&*keyword, "note" | "show" | "callout");
+                let is_attached = matches!(&*keyword, "note" | "show" | "callout" | "reason");
                 let step = all.iter().rfind(|above| {
                     is_attached && matches!(&*above.keyword, "beat" | "ask" | "goal")
                 });
@@ -74,7 +74,7 @@ pub(super) fn read(scenario: &Scenario) -> Draft {
             keyword => keyword != "expect" && !is_told(keyword),
         });
     } else {
-        draft.steps = steps(program, &mut paragraphs);
+        draft.steps = steps(scenario, &mut paragraphs);
     }
 
     if is_built_in || is_shop(&scenario.text) {
@@ -93,7 +93,8 @@ pub(super) fn read(scenario: &Scenario) -> Draft {
 }
 
 /// Takes the steps, each with the last question before it. Further questions stay in the source.
-fn steps(program: &Program, paragraphs: &mut Vec<Paragraph>) -> Vec<Step> {
+fn steps(scenario: &Scenario, paragraphs: &mut Vec<Paragraph>) -> Vec<Step> {
+    let program = &scenario.program;
     let mut steps: Vec<Step> = Vec::new();
     for beat in &program.beats {
         let previous_ms = steps.last().map(|step| step.at_ms);
@@ -109,7 +110,7 @@ fn steps(program: &Program, paragraphs: &mut Vec<Paragraph>) -> Vec<Step> {
             at_ms: beat.at_ms,
             caption: Prose::from(&beat.text),
             notes: beat.notes.iter().map(Prose::from).collect(),
-            quiz: ask.map(|ask| quiz(ask, paragraphs)),
+            quiz: ask.map(|ask| quiz(scenario, ask, paragraphs)),
             is_edited: false,
             other_lines: take(paragraphs, beat.line, &["show", "callout"]),
         });
@@ -117,11 +118,16 @@ fn steps(program: &Program, paragraphs: &mut Vec<Paragraph>) -> Vec<Step> {
     steps
 }
 
-fn quiz(ask: &Ask, paragraphs: &mut Vec<Paragraph>) -> Quiz {
-    let answers = ask
-        .choices
-        .iter()
-        .map(|choice| Answer { text: Prose::from(&choice.text), is_correct: choice.right });
+fn quiz(scenario: &Scenario, ask: &Ask, paragraphs: &mut Vec<Paragraph>) -> Quiz {
+    let answers = ask.choices.iter().enumerate().map(|(index, choice)| Answer {
+        text: Prose::from(&choice.text),
+        is_correct: choice.right,
+        reason: scenario
+            .presentation()
+            .reason(ask.line, index)
+            .map(Prose::from)
+            .unwrap_or_default(),
+    });
     Quiz {
         question: Prose::from(&ask.question),
         answers: answers.collect(),

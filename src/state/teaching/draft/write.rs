@@ -170,7 +170,12 @@ impl Quiz {
     }
 
     fn print(&self, at_ms: Ms) -> String {
-        self.as_prose().print(&format!("ask {}", write_time(at_ms))) + &self.other_lines
+        let mut lines =
+            self.as_prose().print(&format!("ask {}", write_time(at_ms))) + &self.other_lines;
+        for (number, answer) in (1..).zip(self.given_answers()) {
+            lines += &answer.reason.print(&format!("reason {number}:"));
+        }
+        lines
     }
 }
 

@@ -12,7 +12,7 @@ use crate::i18n::clock;
 use crate::i18n::panel::PanelText;
 use crate::i18n::timeline::TransportText;
 use crate::state::frame::Frame;
-use crate::state::lesson::choices::shown_choices;
+use crate::state::lesson::choices::{reason, shown_choices};
 use crate::state::lesson::question::told_by;
 use crate::state::lesson::scenario::lang;
 use crate::state::msg::{Msg, Tab};
@@ -217,10 +217,12 @@ fn foot(
         }
         _ => None,
     };
+    let reason = chosen.and_then(|answer| reason(&frame.scenario, index, answer, frame.locale));
+
     html! {
         <div key="foot" class="question-foot">
             <button class="button primary" onclick={run}>{ icon(run_icon) }{ run_text }</button>
-            <p class="small" role="status">{ feedback }</p>
+            <p class="small" role="status">{ feedback }{ reason.map(|reason| format!(" {reason}")) }</p>
         </div>
     }
 }

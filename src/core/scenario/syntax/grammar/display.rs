@@ -31,6 +31,13 @@ pub const PRESENTATION_SYNTAX: Section = Section {
             Make::Sentence,
         ),
         form(
+            "reason <count>: <text>",
+            "Why an answer to the preceding question is wrong or right, in up to 120 characters. Answers are numbered from 1, in source order. A learner sees it after choosing that answer.",
+            "none",
+            "reason 1: The lock is still held.",
+            Make::Sentence,
+        ),
+        form(
             "show [[no] (routing-keys | hash | locks | offsets | threads | delay-levels | dead-letters | repeats | pulls | receives | pauses | lifecycle | members | requests | changes | timers | queries | folded-chart)]*",
             "Shows or hides parts of the diagram during the preceding step or question. `repeats` marks the messages that an earlier consumer group has processed too. `pulls` adds the pull position to `offsets`. For a gRPC consumer, `receives` shows its receive call, and `pauses` the time that it waited. `lifecycle` lists the states of the step's message. `members` gives each consumer's position in the member list, and `requests` adds its exchanges with the broker to a time chart, as `changes` does the scenario's faults and changes, `timers` periodic tasks and leases, and `queries` the answers to a consumer's queries. The same line may name the step's subject and view.",
             "the parts that the run uses",
