@@ -4,7 +4,7 @@ use lockstep_view::compare::Side;
 
 use crate::app::link::Entry;
 use crate::app::Root;
-use crate::state::focus_view::Screen;
+use crate::state::focus_view::{Opened, Screen};
 use crate::state::msg::{Msg, Start};
 use crate::state::teaching::context::{Dialog, LessonUse};
 use crate::state::teaching::draft::FinishedLesson;
@@ -20,6 +20,7 @@ impl Root {
 
         self.close_playground();
         self.state.shows_results = false;
+        self.focus.opened = Opened::ByStep;
         self.teaching.shared.dialog = None;
         self.teaching.shared.course = None;
         self.set_screen(Screen::Focus);

@@ -92,13 +92,18 @@ impl Beat {
     }
 }
 
+fn ends_with_abbreviation(text: &str) -> bool {
+    let word = text.rsplit([' ', '(']).next().unwrap_or_default();
+    ["vs", "e.g", "i.e", "cf", "approx"].iter().any(|known| word.eq_ignore_ascii_case(known))
+}
+
 /// Returns the byte range of the first sentence's full stop, ignoring dots inside numbers and
 /// names.
 fn sentence_end(text: &str) -> Option<(usize, usize)> {
     let mut chars = text.char_indices().peekable();
     while let Some((at, c)) = chars.next() {
         let last = chars.peek().is_none_or(|(_, next)| next.is_whitespace());
-        if c == '。' || (c == '.' && last) {
+        if c == '。' || (c == '.' && last && !ends_with_abbreviation(&text[..at])) {
             return Some((at, at + c.len_utf8()));
         }
     }

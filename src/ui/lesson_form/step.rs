@@ -4,12 +4,16 @@ use yew::prelude::*;
 
 use super::form::{value, Form};
 use super::FormText;
+use crate::diagram::layout::width;
 use crate::i18n::clock;
 use crate::state::teaching::draft::{Answer, Prose, Quiz, Step};
 use crate::ui::focus;
 
 /// More answers do not fit on a slide.
 const MAX_ANSWERS: usize = 4;
+
+/// The total length of the lines that a slide has for a caption, in em.
+const SLIDE_CAPTION_EM: f64 = 135.0;
 
 impl Form {
     fn on_step<E: 'static>(
@@ -76,6 +80,7 @@ pub(super) fn step_fields(form: &Form, index: usize, is_selected: bool) -> Html 
             </div>
             if let Some(quiz) = &step.quiz { { quiz_fields(form, index, quiz) } }
             <textarea rows="2" aria-label={text.caption()} value={step.caption.get(locale).to_owned()} oninput={set_caption} />
+            if width(step.caption.get(locale), 1.0) > SLIDE_CAPTION_EM { <p class="teaching-error" role="status">{ text.long_caption() }</p> }
             <>{ for step.notes.iter().enumerate().map(note) }</>
             { form.error(Some(index)) }
         </li>

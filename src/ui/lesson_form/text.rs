@@ -11,8 +11,8 @@ catalogue! {
         edit = "Edit lesson", "编辑课程";
         title = "Lesson title", "课程标题";
         hint =
-            "Each step pauses the run and shows its caption. The first sentence is the heading.",
-            "每个步骤会暂停运行并显示字幕，字幕的第一句话用作标题。";
+            "Each step pauses the run and shows its caption. The first sentence or line is the heading.",
+            "每个步骤会暂停运行并显示字幕，字幕的第一句话或第一行用作标题。";
         no_steps =
             "There are no steps yet. Close this dialog and send messages or crash a consumer: your actions become steps.",
             "还没有步骤。请关闭对话框，发送消息或让消费者崩溃：你的操作会成为步骤。";
@@ -20,6 +20,7 @@ catalogue! {
             "The run has changed since you edited these steps. Check that their text still fits the picture.",
             "编辑这些步骤之后，运行已发生变化。请检查文字是否仍与图一致。";
         caption = "Caption", "字幕";
+        long_caption = "A slide may cut this caption off. Shorten it, or move the rest to a note.", "幻灯片可能显示不下这段字幕。请缩短，或把其余内容移到备注中。";
         note = "Speaker note", "演讲者备注";
         add_note = "Add a note", "添加备注";
         add_question = "Add a question", "添加问题";
@@ -54,10 +55,10 @@ impl FormText {
             Problem::NoSteps => self.0.pick("Add at least one step.", "请至少添加一个步骤。"),
             Problem::NoCaption => step.no_caption(),
             Problem::Comment => step.comment(),
-            Problem::TooLong => step.too_long(),
+            Problem::TooLong => self.0.pick("Shorten this text to 1,000 characters.", "请将这段文字缩短到 1,000 个字符以内。"),
+            Problem::SourceTooLong => step.too_long(),
             Problem::IncompleteQuestion => self.0.pick("Type the question and at least two answers, or remove the question.", "请输入问题和至少两个选项，或删除该问题。"),
             Problem::NoCorrectAnswer => self.0.pick("Mark the correct answer.", "请标出正确的选项。"),
-            Problem::Separator => self.0.pick("Reword the question or its answers without “|” and without a final “*”. The first answer cannot have a question mark.", "问题和选项不能包含“|”，也不能以“*”结尾；第一个选项不能包含问号。请改写。"),
             Problem::Outdated => self.0.pick("This step refers to a time or an object that the run no longer has. Delete the step.", "此步骤引用的时刻或对象已不在当前运行中。请删除此步骤。"),
         }
     }

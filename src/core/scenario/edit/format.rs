@@ -7,7 +7,9 @@ use crate::syntax::ast::{Line, LineKind, Scenario, Statement};
 use crate::syntax::display::{subject_colon, Keyword};
 use crate::syntax::lex::{is_blank, lex, Lexed, TokenKind};
 use crate::syntax::parse::parse;
-use crate::syntax::prose::{first_word, lex_statement, question, when_start, width, PROSE};
+use crate::syntax::prose::{
+    first_word, lex_statement, question, when_start, width, PROSE, QUESTION_END,
+};
 use crate::syntax::show::is_show;
 
 /// Minimum width of the first column: the length of the longest keywords.
@@ -194,7 +196,9 @@ fn with_subject(line: &str) -> Option<String> {
 }
 
 fn format_question(prose: &str) -> String {
-    let Some(asked) = question(prose) else { return prose.to_owned() };
+    let Some(asked) = question(prose).filter(|_| !prose.contains(QUESTION_END)) else {
+        return prose.to_owned();
+    };
     let answers: Vec<String> = asked
         .answers
         .iter()

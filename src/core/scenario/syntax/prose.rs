@@ -14,6 +14,9 @@ pub(crate) const PROSE: &[&str] = &[
     "option", "solved",
 ];
 
+/// Ends a question that has no final question mark, or whose texts have escapes.
+pub(crate) const QUESTION_END: &str = " || ";
+
 /// Returns the first word of a line.
 pub(crate) fn first_word(line: &str) -> &str {
     let trimmed = line.trim_start_matches(is_blank);
@@ -66,6 +69,10 @@ pub(crate) fn ask(at_ms: Ms, text: &str, span: Span) -> Result<Box<Statement>, B
 /// Splits a quiz question into the text up to the last question mark before the first `|`, and the
 /// answers.
 pub(crate) fn question(text: &str) -> Option<Question> {
+    if text.contains(QUESTION_END) {
+        return escaped_question(text);
+    }
+
     let bar = text.find('|')?;
     let mark = text[..bar].rfind(['?', '？'])?;
     let after = mark + text[mark..].chars().next()?.len_utf8();
@@ -82,6 +89,30 @@ pub(crate) fn question(text: &str) -> Option<Question> {
     let question = text[..after].trim().to_owned();
     let complete = answers.iter().all(|(answer, _)| !answer.is_empty()) && answers.len() >= 2;
     (complete && question.chars().count() > 1).then_some(Question { question, answers })
+}
+
+/// Reads `question || answer | answer *`, in which a backslash makes the next character literal.
+fn escaped_question(text: &str) -> Option<Question> {
+    let mut parts = vec![(String::new(), false)];
+    let mut characters = text.chars();
+    while let Some(character) = characters.next() {
+        let is_last = matches!(characters.as_str().trim_start().chars().next(), None | Some('|'));
+        let (part, is_marked) = parts.last_mut()?;
+        match character {
+            '\\' => part.push(characters.next()?),
+            '*' if is_last => *is_marked = true,
+            '|' => parts.push((String::new(), false)),
+            _ => part.push(character),
+        }
+    }
+
+    for (part, _) in &mut parts {
+        *part = part.trim().to_owned();
+    }
+    let [(question, false), (between_bars, false), answers @ ..] = &parts[..] else { return None };
+    let has_answers = answers.len() >= 2 && answers.iter().all(|(answer, _)| !answer.is_empty());
+    (has_answers && !question.is_empty() && between_bars.is_empty())
+        .then(|| Question { question: question.clone(), answers: answers.to_vec() })
 }
 
 /// Returns the byte offset of the `when` that starts a goal's condition: the last one surrounded by

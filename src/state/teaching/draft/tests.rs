@@ -165,12 +165,6 @@ fn text_that_is_missing_or_would_be_lost_is_reported_at_its_step() {
     rejects(Some(2), Problem::IncompleteQuestion, |draft| {
         draft.steps[2].quiz = quiz("Who?", ["", "c2"])
     });
-    rejects(Some(2), Problem::Separator, |draft| {
-        draft.steps[2].quiz = quiz("Who?", ["c1? Yes", "c2"])
-    });
-    rejects(Some(2), Problem::Separator, |draft| {
-        draft.steps[2].quiz = quiz("Tags?", ["a || b", "*"])
-    });
     rejects(Some(2), Problem::Outdated, |draft| {
         draft.steps[2].other_lines = "show consumer c9\n".into()
     });

@@ -10,8 +10,10 @@ use crate::state::playground::is_shop;
 
 /// A lesson from the playground runs this long after its last step.
 const RUN_OUT_MS: Ms = 1_000;
-/// Keeps a text well below the limit of a source line.
+/// Keeps a text well below the limit of a source line. The form's error states it.
 const MAX_TEXT_CHARS: usize = 1_000;
+/// The characters that separate and mark answers, and the one that escapes them.
+const SPECIAL: [char; 5] = ['|', '｜', '*', '＊', '\\'];
 const QUESTION_MARKS: [char; 2] = ['?', '？'];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,8 +28,8 @@ pub(crate) enum Problem {
     TooLong,
     IncompleteQuestion,
     NoCorrectAnswer,
-    /// A question or an answer has one of the characters that separate them in the source.
-    Separator,
+    /// The whole source is beyond the limits of a scenario.
+    SourceTooLong,
     /// The step does not fit the run, which has changed since the step was written.
     Outdated,
 }
@@ -57,7 +59,7 @@ impl Draft {
         }
         match (0..self.steps.len()).find(|index| load(&self.preview_source(*index)).is_err()) {
             Some(index) => Err(DraftError { step: Some(index), problem: Problem::Outdated }),
-            None => Err(of_lesson(Problem::TooLong)),
+            None => Err(of_lesson(Problem::SourceTooLong)),
         }
     }
 
@@ -94,9 +96,10 @@ impl Draft {
             if let Some(quiz) = &step.quiz {
                 source += &quiz.print(quiz.at_ms.unwrap_or(question_ms.min(step.at_ms)));
             }
-            source += &step.caption.print(&format!("beat {}", write_time(step.at_ms)));
+            source +=
+                &step.caption.with_heading().print(&format!("beat {}", write_time(step.at_ms)));
             source += &step.other_lines;
-            source.extend(step.notes.iter().map(|note| note.print("note")));
+            source.extend(step.notes.iter().flat_map(Prose::lines).map(|note| note.print("note")));
             question_ms = step.at_ms + 1;
         }
         source
@@ -130,14 +133,6 @@ impl Quiz {
             {
                 return Err(Problem::IncompleteQuestion);
             }
-
-            let is_split = |text: &&str| text.contains(['|', '｜']) || text.ends_with(['*', '＊']);
-            if is_split(&question)
-                || answers.iter().any(is_split)
-                || answers[0].contains(QUESTION_MARKS)
-            {
-                return Err(Problem::Separator);
-            }
         }
 
         if !self.given_answers().any(|answer| answer.is_correct) {
@@ -152,21 +147,20 @@ impl Quiz {
     }
 
     fn line(&self, locale: Locale) -> String {
-        let mut question = self.question.get(locale).trim().to_owned();
-        if !question.ends_with(QUESTION_MARKS) {
-            question.push(if question.ends_with(|last: char| last.is_ascii()) {
-                '?'
-            } else {
-                '？'
-            });
-        }
-
+        let question = escaped(self.question.get(locale).trim());
         let mut answers = Vec::new();
         for answer in self.given_answers() {
             let mark = if answer.is_correct && locale == Locale::En { " *" } else { "" };
-            answers.push(format!("{}{mark}", answer.text.get(locale)));
+            answers.push(escaped(answer.text.get(locale)) + mark);
         }
-        format!("{question} {}", answers.join(" | "))
+
+        let answers = answers.join(" | ");
+        let has_escape = question.contains('\\') || answers.contains('\\');
+        if question.ends_with(QUESTION_MARKS) && !answers.contains(QUESTION_MARKS) && !has_escape {
+            format!("{question} {answers}")
+        } else {
+            format!("{question} || {answers}")
+        }
     }
 
     fn print(&self, at_ms: Ms) -> String {
@@ -192,6 +186,32 @@ impl Prose {
         Ok(())
     }
 
+    /// Ends the first of several lines with a full stop, which makes it the heading.
+    fn with_heading(&self) -> Self {
+        let ended = |text: &str| {
+            let Some((first, rest)) = text.trim().split_once('\n') else { return text.to_owned() };
+            let first = first.trim_end().trim_end_matches(['.', '。']);
+            let stop = if first.ends_with(|last: char| last.is_ascii()) { ". " } else { "。" };
+            format!("{first}{stop}{rest}")
+        };
+        Self { text: ended(&self.text), chinese: self.chinese.as_deref().map(ended) }
+    }
+
+    /// Returns a text for each line, unless the translation has another number of lines.
+    fn lines(&self) -> Vec<Self> {
+        let split = |text: &str| {
+            Vec::from_iter(text.lines().filter(|line| !line.trim().is_empty()).map(str::to_owned))
+        };
+        let lines = split(&self.text);
+        let chinese = self.chinese.as_deref().map(split);
+        if chinese.as_ref().is_some_and(|chinese| chinese.len() != lines.len()) {
+            return vec![self.clone()];
+        }
+
+        let mut chinese = chinese.into_iter().flatten();
+        lines.into_iter().map(|text| Self { text, chinese: chinese.next() }).collect()
+    }
+
     /// Prints a statement that starts with `head`, and its translation; nothing for a blank text.
     fn print(&self, head: &str) -> String {
         if self.is_blank() {
@@ -209,4 +229,15 @@ impl Prose {
 
 fn one_line(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+fn escaped(text: &str) -> String {
+    let mut escaped = String::new();
+    for character in text.chars() {
+        if SPECIAL.contains(&character) {
+            escaped.push('\\');
+        }
+        escaped.push(character);
+    }
+    escaped
 }
