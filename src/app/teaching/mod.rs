@@ -148,7 +148,9 @@ impl Root {
                 }
             }
             Request::Preview(scenario, slide, done) => self.preview(scenario, slide, done),
-            Request::OpenLesson(source, purpose) => self.open_own_lesson(&source, purpose),
+            Request::OpenLesson { source, earlier, purpose } => {
+                self.open_own_lesson(&source, &earlier, purpose)
+            }
             Request::OpenChallenge(challenge) => {
                 shared.dialog = None;
                 self.open_challenge(&challenge, None);

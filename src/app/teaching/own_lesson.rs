@@ -10,9 +10,9 @@ use crate::state::teaching::context::{Dialog, LessonUse};
 use crate::state::teaching::draft::FinishedLesson;
 
 impl Root {
-    pub(super) fn open_own_lesson(&mut self, source: &str, purpose: LessonUse) {
+    pub(super) fn open_own_lesson(&mut self, source: &str, earlier: &str, purpose: LessonUse) {
         let replaced = self.version();
-        let Some(lesson) = FinishedLesson::new(source, &replaced.text) else { return };
+        let Some(lesson) = FinishedLesson::new(source, earlier) else { return };
         self.save_position();
         if !self.run("", source, Some(Start::Instant(0))) {
             return;

@@ -46,8 +46,12 @@ pub enum Request {
     Drawn(Rc<Diagrams>),
     /// Draws a slide for the notes window, and cancels the previous such request.
     Preview(Rc<Scenario>, Slide, Callback<Drawing>),
-    /// Opens the source that the lesson form has made.
-    OpenLesson(Rc<str>, LessonUse),
+    /// Opens the source that the lesson form has made, in place of its earlier version.
+    OpenLesson {
+        source: Rc<str>,
+        earlier: Rc<str>,
+        purpose: LessonUse,
+    },
     OpenChallenge(Rc<Challenge>),
     /// Opens a challenge under the number that a track gives it.
     OpenTrackChallenge(Rc<Challenge>, usize),

@@ -34,8 +34,11 @@ pub(super) fn FinishButtons(Props { draft, locale, onerror }: &Props) -> Html {
             if purpose == LessonUse::Present {
                 focus::when_drawn("#stage");
             }
-            draft.remove_stored();
-            send.emit(Request::OpenLesson(Rc::from(source), purpose));
+            send.emit(Request::OpenLesson {
+                source: Rc::from(source),
+                earlier: Rc::from(draft.finish()),
+                purpose,
+            });
         }
         Err(error) => onerror.emit(error),
     });

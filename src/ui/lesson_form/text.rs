@@ -31,8 +31,8 @@ catalogue! {
         delete = "Delete", "删除";
         undo_delete = "Undo delete", "撤销删除";
         add_step_hint =
-            "For another time, close this dialog and pause the run there. This tab keeps your draft.",
-            "如需其他时刻，请关闭对话框并在该时刻暂停。草稿会保留在此标签页中。";
+            "For another time, close this dialog and pause the run there. This browser keeps your draft.",
+            "如需其他时刻，请关闭对话框并在该时刻暂停。草稿会保留在此浏览器中。";
         discard = "Discard changes", "放弃更改";
         add_to_track = "Add to track", "添加到学习路线";
         saving =

@@ -17,7 +17,7 @@ use crate::state::storage::{self, title_of, Area, File, Kind};
 pub(crate) use keep::FinishedLesson;
 pub(crate) use write::{DraftError, Problem};
 
-/// The start of a session storage key. The title of the run's scenario follows.
+/// The start of a storage key. The title of the run's scenario follows.
 const KEY_PREFIX: &str = "lockstep.lesson-draft.";
 
 const DRAFT: Kind = Kind {
@@ -28,6 +28,9 @@ const DRAFT: Kind = Kind {
         Err(_) => File::titled(value, "json"),
     },
 };
+
+/// The copy that outlasts the tab. Each tab also has its own, which no other overwrites.
+const SHARED_DRAFT: Kind = Kind { area: Area::Shared, ..DRAFT };
 
 /// A text in the author's language, with the translation of a lesson that has one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -111,6 +114,9 @@ pub(crate) struct Draft {
     first_action_ms: Ms,
     /// The earliest end of the run, if the lesson's last step decides the end.
     min_end_ms: Option<Ms>,
+    /// The lesson that was last saved from it.
+    #[serde(default)]
+    saved: Option<String>,
 }
 
 impl Draft {
@@ -132,13 +138,20 @@ impl Draft {
     /// Returns the stored draft of this scenario. If the run has changed since, only its title and
     /// its edited steps are carried over.
     pub(crate) fn restored(mut self) -> Self {
-        let stored = storage::read(Area::Tab, &self.key());
+        let stored =
+            [Area::Tab, Area::Shared].into_iter().find_map(|area| storage::read(area, &self.key()));
         let Some(stored) = stored.and_then(|json| serde_json::from_str::<Self>(&json).ok()) else {
             return self;
         };
         if stored.source == self.source {
             return stored;
         }
+        // A saved lesson is safe, and another run starts another one.
+        if stored.is_saved() {
+            return self;
+        }
+
+        self.saved = stored.saved;
 
         self.title = stored.title;
         for step in stored.steps.into_iter().filter(|step| step.is_edited) {
@@ -162,11 +175,21 @@ impl Draft {
 
     pub(crate) fn save(&self) {
         // Strings and integers always serialize.
-        storage::write(&DRAFT, &self.key(), &serde_json::to_string(self).unwrap_or_default());
+        let json = serde_json::to_string(self).unwrap_or_default();
+        let write = if self.is_saved() { storage::write_quietly } else { storage::write };
+        for kind in [&DRAFT, &SHARED_DRAFT] {
+            write(kind, &self.key(), &json);
+        }
     }
 
-    pub(crate) fn remove_stored(&self) {
-        storage::remove(Area::Tab, &self.key());
+    /// Records that its lesson is saved, and returns the version that this replaces.
+    pub(crate) fn finish(&self) -> String {
+        Self { saved: Some(self.print()), ..self.clone() }.save();
+        self.saved.clone().unwrap_or_else(|| self.source.clone())
+    }
+
+    fn is_saved(&self) -> bool {
+        self.saved.as_ref().is_some_and(|saved| *saved == self.print())
     }
 
     fn key(&self) -> String {
