@@ -25,6 +25,7 @@ use crate::state::lesson::question::Relevance;
 use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
 use crate::state::msg::{Against, Msg, Notice, Start, Tab, With};
 use crate::state::settings;
+use crate::state::storage::title_of;
 
 impl Root {
     /// Handles every message except animation frames. Returns whether to render.
@@ -349,6 +350,9 @@ impl Root {
         if linked_track().is_some() {
             return self.send_to_chunk(RootMsg::Public(Msg::Follow));
         }
+        if self.leaves_presentation() {
+            self.dispatch(Msg::Present(false));
+        }
         if self.return_to_welcome() {
             return true;
         }
@@ -397,6 +401,19 @@ impl Root {
                 true
             }
             None => false,
+        }
+    }
+
+    /// Whether the address, as after Back, names a run that the presented lesson does not lead to.
+    fn leaves_presentation(&self) -> bool {
+        if !self.state.presenting || self.is_in_track() || is_embedded() {
+            return false;
+        }
+
+        match Link::of_page().map(|link| link.what) {
+            Some(What::Text(text)) => title_of(&text) != title_of(&self.play.text()),
+            Some(What::Lesson(_)) => self.play.scenario.lesson_id().is_none(),
+            _ => true,
         }
     }
 
