@@ -2,6 +2,8 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
+#[cfg(not(target_arch = "wasm32"))]
+mod calm;
 mod causes;
 #[cfg(not(target_arch = "wasm32"))]
 mod clearance;
@@ -59,6 +61,10 @@ const VIEWPORTS: [Viewport; 5] = [
     Viewport { size: (1_024.0, 450.0), is_slide: false },
     Viewport { size: (600.0, 230.0), is_slide: false },
 ];
+
+/// The diagram area of a lesson in a window of 1366x650.
+#[cfg(not(target_arch = "wasm32"))]
+const LAPTOP: Viewport = Viewport { size: (1_366.0, 398.0), is_slide: false };
 
 /// The playground's diagram areas in windows of 1440x900, 1366x650, 1280x720 and 390x844.
 const PLAYGROUND_VIEWPORTS: [Viewport; 4] = [

@@ -13,17 +13,12 @@ use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::layout::{Area as _, Picture, Viewport};
 use crate::diagram::motion::{Drawing, Sprite};
 use crate::diagram::tests::generated::{system, END_MS};
-use crate::diagram::tests::{Player, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS};
+use crate::diagram::tests::{Player, LAPTOP, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS};
 use crate::state::lesson::stops::{stops, Stop};
 use crate::state::motion::{Action, Decision, Kind, Motion, Request};
 
 /// The diagram areas of a desktop, a slide, a phone and a window of 1366x650.
-const SIZES: [Viewport; 4] = [
-    VIEWPORTS[0],
-    VIEWPORTS[1],
-    VIEWPORTS[2],
-    Viewport { size: (1_366.0, 398.0), is_slide: false },
-];
+const SIZES: [Viewport; 4] = [VIEWPORTS[0], VIEWPORTS[1], VIEWPORTS[2], LAPTOP];
 
 /// All that is on the screen at one position.
 struct Frame {
