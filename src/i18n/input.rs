@@ -74,6 +74,7 @@ crate::catalogue! {
         clamped(name: &str, least: i64, most: i64, value: i64) = "RocketMQ limits `{name}` to between {least} and {most}, so this run uses {value}. Choose a value in that range", "RocketMQ 将 `{name}` 限制在 {least} 到 {most} 之间，因此本次运行取值为 {value}。请使用该范围内的值";
         whole_hours(name: &str, value: i64) = "`{name}` is in whole hours, so this value is rounded up to {value} h. Write a number of hours", "`{name}` 的单位是整小时，因此该值向上取整为 {value} 小时。请填写小时数";
         whole_mebibytes(name: &str, value: i64) = "`{name}` is in bytes and is simulated in whole MiB, so this value is rounded up to {value} MiB. Write a multiple of 1048576", "`{name}` 的单位是字节，模拟时以 MiB 为最小单位，因此该值向上取整为 {value} MiB。请填写 1048576 的整数倍";
+        empty_chart(end: &str) = "This time chart is not drawn, because it would end at {end}. Give `since` an earlier time", "此时间图不会显示，因为它在 {end} 结束。请为 `since` 指定更早的时间";
         after_the_run(until: &str) = "The run ends at {until}, before the time specified in this condition, so the condition cannot be fully checked. Extend the run with `run until TIME`", "模拟于 {until} 结束，此时还未到该条件指定的时间，因此无法完整验证该条件。请用 `run until TIME` 延长运行时间";
         unknown_message(label: &str) = "No message `{label}` is sent in this run. Check the spelling; names are case-sensitive", "本次运行没有发送消息 `{label}`。请检查拼写，名称区分大小写";
         unknown_series(name: &str) = "This run has no message series named `{name}`. Check the spelling; names are case-sensitive", "本次运行中不存在名为 `{name}` 的消息系列。请检查拼写，名称区分大小写";
@@ -171,6 +172,7 @@ pub fn warning(locale: Locale, warning: &Warning) -> String {
         }
         WarningKind::RoundedUp(name, value) => text.whole_mebibytes(name, *value),
         WarningKind::EmptyRange => text.empty_range().to_owned(),
+        WarningKind::EmptyChart(end_ms) => text.empty_chart(&write_time(*end_ms)),
         WarningKind::AfterTheRun(until_ms) => text.after_the_run(&write_time(*until_ms)),
         WarningKind::NewerSetting(name, since) => text.newer_setting(name, &since.to_string()),
         WarningKind::ActingMasterWithGrpc => text.acting_master_with_grpc().to_owned(),

@@ -337,3 +337,40 @@ fn a_step_declares_a_time_chart() {
         assert_eq!(problem.span.line, STEP_LINE + 1, "{rest}");
     }
 }
+
+#[test]
+fn a_chart_that_starts_after_its_step_has_a_warning() {
+    let found = |period: &str| {
+        let source = format!("topic t 1 queue\nproducer p1\nat 1s p1 sends A1\nrun until 20s\nbeat 5s Sent.\nshow since {period}, message A1\n");
+        Vec::from_iter(
+            lockstep_scenario::warnings(&source, None)
+                .iter()
+                .map(|warning| (warning.span.line, warning.code())),
+        )
+    };
+
+    assert_eq!(found("9s"), [(6, "empty-range")]);
+    assert_eq!(found("30s..40s"), [(6, "empty-range")]);
+    assert_eq!(found("9s..12s"), []);
+    assert_eq!(found("1s"), []);
+}
+
+#[test]
+fn a_reason_belongs_to_one_answer_of_its_question() {
+    let source = |reasons: &str| format!("topic t 1 queue\nask 1s Now? Yes | No *\n{reasons}");
+    let all = lockstep_scenario::presentation(
+        &lockstep_scenario::parse(&source("reason 1: Too early.\nzh 太早了。\n")).scenario,
+    );
+    assert_eq!(all.reason(2, 0).and_then(|text| text.zh.as_deref()), Some("太早了。"));
+    assert_eq!(all.reason(2, 1), None);
+
+    for (reasons, line) in [
+        ("reason 0: No.", 3),
+        ("reason 3: No.", 3),
+        ("reason Yes: No.", 3),
+        ("reason 1: No.\nreason 1: No.", 4),
+    ] {
+        let problems = lockstep_scenario::load(&source(reasons)).expect_err(reasons);
+        assert_eq!(problems[0].span.line, line, "{reasons}");
+    }
+}

@@ -1,5 +1,6 @@
 //! Warnings: source that is valid but probably does not do what its author meant.
 
+mod charts;
 mod encoding;
 mod evidence;
 mod names;
@@ -76,6 +77,8 @@ pub enum WarningKind {
     RoundedUp(&'static str, i64),
     /// A time range ends before it starts.
     EmptyRange,
+    /// A time chart starts at or after this time, at which it would end.
+    EmptyChart(Ms),
     /// A condition names a time after the end of the run, which is given in ms, and is undecided.
     AfterTheRun(Ms),
     /// A condition holds because no message that it is about was delivered.
@@ -138,7 +141,7 @@ impl Warning {
             WarningKind::RetryMaxTimesMinusOne
             | WarningKind::Clamped(..)
             | WarningKind::RoundedUp(..) => "adjusted-value",
-            WarningKind::EmptyRange => "empty-range",
+            WarningKind::EmptyRange | WarningKind::EmptyChart(_) => "empty-range",
             WarningKind::AfterTheRun(_) => "after-the-run",
             WarningKind::NothingDelivered | WarningKind::NoOrderedMessages => "no-evidence",
             WarningKind::UnknownMessage(_)
@@ -166,6 +169,7 @@ pub fn warnings(text: &str, run: Option<&Evidence<'_>>) -> Vec<Warning> {
     found.extend(values::check(scenario, &canonical));
     found.extend(options::check(scenario));
     found.extend(settings::check(scenario, &program));
+    found.extend(charts::check(scenario, &program));
     found.extend(evidence::check(&program, run));
     if let Some(run) = run {
         found.extend(names::check(scenario, &program, run));
