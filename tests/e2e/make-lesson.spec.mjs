@@ -28,6 +28,34 @@ test.describe('on a first visit', () => {
     permissions: ['clipboard-read', 'clipboard-write'],
   });
 
+  test('a draft outlasts its tab, Back ends its presentation, and saving again replaces it', async ({ page, context }) => {
+    const first = await context.newPage();
+    await first.goto('./#playground');
+    await first.getByRole('button', { name: /^Send A1/ }).click();
+    await expect(first.getByTestId('sentence')).toContainText('c1 is processing A1');
+    await (await openForm(first)).getByLabel('Lesson title').fill('Mine');
+    await expect(first).toHaveURL(/sends/);
+    const address = first.url();
+    await first.close();
+
+    await page.goto(address);
+    for (const text of ['First version.', 'Second version.']) {
+      await button(page, 'Look inside: c1').click();
+      const form = await openForm(page);
+      await expect(form.getByLabel('Lesson title')).toHaveValue('Mine');
+      await step(form, 1).getByLabel('Caption').fill(text);
+      await button(form, 'Present').click();
+      await expect(page.locator('.present-card')).toHaveText('Mine');
+      await expect(page.locator('.diagram')).not.toHaveAttribute('data-detail', 'inside');
+
+      await page.goBack();
+      await page.locator('.inside-close').click();
+    }
+
+    const tracks = await page.evaluate(() => Object.values(localStorage).filter((value) => value.includes('title My lessons')));
+    expect(tracks.join().match(/\w+ version/g)).toEqual(['Second version']);
+  });
+
   test('two actions become a lesson that is presented, and opens in a fresh profile', { tag: '@journey' }, async ({ page, browser }) => {
     await fixFrameTime(page, 40);
     await page.goto('./');

@@ -1,11 +1,12 @@
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
-use lockstep_scenario::{load, Program};
+use lockstep_scenario::{load, Lang, Program};
 
 use super::*;
 use crate::i18n::panel::new_scenario;
 use crate::state::lesson::scenario::FIRST_TEXT;
 use crate::state::playground::{propose_steps, Clients, OutcomeText, Question, STARTER};
+use crate::state::storage::in_memory;
 use crate::state::teaching::store;
 use crate::state::teaching::track::Content;
 
@@ -27,7 +28,7 @@ fn shop(actions: &str) -> Draft {
 }
 
 fn quiz(question: &str, answers: [&str; 2]) -> Option<Quiz> {
-    let mut answers = answers.map(|text| Answer { text: prose(text), is_correct: false });
+    let mut answers = answers.map(|text| Answer { text: prose(text), ..Answer::default() });
     answers[1].is_correct = true;
     Some(Quiz { question: prose(question), answers: answers.into(), ..Quiz::default() })
 }
@@ -113,7 +114,7 @@ fn a_question_is_asked_on_the_picture_of_the_step_before() {
     let program = lesson(&draft);
 
     let ask = &program.asks[0];
-    assert_eq!((&*ask.question.en, ask.at_ms), ("Who gets A2?", program.beats[1].at_ms + 1));
+    assert_eq!((&*ask.question.en, ask.at_ms), ("Who gets A2", program.beats[1].at_ms + 1));
     assert!(!ask.choices[0].right && ask.choices[1].right);
 }
 
@@ -142,7 +143,7 @@ fn typed_text_stays_text() {
     }
 
     draft.steps[0].caption = prose("One\nat 2s p1 sends A2\u{2028}seed 3");
-    assert_eq!(lesson(&draft).beats[0].text.en, "One at 2s p1 sends A2 seed 3");
+    assert_eq!(lesson(&draft).beats[0].text.en, "One. at 2s p1 sends A2 seed 3");
 }
 
 #[test]
@@ -199,4 +200,52 @@ fn a_finished_lesson_is_stored_and_an_edit_replaces_it_unless_retitled() {
     let [(_, track)] = &store::tracks()[..] else { panic!("expected one track") };
     let stored: Vec<Content> = track.items.iter().map(|item| item.content.clone()).collect();
     assert_eq!(stored, [edited, variant].map(|source| Content::own(&source).unwrap()));
+}
+
+#[test]
+fn a_slide_has_the_headings_and_notes_that_were_typed() {
+    let mut draft = shop(CRASH);
+    draft.steps[0].caption = prose("Orderly vs. concurrent listeners. They differ.");
+    draft.steps[1].caption = prose("A second broker\nClients find it later.");
+    draft.steps[1].notes = vec![prose("- first\n\n- second")];
+
+    let beats = lesson(&draft).beats;
+    assert_eq!(beats[0].heading(Lang::En), "Orderly vs. concurrent listeners");
+    assert_eq!(
+        [beats[1].heading(Lang::En), beats[1].rest(Lang::En)],
+        ["A second broker", "Clients find it later."]
+    );
+    assert_eq!(Vec::from_iter(beats[1].notes.iter().map(|note| &note.en)), ["- first", "- second"]);
+}
+
+#[test]
+fn a_question_and_its_answers_may_have_any_characters() {
+    for (question, answers) in [
+        ("Why? Choose one.", ["Really?", "No"]),
+        ("Is it a || b?", ["TagA || TagB", "Subscribe to *"]),
+        ("选一个", ["*", r"甲｜乙 C:\"]),
+    ] {
+        let mut draft = shop(CRASH);
+        draft.steps[1].quiz = quiz(question, answers);
+
+        let ask = &lesson(&draft).asks[0];
+        assert_eq!(ask.question.en, question);
+        assert_eq!(
+            Vec::from_iter(ask.choices.iter().map(|choice| (&*choice.text.en, choice.right))),
+            [(answers[0], false), (answers[1], true)]
+        );
+    }
+}
+
+#[test]
+fn a_draft_outlasts_its_tab_and_its_saved_lesson_can_be_continued() {
+    let fresh = |actions| Draft { title: Prose::default(), ..shop(actions) }.restored();
+    let draft = shop(CRASH);
+    draft.save();
+    in_memory::remove(Area::Tab, &draft.key());
+    assert_eq!(fresh(CRASH), draft);
+
+    draft.finish();
+    assert_eq!(fresh(CRASH).finish(), draft.to_source().unwrap());
+    assert_eq!(fresh("at 3s p1 sends B1\n").title, Prose::default());
 }
