@@ -129,7 +129,7 @@ crate::catalogue! {
     /// Texts of the diagram export.
     ExportText;
     plain {
-        title = "Export diagram", "导出拓扑图";
+        title = "Save picture", "保存图片";
         about = "Saves the diagram at the current time, in the current theme and language, with its title and a lesson's caption.", "按当前主题和语言保存当前时刻的拓扑图，并附带标题和课程字幕。";
         svg = "Save as SVG", "保存为 SVG";
         png = "Save as PNG", "保存为 PNG";

@@ -17,7 +17,7 @@ use web_sys::Window;
 const INPUT_EVENTS: [&str; 4] = ["keydown", "beforeinput", "pointerdown", "click"];
 
 /// Runs all pending renders.
-fn now() {
+pub(crate) fn now() {
     // The first poll does the work; the future would only go on to wait for Yew's timer.
     let _ = pin!(yew::scheduler::flush()).poll(&mut Context::from_waker(Waker::noop()));
 }

@@ -1,11 +1,11 @@
 // The diagram as a standalone SVG or PNG file.
 import { MANY_QUEUES, scene } from './diagram.mjs';
 import { expect, openLesson, openText, test, until } from './page.mjs';
-import { download, MARKUP, openDialog, OWN_LESSON } from './teaching.mjs';
+import { button, download, MARKUP, openDialog, OWN_LESSON } from './teaching.mjs';
 
 /** Saves the diagram as SVG and parses the file. */
 async function exported(page) {
-  await openDialog(page, 'Export diagram');
+  await openDialog(page, 'Save picture');
   const file = await download(page, 'Save as SVG');
   const parsed = await page.evaluate((text) => {
     const svg = new DOMParser().parseFromString(text, 'image/svg+xml');
@@ -17,7 +17,7 @@ async function exported(page) {
       size: ['width', 'height'].map((side) => Number(svg.documentElement.getAttribute(side))),
     };
   }, String(file.bytes));
-  expect(['svg', 'title', 'defs', 'pattern', 'g', 'rect', 'circle', 'path', 'text', 'tspan']).toEqual(expect.arrayContaining(parsed.tags));
+  expect(['svg', 'title', 'defs', 'style', 'pattern', 'g', 'rect', 'circle', 'path', 'text', 'tspan']).toEqual(expect.arrayContaining(parsed.tags));
   return { ...parsed, name: file.name, source: String(file.bytes) };
 }
 
@@ -29,7 +29,7 @@ test('the SVG has every label of the diagram and needs no other file, and the PN
   expect(svg.name).toBe('poison-message-11200ms.svg');
   expect(svg.texts).toEqual(expect.arrayContaining([...labels, 'Poison message · 00:11.200']));
   expect(svg.source).not.toMatch(/var\(|class=|href=|color\(/);
-  expect(new Set([...svg.source.matchAll(/url\(#?(.*?)\)/g)].map((match) => match[1]))).toEqual(new Set(svg.ids));
+  expect(new Set([...svg.source.matchAll(/url\((?!data:)#?(.*?)\)/g)].map((match) => match[1]))).toEqual(new Set(svg.ids));
   const png = await download(page, 'Save as PNG');
   const image = await page.evaluate(async (bytes) => {
     const bitmap = await createImageBitmap(new Blob([new Uint8Array(bytes)]));
@@ -74,4 +74,16 @@ test('markup in a title or step stays text', async ({ page }) => {
   expect(svg.texts).toEqual(expect.arrayContaining([`${MARKUP} · 00:01.200`, `Step ${MARKUP}`]));
   expect(svg.name).toMatch(/^[\w-]+\.svg$/);
   expect((await download(page, 'Save as PNG')).bytes.subarray(1, 4).toString()).toBe('PNG');
+});
+
+test("a lesson's picture has its callout, its time chart, its caption and its font", async ({ page }) => {
+  await page.goto('./#s=04-8-slow-start&b=2&view=focus');
+  await expect(page.locator('.time-chart')).toBeVisible();
+  const shown = await page.locator('.is-callout, .time-chart text, .caption-heading').allTextContents();
+
+  await button(page, 'Share').click();
+  await button(page, 'Save picture').click();
+  const svg = String((await download(page, 'Save as SVG')).bytes);
+  for (const text of shown) expect(svg).toContain(`>${text}<`);
+  expect(svg).toContain('src:url(data:font/woff2;base64,d09GM');
 });

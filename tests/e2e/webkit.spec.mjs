@@ -100,7 +100,7 @@ test.describe('the zoomed workbench in WebKit', () => {
   test('an exported diagram has the font sizes and line widths that Chromium exports', { tag: '@slow' }, async ({ webkit, page: chromium }) => {
     await chromium.setViewportSize({ width: 1920, height: 1080 });
     await chromium.goto(`./${WORKBENCH}`);
-    await openDialog(chromium, 'Export diagram');
+    await openDialog(chromium, 'Save picture');
     const expected = String((await download(chromium, 'Save as SVG')).bytes);
     // WebDriver has no access to downloads.
     await webkit.executeScript(() => {
@@ -109,7 +109,7 @@ test.describe('the zoomed workbench in WebKit', () => {
       HTMLAnchorElement.prototype.click = () => {};
     });
     const byLabel = (label) => By.xpath(`//button[normalize-space()="${label}"]`);
-    for (const locator of [By.css('.scenario-button'), byLabel('Export diagram'), byLabel('Save as SVG')]) {
+    for (const locator of [By.css('.scenario-button'), byLabel('Save picture'), byLabel('Save as SVG')]) {
       await webkit.executeScript((button) => button.click(), await webkit.wait(until.elementLocated(locator), TIMEOUT_MS));
     }
     const svg = await webkit.wait(() => webkit.executeScript(() => window.exported?.text()), TIMEOUT_MS);

@@ -81,7 +81,7 @@ impl OffscreenRun {
     }
 
     /// Lets the page handle its events.
-    async fn pause(&self) -> Option<()> {
+    pub(super) async fn pause(&self) -> Option<()> {
         yew::platform::time::sleep(Duration::ZERO).await;
         self.task.upgrade().map(drop)
     }
@@ -91,7 +91,7 @@ impl OffscreenRun {
             self.pause().await?;
             self.play.continue_seek();
         }
-        self.task.upgrade().map(drop)
+        Some(())
     }
 
     pub(super) async fn seek(&mut self, at_ms: Ms) -> Option<()> {

@@ -1,5 +1,6 @@
 //! Handling of teaching [`Request`]s: presentation, tracks, the notes window and handouts.
 
+mod clip;
 mod countdown;
 mod drawing;
 mod handout;
@@ -52,6 +53,7 @@ pub(super) struct TeachingState {
     task: Rc<()>,
     /// Like `task`, for the preview in the notes window.
     preview_task: Rc<()>,
+    clip_task: Rc<()>,
 }
 
 impl TeachingState {
@@ -68,6 +70,7 @@ impl TeachingState {
             recorded: None,
             task: Rc::default(),
             preview_task: Rc::default(),
+            clip_task: Rc::default(),
         }
     }
 }
@@ -159,6 +162,8 @@ impl Root {
                 shared.dialog = None;
                 self.open_challenge(&challenge, Some(number));
             }
+            Request::SaveClip(range, report) => self.save_clip(range, report),
+            Request::CancelClip => self.teaching.clip_task = Rc::default(),
             Request::CloseHandout => self.close_handout(),
             Request::LeaveTrack => shared.course = None,
         }

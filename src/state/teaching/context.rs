@@ -6,6 +6,7 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::Ms;
 use yew::prelude::*;
 
+use super::clip::{ClipRange, ClipStatus};
 use super::course::Course;
 use super::position::Position;
 use super::slides::Slide;
@@ -55,6 +56,9 @@ pub enum Request {
     OpenChallenge(Rc<Challenge>),
     /// Opens a challenge under the number that a track gives it.
     OpenTrackChallenge(Rc<Challenge>, usize),
+    /// Records a part of the open run, and reports on it until it is saved or cancelled.
+    SaveClip(ClipRange, Callback<ClipStatus>),
+    CancelClip,
     CloseHandout,
     LeaveTrack,
 }
@@ -78,6 +82,7 @@ pub enum Dialog {
     Tracks(Option<Result<Track, String>>),
     Results,
     Export,
+    Clip,
     MakeLesson,
     EditLesson,
 }

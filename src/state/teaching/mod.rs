@@ -3,6 +3,8 @@
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod challenge_number;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod clip;
+#[cfg(target_arch = "wasm32")]
 pub mod context;
 pub mod course;
 #[cfg(not(fuzzing))]

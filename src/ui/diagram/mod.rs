@@ -25,7 +25,7 @@ pub(crate) use component::{Diagram, Workbench};
 pub(crate) use look_inside::OpenButton;
 pub(crate) use marker::marker;
 pub(crate) use marks::marks;
-pub(crate) use motion_line::motion_line;
+pub(crate) use motion_line::{motion_line, motion_text};
 pub(crate) use overlay::Overlay;
 pub(crate) use still::Stills;
 pub(crate) use tabs::tabs;

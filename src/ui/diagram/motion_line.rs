@@ -10,12 +10,12 @@ use crate::ui::prose::chips;
 
 /// Renders a live region, which is empty at rest.
 pub(crate) fn motion_line(frame: &Frame) -> Html {
-    let line = line(frame);
+    let line = motion_text(frame);
     let class = classes!("motion-line", line.is_some().then_some("is-shown"));
     html! { <p {class} aria-live="polite" aria-atomic="true">{ line.map(|line| chips(frame, &line, false)) }</p> }
 }
 
-fn line(frame: &Frame) -> Option<String> {
+pub(crate) fn motion_text(frame: &Frame) -> Option<String> {
     let run = frame.core.read();
     let playhead = run.playhead()?;
 

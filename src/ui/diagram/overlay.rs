@@ -67,7 +67,7 @@ impl Overlay<'_> {
                 </div>
             </div>
             <div>{ self.open_node(frame) }</div>
-            <div>if has_chart { <StepChart frame={frame.clone()} outline={Rc::clone(self.outline)} cue={self.cue.clone()} /> }</div>
+            <div class="step-chart">if has_chart { <StepChart frame={frame.clone()} outline={Rc::clone(self.outline)} cue={self.cue.clone()} /> }</div>
             <div>{ self.with_lifecycle(frame, card, on) }</div>
             <>{ lazy(Part::NodeList(self), frame, on) }</>
             { self.processed_list(ProcessedText(frame.locale)) }

@@ -35,6 +35,8 @@ const LENGTHS: [&str; 3] = ["font-size", "stroke-width", "stroke-dasharray"];
 /// Controls that mean nothing in a picture.
 const CONTROLS: &str = ".inside-open, select";
 
+const FONT_FILE: &[u8] = include_bytes!("../../../www/fonts/inter.woff2");
+
 /// Converter of the stages of one document.
 pub struct Capture {
     patterns: BTreeSet<String>,
@@ -87,7 +89,7 @@ fn children(node: &Node) -> impl Iterator<Item = Node> {
 
 fn part(stage: &Element, selector: &str) -> Option<HtmlElement> {
     let part: HtmlElement = stage.query_selector(selector).ok()??.dyn_into().ok()?;
-    (part.offset_width() > 0).then_some(part)
+    (part.offset_width() > 0 && part.offset_height() > 0).then_some(part)
 }
 
 impl Capture {
@@ -110,9 +112,10 @@ impl Capture {
 
     /// Adds a stage's overview, drawing and legend, including what is scrolled out of view.
     pub fn stage(&mut self, stage: &Element, sheet: &mut Sheet) {
-        for part in [".overview", ".lag-map", ".stage-canvas", ".legend"]
-            .iter()
-            .filter_map(|s| part(stage, s))
+        for part in
+            [".overview", ".lag-map", ".stage-canvas", ".step-chart", ".life-bar", ".legend"]
+                .iter()
+                .filter_map(|s| part(stage, s))
         {
             let (rect, width) = (client_rect(&part), f64::from(part.offset_width()));
             (self.origin, self.bottom) = ((rect.left, rect.top), 0.0);
@@ -127,7 +130,7 @@ impl Capture {
         }
     }
 
-    /// Returns the patterns that the captured shapes use.
+    /// Returns the font and the patterns that the captured shapes use.
     pub fn defs(mut self) -> Writer {
         let (mut defs, document) =
             (Writer::default(), web_sys::window().and_then(|w| w.document()));
@@ -135,6 +138,9 @@ impl Capture {
             if let Some(pattern) = document.as_ref().and_then(|d| d.get_element_by_id(&id)) {
                 self.svg(&pattern, &mut defs);
             }
+        }
+        if let Some(rule) = font_face() {
+            defs.element::<&str>("style", &[], |out| out.text(&rule));
         }
         defs
     }
@@ -287,8 +293,12 @@ impl Capture {
         if matches!(&*tag, "text" | "tspan") {
             computed.extend(self.font(&style));
         }
-        // The file has no fonts, and a wider one would run into the next text.
-        if tag == "text" && element.child_element_count() == 0 {
+        // A drawing program may ignore the font, and a wider one would run into the next text.
+        // A sprite is scaled, so its width on the screen is not its own.
+        if tag == "text"
+            && element.child_element_count() == 0
+            && element.matches(".travellers text") == Ok(false)
+        {
             let [_, _, width, _] = self.local(client_rect(element));
             computed.push(("textLength", num(width / self.unit)));
             computed.push(("lengthAdjust", "spacingAndGlyphs".to_owned()));
@@ -326,4 +336,11 @@ fn view_box_width(svg: &Element) -> Option<f64> {
 
 fn position([x, y, width, height]: [f64; 4]) -> [(&'static str, String); 4] {
     [("x", num(x)), ("y", num(y)), ("width", num(width)), ("height", num(height))]
+}
+
+fn font_face() -> Option<String> {
+    let data = web_sys::window()?
+        .btoa(&String::from_iter(FONT_FILE.iter().copied().map(char::from)))
+        .ok()?;
+    Some(format!("@font-face{{font-family:Inter;font-weight:400 700;src:url(data:font/woff2;base64,{data})}}"))
 }

@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use wasm_bindgen::JsCast;
+use web_sys::{Document, HtmlElement};
 use yew::prelude::*;
 
 use super::capture::Capture;
@@ -72,10 +74,25 @@ fn document(frame: &Frame) -> Option<String> {
         }
         capture.stage(stage, &mut sheet);
     }
-    let step = frame.beat.and_then(|beat| frame.scenario.program.beats.get(beat));
-    if let Some(step) = step.filter(|step| frame.pair.is_none() && !frame.told_before(step.at_ms)) {
-        sheet.paragraph(&step.text.get(lang(frame.locale)).replace('`', ""), 15.0, 400);
+    for line in caption(&page, frame) {
+        sheet.paragraph(&line, 15.0, 400);
     }
     sheet.height += 12.0;
     Some(sheet.finish(&heading(frame), frame.locale.tag(), &capture.defs()))
+}
+
+/// Returns the text below the diagram.
+fn caption(page: &Document, frame: &Frame) -> Vec<String> {
+    for selector in [".motion-line.is-shown", ".caption-heading, .caption-text", ".live-sentence"] {
+        let lines: Vec<String> = elements(page, selector)
+            .map(|line| line.unchecked_into::<HtmlElement>().inner_text())
+            .collect();
+        if !lines.is_empty() {
+            return lines;
+        }
+    }
+
+    let step = frame.beat.and_then(|beat| frame.scenario.program.beats.get(beat));
+    let step = step.filter(|step| frame.pair.is_none() && !frame.told_before(step.at_ms));
+    Vec::from_iter(step.map(|step| step.text.get(lang(frame.locale)).replace('`', "")))
 }

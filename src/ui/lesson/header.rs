@@ -49,6 +49,7 @@ pub(crate) fn Header(Props { frame, on }: &Props) -> Html {
         focus::when_drawn("[data-testid=leave-playground]");
         Request::WhatIf
     });
+    let share = Shell(locale).share();
     let playground_text = LiveText(locale);
     // Before the first step, a lesson's consumers may not have started.
     let is_interlude = position.is_some_and(|at| at.interlude().is_some());
@@ -57,7 +58,7 @@ pub(crate) fn Header(Props { frame, on }: &Props) -> Html {
     let is_own_lesson = has_steps && frame.scenario.lesson_id().is_none() && !frame.is_welcome();
     let (text, leave_text) = (PresenterText(locale), Shell(locale).leave_present());
     html! {
-        <header class="focus-header">
+        <header class={classes!("focus-header", (!frame.is_welcome()).then_some("lesson-header"))}>
             <span class="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span>
             <span class="header-rule"></span>
             if frame.presenting { { scenario_picker(frame, on, heading.as_deref()) } } else { { course_link(frame) } }
@@ -72,6 +73,9 @@ pub(crate) fn Header(Props { frame, on }: &Props) -> Html {
                 } else {
                     if is_own_lesson { <LessonButton {locale} edits=true /> }
                     <ScreenButton />
+                    if !frame.is_welcome() {
+                        <button class="icon-button" aria-label={share} title={share} onclick={on.reform(|_| Msg::Share)}>{ icon(Icon::Share) }</button>
+                    }
                     { preferences(frame, on) }
                     { present_button(frame, on) }
                 }

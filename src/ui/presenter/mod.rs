@@ -29,7 +29,7 @@ pub(crate) use labels::{switched, track_heading};
 pub use notes::Notes;
 pub(crate) use picker::SlidePicker;
 pub use stage::PresenterStage;
-pub(crate) use still::Still;
+pub(crate) use still::{Props as StillProps, Still};
 pub(crate) use text::WorkshopText;
 
 use crate::state::teaching::context::Request;

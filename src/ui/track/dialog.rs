@@ -10,9 +10,9 @@ use crate::i18n::presenter::PresenterText;
 use crate::i18n::tracks::{ExportText, ResultsText, TrackText};
 use crate::i18n::Locale;
 use crate::state::frame::Frame;
-use crate::state::teaching::context::{use_teaching, Dialog, Purpose, Request};
+use crate::state::teaching::context::{use_teaching, Dialog, Purpose, Request, Teaching};
 use crate::ui::dialog::use_dialog;
-use crate::ui::export::ExportForm;
+use crate::ui::export::{ClipForm, ClipText, ExportForm};
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::lesson_form::{FormText, LessonForm};
@@ -23,6 +23,7 @@ fn title(dialog: &Dialog, locale: Locale) -> &'static str {
         Dialog::Tracks(_) => TrackText(locale).tracks(),
         Dialog::Results => ResultsText(locale).title(),
         Dialog::Export => ExportText(locale).title(),
+        Dialog::Clip => ClipText(locale).title(),
         Dialog::MakeLesson => FormText(locale).make(),
         Dialog::EditLesson => FormText(locale).edit(),
     }
@@ -63,6 +64,7 @@ pub fn TeachingDialog(Props { dialog, frame }: &Props) -> Html {
             { match dialog {
                 Dialog::Tracks(linked) => html! { <Library linked={linked.clone()} source={frame.text().clone()} {locale} /> },
                 Dialog::Results => html! { <ResultsView {locale} /> },
+                Dialog::Clip => html! { <ClipForm frame={frame.clone()} /> },
                 Dialog::Export => html! { <ExportForm frame={frame.clone()} /> },
                 Dialog::MakeLesson | Dialog::EditLesson => html! { <LessonForm frame={frame.clone()} proposes_steps={*dialog == Dialog::MakeLesson} /> },
             } }
@@ -88,10 +90,13 @@ pub fn PickerLinks(LinksProps { locale }: &LinksProps) -> Html {
     });
     html! {
         <div class="picker-links">
-            { for [Dialog::Tracks(None), Dialog::Results, Dialog::Export].map(|dialog| html! {
-                <button class="button small" aria-haspopup="dialog" onclick={teaching.on(Request::Show(Some(dialog.clone())))}>{ title(&dialog, locale) }</button>
-            }) }
+            { for [Dialog::Tracks(None), Dialog::Results, Dialog::Export, Dialog::Clip].map(|dialog| dialog_button(dialog, &teaching, locale)) }
             { next }
         </div>
     }
+}
+
+pub(crate) fn dialog_button(dialog: Dialog, teaching: &Teaching, locale: Locale) -> Html {
+    let title = title(&dialog, locale);
+    html! { <button class="button small" aria-haspopup="dialog" onclick={teaching.on(Request::Show(Some(dialog)))}>{ title }</button> }
 }

@@ -12,6 +12,7 @@ mod results;
 mod typing;
 mod unreadable;
 
+pub(crate) use dialog::dialog_button;
 pub use dialog::{PickerLinks, TeachingDialog};
 pub use handout::HandoutPage;
 pub(crate) use handout_item::illustrated;
