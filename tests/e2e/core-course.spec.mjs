@@ -95,6 +95,8 @@ for (const [device, options] of sample(Object.entries(DEVICES), ([name]) => name
       for (const [index, lesson] of LESSONS.entries()) await test.step(lesson.id, () => takeLesson(page, lesson, index + 1));
       await expect(page.getByRole('heading', { level: 1 })).toHaveText('You have completed the core course');
       await expect(page.locator('.course-next')).toContainText('12 of 12 exercises solved');
+      await expect(page.locator('.order-summary')).toBeVisible();
+      await page.keyboard.press('Escape');
       await page.getByRole('button', { name: 'Browse the library' }).click();
       await expect(page.getByRole('button', { name: /^1 The basics/ })).toBeInViewport();
       await page.getByRole('button', { name: '12 of 12 done' }).click();

@@ -6,12 +6,14 @@ use lockstep_scenario::{solution, solution_with};
 use lockstep_sim::base::ids::Ms;
 use lockstep_view::compare::Side;
 
+use crate::app::component::RootMsg;
 use crate::app::link::Entry;
 use crate::app::Root;
-use crate::state::lesson::catalogue::next_of;
+use crate::state::lesson::catalogue::{next_of, LessonPosition};
 use crate::state::lesson::resume::ResumePoint;
 use crate::state::lesson::stops::{locate, place, stops, Stop};
 use crate::state::msg::{Msg, Start};
+use crate::state::teaching::context::{Dialog, Request};
 
 /// Virtual time shown before the point at which a solved run diverges from the lesson.
 const LEAD_IN_MS: Ms = 500;
@@ -132,7 +134,14 @@ impl Root {
         }
         match self.play.scenario.lesson_id().and_then(next_of) {
             Some(next) => drop(self.dispatch(Msg::OpenScenario(next.lesson.id.into()))),
-            None => self.go_to_course(false),
+            None => {
+                let is_core = LessonPosition::of_scenario(&self.play.scenario)
+                    .is_some_and(|place| place.is_core());
+                self.go_to_course(false);
+                if is_core {
+                    self.send_to_chunk(RootMsg::Teaching(Request::Show(Some(Dialog::Summary))));
+                }
+            }
         }
     }
 

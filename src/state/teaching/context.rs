@@ -83,6 +83,7 @@ pub enum Dialog {
     Results,
     Export,
     Clip,
+    Summary,
     MakeLesson,
     EditLesson,
 }

@@ -26,6 +26,7 @@ use crate::ui::keys::is_typing;
 use crate::ui::lazy::{lazy, Part};
 use crate::ui::notice::notice;
 use crate::ui::storage::use_stored;
+use crate::ui::track::OrderSummaryText;
 use crate::ui::workbench::header::preferences;
 
 #[derive(PartialEq, Properties)]
@@ -69,6 +70,7 @@ pub(crate) fn CoursePage(Props { frame, focuses_search, on }: &Props) -> Html {
     let playground = view.on::<MouseEvent>(Request::OpenPlayground);
     let results = teaching.on(teaching::Request::Show(Some(Dialog::Results)));
 
+    let summary = teaching.on(teaching::Request::Show(Some(Dialog::Summary)));
     let filter = use_state(|| Filter::load().unwrap_or_default());
     let set_filter = filter.setter();
     let onfilter = Callback::from(move |chosen: Filter| {
@@ -111,6 +113,7 @@ pub(crate) fn CoursePage(Props { frame, focuses_search, on }: &Props) -> Html {
                         </button>
                     </div>
                     <ol class="course-core">{ for core.iter().map(|place| lessons.card(place)) }</ol>
+                    <button class="button course-summary" aria-haspopup="dialog" onclick={summary}>{ OrderSummaryText(locale).name() }</button>
                 </section>
                 <div class="course-later">{ lazy(Part::Challenges, frame, on) }</div>
                 <Library {lessons} filter={(*filter).clone()} {onfilter} />

@@ -12,9 +12,10 @@ use crate::i18n::presenter::PresenterText;
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::lang;
 use crate::state::playground::Challenge;
-use crate::state::teaching::context::{use_teaching, Request};
+use crate::state::teaching::context::{use_teaching, Dialog, Request};
 use crate::state::teaching::position::{Interlude, Position};
 use crate::state::teaching::slides::SlideKind;
+use crate::ui::track::dialog_button;
 use crate::ui::workbench::panel::prose;
 
 #[derive(Clone, Default, PartialEq, Properties)]
@@ -25,6 +26,8 @@ pub(super) struct Content {
     pub address: Option<String>,
     /// The challenge that the slide opens, and its number in the track.
     pub challenge: Option<(Rc<Challenge>, usize)>,
+    /// Whether it ends a built-in track, and so leads to the summary page.
+    pub has_summary: bool,
 }
 
 impl Content {
@@ -36,7 +39,7 @@ impl Content {
             lines: Some(line.to_owned()).filter(|line| !line.is_empty()).into_iter().collect(),
             ..Self::default()
         };
-        Some(match (position.interlude(), position.kind()) {
+        let content = match (position.interlude(), position.kind()) {
             (Some(Interlude::Text(slide)), _) => Self {
                 heading: slide.heading.get(language).to_owned(),
                 lines: slide.lines.iter().map(|line| line.get(language).to_owned()).collect(),
@@ -67,13 +70,21 @@ impl Content {
                 ..card(text.takeaway().to_owned(), scenario.program.about.get(language))
             },
             (None, _) => return None,
-        })
+        };
+
+        let has_summary = position.interlude().is_some()
+            && position.course.as_ref().is_some_and(|(course, index)| {
+                index + 1 >= course.track.items.len() && course.track.is_built_in()
+            });
+        Some(Self { has_summary, ..content })
     }
 }
 
 /// A slide of text. All its sizes follow its font size, so that it also serves as a preview.
 #[component]
-pub(super) fn Card(Content { heading, lines, code, address, challenge }: &Content) -> Html {
+pub(super) fn Card(
+    Content { heading, lines, code, address, challenge, has_summary }: &Content,
+) -> Html {
     let (teaching, locale) = (use_teaching(), use_context::<Locale>());
     // The notes window has no language context, and its preview needs no button.
     let open = challenge.clone().zip(locale).map(|((challenge, number), locale)| {
@@ -95,6 +106,7 @@ pub(super) fn Card(Content { heading, lines, code, address, challenge }: &Conten
                 <div class="present-controls">
                     if let Some(locale) = locale { <Countdown {locale} has_controls=true /> }
                     { open }
+                    { locale.filter(|_| *has_summary).map(|locale| dialog_button(Dialog::Summary, &teaching, locale)) }
                 </div>
             </div>
             { (*qr_code).clone() }

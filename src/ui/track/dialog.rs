@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use super::library::Library;
 use super::results::ResultsView;
+use super::summary::{OrderSummaryText, SummaryPage};
 use crate::i18n::presenter::PresenterText;
 use crate::i18n::tracks::{ExportText, ResultsText, TrackText};
 use crate::i18n::Locale;
@@ -24,6 +25,7 @@ fn title(dialog: &Dialog, locale: Locale) -> &'static str {
         Dialog::Results => ResultsText(locale).title(),
         Dialog::Export => ExportText(locale).title(),
         Dialog::Clip => ClipText(locale).title(),
+        Dialog::Summary => OrderSummaryText(locale).name(),
         Dialog::MakeLesson => FormText(locale).make(),
         Dialog::EditLesson => FormText(locale).edit(),
     }
@@ -38,6 +40,19 @@ pub struct Props {
 #[component]
 pub fn TeachingDialog(Props { dialog, frame }: &Props) -> Html {
     let (send, locale, element) = (use_teaching().send, frame.locale, use_dialog(true));
+    let content = match dialog {
+        Dialog::Summary => return html! { <SummaryPage {locale} /> },
+        Dialog::Tracks(linked) => {
+            html! { <Library linked={linked.clone()} source={frame.text().clone()} {locale} /> }
+        }
+        Dialog::Results => html! { <ResultsView {locale} /> },
+        Dialog::Clip => html! { <ClipForm frame={frame.clone()} /> },
+        Dialog::Export => html! { <ExportForm frame={frame.clone()} /> },
+        Dialog::MakeLesson | Dialog::EditLesson => {
+            html! { <LessonForm frame={frame.clone()} proposes_steps={*dialog == Dialog::MakeLesson} /> }
+        }
+    };
+
     let is_lesson_form = matches!(dialog, Dialog::MakeLesson | Dialog::EditLesson);
     let opener = if is_lesson_form {
         ".has-menu .live-menu-button, .lesson-button"
@@ -61,13 +76,7 @@ pub fn TeachingDialog(Props { dialog, frame }: &Props) -> Html {
                 <h2>{ title(dialog, locale) }</h2>
                 <button class="icon-button" aria-label={TrackText(locale).close()} onclick={close.reform(|_| ())}>{ icon(Icon::Cross) }</button>
             </header>
-            { match dialog {
-                Dialog::Tracks(linked) => html! { <Library linked={linked.clone()} source={frame.text().clone()} {locale} /> },
-                Dialog::Results => html! { <ResultsView {locale} /> },
-                Dialog::Clip => html! { <ClipForm frame={frame.clone()} /> },
-                Dialog::Export => html! { <ExportForm frame={frame.clone()} /> },
-                Dialog::MakeLesson | Dialog::EditLesson => html! { <LessonForm frame={frame.clone()} proposes_steps={*dialog == Dialog::MakeLesson} /> },
-            } }
+            { content }
             <StorageWarning {locale} />
         </dialog>
     }

@@ -5,6 +5,7 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::handout_item::Section;
+use super::summary::{summary, OrderSummaryText};
 use crate::i18n::tracks::{HandoutText, ResultsText, TrackText};
 use crate::i18n::Locale;
 use crate::state::teaching::context::{use_teaching, Handout, Request};
@@ -23,15 +24,12 @@ pub fn HandoutPage(Props { handout, locale }: &Props) -> Html {
     let (teaching, locale, track) = (use_teaching(), *locale, &handout.course.track);
     let text = HandoutText(locale);
     let (answers, with_notes) = (use_state(|| false), use_state(|| false));
+    let with_summary = use_state(|| track.is_built_in());
     let address = track_address(track);
     use_page(teaching.on(Request::CloseHandout), address.clone());
     let option = |label: &'static str, state: &UseStateHandle<bool>| {
         let own = state.clone();
         html! { <label><input type="checkbox" checked={**state} onchange={move |_| own.set(!*own)} />{ label }</label> }
-    };
-    let print = |_: MouseEvent| {
-        // If printing is unavailable, the browser's own menu still prints this page.
-        let _ = web_sys::window().map(|window| window.print());
     };
     let section = |(index, item)| {
         let (answers, with_notes, address) = (*answers, *with_notes, address.as_deref());
@@ -47,6 +45,7 @@ pub fn HandoutPage(Props { handout, locale }: &Props) -> Html {
             <div class="handout-tools">
                 { option(text.answers(), &answers) }
                 { option(text.notes(), &with_notes) }
+                { option(OrderSummaryText(locale).name(), &with_summary) }
                 <span class="muted" role="status">{ (!is_drawn).then(|| text.drawing()) }</span>
                 if lacks_address(track) { <AddressButton {locale} /> }
                 <button class="button primary" disabled={!is_drawn} onclick={print}>{ text.print() }</button>
@@ -64,6 +63,7 @@ pub fn HandoutPage(Props { handout, locale }: &Props) -> Html {
                     </tbody>
                 </table>
                 { for track.items.iter().enumerate().filter_map(section) }
+                <>if *with_summary { { summary(locale) } }</>
             </article>
         </div>
     }
@@ -72,7 +72,7 @@ pub fn HandoutPage(Props { handout, locale }: &Props) -> Html {
 /// Marks the root element for the print style sheet and gives it the address for the footer, takes
 /// the focus, and closes on Escape.
 #[hook]
-fn use_page(close: Callback<()>, address: Option<String>) {
+pub(super) fn use_page(close: Callback<()>, address: Option<String>) {
     use_effect_with(address, move |address| {
         let document = web_sys::window().and_then(|window| window.document());
         let root = document.as_ref().and_then(|document| document.document_element());
@@ -107,4 +107,9 @@ fn use_page(close: Callback<()>, address: Option<String>) {
             mark(false);
         }
     });
+}
+
+pub(super) fn print(_: MouseEvent) {
+    // If printing is unavailable, the browser's own menu still prints this page.
+    let _ = web_sys::window().map(|window| window.print());
 }

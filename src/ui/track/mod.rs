@@ -9,6 +9,7 @@ mod handout_item;
 mod item_form;
 mod library;
 mod results;
+mod summary;
 mod typing;
 mod unreadable;
 
@@ -16,3 +17,4 @@ pub(crate) use dialog::dialog_button;
 pub use dialog::{PickerLinks, TeachingDialog};
 pub use handout::HandoutPage;
 pub(crate) use handout_item::illustrated;
+pub(crate) use summary::OrderSummaryText;

@@ -311,6 +311,11 @@ impl Track {
         Self::parse(source).ok()
     }
 
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn is_built_in(&self) -> bool {
+        built_in().any(|(_, known)| known == *self)
+    }
+
     /// Returns the localized title.
     pub fn title(&self, locale: Locale) -> &str {
         match self.title.get(lang(locale)) {
