@@ -1,4 +1,4 @@
-//! The text by which each lesson, challenge and ready question is found.
+//! The text by which each lesson, challenge, ready question and track is found.
 
 use std::rc::Rc;
 
@@ -8,6 +8,7 @@ use crate::i18n::Locale;
 use crate::state::lesson::catalogue::{listed, LessonPosition};
 use crate::state::lesson::scenario::lang;
 use crate::state::playground::{Challenge, Question};
+use crate::state::teaching::track::{built_in, Track, UNLISTED};
 
 const TITLE_WEIGHT: f32 = 3.0;
 const FIRST_KEYWORD_WEIGHT: f32 = 5.0;
@@ -28,6 +29,7 @@ impl Document {
         let mut all: Vec<Self> = listed().map(Self::of_lesson).collect();
         all.extend(Challenge::all().map(Self::of_challenge));
         all.extend(Question::all().iter().copied().map(Self::of_question));
+        all.extend(built_in().filter(|(id, _)| !UNLISTED.contains(id)).map(Self::of_track));
         all
     }
 
@@ -68,6 +70,22 @@ impl Document {
         let mut document = Self { target: Target::Question(question), passages: Vec::new() };
         for locale in Locale::ALL {
             document.add(question.title(locale), TITLE_WEIGHT);
+        }
+        document
+    }
+
+    fn of_track((id, track): (&'static str, Track)) -> Self {
+        let mut document =
+            Self { target: Target::Track(id, track.title.clone()), passages: Vec::new() };
+        for locale in Locale::ALL {
+            document.add(
+                locale.pick(
+                    "A track to teach: slides, speaker notes and a handout for a talk or workshop",
+                    "用于授课的学习路线：分享或工作坊的幻灯片、演讲备注和讲义",
+                ),
+                SUMMARY_WEIGHT,
+            );
+            document.add(track.title(locale), TITLE_WEIGHT);
         }
         document
     }

@@ -78,6 +78,11 @@ impl Index {
         terms
     }
 
+    /// Returns the length of a query without its stop words and punctuation.
+    pub(super) fn significant_bytes(&self, query: &str) -> f32 {
+        covered_bytes(self.parse(query).into_iter().map(|(_, range)| range).collect())
+    }
+
     /// Returns the most common term of which the user may have typed the start.
     fn complete(&self, typed: &str) -> Option<&Term> {
         let candidates = self.postings.iter().filter(|(term, _)| match term {

@@ -1,4 +1,4 @@
-//! Ranked search over the lessons, the challenges and the ready questions, in both languages. The
+//! Ranked search over the lessons, challenges, ready questions and tracks, in both languages. The
 //! index is built on the first query. Only the chunk may refer to this module's functions.
 
 mod documents;
@@ -7,21 +7,28 @@ mod terms;
 #[cfg(test)]
 mod tests;
 
+use std::cmp::Reverse;
 use std::ops::Range;
 use std::rc::Rc;
 
 use documents::Document;
 use index::Index;
+use lockstep_scenario::Text;
 use terms::Occurrence;
 
+use crate::i18n::glossary::{pieces, Piece, Term};
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::{listed, LessonPosition};
+use crate::state::lesson::scenario::lang;
 use crate::state::playground::{Challenge, Question};
 
 /// The rest of a longer query is ignored.
 pub(crate) const MAX_QUERY_CHARS: usize = 2_000;
 const MAX_LESSONS: usize = 6;
 const MAX_PLAYGROUND_RESULTS: usize = 2;
+const MAX_DEFINITIONS: usize = 2;
+/// A query with a smaller share of glossary terms describes a symptom, and asks for no definition.
+const MIN_TERM_SHARE: f32 = 0.5;
 /// A passage in the other language is quoted only if it matches much better.
 const OTHER_LANGUAGE_WEIGHT: f32 = 0.4;
 
@@ -30,13 +37,15 @@ pub(crate) enum Target {
     Lesson(LessonPosition),
     Challenge(Rc<Challenge>),
     Question(Question),
+    /// A built-in track, by its id and title.
+    Track(&'static str, Text),
 }
 
 impl Target {
     pub(crate) fn lesson(&self) -> Option<LessonPosition> {
         match self {
             Self::Lesson(place) => Some(*place),
-            Self::Challenge(_) | Self::Question(_) => None,
+            Self::Challenge(_) | Self::Question(_) | Self::Track(..) => None,
         }
     }
 
@@ -45,6 +54,7 @@ impl Target {
             Self::Lesson(place) => place.lesson.title(locale).to_owned(),
             Self::Challenge(challenge) => challenge.heading(locale),
             Self::Question(question) => question.title(locale).to_owned(),
+            Self::Track(_, title) => title.get(lang(locale)).to_owned(),
         }
     }
 }
@@ -115,7 +125,10 @@ impl Search {
 
         let mut best: Vec<&Document> = self.documents.iter().filter(has_title).collect();
         best.extend(lessons.into_iter().take(MAX_LESSONS));
+        let (tracks, others): (Vec<_>, Vec<_>) =
+            others.into_iter().partition(|document| matches!(document.target, Target::Track(..)));
         best.extend(others.into_iter().take(MAX_PLAYGROUND_RESULTS));
+        best.extend(tracks);
         best
     }
 
@@ -164,4 +177,27 @@ pub(crate) fn find_lessons(query: &str, locale: Locale) -> Vec<LessonPosition> {
         return listed().collect();
     }
     find(query, locale).iter().filter_map(|hit| hit.target.lesson()).collect()
+}
+
+/// Returns the glossary terms that a query is about.
+pub(crate) fn find_terms(query: &str) -> Vec<&'static Term> {
+    let query = normalized(query);
+    let mut found: Vec<(&str, &Term)> = Vec::new();
+    for piece in Locale::ALL.into_iter().flat_map(|locale| pieces(locale, &query)) {
+        match piece {
+            Piece::Term(word, term) if found.iter().all(|(_, known)| *known != term) => {
+                found.push((word, term))
+            }
+            _ => {}
+        }
+    }
+    found.sort_by_key(|(word, _)| Reverse(word.len()));
+    found.truncate(MAX_DEFINITIONS);
+
+    let covered: usize = found.iter().map(|(word, _)| word.len()).sum();
+    let significant = SEARCH.with(|search| search.index.significant_bytes(&query));
+    if (covered as f32) < MIN_TERM_SHARE * significant {
+        return Vec::new();
+    }
+    found.into_iter().map(|(_, term)| term).collect()
 }

@@ -23,6 +23,8 @@ fn an_english_symptom_finds_its_lesson() {
         ("out of order after scaling up", "9.3"),
         ("stuck after a restart", "C7 4.1 4.9"),
         ("messages piling up", "1.3 9.1"),
+        ("refund handled before the payment", "C1"),
+        ("customer got two emails after a deploy", "C10"),
         ("it retries forever", "5.1 C8"),
     ]);
 }
@@ -50,6 +52,9 @@ fn a_setting_an_exception_or_a_log_line_finds_its_lesson() {
         ("max-reconsume-times: 3", "5.2"),
         ("ＤＬＱ", "5.2 C9"),
         ("40013", "6.2"),
+("Message listener raised an exception while consuming messages", "6.4"),
+("sendKernelImpl exception, resend at once", "2.3"),
+("lockBatchMQ exception", "4.3"),
         ("java.lang.IndexOutOfBoundsException: Index -3 out of bounds for length 8", "2.5"),
         (
             "2026-01-05 10:15:01,113 WARN RocketmqClient - doRebalance, ledger_cg, add a new mq failed, \
@@ -124,4 +129,29 @@ fn only_the_start_of_a_long_query_is_read() {
     let padding = "。".repeat(MAX_QUERY_CHARS);
     assert!(!find(&format!("broadcasting{padding}"), Locale::En).is_empty());
     assert!(find(&format!("{padding}broadcasting"), Locale::En).is_empty());
+}
+
+#[test]
+fn a_track_is_found_by_its_purpose() {
+    for query in ["slides for a talk", "幻灯片"] {
+        assert!(
+            find(query, Locale::En)
+                .iter()
+                .any(|hit| matches!(hit.target, Target::Track("20-minute-talk", _))),
+            "{query}"
+        );
+    }
+}
+
+#[test]
+fn a_question_about_terms_finds_their_definitions() {
+    let ids = |query| Vec::from_iter(super::find_terms(query).iter().map(|term| term.id()));
+
+    assert_eq!(
+        ids("difference between message group and consumer group"),
+        ["consumer-group", "message-group"]
+    );
+    assert_eq!(ids("What is a lease?"), ["lease"]);
+    assert_eq!(ids("什么是消费组"), ["consumer-group"]);
+    assert!(ids("refund handled before the payment in one queue").is_empty());
 }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::lessons::Lessons;
 use crate::i18n::welcome::WelcomeText;
 use crate::i18n::{number, Locale};
-use crate::state::search::{find, Excerpt, Hit, Target, MAX_QUERY_CHARS};
+use crate::state::search::{find, find_terms, Excerpt, Hit, Target, MAX_QUERY_CHARS};
 use crate::ui::icon::{icon, Icon};
 
 #[derive(PartialEq, Properties)]
@@ -20,11 +20,17 @@ pub(crate) fn SearchResults(Props { query, lessons }: &Props) -> Html {
     let hits = use_memo((query.clone(), locale), |(query, locale)| {
         (!query.trim().is_empty()).then(|| find(query, *locale))
     });
-    let status = hits.as_deref().map(|hits| status(query, hits.len(), locale));
+    let terms = if hits.is_some() { find_terms(query) } else { Vec::new() };
+    let status = hits.as_deref().map(|hits| status(query, hits.len() + terms.len(), locale));
     let hits = hits.as_deref().unwrap_or_default();
 
     html! {<>
         <p class="course-found" role="status">{ status }</p>
+        <>if !terms.is_empty() {
+            <dl class="course-card course-terms">
+                { for terms.iter().map(|term| html! { <div><dt>{ term.name(locale) }</dt><dd>{ term.told(locale) }</dd></div> }) }
+            </dl>
+        }</>
         if !hits.is_empty() {
             <ol class="course-card course-list">{ for hits.iter().map(|hit| row(hit, lessons)) }</ol>
         }
@@ -60,6 +66,7 @@ fn row(hit: &Hit, lessons: &Lessons) -> Html {
         Target::Challenge(challenge) => {
             (challenge.fragment().unwrap_or_default(), Icon::Flag, marked(&hit.passage))
         }
+        Target::Track(id, _) => (format!("#track={id}"), Icon::Present, marked(&hit.passage)),
         Target::Question(question) => {
             (question.fragment(), Icon::Branch, WelcomeText(lessons.locale).playground().into())
         }
