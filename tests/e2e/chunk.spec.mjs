@@ -53,6 +53,7 @@ test('a step draws its open node and its time chart without the main chunk', asy
   await holdChunk(page, MAIN_CHUNK);
   await page.goto('./#s=01-3-offsets-and-lag&b=3');
   await expect(page.locator('.diagram')).toHaveAttribute('data-detail', 'inside');
+  await page.locator('.chart-toggle').click();
   await expect(page.locator('.time-chart')).toBeVisible();
   expect(await downloaded()).toBeLessThanOrEqual(LESSON_DOWNLOAD_KIB);
 });

@@ -8,7 +8,7 @@ test.use({ chosenScreen: null, pacing: null, viewport: { width: 1366, height: 65
 test.beforeEach(({ page }) => fixFrameTime(page, 40));
 
 const CRASH = 'core-07-consumer-crash';
-const TAKEOVER = ['The lease of c1 on q0 expires', 'c2 asks for the lock on q0', 'c2 gets the lock of q0'];
+const TAKEOVER = ['The lease of c1 on q0 expires', 'c2 asks for the lock on q0', 'c2 gets the lock on q0'];
 
 /** Records the nodes, the signs and the line of each frame in `window.seen`. */
 function watchFrames() {
@@ -54,7 +54,7 @@ const picture = (page) => page.locator('.stage-canvas').evaluate((canvas) => [..
 for (const [name, viewport] of Object.entries({ laptop: { width: 1366, height: 650 }, phone: { width: 390, height: 844 } })) {
   test(`no node jumps in a passage or when a consumer closes, on a ${name}`, async ({ page }) => {
     await page.setViewportSize(viewport);
-    await openAt(page, 'core-10-idempotence', 't=0');
+    await openAt(page, '01-3-offsets-and-lag', 't=0');
     const seen = await record(page, async () => {
       await next(page).click();
       await settled(page);
@@ -76,7 +76,7 @@ test('no node jumps when the playground gets another queue', async ({ page }) =>
 });
 
 test('a time chart takes its room once', async ({ page }) => {
-  await openAt(page, '04-2-clean-stop', 't=0');
+  await openAt(page, '04-3-cut-off-45-s', 't=0');
   const seen = await record(page, () => next(page).click());
   expect(new Set(seen.map((frame) => frame.height)).size).toBe(2);
 });
@@ -142,4 +142,21 @@ test('the playground shows a failure in its consumer while the clock runs', asyn
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await page.waitForFunction(() => document.querySelector('.sign')?.textContent === 'failed' && document.querySelector('[data-of^="c"] .is-retry'));
   expect((await state(page)).playing).toBe(true);
+});
+
+test.describe('on a touch screen', () => {
+  test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
+
+  test('a finger drags the timeline backwards', async ({ page, context }) => {
+    await openAt(page, 'core-07-consumer-crash', 'b=4');
+    const box = await page.locator('.lesson-stops > .is-current').boundingBox();
+    const start = await place(page);
+
+    const device = await context.newCDPSession(page);
+    for (const [type, shift] of [['touchStart', 0], ['touchMove', 20], ['touchMove', 28]]) {
+      await device.send('Input.dispatchTouchEvent', { type, touchPoints: [{ x: box.x + box.width / 2 - shift, y: box.y + box.height / 2 }] });
+    }
+    await expect.poll(() => place(page)).toBeLessThan(start - 0.3);
+    await expect(page.locator('.motion-line')).toBeVisible();
+  });
 });
