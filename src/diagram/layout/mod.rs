@@ -87,6 +87,8 @@ impl Picture {
         let size = if cue.keeps_scale { metrics::unscaled(viewport.size) } else { viewport.size };
         let mut picture =
             Self::new(Metrics::new(size, viewport.is_slide, is_short, &scene.events), scene.group);
+        let others = scene.consumers.iter().filter(|one| Some(one.group) != scene.group);
+        picture.other_consumers = others.filter_map(|one| one.id).collect();
         picture.pinned = cue.selected.filter(|_| cue.is_detailed);
 
         let needs_rows =

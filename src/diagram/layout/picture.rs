@@ -27,8 +27,9 @@ pub(crate) struct Picture {
     pub(super) channels: Vec<f64>,
     /// Set while a node is open. It is a pointer because its code is in the chunk.
     pub(super) inner_path: Option<InnerPath>,
-    /// The consumer group whose rows are preferred as targets.
+    /// The consumer group whose rows are preferred as targets, and the consumers outside it.
     group: Option<GroupId>,
+    pub(super) other_consumers: Vec<ClientId>,
     /// The message that every window includes, if its sequence has it.
     pub(super) pinned: Option<MsgId>,
     /// The entity and emphasis of the items that are added next.
@@ -220,6 +221,7 @@ impl Picture {
             wires: Vec::new(),
             channels: Vec::new(),
             inner_path: None,
+            other_consumers: Vec::new(),
             group,
             pinned: None,
             subject: None,
@@ -404,9 +406,7 @@ impl Picture {
         match target {
             Target::Processed(msg) => processed(msg),
             Target::Entity(Subject::Message(msg)) => self
-                .find(|anchor| matches!(anchor, Anchor::Held(_, own) if *own == msg))
-                .or_else(|| self.at(&Anchor::Sending(msg)))
-                .or_else(|| self.at(&Anchor::Shelved(msg)))
+                .find(|anchor| matches!(anchor, Anchor::Held(id, own) if *own == msg && !self.other_consumers.contains(id))).or_else(|| self.at(&Anchor::Sending(msg))).or_else(|| self.at(&Anchor::Shelved(msg))).or_else(|| self.find(|anchor| matches!(anchor, Anchor::Held(_, own) if *own == msg)))
                 .or_else(|| self.at(&Anchor::Stored(msg)))
                 .or_else(|| self.at(&Anchor::Built(msg)))
                 .or_else(|| {

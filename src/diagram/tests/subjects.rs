@@ -1,6 +1,7 @@
 //! The things that a lesson is about are drawn, and the others are not.
 
 use lockstep_sim::base::ids::{GroupId, MsgId};
+use lockstep_sim::world::subject::Subject;
 
 use super::super::layout::{Anchor, Picture, Shape};
 use super::super::scene::Target;
@@ -203,4 +204,18 @@ fn a_word_of_a_caption_adds_a_part_only_in_a_users_file() {
     assert!(has_locks("", text));
     assert!(!has_locks("lesson", text));
     assert!(has_locks("lesson", &format!("{text}show locks\n")));
+}
+
+#[test]
+fn a_dead_letter_is_marked_although_another_group_still_retries_it() {
+    let mut player = Player::lesson("05-2-max-reconsume");
+    let picture = player.step(2);
+    let (dead, place) = picture
+        .anchors()
+        .find_map(|(anchor, rect)| match anchor {
+            Anchor::Shelved(msg) => Some((*msg, *rect)),
+            _ => None,
+        })
+        .unwrap();
+    assert_eq!(picture.locate(Target::Entity(Subject::Message(dead))), Some(place));
 }
