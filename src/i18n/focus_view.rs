@@ -9,7 +9,7 @@ crate::catalogue! {
         producer_note = "sends messages", "发送消息";
         queue = "Queue", "队列";
         queues = "Queues", "队列";
-        queue_note = "on the broker, in order of arrival", "在 Broker 上按到达顺序存储";
+        queue_note = "stores in order of arrival", "按到达顺序存储";
         consumer = "Consumer", "消费者";
         consumer_note = "processes messages", "处理消息";
         processed_note = "in order of completion", "按完成顺序排列";

@@ -36,7 +36,8 @@ impl Context<'_> {
             }
         }
 
-        let has_committed = self.cue.is_detailed || !(self.cue.parts.offsets && has_status);
+        let has_committed =
+            self.cue.is_detailed || lane.shows_commit || !(self.cue.parts.offsets && has_status);
         if let Some(bar) = bar(metrics, cells, lane.committed).filter(|_| has_committed) {
             committed(picture, bar);
             picture.anchor(Anchor::Committed(lane.queue), bar);

@@ -249,6 +249,7 @@ fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
         queue,
         names: vec![source.stage_text().lane(lane).into()],
         committed: committed.map(|offset| offset.max(0) as usize),
+        shows_commit: group.is_some_and(|group| older_committed(source, group, lane).is_some()),
         lag: lag(source, lane, group, committed),
         holder,
         group,

@@ -256,6 +256,8 @@ pub(crate) struct Lane {
     pub status: Status,
     /// The offset that the broker has stored for the consumer group.
     pub committed: Option<usize>,
+    /// Whether the step tells that offset from the consumer's.
+    pub shows_commit: bool,
     /// The number of messages from that offset on.
     pub lag: Status,
     /// The owner of its lock, or else the only consumer that has it.

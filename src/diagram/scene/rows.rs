@@ -58,13 +58,6 @@ pub(crate) fn rows(
         tokens.filter(is_outside).map(|token| &token.name).chain(&travelling).collect();
     let has_groups = by_group(source, views).count() > 1;
     for (group, _) in by_group(source, views) {
-        // Its empty rows would seem to belong to the consumers of another group.
-        let has_started = source.system().members(group).next().is_some();
-        let has_neighbours = source.cue.open.is_none() && source.system().consumers().len() > 1;
-        if source.cue.is_lesson && has_neighbours && !has_started && group.index() != source.group {
-            continue;
-        }
-
         let own_views = views.iter().filter(|view| group_of(view) == Some(group));
         let queued = Queued::by_message_group(source, lanes, own_views);
         let found = source.processed.rows(source.world, group, 1);

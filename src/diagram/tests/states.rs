@@ -33,7 +33,7 @@ fn a_row_is_stalled_by_the_queues_of_its_own_consumer_group() {
         let (scene, _) = player.scene((Stop::Outcome, 5_500), Locale::En);
         let statuses: Vec<_> = scene.rows.iter().map(|row| &row.status.words[0].text).collect();
         assert_eq!(statuses, wanted);
-        assert_texts(&player.texts(5_500), &["Queue, seen by g"], &[]);
+        assert_texts(&player.texts(5_500), &["Broker, seen by g"], &[]);
     }
 }
 

@@ -232,7 +232,8 @@ fn draw_headings(context: &Context<'_>, picture: &mut Picture, columns: &Columns
     let mut locks = Rect { w: columns.broker.w + overhang, ..columns.broker };
     let queues = locks.take_left(columns.broker.w - columns.lock_w - overhang);
     let one = |heading: &str| vec![Words::from(heading)];
-    let queue_headings = if scene.shelves.is_empty() {
+    let is_unnamed = context.is_simple && super::hosts_height(context, picture.metrics) == 0.0;
+    let queue_headings = if scene.shelves.is_empty() && !is_unnamed {
         scene.queue_headings.clone()
     } else {
         scene.broker_headings.clone()

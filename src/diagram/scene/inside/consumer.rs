@@ -21,8 +21,6 @@ pub(crate) struct ConsumerInside {
     /// The number of its queues that are only counted.
     pub hidden: usize,
     pub pool: Option<ThreadPool>,
-    /// The most listener calls that run together at any time of the run.
-    pub peak_calls: usize,
     /// Whether it keeps its offsets in a file instead of committing them.
     pub broadcasts: bool,
     /// The proxy through which it receives.
@@ -89,7 +87,6 @@ impl ConsumerInside {
             broadcasts: process.broadcasts(),
             proxy: process.proxy(),
             pool: process.pool(),
-            peak_calls: source.outline.peak_calls(id),
         })
     }
 }

@@ -182,7 +182,6 @@ catalogue! {
         ack_rejected(label: &str, code: u32) =
             "Ack of {label} rejected: {code}",
             "{label} 的确认被拒绝：{code}";
-        peak(count: usize) = "Peak of this run: {count}", "本次运行的峰值：{count}";
         offset_lost(offset: i64) =
             "Its cache and its local offset {offset} are lost",
             "缓存和本地位点 {offset} 都已丢失";

@@ -444,25 +444,13 @@ fn end_of_panel(
         );
     }
     if let Some(pool) = inside.pool.as_ref().filter(|_| context.cue.parts.threads == Some(true)) {
-        thread_pool(
-            context,
-            picture,
-            pool,
-            inside.peak_calls,
-            rest.take_top(metrics.two_lines() + metrics.gap()),
-        );
+        thread_pool(context, picture, pool, rest.take_top(metrics.two_lines() + metrics.gap()));
         rest.take_top(metrics.gap());
     }
     rest.y
 }
 
-fn thread_pool(
-    context: &Context<'_>,
-    picture: &mut Picture,
-    pool: &ThreadPool,
-    peak_calls: usize,
-    card: Rect,
-) {
+fn thread_pool(context: &Context<'_>, picture: &mut Picture, pool: &ThreadPool, card: Rect) {
     let metrics = picture.metrics;
     let text = context.inside_text();
     picture.card(card);
@@ -481,8 +469,6 @@ fn thread_pool(
     );
     if pool.waiting > 0 {
         picture.label(lines, Style::Strong, Align::Start, &text.tasks_waiting(pool.waiting));
-    } else if pool.busy == 0 && peak_calls > 1 && context.cue.is_lesson {
-        picture.label(lines, Style::Strong, Align::Start, &text.peak(peak_calls));
     } else {
         picture.remark(lines, Align::Start, pool.class);
     }
