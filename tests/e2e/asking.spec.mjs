@@ -63,9 +63,6 @@ for (const [width, height] of sample([[1440, 900], [1000, 800], [700, 800], [390
   test(`nothing tells what comes next while a question is open, at ${width} x ${height}`, { tag: '@slow' }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openLesson(page, '05-1-poison-message', 4_900);
-    // The step before the question explains the retry inside c1.
-    await page.locator('.inside-close').click();
-    await expect(page.locator('.inside-close')).toHaveCount(0);
     const shown = page.locator('.stage-canvas, .tl-timers, .tl-marks');
     // The dead letters state the group's setting, which is no forecast.
     const told = async () => (await shown.allTextContents()).join(' ').replace('no retry limit', '');
@@ -291,11 +288,9 @@ test('the tray of dead letters says when another group has some', async ({ page 
 test('a telephone shows other topics, delay levels and dead letters', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openLesson(page, '03-4-four-combinations', 3_050);
-  await page.locator('.inside-close').click();
   await expect(topicTabs(page)).toContainText('loose');
   await expect(page.locator('.twin')).toContainText('loose');
   await openLesson(page, '07-1-unpaid-order-30m', 10_000);
-  await page.locator('.inside-close').click();
   await expect(page.locator('.level.is-used')).toHaveCount(1);
   await expect(page.locator('.twin')).toContainText('Delay levels');
   await openLesson(page, '05-2-max-reconsume', 10_000);

@@ -268,7 +268,6 @@ for (const [hand, { press, choose }] of sample(Object.entries(HANDS), ([hand]) =
 test('the group whose states the queues show is chosen by its tab and by its key', async ({ page }) => {
   await page.goto('./#s=10-3-sessions&t=3500');
   await until(page, (now) => now.time === 3_500 && Boolean(now.hash));
-  await page.locator('.inside-close').click();
   const tabs = groupTabs(page).getByRole('button');
   for (const tab of [tabs.first(), tabs.nth(1)]) {
     await tab.click();

@@ -131,10 +131,7 @@ test('a selected message shows its state, its reason and its actions', async ({ 
 test('a manual action in a lesson opens the playground, which shows its consequence', { tag: '@slow' }, async ({ page }) => {
   await openAt(page, '01-1-orders-on-four-queues', 't=3600');
   const before = await state(page);
-  // The step opens a node when the chunk arrives, which moves the tokens.
-  await expect(page.locator('.inside-close')).toBeVisible();
   await diagram(page).locator('.tok', { hasText: 'D1' }).first().click();
-  await page.getByRole('button', { name: 'Details', exact: true }).click();
   await page.getByRole('button', { name: 'Send D4' }).click();
   await expect(page.getByTestId('sentence')).toContainText('D4 was processed before D2');
   await page.getByRole('button', { name: 'Back to the lesson' }).click();

@@ -116,7 +116,7 @@ test('a commit travels to the broker while the page says so', async ({ page }) =
 });
 
 test('Replay keeps the caption and the picture of its step, also past an unanswered question', async ({ page }) => {
-  await openAt(page, '11-1-master-dies', 'b=2');
+  await openAt(page, '05-7-batch-of-ten', 'b=2');
   await expect(picture(page)).toContainText('Inside c1');
   await page.evaluate(() => {
     window.shown = new Set();
@@ -195,9 +195,11 @@ for (const [screen, locale] of [['desktop', 'en-US'], ['slide', 'zh-CN'], ['phon
   });
 }
 
-test('a time chart grows on the way to its step, and leaves a slide its height', { tag: '@journey' }, async ({ page }) => {
+test('a folded time chart opens, grows on the way to its step, and stays on a slide', { tag: '@journey' }, async ({ page }) => {
   const chart = page.locator('.time-chart');
   await openAt(page, '04-1-kill-minus-nine', 'b=3');
+  await expect(chart).toHaveCount(0);
+  await button(page, 'Time chart').click();
   await expect(chart).toContainText('lock refused ×55');
   await expect(chart).not.toHaveAccessibleName(/c2 · holds/);
 
@@ -206,5 +208,7 @@ test('a time chart grows on the way to its step, and leaves a slide its height',
   await settled(page);
 
   await page.keyboard.press('p');
+  await expect(page.locator('.is-slide .time-chart')).toBeVisible();
+  await button(page, 'Time chart').click();
   await expect(chart).toHaveCount(0);
 });

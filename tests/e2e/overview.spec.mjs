@@ -57,7 +57,6 @@ test('the header counts lost messages even if their retention was not guaranteed
 test('small screens show producers, routing, the refused consumer and the lease', async ({ page }) => {
   await page.setViewportSize({ width: 768, height: 1024 });
   await openLesson(page, '05-1-poison-message', 4_800);
-  await page.locator('.inside-close').click();
   await expect(textsOf(page, 'p').filter({ hasText: /^p\d/ })).toHaveText(['p1', 'p2']);
   await expect(page.locator(PRODUCER).last()).toBeInViewport();
   await expect(page.locator('.node-list li').filter({ hasText: 'hash % 4' })).toHaveCount(4);

@@ -2,7 +2,7 @@
 // offsets behind what was deleted; and can be looked up in the log and in Inspect.
 import { QUEUE, chosenGroup, groupTabs, scene, textsOf } from './diagram.mjs';
 import { overlaps } from './overlaps.mjs';
-import { expect, openLesson, openText, test, until } from './page.mjs';
+import { arrived, expect, openLesson, openText, test, until } from './page.mjs';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
@@ -26,18 +26,13 @@ test('a blocked span says its cause, and a fault has its word beside the beat of
 
 test('a consumer that is cut off shows how long it trusts its lock, unless that is being asked', async ({ page }) => {
   const notes = textsOf(page, 'c0');
-  const openClosed = async (ms) => {
-    await openLesson(page, '04-3-cut-off-45-s', ms);
-    await page.locator('.inside-close').click();
-    await expect(page.locator('.diagram')).not.toHaveAttribute('data-detail', 'inside');
-  };
-  await openClosed(41_000);
+  await openLesson(page, '04-3-cut-off-45-s', 41_000);
   await expect(notes).toContainText(['partitioned']);
   await expect(scene(page)).not.toContainText('local lease');
-  await openClosed(46_000);
+  await openLesson(page, '04-3-cut-off-45-s', 46_000);
   await expect(notes).toContainText([/^local lease 5(\.0)?\ss$/]);
   await expect(scene(page).locator('.wire.is-cut')).toHaveCount(1);
-  await openClosed(60_000);
+  await openLesson(page, '04-3-cut-off-45-s', 60_000);
   await expect(notes).toContainText(['local lease expired']);
 });
 
@@ -66,10 +61,11 @@ test('sends that are under way at once can all be read', async ({ page }) => {
     const meet = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
     expect(sends.filter((send) => sends.some((other) => other !== send && meet(send, other)))).toEqual([]);
   };
-  await expect(page.locator('.inside-close')).toBeVisible();
   await expectApart();
-  await page.locator('.inside-close').click();
-  await expect(page.locator('.inside-close')).toHaveCount(0);
+  await page.locator('.node-list').getByRole('button', { name: /^Producer p1/ }).press('Enter');
+  await page.getByRole('button', { name: 'Look inside', exact: true }).click();
+  await expect(page.locator('.inside-close')).toBeVisible();
+  await arrived(page);
   await expectApart();
 });
 
@@ -85,7 +81,6 @@ test('a queue marks the records that do not fit, and its lag counts them', async
 
 test('a consumer offset far behind the minimum is given by its own number', async ({ page }) => {
   await openBeat(page, '08-5-old-messages-leave', 3);
-  await page.locator('.inside-close').click();
   await expect(textsOf(page, 'q')).toContainText([/offset 3 · lag 6/, 'deleted', /^6$/]);
   // No marker suggests that it is at one of the records that remain.
   await expect(scene(page).locator('.marker')).toHaveClass(['marker is-max']);

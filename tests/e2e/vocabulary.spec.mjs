@@ -125,7 +125,6 @@ test.describe('on a telephone', () => {
 
   test('lanes have offsets and marks, routing and legend stand below them, and nothing told is cut', async ({ page }) => {
     await openLesson(page, '05-1-poison-message', 4_900);
-    await page.locator('.inside-close').click();
     await expect(textsOf(page, 'q4.0.0').filter({ hasText: /^\d+$/ })).toHaveText(['0']);
     await expect(scene(page).locator('[data-subject="q4.0.0"] > .marker')).toHaveClass(['marker is-max', 'marker']);
     await expect(scene(page).locator('[data-subject^=g] > .letter')).toHaveCount(4);

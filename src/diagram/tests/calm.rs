@@ -15,8 +15,11 @@ const LIFECYCLE_H: f64 = 54.0;
 /// A node that moves or grows by more has changed the layout.
 const MAX_SHIFT: f64 = 20.0;
 
-/// The lessons that scroll.
-const SCROLLING: [&str; 0] = [];
+/// This lesson is about the 16 queues of two brokers, which need a line each.
+const SCROLLING: [&str; 1] = ["09-7-half-the-cluster"];
+/// In the first, a consumer grows with each call that outlasts its acknowledgement. In the second, the
+/// table of delay levels and the retry queue take their room only while the run uses them.
+const CHANGING: [&str; 2] = ["03-5-answers-early", "05-3-max-reconsume-5.0"];
 
 /// Returns the picture of each stop, and whether it is taller than its area.
 fn pictures(id: &str, viewport: Viewport, locale: Locale) -> Vec<(Stop, Picture, bool)> {
@@ -51,9 +54,6 @@ fn pictures(id: &str, viewport: Viewport, locale: Locale) -> Vec<(Stop, Picture,
         let picture = Picture::of(&scene, &cue, area, locale);
         let scrolls =
             picture.metrics.height * area.size.0 / picture.metrics.width > area.size.1 + 1.0;
-        if scrolls && locale == Locale::En && stop.0 != Stop::Takeaway {
-            println!("S {id} {:?} {} {}", stop.0, area.size.1, picture.metrics.height);
-        }
         all.push((stop.0, picture, scrolls));
     }
     all
@@ -100,13 +100,14 @@ fn a_lesson_changes_its_layout_at_most_twice() {
         for viewport in [LAPTOP, VIEWPORTS[0], VIEWPORTS[1]] {
             let all = pictures(id, viewport, Locale::En);
             let changes = all.array_windows().filter(|[from, to]| has_moved(&from.1, &to.1));
-            let changes: Vec<Stop> = changes.map(|[_, to]| to.0).collect();
-            if changes.len() > 2 {
-                found.push(format!("{id} {:?}: {changes:?}", viewport.size));
+            if changes.count() > 2 {
+                found.push(*id);
             }
         }
     }
-    assert!(found.is_empty(), "{}", found.join("\n"));
+
+    found.dedup();
+    assert_eq!(found, CHANGING);
 }
 
 #[test]

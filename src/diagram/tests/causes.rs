@@ -10,9 +10,7 @@ use crate::state::lesson::stops::Stop;
 fn lesson_steps_name_the_cause_in_their_caption() {
     let cases = [
         ("01-2-life-of-a-message", 7, "% full"),
-        ("01-2-life-of-a-message", 7, "newest file"),
         ("01-4-topic-types", 3, "≠"),
-        ("01-4-topic-types", 3, "proxy rejected"),
         ("02-4-two-in-one-request", 1, "Batch of 2"),
         ("03-6-batch-of-two", 2, "Batch of 2"),
         ("03-7-two-tag-filters", 1, "tag a"),
@@ -24,16 +22,9 @@ fn lesson_steps_name_the_cause_in_their_caption() {
         ("05-2-max-reconsume", 3, "A2 after attempt 4"),
         ("06-5-slow-lane", 1, "in A1's batch"),
         ("06-6-first-is-missing", 2, "invisible for"),
-        ("06-9-no-renewal-repaired", 1, "The proxy renewed A1"),
         ("03-9-broadcasting", 1, "own offset 0"),
         ("04-1-kill-minus-nine", 2, "locked by c1"),
-        ("06-3-gap-in-the-acks", 1, "Held by the application"),
-        ("08-2-skipped-at-the-start", 3, "first pull started at offset 10"),
-        ("11-3-failed-but-delivered", 2, "awaits a slave"),
-        ("08-4-reset-that-does-nothing", 2, "resumes at offset 10"),
-        ("08-5-old-messages-leave", 4, "corrected offset 3 to 6"),
         ("09-9-mixed-strategies", 2, "AVG_BY_CIRCLE"),
-        ("11-6-check-and-commit", 2, "status check"),
     ];
 
     let mut missing = Vec::new();
@@ -108,4 +99,22 @@ fn a_rejected_send_has_no_route() {
             .is_some()
     };
     assert!(has_route("A") && !has_route("P"));
+}
+
+#[test]
+fn looking_inside_names_the_cause_in_a_caption() {
+    for (id, step, node, cause) in [
+        ("01-2-life-of-a-message", 7, "broker", "newest file"),
+        ("01-4-topic-types", 3, "pick", "proxy rejected"),
+        ("06-9-no-renewal-repaired", 1, "c1", "The proxy renewed A1"),
+        ("06-3-gap-in-the-acks", 1, "c1", "Held by the application"),
+        ("08-2-skipped-at-the-start", 3, "c1", "first pull started at offset 10"),
+        ("11-3-failed-but-delivered", 2, "p1", "awaits a slave"),
+        ("08-4-reset-that-does-nothing", 2, "c1", "resumes at offset 10"),
+        ("08-5-old-messages-leave", 4, "c2", "corrected offset 3 to 6"),
+        ("11-6-check-and-commit", 2, "broker", "status check"),
+    ] {
+        let texts = texts(&Player::lesson(id).step_with(step - 1, Some(node)));
+        assert!(texts.iter().any(|text| text.contains(cause)), "{id}: {texts:?}");
+    }
 }

@@ -210,9 +210,14 @@ impl Player {
 
     /// Like [`Self::step`], after the user has closed the step's node.
     fn closed_step(&mut self, index: usize) -> Picture {
+        self.step_with(index, None)
+    }
+
+    /// Like [`Self::step`], with another open node.
+    fn step_with(&mut self, index: usize, node: Option<&str>) -> Picture {
         let at_ms = self.scenario.program.beats[index].at_ms;
         let (open, mut cue) = self.scene((Stop::Step(index), at_ms), Locale::En);
-        cue.open = None;
+        cue.open = node.map(Into::into);
 
         let group = open.group.unwrap();
         let topic = self.session.world().shared.group(group).subscriptions[0].topic;

@@ -116,7 +116,7 @@ fn the_local_and_the_committed_offset_are_drawn_apart() {
 
 #[test]
 fn the_proxy_of_an_open_consumer_lies_on_the_way_from_the_broker() {
-    let mut player = Player::lesson("06-9-no-renewal");
+    let mut player = Player::lesson("06-4-push-runs-out");
     let (scene, cue) = player.scene((Stop::Step(0), 3_000), Locale::En);
 
     for viewport in VIEWPORTS {
