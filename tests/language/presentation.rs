@@ -260,7 +260,13 @@ fn a_declared_series_may_have_events_for_messages_that_are_not_sent_yet() {
 #[test]
 fn the_examples_of_the_reference_are_valid() {
     for form in PRESENTATION_SYNTAX.forms {
-        let above = if form.meaning.contains("goal") { GOAL } else { "" };
+        let above = if form.meaning.contains("goal") {
+            GOAL
+        } else if form.example.starts_with("reason") {
+            "ask 3s Now? Yes | No *\n"
+        } else {
+            ""
+        };
         let sends = "at 2s p1 sends B2 B3\n";
         assert_ne!(declared(&format!("{above}{}\n{sends}", form.example)), Presentation::default());
     }

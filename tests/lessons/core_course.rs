@@ -69,6 +69,8 @@ fn passages(source: &str) -> Vec<Passage<'_>> {
             "event" | "label" => (0, text.split_once(':').unwrap().1),
             "beat" | "ask" => (steps, text),
             "callout" => (steps, text.split_once(':').unwrap().1),
+            // It is shown with the next step.
+            "reason" => (steps + 1, text.split_once(':').unwrap().1),
             "goal" => (END, text.rsplit_once(" when ").unwrap().0),
             // A title may announce the terms that its lesson introduces.
             "title" | "about" | "hint" | "control" | "solved" | "twist" | "practice" => (END, text),
@@ -134,4 +136,23 @@ fn each_of_the_twelve_lessons_has_a_few_named_messages_and_a_switch() {
         assert_eq!(count("callout"), count("beat"), "{name}: a step marks nothing");
         assert_eq!([count("control"), count("solved")], [1, 1], "{name}");
     }
+}
+
+#[test]
+fn every_wrong_choice_has_a_reason_in_both_languages() {
+    let mut count = 0;
+    for (_, source) in course() {
+        let shown = lockstep_scenario::presentation(&lockstep_scenario::parse(&source).scenario);
+        for ask in load(&source).unwrap().asks {
+            for answer in (0..ask.choices.len()).filter(|answer| !ask.choices[*answer].right) {
+                assert!(
+                    shown.reason(ask.line, answer).is_some_and(|text| text.zh.is_some()),
+                    "{}",
+                    ask.question.en
+                );
+                count += 1;
+            }
+        }
+    }
+    assert!(count >= 12);
 }

@@ -73,4 +73,13 @@ mod tests {
         let scenario = Scenario::read("", source).unwrap();
         assert!(shown_choices(&scenario, 0).into_iter().map(|(stored, _)| stored).eq(0..3));
     }
+
+    #[test]
+    fn a_reason_is_found_by_the_source_index_of_its_answer() {
+        let source = "topic t 1 queue\nask 1s Now? Yes | No *\nreason 1: Too early.\nzh 太早了。\n";
+        let scenario = Scenario::read("", source).expect("the source is valid");
+
+        assert_eq!(reason(&scenario, 0, 0, Locale::Zh), Some("太早了。"));
+        assert_eq!(reason(&scenario, 0, 1, Locale::En), None);
+    }
 }
