@@ -272,7 +272,7 @@ fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
         let depth = entering.first().copied().unwrap_or(new.len());
 
         // The surest pairs come first. A label that changes in its place is replaced at once.
-        let rules: [IsPair<'_>; 4] = [
+        let rules: [IsPair<'_>; 5] = [
             &|from, to| {
                 node.is_some_and(|node| node.from == Some(from.rect) && node.to == Some(to.rect))
                     && from.is_same(to)
@@ -280,7 +280,8 @@ fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
             &|from, to| {
                 distance(shifted(from.rect, by, 1.0), to.rect) < TOLERANCE && from.is_same(to)
             },
-            &|from, to| (has_moved || !to.is_label()) && from.is_same(to),
+            &|from, to| to.message().is_some() && from.shape == to.shape,
+            &|from, to| !to.is_label() && from.is_same(to),
             &|from, to| {
                 !has_moved
                     && from.is_label()
