@@ -103,7 +103,7 @@ crate::catalogue! {
         serves(queue: &str) = "Serves {queue}", "消费 {queue}";
         gives_up(queue: &str) = "Giving up {queue}", "正在释放 {queue}";
         gave_up(queue: &str) = "Gave up {queue}", "已释放 {queue}";
-        has_locked(queue: &str) = "Locked {queue}", "已锁定 {queue}";
+        has_locked(queue: &str) = "Holds {queue}", "持有 {queue}";
         paused(queue: &str) = "{queue} suspended", "{queue} 已暂停";
         waits_for(queue: &str) = "Waits for {queue}", "等待 {queue}";
         level(level: u32, delay: &str) = "Level {level} · {delay}", "级别 {level} · {delay}";

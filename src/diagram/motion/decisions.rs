@@ -6,6 +6,7 @@ use lockstep_view::actions::ActionTarget;
 use lockstep_view::stage::Rule;
 
 use super::animation::{ring, Animation, Cause, Effect, Look};
+use super::travellers::lit_wire;
 use super::{Drawing, MotionText};
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{request_path, signs, Anchor, Area as _, Glyph};
@@ -82,6 +83,20 @@ impl SignBuilder<'_> {
                 Animation { cause, effect: Effect::Mark([ring(subject, metrics.pad())].into()) },
             );
         }
+        // Without a wire of its own, a request would seem to come from the nearest consumer that has one.
+        if let (Effect::Pill { path, .. }, Kind::Request(Request::Lock | Request::LockRefused)) =
+            (&effect, decision.kind)
+        {
+            if self.source.cue.is_lesson {
+                self.animations.insert(
+                    0,
+                    Animation {
+                        cause,
+                        effect: Effect::Mark([lit_wire(path, &self.drawing.picture)].into()),
+                    },
+                );
+            }
+        }
         self.animations.push(Animation { cause, effect });
         Some(())
     }
@@ -103,8 +118,10 @@ impl SignBuilder<'_> {
 
         let about = wait.repeated.map(|(decision, _)| decision).or(wait.until);
         let clock = about.filter(|_| metrics.has_rails()).and_then(|one| self.countdown(one));
-        let look =
-            signs::pill(metrics, Some(Glyph::FastForward), &self.text.skipped(skipped_ms)).into();
+        // A bare duration would read like another countdown.
+        let time = self.text.skipped(skipped_ms);
+        let words = if skipped_ms > 0 { self.text.later(&time) } else { time };
+        let look = signs::pill(metrics, Some(Glyph::FastForward), &words).into();
         self.animations.push(match clock {
             Some(clock) => add(look, clock, clock.y - metrics.title(), false),
             None => {

@@ -48,6 +48,7 @@ catalogue! {
         takes(queue: u16) = "takes q{queue}", "接手 q{queue}";
         gives_up(queue: u16) = "gives up q{queue}", "让出 q{queue}";
         and_more(names: &str, count: usize) = "{names} and {count} more", "{names} 及另外 {count} 项";
+        later(time: &str) = "{time} later", "{time} 之后";
         skips(time: &str) = "Fast-forward by {time}", "快进 {time}";
 
         sends(producer: &str, msg: &str) = "{producer} sends {msg}", "{producer} 发送 {msg}";
@@ -56,7 +57,7 @@ catalogue! {
         prepares(msg: &str) = "The broker holds {msg} until the transaction ends", "Broker 暂存 {msg}，等待事务结束";
         gets(consumer: &str, msg: &str) = "{consumer} gets {msg}", "{consumer} 拿到 {msg}";
         pulls(consumer: &str, msg: &str) = "{consumer} pulls {msg}", "{consumer} 拉取 {msg}";
-        finishes(consumer: &str, msg: &str) = "{consumer} is done with {msg}", "{consumer} 处理完 {msg}";
+        finishes(consumer: &str, msg: &str) = "{consumer} marks {msg} as processed", "{consumer} 将 {msg} 记为已处理";
         sends_back(consumer: &str, msg: &str) = "{consumer} sends {msg} back to the broker", "{consumer} 将 {msg} 发回 Broker";
         dead_letters(msg: &str) = "The dead-letter queue gets {msg}", "{msg} 进入死信队列";
 

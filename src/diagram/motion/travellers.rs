@@ -128,7 +128,7 @@ fn chip(source: &Source<'_>, leg: &Leg) -> Chip {
 }
 
 /// Returns a line through points, which routes and locks interrupt.
-fn lit_wire(points: &[Point], picture: &Picture) -> Item {
+pub(super) fn lit_wire(points: &[Point], picture: &Picture) -> Item {
     let mut line = Path::default();
     for [from, to] in points.array_windows() {
         let middle = Rect { x: from.0.midpoint(to.0), y: from.1.midpoint(to.1), w: 0.1, h: 0.1 };

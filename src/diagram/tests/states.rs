@@ -123,7 +123,7 @@ fn labels_describe_the_state_that_their_step_is_about() {
     let cases: [(&str, usize, &str, &str); 13] = [
         ("01-2-life-of-a-message", 2, "Broker, seen by audit", "seen by billing"),
         ("04-3-cut-off-45-s", 1, "not renewed", "no lock"),
-        ("04-5-hand-over", 4, "Locked q2", "no queue"),
+        ("04-5-hand-over", 4, "Holds q2", "no queue"),
         ("05-5-neighbour-pays-repaired", 0, "3 waiting", "stalled"),
         ("05-7-batch-of-ten", 2, "Batch of 10", "+9"),
         ("06-6-first-is-missing", 2, "expired", "up to date"),

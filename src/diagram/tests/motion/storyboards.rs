@@ -66,12 +66,12 @@ fn only_the_first_message_of_an_order_stops_for_its_routing() {
 #[test]
 fn a_lock_is_refused_until_it_expires() {
     let player = &mut Player::lesson("core-07-consumer-crash");
-    assert_story(player, 5_000, 0, &[">> 16 s", "renew", "✓ renew"]);
+    assert_story(player, 5_000, 0, &[">> 16 s later", "renew", "✓ renew"]);
     assert_story(
         player,
         70_000,
         3,
-        &["lock", "✕ lock", ">> 10 s", "✕ lock ×", "expired", "lock", "✓ lock"],
+        &["lock", "✕ lock", ">> 10 s later", "✕ lock ×", "expired", "lock", "✓ lock"],
     );
 }
 
@@ -107,7 +107,7 @@ fn a_failing_message_stays_in_its_consumer_and_blocks_one_message_after_another(
 #[test]
 fn the_same_signs_serve_any_run() {
     let cases: [(&str, &[&str]); 6] = [
-        ("at 3s p1 sends A1, delay level 3", &[">> 10 s", "✓ due"]),
+        ("at 3s p1 sends A1, delay level 3", &[">> 10 s later", "✓ due"]),
         ("at 3s p1 sends A1\nat 15s reset g to time 0s", &["✓ commit 1", "reset to 0", "again"]),
         (
             "at 3s p1 sends A1\nat 4s c1 crashes\nat 5s c2 joins g",
