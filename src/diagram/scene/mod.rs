@@ -120,7 +120,7 @@ impl Scene {
             producer_names: producer_names.map(|name| source.display_name(name)).collect(),
             producers: producers::producers(source, &views),
             sending: producers::sending(source, &views),
-            ruler: shelves::ruler(source, &views),
+            ruler: shelves::ruler(source),
             shelves,
             dead_letters: shelves::dead_letters(source, &views),
             slaves: slaves::slaves(source, &lanes),

@@ -5,7 +5,7 @@ use lockstep_scenario::write_time;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_view::itinerary::Station;
-use lockstep_view::stage::{LevelView, StageView, TokenLocation};
+use lockstep_view::stage::{StageView, TokenLocation};
 
 use super::inside::InsideText;
 use super::{
@@ -17,15 +17,22 @@ use crate::state::message::MessageState;
 const MAX_DELAYED: usize = 32;
 
 /// Returns the table of delay levels, or nothing if the run uses none of them.
-pub(crate) fn ruler(source: &Source<'_>, views: &[StageView]) -> Vec<Level> {
-    let levels = views.first().into_iter().flat_map(|view| &view.shelf.levels);
-    let level = |level: &LevelView| Level {
-        number: level.level,
-        delay: level.text.to_string(),
-        is_used: source.outline.levels.contains(&level.level),
+pub(crate) fn ruler(source: &Source<'_>) -> Vec<Level> {
+    let Some(broker) = source.system().masters().next() else { return Vec::new() };
+    let level = |number| {
+        Some(Level {
+            number,
+            delay: write_time(broker.delay_ms(number)?),
+            is_used: source.outline.levels.contains(&number),
+        })
     };
-    let ruler: Vec<Level> = levels.filter(|level| level.level > 0).map(level).collect();
-    Some(ruler).filter(|ruler| ruler.iter().any(|level| level.is_used)).unwrap_or_default()
+
+    let ruler: Vec<Level> = (1..=broker.delay_levels()).filter_map(level).collect();
+    if ruler.iter().any(|level| level.is_used) {
+        ruler
+    } else {
+        Vec::new()
+    }
 }
 
 /// Returns the delay levels that the run uses, and its half messages.

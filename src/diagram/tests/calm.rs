@@ -17,9 +17,8 @@ const MAX_SHIFT: f64 = 20.0;
 
 /// This lesson is about the 16 queues of two brokers, which need a line each.
 const SCROLLING: [&str; 1] = ["09-7-half-the-cluster"];
-/// In the first, a consumer grows with each call that outlasts its acknowledgement. In the second, the
-/// table of delay levels and the retry queue take their room only while the run uses them.
-const CHANGING: [&str; 2] = ["03-5-answers-early", "05-3-max-reconsume-5.0"];
+/// In this lesson, a consumer grows with each call that outlasts its acknowledgement.
+const CHANGING: [&str; 1] = ["03-5-answers-early"];
 
 /// Returns the picture of each stop, and whether it is taller than its area.
 fn pictures(id: &str, viewport: Viewport, locale: Locale) -> Vec<(Stop, Picture, bool)> {

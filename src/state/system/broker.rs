@@ -89,6 +89,10 @@ impl<'a> BrokerState<'a> {
         self.node.delay.table.delay_ms(level.into())
     }
 
+    pub(crate) fn delay_levels(self) -> u8 {
+        self.node.delay.table.delays_ms().len() as u8
+    }
+
     /// Returns the offset that the timer of a delay queue reads next.
     pub(crate) fn delay_head(self, queue_id: u16) -> i64 {
         let level = (queue_id + 1) as u8;
