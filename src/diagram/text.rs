@@ -13,6 +13,8 @@ pub(crate) use crate::state::playground::type_name;
 catalogue! {
     DiagramText;
     plain {
+        finished = "Finished", "已处理完";
+        too_late = "too late", "结果无效";
         time_is_over = "time is over", "时间已到";
         not_committed = "not committed", "尚未提交";
         still_running = "Still running", "仍在处理";

@@ -48,6 +48,10 @@ pub(crate) fn lanes(source: &Source<'_>, views: &[StageView], unstored: &[Unstor
                     false => format!("{} {}", topic.name, lane.title),
                 };
             }
+            if let Some(group) = view.group.as_ref().filter(|_| lane_view.retry && !is_new_topic) {
+                lane.title =
+                    source.stage_text().joined(&lane.title, &source.display_name(&group.name));
+            }
             lane.other_owners = lock_owners(&views[index + 1..], lane.queue);
             lanes.push(lane);
         }

@@ -14,6 +14,7 @@ use super::{
     by_group, group_of, receives, settings, Consumer, Lane, Link, Sign, Source, Status, Target,
     Task, Tone, IN_USE, TROUBLED, UNUSED,
 };
+use crate::diagram::motion::MotionText;
 use crate::state::activity::Incident;
 use crate::state::message::MessageState;
 use crate::state::system::{ConsumerState, Liveness};
@@ -574,8 +575,16 @@ impl Builder<'_> {
         let (msg, queue, title, note) = match self.source.past.incident(id) {
             None => return,
             Some(Incident::ResultDiscarded { msg, queue }) => {
-                let note = vec![text.queue_released().to_owned(), text.released().to_owned()];
-                (msg, Some(queue), text.discarded(), note)
+                let own = self.source.diagram_text();
+                (
+                    msg,
+                    Some(queue),
+                    own.finished(),
+                    vec![
+                        MotionText(text.0).result_discarded().to_owned(),
+                        own.too_late().to_owned(),
+                    ],
+                )
             }
             Some(Incident::AckRejected { msg, code }) => {
                 (msg, None, text.ack_rejected(), vec![text.error(code.named().0)])

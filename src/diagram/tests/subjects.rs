@@ -23,7 +23,7 @@ fn the_events_that_lessons_are_about_are_drawn() {
         ("06-2-invisible-time", 15_000, &["Ack rejected", "error 40013"]),
         ("07-1-unpaid-order-30m", 300_000, &["Level 16 · 30m", "25 m 3 s left"]),
         ("08-3-reset-while-it-runs", 15_000, &["reset to 4"]),
-        ("08-3-reset-while-it-runs", 57_000, &["Discarded"]),
+        ("08-3-reset-while-it-runs", 57_000, &["Finished"]),
     ];
     for (id, at_ms, wanted) in cases {
         let texts = Player::lesson(id).texts(at_ms);
@@ -40,7 +40,7 @@ fn the_events_that_lessons_are_about_are_drawn() {
 fn a_scenario_gets_only_the_parts_that_its_run_uses() {
     let simple = "topic t FIFO 1 queue\ngroup g reads t orderly\nproducer p1\nconsumer c1 in g\nat 2s p1 sends A1\nbeat 3s Sent.\n";
     let texts = Player::new(simple).texts(3_000);
-    for part in ["Routing", "Lock", "Broker", "Dead letters", "Thread 1"] {
+    for part in ["Routing", "Lock", "broker", "Dead letters", "Thread 1"] {
         assert!(!texts.iter().any(|text| text == part), "{part} in {texts:?}");
     }
     let texts = Player::new(&simple.replace("1 queue", "64 queues")).texts(3_000);
