@@ -88,11 +88,7 @@ impl TimeChart {
     }
 
     /// Returns the chart that a step will have when the run has reached it.
-    pub(crate) fn on_arrival(
-        source: &ChartSource<'_>,
-        cue: &Cue,
-        session: &Session,
-    ) -> Option<Self> {
+    fn on_arrival(source: &ChartSource<'_>, cue: &Cue, session: &Session) -> Option<Self> {
         let ChartCue { step_ms, until_ms, .. } = *cue.chart.as_ref()?;
         let replay = source.outline.replay(until_ms, || Replay::of(session, until_ms))?;
         let run = &Run::of(&replay.session, &replay.index);

@@ -1,8 +1,7 @@
 //! The expiry of leases and invisible times. No event happens then, so no fact records it.
 
 use lockstep_analysis::explain::Run;
-use lockstep_sim::base::ids::Ms;
-use lockstep_sim::base::ids::Party;
+use lockstep_sim::base::ids::{Ms, Party};
 use lockstep_sim::nodes::broker::QueueLock;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;

@@ -29,11 +29,10 @@ use crate::state::frame::Frame;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::{Msg, Tab};
 use crate::state::teaching::context::{use_teaching, Dialog};
-use crate::ui::actions;
-use crate::ui::focus;
 use crate::ui::keys::on_escape;
 use crate::ui::lazy::{lazy, Part};
 use crate::ui::playground::ControlsProps;
+use crate::ui::{actions, focus};
 
 /// A taller picture is drawn only where it is in view, with a margin that scrolling reaches first.
 const MAX_WHOLE_SCREENS: f64 = 2.0;

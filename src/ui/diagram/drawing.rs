@@ -1,7 +1,6 @@
 //! The drawing of a frame. It is kept while only the text around it changes.
 
-use lockstep_sim::base::ids::Ms;
-use lockstep_sim::base::ids::TopicId;
+use lockstep_sim::base::ids::{Ms, TopicId};
 
 use crate::diagram::layout::Viewport;
 use crate::diagram::motion::Drawing;

@@ -7,8 +7,9 @@ use lockstep_sim::base::ids::{BrokerId, ProducerId};
 use super::SECTION_GAP;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::rows::{shelf, wires};
-use crate::diagram::layout::Metrics;
-use crate::diagram::layout::{wire, Align, Anchor, Area as _, Context, Picture, Shape, Style};
+use crate::diagram::layout::{
+    wire, Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style,
+};
 use crate::diagram::scene::inside::Inside;
 use crate::diagram::scene::{Consumer, Link, Sign, Status, Task, Tone};
 use crate::diagram::svg::Path;
