@@ -57,6 +57,9 @@ impl SignBuilder<'_> {
     fn add_decision(&mut self, decision: Decision) -> Option<()> {
         let metrics = self.drawing.picture.metrics;
         let subject = self.subject(decision)?;
+        if decision.kind == Kind::Request(Request::Receive) && self.has_sign_of_call(decision) {
+            return None;
+        }
         if self.subjects.len() == MAX_SIGNS || self.subjects.contains(&(subject, decision.kind)) {
             return None;
         }
@@ -99,6 +102,11 @@ impl SignBuilder<'_> {
         }
         self.animations.push(Animation { cause, effect });
         Some(())
+    }
+
+    /// One receive call may return the messages of several queues.
+    fn has_sign_of_call(&self, decision: Decision) -> bool {
+        self.animations.iter().any(|other| matches!(other.cause, Cause::Decision(shown) if (shown.kind, shown.event) == (decision.kind, decision.event)))
     }
 
     fn add_wait(&mut self, wait: &Wait) {

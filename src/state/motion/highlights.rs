@@ -3,6 +3,7 @@
 use lockstep_analysis::explain::Run;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::protocol::fact::Fact;
 use lockstep_view::itinerary::{waves_inside, Leg, Station};
 
 use super::deadlines::Deadlines;
@@ -138,10 +139,14 @@ fn of_decisions(ahead: &Lookahead, interest: &Interest, legs: &[Highlight]) -> V
         };
 
         // In the state after a decision that sends a message away, its token would be gone.
-        let (after, place) = if starts_leg(decision, legs) {
+        // A queue that was just given up would seem to repeat what its commit is about to cover.
+        let (after, place) = if starts_leg(decision, legs) || decision.kind == Kind::QueueGivenUp {
             (ahead.first_event, Place::BeforeLegs)
         } else {
-            (event, Place::AfterLegs)
+            (
+                commit_after_unlock(decision, &run).filter(|_| !interest.offsets).unwrap_or(event),
+                Place::AfterLegs,
+            )
         };
         all.push(Highlight {
             content,
@@ -152,6 +157,19 @@ fn of_decisions(ahead: &Lookahead, interest: &Interest, legs: &[Highlight]) -> V
         });
     }
     all
+}
+
+/// Returns the event of the commit that reaches the broker in the same millisecond as an unlock.
+fn commit_after_unlock(decision: Decision, run: &Run<'_>) -> Option<u32> {
+    let unlocked = decision
+        .group
+        .zip(decision.queue)
+        .filter(|_| decision.kind == Kind::Request(Request::Unlock))?;
+    let later = &run.facts[run.facts.partition_point(|record| record.event <= decision.event)..];
+
+    let mut simultaneous = later.iter().take_while(|record| record.at_ms == decision.at_ms);
+    let commit = simultaneous.find(|record| matches!(record.fact, Fact::OffsetCommitted { group, queue, .. } if (group, queue) == unlocked))?;
+    Some(commit.event)
 }
 
 /// Whether the message of a decision leaves its place because of it.

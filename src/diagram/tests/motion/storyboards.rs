@@ -200,3 +200,15 @@ fn at_a_fixed_speed_a_sign_follows_its_fact_and_is_not_repeated_at_once() {
     assert_eq!(refusals, [27_000, 37_000]);
     assert!(recent.is_empty());
 }
+
+#[test]
+fn a_clean_handover_never_announces_a_repeat() {
+    let mut player = Player::lesson("core-06-queue-ownership");
+    let mut film = film(&mut player, 5_500, 1);
+
+    for motion in &Rc::clone(&film.passage).motions {
+        let texts =
+            crate::diagram::tests::texts(&film.drawing(motion.start_ms, VIEWPORTS[0]).picture);
+        assert!(!texts.iter().any(|text| text == "repeats"), "{:?}", motion.action);
+    }
+}
