@@ -15,7 +15,7 @@ pub(crate) const PROSE: &[&str] = &[
 ];
 
 /// Ends a question that has no final question mark, or whose texts have escapes.
-pub(crate) const QUESTION_END: &str = " || ";
+pub(crate) const QUESTION_END: &str = "||";
 
 /// Returns the first word of a line.
 pub(crate) fn first_word(line: &str) -> &str {

@@ -140,7 +140,7 @@ pub(super) const LESSON: Section = Section {
         }),
         form(
             "ask <time:at> <text>",
-            "A quiz question that pauses playback. The question mark is followed by the answers, separated by |, with * after the correct one. A question may end with || between spaces instead; a backslash then makes the next character literal.",
+            "A quiz question that pauses playback. The question mark is followed by the answers, separated by |, with * after the correct one. A question may end with || instead; a backslash then makes the next character literal.",
             "",
             "ask 4s What is handled next in this queue?  A2 again * | B2 | A3 | nothing",
             Make::Sentence,
