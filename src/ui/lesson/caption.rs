@@ -24,6 +24,9 @@ use crate::ui::prose::{chips, with_code};
 use crate::ui::workbench::panel::question::marks;
 use crate::ui::workbench::stage::drawn_sentence;
 
+/// A longer question, with its answers, fits a slide only in smaller text.
+const SHORT_QUESTION_BYTES: usize = 150;
+
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub frame: Rc<Frame>,
@@ -88,13 +91,15 @@ pub(crate) fn Caption(Props { frame, line, on }: &Props) -> Html {
             ("outcome", say(title.into(), Html::default(), body))
         }
     };
+    let is_long =
+        matches!(view.stop, Stop::Question(index) if program.asks.get(index).is_some_and(is_long));
     // Events follow each other too fast to be read aloud.
     let live = if kind == "outcome" && frame.playing { "off" } else { "polite" };
 
     html! {
         <section class="caption" data-kind={kind} aria-label={FocusText(frame.locale).caption()}>
             <>{ line.clone() }</>
-            <div class="caption-body" aria-live={live} aria-atomic="true" tabindex={(!frame.presenting).then_some("0")}>
+            <div class={classes!("caption-body", is_long.then_some("is-long"))} aria-live={live} aria-atomic="true" tabindex={(!frame.presenting).then_some("0")}>
                 <key={format!("{kind}{}", view.index().unwrap_or(0))}>{ content }</>
             </div>
             <Navigation frame={frame.clone()} on={on.clone()} />
@@ -157,4 +162,9 @@ fn ask(frame: &Frame, view: &FocusView, index: usize, ask: &Ask) -> Html {
         <h2 class="caption-heading">{ chips(frame, ask.question.get(language), false) }</h2>
         <div class="caption-options">{ for options }</div>
     </>}
+}
+
+fn is_long(ask: &Ask) -> bool {
+    let answers: usize = ask.choices.iter().map(|choice| choice.text.en.len()).sum();
+    ask.question.en.len() + answers > SHORT_QUESTION_BYTES
 }
