@@ -19,6 +19,11 @@ const MAX_DELAYED: usize = 32;
 /// Returns the table of delay levels, or nothing if the run uses none of them.
 pub(crate) fn ruler(source: &Source<'_>) -> Vec<Level> {
     let Some(broker) = source.system().masters().next() else { return Vec::new() };
+    let numbers = 1..=broker.delay_levels();
+    if !source.outline.levels.iter().any(|used| numbers.contains(used)) {
+        return Vec::new();
+    }
+
     let level = |number| {
         Some(Level {
             number,
@@ -27,12 +32,7 @@ pub(crate) fn ruler(source: &Source<'_>) -> Vec<Level> {
         })
     };
 
-    let ruler: Vec<Level> = (1..=broker.delay_levels()).filter_map(level).collect();
-    if ruler.iter().any(|level| level.is_used) {
-        ruler
-    } else {
-        Vec::new()
-    }
+    numbers.filter_map(level).collect()
 }
 
 /// Returns the delay levels that the run uses, and its half messages.
