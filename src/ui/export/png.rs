@@ -41,7 +41,7 @@ pub(super) async fn pixels(svg: &str) -> Option<Vec<u8>> {
 }
 
 /// Returns the document as a PNG image.
-pub async fn rasterize(svg: &str) -> Option<Blob> {
+pub(super) async fn rasterize(svg: &str) -> Option<Blob> {
     let canvas = draw(svg, SCALE).await?.canvas()?;
     let blob = Promise::new(&mut |resolve, reject| {
         if let Err(error) = canvas.to_blob(&resolve) {
