@@ -403,10 +403,19 @@ impl Picture {
             preferred
                 .or_else(|| self.find(|a| matches!(a, Anchor::Processed(_, own) if *own == msg)))
         };
+        let held = |msg, except: &[ClientId]| {
+            self.find(|anchor| match anchor {
+                Anchor::Held(id, own) => *own == msg && !except.contains(id),
+                _ => false,
+            })
+        };
+
         match target {
             Target::Processed(msg) => processed(msg),
-            Target::Entity(Subject::Message(msg)) => self
-                .find(|anchor| matches!(anchor, Anchor::Held(id, own) if *own == msg && !self.other_consumers.contains(id))).or_else(|| self.at(&Anchor::Sending(msg))).or_else(|| self.at(&Anchor::Shelved(msg))).or_else(|| self.find(|anchor| matches!(anchor, Anchor::Held(_, own) if *own == msg)))
+            Target::Entity(Subject::Message(msg)) => held(msg, &self.other_consumers)
+                .or_else(|| self.at(&Anchor::Sending(msg)))
+                .or_else(|| self.at(&Anchor::Shelved(msg)))
+                .or_else(|| held(msg, &[]))
                 .or_else(|| self.at(&Anchor::Stored(msg)))
                 .or_else(|| self.at(&Anchor::Built(msg)))
                 .or_else(|| {

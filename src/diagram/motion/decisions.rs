@@ -80,33 +80,30 @@ impl SignBuilder<'_> {
         // A picture that does not wait may have moved on, and a ring around a lock would be its lease.
         let is_lock =
             decision.queue.and_then(|queue| self.drawing.at(Anchor::Lock(queue))) == Some(subject);
-        if self.source.cue.is_lesson && !is_lock && !matches!(effect, Effect::Pill { .. }) {
-            self.animations.insert(
-                0,
-                Animation { cause, effect: Effect::Mark([ring(subject, metrics.pad())].into()) },
-            );
-        }
-        // Without a wire of its own, a request would seem to come from the nearest consumer that has one.
-        if let (Effect::Pill { path, .. }, Kind::Request(Request::Lock | Request::LockRefused)) =
-            (&effect, decision.kind)
-        {
-            if self.source.cue.is_lesson {
-                self.animations.insert(
-                    0,
-                    Animation {
-                        cause,
-                        effect: Effect::Mark([lit_wire(path, &self.drawing.picture)].into()),
-                    },
-                );
+        let mark = match (&effect, decision.kind) {
+            _ if !self.source.cue.is_lesson => None,
+            // Without a wire, a request would seem to come from the nearest consumer that has one.
+            (Effect::Pill { path, .. }, Kind::Request(Request::Lock | Request::LockRefused)) => {
+                Some(lit_wire(path, &self.drawing.picture))
             }
+            (Effect::Pill { .. }, _) => None,
+            _ if is_lock => None,
+            _ => Some(ring(subject, metrics.pad())),
+        };
+        if let Some(mark) = mark {
+            self.animations.insert(0, Animation { cause, effect: Effect::Mark([mark].into()) });
         }
+
         self.animations.push(Animation { cause, effect });
         Some(())
     }
 
     /// One receive call may return the messages of several queues.
     fn has_sign_of_call(&self, decision: Decision) -> bool {
-        self.animations.iter().any(|other| matches!(other.cause, Cause::Decision(shown) if (shown.kind, shown.event) == (decision.kind, decision.event)))
+        self.animations.iter().any(|other| match other.cause {
+            Cause::Decision(shown) => shown.kind == decision.kind && shown.event == decision.event,
+            _ => false,
+        })
     }
 
     fn add_wait(&mut self, wait: &Wait) {

@@ -269,9 +269,12 @@ impl Reader<'_> {
             .find_map(|index| Some((index, self.acknowledged_by(facts[index].fact, commit)?)))?;
 
         // The facts do not tell which of two owners has committed.
-        let has_other_owner = facts[since..self.index].iter().any(|record| {
- matches!(record.fact, Fact::QueueAdded { client: other, queue: added, .. } if added == queue && other != client && Some(self.group_of(other)) == commit.group)
-});
+        let has_other_owner = facts[since..self.index].iter().any(|record| match record.fact {
+            Fact::QueueAdded { client: other, queue: added, .. } => {
+                added == queue && other != client && Some(self.group_of(other)) == commit.group
+            }
+            _ => false,
+        });
         (world.clients[client.index()].classic().is_some() && !has_other_owner).then_some(client)
     }
 

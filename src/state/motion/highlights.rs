@@ -161,14 +161,18 @@ fn of_decisions(ahead: &Lookahead, interest: &Interest, legs: &[Highlight]) -> V
 
 /// Returns the event of the commit that reaches the broker in the same millisecond as an unlock.
 fn commit_after_unlock(decision: Decision, run: &Run<'_>) -> Option<u32> {
-    let unlocked = decision
-        .group
-        .zip(decision.queue)
-        .filter(|_| decision.kind == Kind::Request(Request::Unlock))?;
+    if decision.kind != Kind::Request(Request::Unlock) {
+        return None;
+    }
+
+    let unlocked = (decision.group?, decision.queue?);
     let later = &run.facts[run.facts.partition_point(|record| record.event <= decision.event)..];
 
     let mut simultaneous = later.iter().take_while(|record| record.at_ms == decision.at_ms);
-    let commit = simultaneous.find(|record| matches!(record.fact, Fact::OffsetCommitted { group, queue, .. } if (group, queue) == unlocked))?;
+    let commit = simultaneous.find(|record| match record.fact {
+        Fact::OffsetCommitted { group, queue, .. } => (group, queue) == unlocked,
+        _ => false,
+    })?;
     Some(commit.event)
 }
 
