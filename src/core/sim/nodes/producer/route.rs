@@ -89,8 +89,13 @@ impl Producer {
 
     /// Returns the schedule on which the client asks the name server.
     pub fn route_poll_grid(&self, shared: &Shared) -> TaskGrid {
+        let delay_ms = if self.is_grpc(shared) {
+            shared.model.grpc_route_initial_delay_ms
+        } else {
+            shared.model.route_poll_initial_delay_ms
+        };
         TaskGrid {
-            first_ms: self.created_ms + shared.model.route_poll_initial_delay_ms,
+            first_ms: self.created_ms + delay_ms,
             period_ms: shared.model.poll_name_server_interval_ms.max(1),
         }
     }
