@@ -80,6 +80,8 @@ pub struct Standing {
     pub(super) sent_back: bool,
     /// Event of its last failure; `None` if another attempt has started since.
     pub(super) failed: Option<u32>,
+    /// Time of its acknowledgement, unless it has been received again since.
+    pub(super) acknowledged_ms: Option<Ms>,
 }
 
 /// A message whose status differs between the two runs.
@@ -233,6 +235,7 @@ impl Comparison {
             also: None,
             sent_back: false,
             failed: None,
+            acknowledged_ms: None,
         };
         let stored = self.items(side, Key::Message(msg), event);
         for item in stored {

@@ -39,7 +39,11 @@ impl Standing {
     pub(super) fn work(&mut self, item: &Item, holders: &Holders) {
         let ok = |outcome| matches!(outcome, Outcome::Success | Outcome::Commit);
         match item.what {
-            ItemKind::Begun { .. } | ItemKind::Received { .. } => self.begun(holders, item.at_ms),
+            ItemKind::Begun { .. } => self.begun(holders, item.at_ms),
+            ItemKind::Received { .. } => {
+                self.acknowledged_ms = None;
+                self.begun(holders, item.at_ms);
+            }
             ItemKind::Ended(outcome) if !ok(outcome) => {
                 self.failed = Some(item.event);
                 self.held(holders, State::Retrying, item.at_ms);
@@ -51,12 +55,17 @@ impl Standing {
             }
             // Dead letters and messages sent back for redelivery are acknowledged too.
             ItemKind::Done if self.state != State::Dead && !self.sent_back => {
+                self.acknowledged_ms = Some(item.at_ms);
                 self.set(State::Done, item.at_ms);
             }
             ItemKind::Dead => self.set(State::Dead, item.at_ms),
             ItemKind::Revived if !self.over() => self.set(State::Waiting, item.at_ms),
             ItemKind::Discarded | ItemKind::Expired if !self.over() => {
-                self.held(holders, State::Waiting, item.at_ms);
+                match (item.what, self.acknowledged_ms) {
+                    // The handle of an earlier delivery does not undo the ack of a later one.
+                    (ItemKind::Expired, Some(at_ms)) => self.held(holders, State::Done, at_ms),
+                    _ => self.held(holders, State::Waiting, item.at_ms),
+                }
             }
             _ => {}
         }
