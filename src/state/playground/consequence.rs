@@ -7,11 +7,14 @@ pub(super) mod problems;
 pub(super) mod replay;
 mod waits;
 
+use lockstep_analysis::diagnose::{Harm, SymptomKind};
 use lockstep_analysis::explain::Reason;
 use lockstep_analysis::processed::{Entry, Mark};
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId};
 use lockstep_sim::protocol::command::Refusal;
 use lockstep_sim::protocol::fact::SendFailure;
+
+use super::Observed;
 
 /// The number of newest messages whose states are read.
 pub(super) const MAX_MESSAGES: usize = 48;
@@ -215,6 +218,28 @@ pub(super) struct Claim {
 impl Claim {
     pub(super) fn of_run(consequence: Consequence) -> Self {
         Self { consequence, group: None }
+    }
+
+    /// Returns it as a symptom of the diagnosis, if it is harm.
+    pub(super) fn harm(&self, run: &Observed<'_>) -> Option<Harm> {
+        use SymptomKind as Kind;
+
+        let (kinds, msg): (&[Kind], _) = match self.consequence {
+            Consequence::Anomaly(Entry { msg, mark, .. }) => match mark {
+                Mark::OutOfOrder { before } => (&[Kind::Reordered], before),
+                Mark::Repeated => (&[Kind::Duplicated], msg),
+                Mark::DeadLettered => (&[Kind::DeadLettered, Kind::NeverDelivered], msg),
+                Mark::Missing => (&[Kind::Lost, Kind::NeverDelivered], msg),
+                _ => return None,
+            },
+            Consequence::Overlap { earlier, .. } => (&[Kind::Reordered], earlier),
+            Consequence::SendFailed { msg, .. } => (&[Kind::Refused], msg),
+            Consequence::TwoOwners { queue, first, at_ms, .. } => {
+                (&[Kind::TwoOwners], run.last_started(first, queue, at_ms)?)
+            }
+            _ => return None,
+        };
+        Some(Harm::new(kinds, msg, self.group))
     }
 
     fn of_group(consequence: Consequence, group: GroupId) -> Self {

@@ -154,6 +154,23 @@ impl<'a> Observed<'a> {
         calls
     }
 
+    /// Returns the message of a consumer's last listener call in a queue up to a time.
+    pub(super) fn last_started(
+        &self,
+        id: ClientId,
+        from: MessageQueue,
+        at_ms: Ms,
+    ) -> Option<MsgId> {
+        let facts = self.session.facts();
+        let earlier = &facts[..facts.partition_point(|record| record.at_ms <= at_ms)];
+        earlier.iter().rev().find_map(|record| match record.fact {
+            Fact::HandlingStarted { client, queue, msg, .. } if (client, queue) == (id, from) => {
+                Some(msg)
+            }
+            _ => None,
+        })
+    }
+
     pub(super) fn state(&self, msg: MsgId, group: GroupId) -> Reason {
         reason(&self.run(), msg, Some(group))
     }

@@ -187,7 +187,7 @@ fn is_about_order(consequence: &Consequence) -> bool {
 }
 
 /// Whether a consumer group has processed a message out of order from `since_ms` on.
-pub(super) fn is_disordered(run: &Observed<'_>, group: GroupId, since_ms: Ms) -> bool {
+fn is_disordered(run: &Observed<'_>, group: GroupId, since_ms: Ms) -> bool {
     let rows = run.processed.rows(&run.world, group, 0);
     rows.iter().filter(|row| row.out_of_order > 0).any(|row| {
         let entries = Side { run, group, row: Some(row) }.since(since_ms, usize::MAX);

@@ -22,8 +22,9 @@ pub use cause::{BadConsumer, Cause, RootFactor};
 use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::session::Session;
 pub use remedy::{Plan, Remedy, RemedyEffect, RemedyKind, RetryLimit, Unaddressed};
+pub use replay::{Harm, Recurrence};
 pub use report::{Diagnosis, Issue};
-pub use rules::causes_for;
+pub use rules::{causes_for, waits_for};
 
 use crate::counterfactual::Change;
 use crate::guarantee::Missing;

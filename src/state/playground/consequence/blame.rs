@@ -2,6 +2,7 @@
 
 use std::mem::discriminant;
 
+use lockstep_analysis::diagnose::{Harm, Recurrence};
 use lockstep_analysis::explain::Reason;
 use lockstep_analysis::processed::{Entry, Mark};
 use lockstep_sim::base::ids::Ms;
@@ -10,9 +11,12 @@ use lockstep_sim::protocol::fact::{Fact, GrantKind};
 use lockstep_sim::protocol::pop::PopCommand;
 
 use super::{problems, waits, Claim, Consequence};
+use crate::state::playground::why::cause::MAX_REQUESTED_EVENTS;
 use crate::state::playground::{outcomes, Observed};
 
 const MIN_HOLD_UP_MS: Ms = 5_000;
+/// A run with at most this many events is measured for every report.
+const SHORT_RUN_EVENTS: u32 = 2_000;
 
 /// Whether a command only supplies messages or declares a name. Every outcome needs some of these,
 /// so they explain none.
@@ -46,44 +50,62 @@ pub(crate) fn is_recovery(journal: &[(Ms, Command)], index: usize) -> bool {
     }
 }
 
-/// Returns whether a problem of `run` also occurs in `replay`, which differs from `since_ms` on.
-/// Returns `None` if the replay lacks its message.
-pub(in crate::state::playground) fn recurs(
+/// What one replay has shown about harm, each time with the event of the run at which it did.
+#[derive(Default)]
+pub(crate) struct Recurrences(Vec<(Harm, u32, Recurrence)>);
+
+impl Recurrences {
+    /// Looks for a problem of `run` in `replay`, which differs from `since_ms` on.
+    pub(in crate::state::playground) fn find(
+        &mut self,
+        claim: &Claim,
+        run: &Observed<'_>,
+        replay: &Observed<'_>,
+        since_ms: Ms,
+    ) -> Recurrence {
+        let Some(harm) = claim.harm(run) else {
+            return match has_same_state(claim, run, replay, since_ms) {
+                _ if replay.session.is_cut_short(run.now_ms()) => Recurrence::CutShort,
+                Some(true) => Recurrence::Remains,
+                Some(false) => Recurrence::Gone,
+                None => Recurrence::NotSent,
+            };
+        };
+
+        // Measuring holds up a frame, so a long run is measured again only when it has doubled.
+        let event = run.session.event().min(MAX_REQUESTED_EVENTS);
+        self.0.retain(|(_, measured, _)| {
+            event > SHORT_RUN_EVENTS && (*measured..2 * measured).contains(&event)
+        });
+        if let Some((.., known)) = self.0.iter().find(|(known, ..)| *known == harm) {
+            return *known;
+        }
+        if event == MAX_REQUESTED_EVENTS {
+            return Recurrence::CutShort;
+        }
+
+        let found = harm.recurrence(
+            (run.session, run.index),
+            (replay.session, replay.index),
+            since_ms..=run.now_ms(),
+        );
+        self.0.push((harm, event, found));
+        found
+    }
+}
+
+/// Compares a state that is not yet a symptom. Returns `None` if the replay lacks its message.
+fn has_same_state(
     claim: &Claim,
     run: &Observed<'_>,
     replay: &Observed<'_>,
     since_ms: Ms,
 ) -> Option<bool> {
-    if has_same_facts(claim, run, replay) {
-        return Some(true);
-    }
-
     let same = |msg| replay.same_message(run, msg);
     let group = replay.groups().find(|group| Some(*group) == claim.group);
-
     Some(match claim.consequence {
-        // Any shift in time changes the pairs of a continuing disorder, so other pairs count too.
-        Consequence::Anomaly(Entry { msg, at_ms, mark: Mark::OutOfOrder { .. }, .. }) => {
-            same(msg)?;
-            outcomes::is_disordered(replay, group?, since_ms.min(at_ms))
-        }
-        Consequence::Overlap { .. } | Consequence::TwoOwners { .. } => problems::overlaps(replay)
-            .any(|other| {
-                other.group == claim.group
-                    && other.consequence.rank() == claim.consequence.rank()
-                    && other.consequence.at_ms() >= Some(since_ms)
-            }),
-        Consequence::Anomaly(entry) => {
-            let group = group?;
-            let count = |run: &Observed<'_>, msg| {
-                let entries = outcomes::anomalies(run, group).into_iter();
-                entries.filter(|other| other.msg == msg && other.mark == entry.mark).count()
-            };
-            let is_repeat = matches!(entry.mark, Mark::Repeated | Mark::Deduplicated);
-count(replay, same(entry.msg)?) >= if is_repeat { count(run, entry.msg) } else { 1 }
-        }
-        Consequence::SendFailed { msg, .. } => {
-            replay.facts_of(same(msg)?).any(|record| matches!(record.fact, Fact::SendFailed { .. }))
+        Consequence::Anomaly(ignored) => {
+            replay.results(same(ignored.msg)?, group?).count() >= run.results(ignored.msg, group?).count()
         }
         Consequence::Failing { msg, .. } => {
             // A message that has had no call yet says nothing about its failures.
@@ -106,37 +128,6 @@ matches!(record.fact, Fact::LockGranted { queue, how: GrantKind::Expired { .. },
 }),
         _ => return None,
     })
-}
-
-/// Whether the facts of `replay` have the same harm. Its Processed column may mark that only later.
-pub(super) fn has_same_facts(claim: &Claim, run: &Observed<'_>, replay: &Observed<'_>) -> bool {
-    let Some(group) = replay.groups().find(|group| Some(*group) == claim.group) else {
-        return false;
-    };
-    let stored =
-        |msg| replay.same_message(run, msg).filter(|same| replay.queue_of(*same).is_some());
-    let calls = |msg| stored(msg).map(|same| replay.first_calls(same, group));
-
-    match claim.consequence {
-        Consequence::Anomaly(Entry { msg, mark: Mark::OutOfOrder { before }, .. }) => {
-            let end = calls(msg).and_then(|later| later.succeeded);
-            let is_pending = |same| {
-                !matches!(
-                    replay.state(same, group),
-                    Reason::Dead | Reason::Lost | Reason::Passed { .. }
-                )
-            };
-            calls(before).is_some_and(|earlier| earlier.is_unprocessed_at(end))
-                && stored(before).is_some_and(is_pending)
-        }
-        Consequence::Overlap { earlier, later, .. } => {
-            let start = calls(later).and_then(|later| later.started);
-            calls(earlier).is_some_and(|earlier| earlier.is_unprocessed_at(start))
-        }
-        Consequence::Anomaly(Entry { msg, mark: Mark::Missing, .. }) => stored(msg)
-            .is_some_and(|same| matches!(replay.state(same, group), Reason::Passed { .. })),
-        _ => false,
-    }
 }
 
 /// Returns how much later the message of a claim was processed in `run` than in `replay`, if that is

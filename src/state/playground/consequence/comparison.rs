@@ -3,12 +3,14 @@
 
 use std::collections::BTreeMap;
 
+use lockstep_analysis::diagnose::Recurrence;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, Party};
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, GrantKind, StoredKind};
 
+use super::blame::Recurrences;
 use super::{blame, problems, waits, Claim, Consequence};
 use crate::state::playground::controls::Change;
 use crate::state::playground::{board, outcomes, Counters, Observed};
@@ -25,8 +27,8 @@ pub(in crate::state::playground) struct Comparison<'a> {
 }
 
 impl Comparison<'_> {
-    pub(in crate::state::playground) fn consequence(&self) -> Claim {
-        let mut found = self.new_problems();
+    pub(in crate::state::playground) fn consequence(&self, recurrences: &mut Recurrences) -> Claim {
+        let mut found = self.recent_problems();
         for group in self.actual.groups().take(self.baseline.groups().count()) {
             let mut own = outcomes::differences(self.actual, self.baseline, group, self.since_ms);
             own.extend(waits::unfinished(self.actual, group, Some(self.baseline)));
@@ -47,9 +49,20 @@ impl Comparison<'_> {
         }
 
         found.order_by_key(|claim| claim.consequence.rank());
-        let best = found
-            .into_iter()
-            .find(|claim| !blame::has_same_facts(claim, self.actual, self.baseline));
+        // One example stands for each kind of harm, because each has to be looked for in the baseline.
+        found.dedup_by(|one, other| {
+            one.consequence.is_harm()
+                && (one.consequence.rank(), one.group) == (other.consequence.rank(), other.group)
+        });
+        let best = found.into_iter().find(|claim| {
+            let needs_test = claim.consequence.is_harm()
+                || matches!(claim.consequence, Consequence::Rerouted { .. });
+            !needs_test
+                || matches!(
+                    recurrences.find(claim, self.actual, self.baseline, self.since_ms),
+                    Recurrence::Gone | Recurrence::NotSent
+                )
+        });
         best.unwrap_or_else(|| match self.change {
             _ if self.counters != Counters::of(self.baseline) => self.counters.totals(),
             Change::Action(Command::UpdateTopic { .. }) if self.is_route_pending() => {
@@ -59,15 +72,12 @@ impl Comparison<'_> {
         })
     }
 
-    /// Returns the problems outside the Processed column that the baseline does not have.
-    fn new_problems(&self) -> Vec<Claim> {
+    /// Returns the problems outside the Processed column since the change.
+    fn recent_problems(&self) -> Vec<Claim> {
         let is_recent = |claim: &Claim| claim.consequence.at_ms() >= Some(self.since_ms);
         let mut found = problems::rerouted(self.actual);
         found.extend(problems::failed_sends(self.actual).find(is_recent));
         found.extend(problems::overlaps(self.actual).find(is_recent));
-        found.retain(|claim| {
-            blame::recurs(claim, self.actual, self.baseline, self.since_ms) != Some(true)
-        });
         found
     }
 

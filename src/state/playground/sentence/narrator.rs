@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_analysis::diagnose::Issue;
+use lockstep_analysis::diagnose::{Issue, Recurrence};
 use lockstep_analysis::explain::Reason;
 use lockstep_sim::base::ids::Ms;
 
 use super::Writer;
+use crate::state::playground::consequence::blame::Recurrences;
 use crate::state::playground::consequence::comparison::Comparison;
 use crate::state::playground::consequence::replay::Replay;
 use crate::state::playground::consequence::{blame, problems, Claim, Consequence};
@@ -132,6 +133,7 @@ pub(in crate::state::playground) struct Narrator {
     generation: u32,
     /// The runs without one action, by its journal index. `None` is the run before the last rewrite.
     replays: BTreeMap<Option<usize>, Replay>,
+    recurrences: BTreeMap<Option<usize>, Recurrences>,
     findings: Option<Findings>,
     /// The content of the last report.
     pub statement: Option<Statement>,
@@ -273,7 +275,7 @@ impl Narrator {
             change: &last.change,
             since_ms: last.since_ms,
         };
-        Some(comparison.consequence())
+        Some(comparison.consequence(self.recurrences.entry(last.action()).or_default()))
     }
 
     /// If an earlier action held up the message that the user has sent, states that instead of its
@@ -286,7 +288,8 @@ impl Narrator {
         is_late: &dyn Fn() -> bool,
     ) -> Option<()> {
         for &index in suspects.iter().rev() {
-            let replay = self.replay_without(run, index).advance(run.now_ms(), is_late)?;
+            let replay =
+                replay_without(&mut self.replays, run, index).advance(run.now_ms(), is_late)?;
             if let Some(hold_up) = blame::hold_up(&statement.main, run, &replay) {
                 statement.main.consequence = hold_up;
                 statement.blamed = vec![index];
@@ -294,10 +297,6 @@ impl Narrator {
             }
         }
         Some(())
-    }
-
-    fn replay_without(&mut self, run: &Observed<'_>, action: usize) -> &mut Replay {
-        self.replays.entry(Some(action)).or_insert_with(|| Replay::without(run.session, &[action]))
     }
 
     /// Returns the latest suspects without which the problem does not occur; `None` if `is_late`.
@@ -311,9 +310,10 @@ impl Narrator {
         let journal = run.session.journal();
         let mut needed = Vec::new();
         for &index in suspects {
-            let replay = self.replay_without(run, index).advance(run.now_ms(), is_late)?;
-            let is_complete = !replay.session.is_cut_short(run.now_ms());
-            if is_complete && blame::recurs(claim, run, &replay, journal[index].0) == Some(false) {
+            let replay =
+                replay_without(&mut self.replays, run, index).advance(run.now_ms(), is_late)?;
+            let known = self.recurrences.entry(Some(index)).or_default();
+            if known.find(claim, run, &replay, journal[index].0) == Recurrence::Gone {
                 needed.push(index);
             }
         }
@@ -373,6 +373,14 @@ impl Narrator {
             None => writer.summary(report.counters).unwrap_or_default(),
         };
     }
+}
+
+fn replay_without<'a>(
+    replays: &'a mut BTreeMap<Option<usize>, Replay>,
+    run: &Observed<'_>,
+    action: usize,
+) -> &'a mut Replay {
+    replays.entry(Some(action)).or_insert_with(|| Replay::without(run.session, &[action]))
 }
 
 /// Whether a claim only follows the message that the user has just sent.

@@ -32,41 +32,14 @@ pub(in crate::state::playground) fn diagnose(
 }
 
 fn issue_of(claim: &Claim, run: &Observed<'_>) -> Option<Issue> {
+    let harm = claim.harm(run)?;
     let mut issues = Diagnosis::with_tested_causes(run.session, run.index, run.now_ms()).issues;
-    issues.retain(|issue| issue.symptoms.iter().any(|symptom| includes(symptom, claim)));
+    issues.retain(|issue| issue.symptoms.iter().any(|symptom| harm.is_in(symptom)));
 
     // A message can have one symptom for two causes. The later cause is that of the later case.
     let at_ms = claim.consequence.at_ms();
     issues.into_iter().max_by_key(|issue| {
-        let own = issue.symptoms.iter().filter(|symptom| includes(symptom, claim));
+        let own = issue.symptoms.iter().filter(|symptom| harm.is_in(symptom));
         own.map(|symptom| symptom.at_ms).filter(|ms| Some(*ms) <= at_ms).max()
     })
-}
-
-fn includes(symptom: &Observation, claim: &Claim) -> bool {
-    if symptom.group.is_some() && symptom.group != claim.group {
-        return false;
-    }
-
-    let has = |kind, msg| symptom.kind == kind && symptom.messages.contains(&msg);
-    match claim.consequence {
-        Consequence::Anomaly(entry) => match entry.mark {
-            Mark::OutOfOrder { before } => has(SymptomKind::Reordered, before),
-            Mark::Repeated => has(SymptomKind::Duplicated, entry.msg),
-            Mark::DeadLettered => {
-                has(SymptomKind::DeadLettered, entry.msg)
-                    || has(SymptomKind::NeverDelivered, entry.msg)
-            }
-            Mark::Missing => {
-                has(SymptomKind::Lost, entry.msg) || has(SymptomKind::NeverDelivered, entry.msg)
-            }
-            _ => false,
-        },
-        Consequence::Overlap { earlier, .. } => has(SymptomKind::Reordered, earlier),
-        Consequence::SendFailed { msg, .. } => has(SymptomKind::Refused, msg),
-        Consequence::TwoOwners { queue, .. } => {
-            symptom.kind == SymptomKind::TwoOwners && symptom.queue == Some(queue)
-        }
-        _ => false,
-    }
 }

@@ -1,11 +1,13 @@
 //! Replays a run with changes, and finds the run's occurrences in the replay. The tests of causes and
-//! of remedies both use it.
+//! of remedies use it, and so does the playground.
 
 mod matcher;
+mod recurrence;
 
 use lockstep_sim::base::ids::Ms;
-use lockstep_sim::session::Session;
+use lockstep_sim::session::{RunLimit, Session, MAX_EVENTS};
 pub(super) use matcher::{Match, Matcher, SAME_PERCENT};
+pub use recurrence::{Harm, Recurrence};
 
 use crate::counterfactual::{with_change, Change, AFTERMATH_MS};
 use crate::index::FactIndex;
@@ -30,7 +32,8 @@ impl ChangedRun {
             }
         }
 
-        let mut session = changed?;
+        let limit = run.session.limit(RunLimit::Events) as u32;
+        let mut session = changed?.with_event_limit(limit.max(MAX_EVENTS));
         session.run_until(until_ms);
         if session.is_cut_short(until_ms) {
             return None;
@@ -40,5 +43,45 @@ impl ChangedRun {
 
     pub(super) fn measure(&self) -> Measurement<'_> {
         Measurement::of(&self.session, &self.facts, self.until_ms)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use lockstep_scenario::{load, play};
+    use lockstep_sim::base::ids::{GroupId, MsgId};
+    use lockstep_sim::protocol::command::Command;
+
+    use super::*;
+    use crate::measure::SymptomKind;
+
+    #[test]
+    fn a_replay_that_is_cut_short_proves_nothing() {
+        // Without the crash, B1 is retried until the limit of events.
+        let program = load(
+            "topic t 1 queue\ngroup g reads t orderly, suspend 10ms\nproducer p selects by hash\n\
+             consumer c in g\nat 2s p sends A1\nat 3s c crashes\nat 4s c2 joins g\nat 90s c2 crashes\n\
+             at 95s B1 fails always\nat 96s p sends B1\nrun until 3m\n",
+        )
+        .expect("the scenario is valid");
+        let is_crash =
+            |(_, command): &(Ms, Command)| matches!(command, Command::StopConsumer { .. });
+        let crash = program.journal().iter().position(is_crash).expect("c crashes");
+        let changes = [Change::Without(vec![crash as u32])];
+        let harm = Harm::new(&[SymptomKind::Duplicated], MsgId(0), Some(GroupId(0)));
+
+        for (until_ms, expected) in
+            [(86_400_000, Recurrence::CutShort), (180_000, Recurrence::Gone)]
+        {
+            let session = play(&program);
+            let index = FactIndex::of(session.facts());
+            let run = Measurement::of(&session, &index, until_ms);
+            assert_eq!(ChangedRun::play(&run, &changes).is_some(), expected == Recurrence::Gone);
+
+            let mut replay = with_change(&session, &changes[0], until_ms);
+            replay.run_until(until_ms);
+            let replayed = (&replay, &FactIndex::of(replay.facts()));
+            assert_eq!(harm.recurrence((&session, &index), replayed, 3_000..=until_ms), expected);
+        }
     }
 }
