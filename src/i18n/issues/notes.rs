@@ -1,7 +1,9 @@
 //! The notes of a diagnosis: waits and risks that no issue describes.
 
-use lockstep_analysis::diagnose::{Backlog, Diagnosis, RootFactor, SymptomKind, WaitKind};
-use lockstep_sim::base::compact_sort::CompactSort as _;
+use lockstep_analysis::diagnose::{
+    waits_for, Backlog, Diagnosis, RootFactor, SymptomKind, WaitKind, Waits,
+};
+use lockstep_analysis::explain::{Explanation, Run};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::session::Session;
@@ -64,14 +66,21 @@ impl Speaker<'_> {
         notes
     }
 
-    fn backlog(&self, backlog: &Backlog) -> String {
-        let text = IssueText(self.locale);
-        let mut kinds = WaitKind::ALL.to_vec();
-        kinds.order_by_key(|kind| -backlog.waits.part_ms(*kind));
+    /// Describes where the wait of the message behind an explanation has gone.
+    pub(crate) fn wait_note(&self, run: &Run<'_>, explanation: &Explanation) -> Option<String> {
+        let (msg, waits) = waits_for(run, explanation)?;
+        Some(IssueText(self.locale).has_waited(
+            &self.msg(msg),
+            &left(waits.total_ms()),
+            &self.parts(waits),
+        ))
+    }
 
+    fn parts(&self, waits: Waits) -> String {
+        let text = IssueText(self.locale);
         let mut parts = Vec::new();
-        for kind in kinds {
-            let percent = (100.0 * backlog.waits.share(kind)).round() as u32;
+        for kind in waits.largest_first() {
+            let percent = (100.0 * waits.share(kind)).round() as u32;
             parts.push(match kind {
                 _ if percent < MIN_PERCENT => break,
                 WaitKind::Work => text.behind_work(percent),
@@ -81,11 +90,15 @@ impl Speaker<'_> {
             });
         }
 
-        let note = text.backlog(
+        parts.join(self.comma())
+    }
+
+    fn backlog(&self, backlog: &Backlog) -> String {
+        let note = IssueText(self.locale).backlog(
             &number(backlog.peak_lag.into()),
             self.group(backlog.group),
             &left(backlog.longest_wait_ms),
-            &parts.join(self.comma()),
+            &self.parts(backlog.waits),
         );
         match &backlog.limit {
             Some(limit) => self.two(note, self.root_factor(&RootFactor::Limit(limit.clone()))),

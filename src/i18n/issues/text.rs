@@ -76,6 +76,7 @@ crate::catalogue! {
         with_peak_lags(totals: &str, before: &str, after: &str) = "{totals} (peak lag {before} → {after})", "{totals}（堆积峰值 {before} → {after}）";
         higher_peak(before: &str, after: &str) = "The peak lag rises from {before} to {after}.", "堆积峰值从 {before} 升至 {after}。";
         backlog(peak: &str, group: &str, time: &str, parts: &str) = "The lag reached {peak} in {group}, and messages waited up to {time}: {parts}.", "{group} 的堆积最多达到 {peak} 条，消息最长等待 {time}：{parts}。";
+        has_waited(msg: &str, time: &str, parts: &str) = "{msg} has been in its queue for {time}: {parts}.", "{msg} 已在队列中停留 {time}：{parts}。";
         behind_work(percent: u32) = "{percent}% behind successful calls", "{percent}% 的时间在等待正常的调用";
         behind_failures(percent: u32) = "{percent}% behind failures and retries", "{percent}% 的时间在等待失败的调用和重试";
         unavailable(percent: u32) = "{percent}% while the queue was unreachable", "{percent}% 的时间队列无法访问";

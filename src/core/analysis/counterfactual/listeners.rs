@@ -8,6 +8,7 @@ use lockstep_sim::protocol::pop::PopSetting;
 
 use super::safety::PoisonMessages;
 use super::{CandidateBuilder, Change};
+use crate::status::refinement::is_limited_by_queue;
 use crate::status::{causes, message, ownership, rollback, Doing, Reason, Run};
 
 impl CandidateBuilder<'_, '_> {
@@ -179,6 +180,14 @@ impl CandidateBuilder<'_, '_> {
 
     /// Suggests that the listener take no time for a message.
     pub(super) fn shorter(&mut self, msg: MsgId, group: GroupId) {
+        // One ordinary call makes no difference to a backlog.
+        let usual_ms = self.run.world.shared.group(group).handle_ms.1;
+        let reason = message::reason(self.run, msg, Some(group));
+        let is_ordinary = matches!(reason, Reason::Handled { from_ms, until_ms, .. } if until_ms - from_ms <= usual_ms);
+        if is_ordinary && is_limited_by_queue(self.run, msg, group) {
+            return;
+        }
+
         let built_ms = self.run.world.shared.message(msg).built_ms;
         let rule = self.rule(msg, group, None, Some(0));
         self.add(Change::From { at_ms: built_ms, commands: vec![Command::Handle(rule)] });

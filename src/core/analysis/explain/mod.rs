@@ -32,7 +32,14 @@ pub use crate::status::{
 /// Explains a subject. Returns `None` if it does not exist in the run.
 pub fn why(run: &Run<'_>, about: About) -> Option<Explanation> {
     let (headline, core) = subject::state(run, about)?;
-    let rule = headline.rule(run);
+    let rule = match (headline.rule(run), core) {
+        (Rule::Threads, Some((msg, Some(group))))
+            if refinement::is_limited_by_queue(run, msg, group) =>
+        {
+            Rule::OneAtATime
+        }
+        (rule, _) => rule,
+    };
     let also = secondary_reasons::of(run, &headline, core);
     Some(Explanation {
         about,

@@ -5,7 +5,6 @@ use std::ops::RangeInclusive;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId};
 
-use super::waits::QueueStates;
 use super::{Measurement, Throughput, WaitKind, Waits};
 use crate::processed::Tally;
 use crate::status::config_history::is_ordered_at;
@@ -107,7 +106,7 @@ impl Passage {
     }
 
     pub(super) fn waits(&self, measurement: &Measurement<'_>, tally: &Tally) -> Waits {
-        let Measurement { observer, scan, queue_states, .. } = measurement;
+        let Measurement { observer, scan, .. } = measurement;
 
         // In an unordered group, a failed message leaves its queue to wait for the retry.
         let mut left_ms = self.until_ms;
@@ -119,9 +118,8 @@ impl Passage {
             left_ms = left_ms.min(observer.end_ms(left));
         }
 
-        queue_states
-            .get_or_init(|| QueueStates::of(observer))
-            .divide((tally.group, tally.consumer), self.queue, self.stored_ms, left_ms)
+        observer
+            .waits((tally.group, tally.consumer), self.queue, self.stored_ms, left_ms)
             .plus(WaitKind::Failures, self.until_ms - left_ms)
     }
 }

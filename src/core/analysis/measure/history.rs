@@ -13,6 +13,7 @@ use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::runtime::names::TopicUse;
 
+use super::waits::QueueStates;
 use super::Period;
 use crate::status::{ownership, Run};
 use crate::work;
@@ -153,6 +154,7 @@ pub(crate) struct Observer<'a> {
     pub(super) faults: OnceCell<Vec<(Period, u32)>>,
     /// By consumer: the periods in which all its threads were busy.
     pub(super) saturated: OnceCell<Vec<Vec<Period>>>,
+    pub(super) queue_states: OnceCell<QueueStates>,
     cache: RefCell<Cache>,
 }
 
@@ -164,6 +166,7 @@ impl<'a> Observer<'a> {
             incidents: OnceCell::new(),
             faults: OnceCell::new(),
             saturated: OnceCell::new(),
+            queue_states: OnceCell::new(),
             cache: RefCell::default(),
         }
     }

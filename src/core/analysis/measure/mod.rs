@@ -24,7 +24,6 @@ mod transactions;
 mod unfinished;
 mod waits;
 
-use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub use account::Account;
@@ -63,7 +62,6 @@ pub(crate) struct Measurement<'a> {
     /// The symptoms, by kind and then by time.
     pub occurrences: Vec<Occurrence>,
     longest_stalls_ms: BTreeMap<idle_queues::Reader, Ms>,
-    queue_states: OnceCell<waits::QueueStates>,
 }
 
 impl<'a> Measurement<'a> {
@@ -92,15 +90,8 @@ impl<'a> Measurement<'a> {
                 *longest_ms = (*longest_ms).max(one.until_ms - one.from_ms);
             }
         }
-        let mut measurement = Self {
-            session,
-            observer,
-            scan,
-            tallies,
-            occurrences: found,
-            longest_stalls_ms,
-            queue_states: OnceCell::new(),
-        };
+        let mut measurement =
+            Self { session, observer, scan, tallies, occurrences: found, longest_stalls_ms };
         let tallies = measurement.tallies.iter();
         let backlogs: Vec<_> =
             tallies.flat_map(|tally| lag::backlog(&measurement, tally, Proof::Growth)).collect();

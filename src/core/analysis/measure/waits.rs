@@ -5,13 +5,16 @@ use std::iter::Sum;
 use std::ops::Add;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::protocol::pop::{GrpcKind, PopFact};
 
+use super::backlog::LONG_WAIT_MS;
 use super::idle_queues::Reader;
 use super::Observer;
+use crate::status::config_history::is_ordered_at;
+use crate::status::message;
 
 /// The longest gap between two calls that counts as part of the first, for its ack and the next fetch.
 const ROUND_TRIP_MS: Ms = 1_000;
@@ -46,9 +49,21 @@ impl Waits {
         self.0[kind as usize]
     }
 
+    /// Returns the sum of the parts, in ms.
+    pub fn total_ms(&self) -> Ms {
+        self.0.iter().sum()
+    }
+
+    /// Returns all kinds, that of the largest part first.
+    pub fn largest_first(&self) -> Vec<WaitKind> {
+        let mut kinds = WaitKind::ALL.to_vec();
+        kinds.order_by_key(|kind| -self.part_ms(*kind));
+        kinds
+    }
+
     /// Returns the share of one part, from 0 to 1.
     pub fn share(&self, kind: WaitKind) -> f64 {
-        self.part_ms(kind) as f64 / self.0.iter().sum::<Ms>().max(1) as f64
+        self.part_ms(kind) as f64 / self.total_ms().max(1) as f64
     }
 
     pub(super) fn plus(mut self, kind: WaitKind, ms: Ms) -> Self {
@@ -101,7 +116,7 @@ impl Step {
 pub(super) struct QueueStates(BTreeMap<(Reader, MessageQueue), Vec<Step>>);
 
 impl QueueStates {
-    pub(super) fn of(observer: &Observer<'_>) -> Self {
+    fn of(observer: &Observer<'_>) -> Self {
         let mut states = BTreeMap::new();
         for ((reader, queue), mut spans) in activity(observer) {
             spans.order_by_key(|span| span.from_ms);
@@ -110,16 +125,43 @@ impl QueueStates {
         }
         Self(states)
     }
+}
+
+impl Observer<'_> {
+    /// Divides the time since a message was stored, if it has waited long in that queue.
+    pub(crate) fn long_wait(&self, msg: MsgId, group: GroupId) -> Option<Waits> {
+        let run = &self.run;
+        let history = self.history(msg, Some(group));
+        let (stored, queue, _) = history.first_copy()?;
+        let stored_ms = self.at_ms(stored);
+
+        // In an unordered group, a failed message leaves its queue.
+        let is_ordered = is_ordered_at(run, group, run.facts.len());
+        let is_in_line =
+            history.calls.iter().all(|call| call.end.is_none() || is_ordered && call.has_failed());
+        let is_given_up =
+            history.find(|fact| matches!(fact, Fact::MessageAcknowledged { .. })).is_some();
+        let is_waiting =
+            is_in_line && !is_given_up && !message::reason(run, msg, Some(group)).is_over();
+        if !is_waiting
+            || self.until_ms - stored_ms < LONG_WAIT_MS
+            || run.world.shared.names.group_broadcasts(group)
+        {
+            return None;
+        }
+        Some(self.waits((group, None), queue, stored_ms, self.until_ms))
+    }
 
     /// Divides an interval by the states of a queue.
-    pub(super) fn divide(
+    pub(crate) fn waits(
         &self,
         reader: Reader,
         queue: MessageQueue,
         from_ms: Ms,
         until_ms: Ms,
     ) -> Waits {
-        let steps = self.0.get(&(reader, queue)).map_or(&[][..], Vec::as_slice);
+        let states = self.queue_states.get_or_init(|| QueueStates::of(self));
+        let steps = states.0.get(&(reader, queue)).map_or(&[][..], Vec::as_slice);
         let [start, end] = [from_ms, until_ms].map(|at_ms| {
             let past = &steps[..steps.partition_point(|step| step.at_ms <= at_ms)];
             past.last().unwrap_or(&Step::FIRST).totals_at(at_ms)

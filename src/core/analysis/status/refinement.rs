@@ -151,6 +151,11 @@ fn of_consumer(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<Refinement> 
     })
 }
 
+/// Whether a message is part of a backlog that more threads would not shorten.
+pub(crate) fn is_limited_by_queue(run: &Run<'_>, msg: MsgId, group: GroupId) -> bool {
+    matches!(of_consumer(run, msg, group), Some(Refinement::IdleThreads { .. }))
+}
+
 fn idle_threads(run: &Run<'_>, queue: MessageQueue, group: GroupId) -> Option<Refinement> {
     let (owner, entry) = ownership::holder(run.world, group, queue)?;
     let idle = usize::from(owner.threads).saturating_sub(owner.calls.len()) as u16;

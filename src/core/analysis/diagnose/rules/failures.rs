@@ -274,7 +274,7 @@ pub(super) fn poison(case: &Case<'_>) -> Option<Attribution> {
     Some(
         attribution
             .advising((limit.is_none() && can_end).then_some(Missing::RetryLimit(group)))
-            .ranked(failures.into()),
+            .ranked(case.one.until_ms - case.one.from_ms),
     )
 }
 

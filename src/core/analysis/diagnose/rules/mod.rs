@@ -16,7 +16,7 @@ mod undelivered;
 use std::rc::Rc;
 
 pub(super) use context::Context;
-use lockstep_sim::base::ids::{GroupId, Ms};
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::world::World;
 pub(super) use order::violation;
 pub(super) use receipts::WITH_RENEWAL;
@@ -24,7 +24,7 @@ pub(super) use takeover::lower_offset;
 
 use super::{Cause, Key, Observation, Problem, RootFactor, Symptom, SymptomKind};
 use crate::guarantee::Missing;
-use crate::measure::{self, Call, Detail, History, Observer, Occurrence};
+use crate::measure::{self, Call, Detail, History, Observer, Occurrence, Waits};
 use crate::problem::{Held, RootCause};
 use crate::status::handover::lost_unlock;
 use crate::status::{message, Explanation, GroupState, Headline, QueueState, Reason, Run};
@@ -202,12 +202,10 @@ const RULES: &[Rule] = &[
     takeover::offset_beyond_end,
     takeover::crash,
     takeover::unreachable,
-    receipts::not_renewed,
+    receipts::expired,
     failures::send_back_rejected,
     receipts::acks_failed,
     receipts::never_acknowledged,
-    receipts::expired,
-    receipts::long_call,
     failures::dead_letter,
     failures::rolled_back,
     failures::retry_loop,
@@ -221,8 +219,7 @@ const RULES: &[Rule] = &[
     order::in_listener,
     handover::unlock_lost,
     stalls::obstacle,
-    stalls::longest_cause,
-    stalls::blocking_call,
+    stalls::largest_part,
     stalls::backlog,
     stalls::status,
 ];
@@ -286,18 +283,7 @@ pub(super) fn background(observer: &Observer<'_>, problem: &Problem, one: &Occur
 /// nothing.
 pub fn causes_for(run: &Run<'_>, explanation: &Explanation) -> Vec<(Option<Observation>, Cause)> {
     let headline = &explanation.headline;
-    let (Headline::Message { msg, .. }
-    | Headline::Queue {
-        state: QueueState::Moves { msg, .. } | QueueState::Waits { msg, .. },
-        ..
-    }
-    | Headline::ConsumerGroup {
-        state: GroupState::Moves { msg, .. } | GroupState::Waits { msg, .. },
-        ..
-    }) = *headline
-    else {
-        return Vec::new();
-    };
+    let Some(msg) = message_of(headline) else { return Vec::new() };
     let observer = Observer::new(*run, run.now_ms());
     let (context, group): (_, Option<GroupId>) =
         (Context::new(&observer, None), headline.group(run));
@@ -328,4 +314,26 @@ pub fn causes_for(run: &Run<'_>, explanation: &Explanation) -> Vec<(Option<Obser
         _ => None,
     };
     known.chain(unlock).collect()
+}
+
+/// Returns the message behind an explanation with the parts of its wait, if that has lasted 10 s.
+pub fn waits_for(run: &Run<'_>, explanation: &Explanation) -> Option<(MsgId, Waits)> {
+    let msg = message_of(&explanation.headline)?;
+    let group = explanation.headline.group(run)?;
+    Some((msg, Observer::new(*run, run.now_ms()).long_wait(msg, group)?))
+}
+
+fn message_of(headline: &Headline) -> Option<MsgId> {
+    match *headline {
+        Headline::Message { msg, .. }
+        | Headline::Queue {
+            state: QueueState::Moves { msg, .. } | QueueState::Waits { msg, .. },
+            ..
+        }
+        | Headline::ConsumerGroup {
+            state: GroupState::Moves { msg, .. } | GroupState::Waits { msg, .. },
+            ..
+        } => Some(msg),
+        _ => None,
+    }
 }

@@ -179,41 +179,18 @@ impl Case<'_> {
     }
 }
 
-/// The invisible time of a push consumer's message expired on a release that never renews it.
-pub(super) fn not_renewed(case: &Case<'_>) -> Option<Attribution> {
-    let model = &case.observer.run.world.shared.model;
-    let (Expiry { client, evidence, is_renewed }, _) =
-        (!model.proxy_renews()).then(|| case.first_expiry())??;
-    case.observer.process(client).grpc().filter(|one| one.kind == GrpcKind::Push && !is_renewed)?;
-    let cause = Cause::NotRenewed { client, invisible_ms: model.default_invisible_time_ms };
-    Some(Attribution::of(cause, evidence))
-}
-
+/// The invisible time ran out: it was too short, or the release never renews it for a push consumer.
 pub(super) fn expired(case: &Case<'_>) -> Option<Attribution> {
-    // That rule names the same expiry, so a replay that refutes it refutes this one.
-    if not_renewed(case).is_some() {
-        return None;
+    let model = &case.observer.run.world.shared.model;
+    let (Expiry { client, evidence, is_renewed }, msg) = case.first_expiry()?;
+    let is_push = case.observer.process(client).grpc()?.kind == GrpcKind::Push;
+    if is_push && !is_renewed && !model.proxy_renews() {
+        let cause = Cause::NotRenewed { client, invisible_ms: model.default_invisible_time_ms };
+        return Some(Attribution::of(cause, evidence));
     }
 
-    let (Expiry { evidence, .. }, msg) = case.first_expiry()?;
     let problem = Problem::InvisibleTooShort { group: case.one.group?, msg };
     Some(Attribution::problem(Symptom::DeliveredAgain, problem, evidence))
-}
-
-/// A call outlived its invisible time, and would have held up its queue with a longer one too.
-pub(super) fn long_call(case: &Case<'_>) -> Option<Attribution> {
-    let Detail::Idle(stall) = case.one.detail else { return None };
-    let Expiry { client, evidence: [pop, _], .. } = case.expiry(&case.history)?;
-    let call = case.history.calls.iter().find(|call| call.client == client && call.start > pop)?;
-
-    let observer = case.observer;
-    let running_ms = stall.within((observer.at_ms(call.start), observer.end_ms(call.end)));
-    if 2 * running_ms < stall.until_ms - stall.from_ms {
-        return None;
-    }
-
-    let evidence = [call.start].into_iter().chain(call.end);
-    Some(Attribution::of(Cause::CallBlocksQueue { client }, evidence).ranked(running_ms))
 }
 
 /// Acks were rejected or went unanswered, without an outage that explains it.

@@ -13,7 +13,8 @@ use super::{
 use crate::explain::why;
 use crate::index::Category;
 use crate::measure::{
-    is_obstacle, Call, Detail, Observer, Period, Stall, SymptomKind, LONG_STALL_MS, MIN_STALL_MS,
+    is_obstacle, Call, Detail, Observer, Period, Stall, SymptomKind, WaitKind, LONG_STALL_MS,
+    MIN_STALL_MS,
 };
 use crate::problem::Held;
 use crate::status::parked_receives::parked_elsewhere;
@@ -39,21 +40,29 @@ pub(super) struct Stalled<'a> {
 /// short stall worth reporting.
 type StallRule = (fn(&Stalled<'_>) -> Option<Attribution>, Ms);
 
-const STALL_RULES: [StallRule; 13] = [
-    (handover::dead_owner, MIN_STALL_MS),
-    (handover::abandoned_unlock, MIN_STALL_MS),
-    (dead_holder, LONG_STALL_MS),
-    (replication::master_down, MIN_STALL_MS),
-    (outage, LONG_STALL_MS),
-    (hang, MIN_STALL_MS),
-    (stale_order_info, HANDOVER_MS),
-    (rejected_receives, LONG_STALL_MS),
-    (lost_response, LONG_STALL_MS),
-    (handover::postponed_release, HANDOVER_MS),
-    (handover::delayed_unlock, HANDOVER_MS),
-    (busy_threads, LONG_STALL_MS),
-    (rejected_polls, MIN_STALL_MS),
-];
+/// Returns the causes that can put a queue into a state, the most specific first.
+fn rules_of(kind: WaitKind) -> &'static [StallRule] {
+    match kind {
+        WaitKind::Work => &[(long_call, LONG_STALL_MS), (busy_threads, LONG_STALL_MS)],
+        WaitKind::Failures => &[(long_call, LONG_STALL_MS), (retries, LONG_STALL_MS)],
+        WaitKind::Unavailable => &[
+            (replication::master_down, MIN_STALL_MS),
+            (outage, LONG_STALL_MS),
+            (lost_response, LONG_STALL_MS),
+        ],
+        WaitKind::NoOwner => &[
+            (handover::dead_owner, MIN_STALL_MS),
+            (handover::abandoned_unlock, MIN_STALL_MS),
+            (dead_holder, LONG_STALL_MS),
+            (hang, MIN_STALL_MS),
+            (stale_order_info, HANDOVER_MS),
+            (rejected_receives, LONG_STALL_MS),
+            (handover::postponed_release, HANDOVER_MS),
+            (handover::delayed_unlock, HANDOVER_MS),
+            (rejected_polls, MIN_STALL_MS),
+        ],
+    }
+}
 
 impl Stalled<'_> {
     pub(super) fn facts(&self) -> impl DoubleEndedIterator<Item = (u32, Fact)> + '_ {
@@ -143,27 +152,19 @@ impl Stalled<'_> {
     }
 }
 
-/// Returns the first cause that accounts for at least half as much of a stall as any other.
-pub(super) fn longest_cause(case: &Case<'_>) -> Option<Attribution> {
-    let (observer, one) = (case.observer, case.one);
-    let stall = match one.detail {
-        Detail::Idle(stall) => stall,
-        // The consumer of a call that is running has no other obstacle than a hang.
-        Detail::Blocking { longest, failures, .. }
-            if !one.is_minor
-                && (failures > 0
-                    || 2 * observer.duration_ms(&longest) < one.until_ms - one.from_ms
-                    || observer
-                        .stop_of(longest.client, longest.start, longest.end.unwrap_or(u32::MAX))
-                        .is_some()) =>
-        {
-            one.stall()?
-        }
-        _ => return None,
-    };
+/// Returns the cause of the largest part of a stall. A part is passed over if its causes account for
+/// less than half as much time as another.
+pub(super) fn largest_part(case: &Case<'_>) -> Option<Attribution> {
+    let Case { observer, one, .. } = *case;
+    let stall = one.stall()?;
+    let is_idle = matches!(one.detail, Detail::Idle(_));
+    if one.is_minor && !is_idle {
+        return None;
+    }
+
     // No passing obstacle explains why a queue that nobody may read is still stalled.
     let topic = &observer.run.world.shared.names.topics[stall.queue.topic.index()];
-    if one.is_ongoing && stall.queue.id >= topic.read_queues {
+    if is_idle && one.is_ongoing && stall.queue.id >= topic.read_queues {
         return None;
     }
     let (from, until) = (
@@ -180,7 +181,11 @@ pub(super) fn longest_cause(case: &Case<'_>) -> Option<Attribution> {
             _ => MIN_STALL_MS.min(half_ms),
         }
     };
-    let found = STALL_RULES.iter().filter_map(|(rule, own_ms)| {
+
+    let waits =
+        observer.waits((stall.group, stall.consumer), stall.queue, stall.from_ms, stall.until_ms);
+    let rules = waits.largest_first().into_iter().flat_map(rules_of);
+    let found = rules.filter_map(|(rule, own_ms)| {
         rule(&stalled).filter(|found| found.rank >= least_ms(*own_ms))
     });
     let found: Vec<Attribution> = found.filter(case.is_allowed).collect();
@@ -457,38 +462,55 @@ pub(super) fn obstacle_facts(run: &Run<'_>, msg: MsgId, group: GroupId) -> Vec<u
     causes.iter().map(|cause| cause.fact).filter(blocks).collect()
 }
 
-/// A message held up its queue, mostly in one call or else through its retries.
-/// Source for the consumer offset: `ProcessQueue.removeMessage`.
-pub(super) fn blocking_call(case: &Case<'_>) -> Option<Attribution> {
-    let (observer, one, group) = (case.observer, case.one, case.one.group?);
-    let Detail::Blocking { longest, failures, is_ordered, held } = one.detail else { return None };
-    let (client, took_ms, rank) =
-        (longest.client, observer.duration_ms(&longest), one.until_ms - one.from_ms);
-    let cause = match (2 * took_ms >= rank, is_ordered) {
-        _ if one.is_minor => return None,
-        (true, false) if observer.process(client).classic().is_some() => {
+/// One call held up the queue or its consumer offset. Source: `ProcessQueue.removeMessage`.
+fn long_call(stalled: &Stalled<'_>) -> Option<Attribution> {
+    let Stalled { case, observer, stall, .. } = *stalled;
+    let running_ms =
+        |call: &Call| stall.within((observer.at_ms(call.start), observer.end_ms(call.end)));
+    let call = case.history.calls.iter().max_by_key(|call| running_ms(call))?;
+    let client = call.client;
+
+    let cause = match case.one.detail {
+        // Only a call that has outlived its invisible time runs beside an idle queue.
+        Detail::Idle(_) if case.expiry(&case.history).is_none() => return None,
+        Detail::Blocking { is_ordered: false, .. }
+            if observer.process(client).classic().is_some() =>
+        {
             Cause::CallHoldsOffset { client }
         }
         // One slow message is a problem of its own; a listener that is always slow is not.
-        (true, true) if observer.is_slower_than_usual(&longest) => {
-            let history = observer.history(held, Some(group));
-            let waited = (
-                observer.at_ms(history.first_copy()?.0.max(longest.start)),
-                observer.end_ms(history.calls.first().map(|call| call.start)),
-            );
-            let (runs, waited_ms) =
-                (longest.end.is_none(), waited.1.min(observer.end_ms(longest.end)) - waited.0);
-            let problem =
-                Problem::Slow { client, msg: one.msg, took_ms, runs, waited: held, waited_ms };
+        Detail::Blocking { is_ordered: true, held, .. } if observer.is_slower_than_usual(call) => {
+            let history = observer.history(held, Some(stall.group));
+            let from_ms = observer.at_ms(history.first_copy()?.0.max(call.start));
+            let until_ms = observer.end_ms(history.calls.first().map(|call| call.start));
+            let problem = Problem::Slow {
+                client,
+                msg: stall.msg,
+                took_ms: observer.duration_ms(call),
+                runs: call.end.is_none(),
+                waited: held,
+                waited_ms: until_ms.min(observer.end_ms(call.end)) - from_ms,
+            };
             Cause::Problem { symptom: Symptom::StandsStill, problem }
         }
-        (true, _) => Cause::CallBlocksQueue { client },
-        (false, true) if failures > 0 && !case.waits_in_removed_queue(&longest) => {
-            return Some(Attribution::of(Cause::RetriesBlockQueue { group }, []))
-        }
-        _ => return None,
+        _ => Cause::CallBlocksQueue { client },
     };
-    Some(Attribution::of(cause, [longest.start].into_iter().chain(longest.end)).ranked(rank))
+    Some(Attribution::of(cause, [call.start].into_iter().chain(call.end)).ranked(running_ms(call)))
+}
+
+/// An ordered consumer group retried the queue's first message.
+fn retries(stalled: &Stalled<'_>) -> Option<Attribution> {
+    let Stalled { case, stall, .. } = *stalled;
+    let Detail::Blocking { longest, failures: 1.., is_ordered: true, .. } = case.one.detail else {
+        return None;
+    };
+    if case.waits_in_removed_queue(&longest) {
+        return None;
+    }
+    Some(
+        Attribution::of(Cause::RetriesBlockQueue { group: stall.group }, [])
+            .ranked(stall.until_ms - stall.from_ms),
+    )
 }
 
 pub(super) fn backlog(case: &Case<'_>) -> Option<Attribution> {
