@@ -43,6 +43,7 @@ impl Speaker<'_> {
             remedies.flat_map(|remedy| self.advice_lines(remedy)).collect();
         if advice.is_empty() {
             advice.extend(self.unaddressed(plan).map(str::to_owned));
+            advice.extend(plan.unaddressed.and(self.general_advice(worst)).map(str::to_owned));
         }
         for step in &plan.steps {
             advice.extend(self.advice_lines(self.step_of(plan, step)));
@@ -66,10 +67,16 @@ impl Speaker<'_> {
             .issues
             .first()
             .map(|worst| page.labelled(text.why(), &self.first_cause(worst)));
-        let advice = self.unplanned_remedies(diagnosis).into_iter().take(1).map(|remedy| {
-            let advice = self.two(remedy.setting, remedy.trade_off.unwrap_or_default());
-            page.labelled(text.what_to_do(), advice.trim_end())
-        });
+
+        let advice = match self.unplanned_remedies(diagnosis).into_iter().next() {
+            Some(remedy) => Some(self.two(remedy.setting, remedy.trade_off.unwrap_or_default())),
+            None => diagnosis
+                .plan
+                .unaddressed
+                .and_then(|_| self.general_advice(diagnosis.issues.first()?))
+                .map(str::to_owned),
+        };
+        let advice = advice.map(|advice| page.labelled(text.what_to_do(), advice.trim_end()));
         why.into_iter().chain(advice).collect()
     }
 
@@ -92,7 +99,11 @@ impl Speaker<'_> {
             return Vec::new();
         };
 
-        let best = worst.remedies.iter().min_by_key(|one| one.is_harmful);
+        // Beside a plan, a setting that it has left out would read as one of its steps.
+        let steps = &diagnosis.plan.steps;
+        let fits =
+            |one: &&Remedy| steps.is_empty() || one.resumes_at_ms.is_some() || one.is_harmful;
+        let best = worst.remedies.iter().filter(fits).min_by_key(|one| one.is_harmful);
         let chosen = worst.remedies.iter().filter(|one| Some(*one) == best || one.change.is_none());
         let describe = |remedy: &Remedy| {
             let mut text = self.remedy(worst, remedy);

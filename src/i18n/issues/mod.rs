@@ -1,5 +1,6 @@
 //! The presentation of a [`Diagnosis`]: each issue's title, total, example and remedies.
 
+mod advice;
 mod answer;
 mod factor;
 mod notes;
@@ -376,7 +377,7 @@ impl Speaker<'_> {
             }
             trade_off = self.two(text.outlasts(&span(limit.outage_ms)), trade_off);
         }
-        if remedy.is_harmful && !remedy.is_recommended {
+        if remedy.is_harmful && !remedy.is_recommended || remedy.kind.is_trade_off() {
             setting = PageText(self.locale).labelled(text.harmful(), &setting);
         }
         if remedy.kind == RemedyKind::SyncMaster && remedy.value > 0 {
