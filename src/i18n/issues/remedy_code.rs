@@ -96,12 +96,15 @@ fn constants(remedy: &Remedy) -> Option<(&'static str, String)> {
             // The model holds this limit in milliseconds.
             "timerMaxDelaySec" => ("broker.conf", format!("{name}={}", (value + 999) / 1_000)),
             _ if name.starts_with("rocketmq.client.") => ("JVM", format!("-D{name}={value}")),
+            _ if name.starts_with("rocketmq.broker.") => {
+                ("Broker JVM", format!("-D{name}={value}"))
+            }
             _ => ("broker.conf", format!("{name}={value}")),
         })
     });
     let entries: Vec<(&str, String)> = entries.collect();
     match entries[..] {
-        [(first, _), (second, _)] if first != second => Some((
+        [(first, _), .., (last, _)] if first != last => Some((
             "Config",
             entries
                 .iter()
@@ -191,7 +194,7 @@ pub(super) fn code(world: &World, remedy: &Remedy) -> Option<(&'static str, Stri
         (Kind::StrictLocks, _) => Some(("broker.conf", format!("enableSlaveActingMaster=true\nlockInStrictMode=true\ntotalReplicas={value}"))),
         (Kind::SyncFlush, _) => Some(("broker.conf", "flushDiskType=SYNC_FLUSH".to_owned())),
         (
-            Kind::ProxyInvisibleTime | Kind::HandoverDelays | Kind::PullMaxIdleTime | Kind::PollingSize | Kind::DelayLimit | Kind::TransactionTimeout | Kind::Retention,
+            Kind::ProxyInvisibleTime | Kind::HandoverDelays | Kind::PullMaxIdleTime | Kind::ShorterLease | Kind::PollingSize | Kind::DelayLimit | Kind::TransactionTimeout | Kind::Retention,
             _,
         ) => constants(remedy),
         _ => None,

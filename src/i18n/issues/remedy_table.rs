@@ -86,6 +86,9 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
         Kind::HandoverDelays => (
             ("Shorten the handover delays of the consumers.", "缩短消费者移交队列时的等待时间。"),
             ("These properties apply to every consumer in the JVM. Frequent rebalances add requests, and an early unlock risks two owners.", "这些属性作用于 JVM 中的所有消费者。频繁重平衡会增加请求量，提前解锁则可能导致两个消费者同时消费。")),
+        Kind::ShorterLease => (
+            ("Shorten the lease of queue locks (`lockMaxLiveTime`) to {time}. Change every orderly consumer of the brokers first, and then the brokers.", "把队列锁的租期（`lockMaxLiveTime`）缩短为 {time}。先修改这些 Broker 的所有顺序消费者，再修改 Broker。"),
+            ("A consumer that pauses for about {time} loses its locks, so a queue can have two owners.", "消费者停顿约 {time} 就会失去锁，同一队列可能被两个消费者同时消费。")),
         Kind::PullMaxIdleTime => (
             ("Shorten `pullMaxIdleTime` to {time}.", "把 `pullMaxIdleTime` 缩短到 {time}。"),
             ("Any queue that is not pulled for that long is dropped and taken again.", "任何队列只要这么久未被拉取，就会被放弃并重新认领。")),

@@ -16,6 +16,7 @@ mod lag;
 mod measured_symptoms;
 mod plans;
 mod pop_consumers;
+mod printed_code;
 mod queue_counts;
 mod queue_selection;
 mod remedies;

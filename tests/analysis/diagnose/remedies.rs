@@ -90,15 +90,6 @@ fn released_function_returns_the_problems_of_the_diagnosis() {
 }
 
 #[test]
-fn a_command_repeats_the_retry_policy_that_was_measured() {
-    let text = "topic t FIFO 1 queue\ngroup g reads t fifo, retry-policy customized 2s, retry-max-times 3\n\
-                producer p\nconsumer c in g grpc push\nat 3s A1 fails 10 times\nat 4s p sends A1 A2\nrun until 30m\n";
-    let (_, report) = diagnosed(text);
-    let options = r#"-r 300 -p '{"type":"CUSTOMIZED","customizedRetryPolicy":{"next":[2000]}}'"#;
-    assert!(report.contains(options), "{report}");
-}
-
-#[test]
 fn failover_advice_names_the_releases_with_faulty_slaves() {
     let (_, report) = diagnosed(&case("master-down"));
     let warning = report.lines().find(|line| line.contains("during the switch")).expect(&report);

@@ -57,7 +57,7 @@ fn rolling_restart_has_two_causes_whose_totals_are_the_summarys() {
 fn killed_consumer_is_fixed_by_a_shutdown_and_needs_no_retry_limit() {
     let (diagnosis, report) = diagnosed(&case("kill-consumer"));
     assert_eq!(codes(&diagnosis), ["lock-not-released", "consumer-crashed"]);
-    assert_eq!(kinds(&diagnosis.issues[0]), [GracefulShutdown]);
+    assert_eq!(kinds(&diagnosis.issues[0]), [GracefulShutdown, ShorterLease]);
     assert!(report.contains("consumer::shutdown") && report.contains("really crashes"), "{report}");
     assert!(!report.contains("retry limit"), "{report}");
     let (before, after) = (diagnosis.summary.total(), diagnosis.after.unwrap().total());

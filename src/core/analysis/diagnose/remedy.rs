@@ -201,9 +201,15 @@ kinds! {
     KeepRetrying "keep-retrying" "Change nothing: the retries outlasted the failures.",
     FixListener "fix-listener" "Fix the listener, or the service that it depends on.",
     RepairConsumer "repair-consumer" "Repair or replace the consumer that fails or is slow.",
+    ShorterLease "shorter-lease" "Shorten `lockMaxLiveTime` on the brokers and the consumers.",
 }
 
 impl RemedyKind {
+    /// Whether a change has a risk that a replay of the same incident cannot show. No plan has it.
+    pub fn is_trade_off(self) -> bool {
+        self == Self::ShorterLease
+    }
+
     /// Whether a change corrects a mistake in the setup. It is listed even if a listener call then
     /// overlaps that of the next owner.
     pub(super) fn corrects_setup(self) -> bool {

@@ -104,7 +104,7 @@ impl Issue {
     /// Returns the changes that remove a problem, rather than reduce it or hide its effect.
     fn repair(&self, problem: &Problem) -> Vec<Change> {
         let removes = |remedy: &&Remedy| match remedy.kind {
-            RemedyKind::Idempotence => false,
+            RemedyKind::Idempotence | RemedyKind::ShorterLease => false,
             // The change acknowledges only the message that the problem names.
             RemedyKind::Acknowledge => true,
             RemedyKind::Recovery => matches!(problem, Problem::Stands { .. }),

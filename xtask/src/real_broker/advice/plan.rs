@@ -1,4 +1,4 @@
-//! Lists the checks that the lessons and the faulty blocks need.
+//! Lists the checks that the lessons, the remedies and the faulty blocks need.
 
 use std::fs;
 use std::path::PathBuf;
@@ -75,6 +75,9 @@ pub fn checks() -> Result<Vec<Check>> {
     for entry in fs::read_to_string(data_file("faulty.txt"))?.split("\n== ").skip(1) {
         add("faulty.txt", of_faulty(entry, &promises));
     }
+    for entry in fs::read_to_string(data_file("remedies.txt"))?.split("\n== ").skip(1) {
+        add("remedies.txt", of_remedy(entry, &promises));
+    }
     if faults.is_empty() {
         return Ok(checks);
     }
@@ -91,6 +94,11 @@ pub fn of_lesson(name: &str, text: &str, promises: &str) -> Checks {
         [] => of_sections(name, &sections, promises),
         faults => Err(faults.join("; ")),
     }
+}
+
+fn of_remedy(entry: &str, promises: &str) -> Checks {
+    let (name, code) = entry.split_once('\n').ok_or("expected code after `== NAME`")?;
+    of_sections(name, &block::sections(code.trim_end())?, promises)
 }
 
 /// A faulty block need not be labelled: the cluster has to show its fault.

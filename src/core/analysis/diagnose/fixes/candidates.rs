@@ -24,6 +24,8 @@ use crate::status::{config_history, ownership, FailoverObstacle, Reason};
 const SHORT_CALL_MS: Ms = 1_000;
 /// Suggested values of `awaitTerminationMillisWhenShutdown`.
 const AWAIT_MS: [Ms; 3] = [10_000, 60_000, 600_000];
+/// Suggested lease of a broker's queue lock.
+const SHORT_LEASE_MS: Ms = 15_000;
 /// Suggested numbers of attempts inside a listener.
 const LISTENER_ATTEMPTS: [u8; 2] = [3, 10];
 /// RocketMQ's default `retryMaxTimes`.
@@ -53,6 +55,16 @@ fn constants(values: &[(&str, i64)]) -> Option<Change> {
 
 fn constant(kind: Kind, name: &str, value: i64) -> Candidate {
     kind.with([(value, constants(&[(name, value)]))])
+}
+
+/// Keeps the proportions of the defaults, so that a consumer gives up its lock before the broker does.
+fn shorter_lease() -> Candidate {
+    let change = constants(&[
+        ("rocketmq.client.rebalance.lockInterval", SHORT_LEASE_MS / 3),
+        ("rocketmq.client.rebalance.lockMaxLiveTime", SHORT_LEASE_MS / 2),
+        ("rocketmq.broker.rebalance.lockMaxLiveTime", SHORT_LEASE_MS),
+    ]);
+    Kind::ShorterLease.with([(SHORT_LEASE_MS, change)])
 }
 
 fn upgrade(version: Version) -> Candidate {
@@ -395,7 +407,7 @@ impl Scope<'_> {
             ],
             Problem::DeadOwner { .. }
             | Problem::Stands { reason: Reason::LockHeld { gone: true, .. }, .. } => {
-                vec![self.graceful_shutdown()]
+                vec![self.graceful_shutdown(), shorter_lease()]
             }
             Problem::Held { by, .. } => self.for_stall(by),
             Problem::OneQueue { queues, .. } | Problem::FewQueues { queues, .. } => {

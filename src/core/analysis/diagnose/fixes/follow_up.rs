@@ -125,7 +125,8 @@ impl Verifier<'_> {
             grouping::by_cause(&measurement).into_iter().filter(is_wanted).take(MAX_ISSUES)
         {
             let scope = Scope::new(&measurement.observer, &bucket);
-            for candidate in scope.candidates(&bucket.examples) {
+            let candidates = scope.candidates(&bucket.examples).into_iter();
+            for candidate in candidates.filter(|one| !one.kind.is_trade_off()) {
                 for (value, change) in candidate.variants.unwrap_or_default() {
                     let change = in_original_journal(change, &kept);
                     found.extend(

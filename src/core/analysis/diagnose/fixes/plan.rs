@@ -24,7 +24,10 @@ pub(in crate::diagnose) struct Options {
 }
 
 impl Options {
-    pub(super) fn new(issue: &Issue, singles: Vec<Remedy>, all_parts: Vec<Remedy>) -> Self {
+    pub(super) fn new(issue: &Issue, mut singles: Vec<Remedy>, mut all_parts: Vec<Remedy>) -> Self {
+        singles.retain(|one| !one.kind.is_trade_off());
+        all_parts.retain(|one| !one.kind.is_trade_off());
+
         let is_about_order = issue.symptoms.iter().any(|one| one.kind == SymptomKind::Reordered);
         let is_severe = issue.symptoms.iter().any(|one| {
             one.kind.rank() < SymptomKind::Stalled.rank() || one.kind == SymptomKind::GrowingLag
@@ -261,7 +264,8 @@ fn why_unaddressed(issue: &Issue) -> Option<Unaddressed> {
     {
         Some(Unaddressed::RunTooShort)
     } else if has(|one| {
-        one.kind != RemedyKind::Recovery && (one.is_harmful || !one.side_effects.is_empty())
+        one.kind != RemedyKind::Recovery
+            && (one.is_harmful || one.kind.is_trade_off() || !one.side_effects.is_empty())
     }) {
         Some(Unaddressed::TradeOff)
     } else if has(|one| one.change.as_ref().is_none_or(Change::is_now)) {

@@ -230,14 +230,17 @@ impl<'a> Verifier<'a> {
         issue.remedies.order_by_key(|one| {
             (
                 one.consumer.is_none(),
-                one.is_harmful,
+                one.is_harmful || one.kind.is_trade_off(),
                 one.change.is_none(),
                 one.kind == RemedyKind::Idempotence,
                 !one.is_complete,
             )
         });
         let is_prevented = issue.remedies.iter().any(|one| {
-            one.is_complete && one.side_effects.is_empty() && one.kind != RemedyKind::Idempotence
+            one.is_complete
+                && one.side_effects.is_empty()
+                && one.kind != RemedyKind::Idempotence
+                && !one.kind.is_trade_off()
         });
         // More capacity does not say what overloaded the consumers for a while.
         let is_temporary =
