@@ -127,3 +127,17 @@ fn waiting_in_the_producer_is_in_the_verdict() {
     assert!(summary.held_sends > 400 && summary.longest_send_wait_ms > 50_000, "{summary:?}");
     assert!(verdict(&summary, Locale::En).contains("messages waited in a producer for up to"));
 }
+
+#[test]
+fn a_backlog_behind_one_long_call_is_no_overload() {
+    for (order, client, time) in [("orderly", "push", "1h"), ("fifo", "simple in a loop", "20s")] {
+        let diagnosis = without_fixes(&format!(
+            "topic t FIFO 4 queues\ngroup g reads t {order}, handles in 50ms\nproducer p\n\
+             consumer c1 in g {client}\nconsumer c2 in g {client}\n\
+             at 30s p sends 1500 messages over 100 groups, 10 a second\n\
+             at 50s A1 takes {time}\nat 60s p sends A1\nrun until 5m\n"
+        ));
+        let total = diagnosis.summary.total();
+        assert!(total.has_backlog && total.is_stalled && !total.is_lag_growing, "{total:?}");
+    }
+}

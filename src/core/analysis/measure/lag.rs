@@ -147,6 +147,21 @@ fn overload(
     let is_all_work = limit_share(queues.values().copied().sum()) >= ALL_WORK;
     queues.retain(|_, waits| limit_share(*waits) >= MIN_LIMIT_SHARE);
 
+    if limit.is_none() {
+        // One endless call is work too, but it is a stall and no overload.
+        let stalls = measurement
+            .occurrences
+            .iter()
+            .filter_map(Occurrence::stall)
+            .filter(|stall| stall.group == tally.group);
+        let mut stalled_ms: BTreeMap<_, Ms> = BTreeMap::new();
+        for stall in stalls {
+            *stalled_ms.entry(stall.queue).or_default() += stall.within((from_ms, until_ms)).max(0);
+        }
+        queues
+            .retain(|queue, _| stalled_ms.get(queue).is_none_or(|ms| 2 * ms < until_ms - from_ms));
+    }
+
     let backlog_at = |at_ms| -> Vec<Passage> {
         all.iter()
             .filter(|one| one.waits_at(at_ms) && queues.contains_key(&one.queue))
