@@ -8,6 +8,7 @@ use lockstep_sim::protocol::fact::Decision;
 
 use crate::deployment::DeploymentText;
 use crate::explain::reason_text::ReasonText;
+use crate::issues::IssueText;
 use crate::limits::LimitsText;
 use crate::replication::ReplicationText;
 use crate::sentence::Speaker;
@@ -100,7 +101,6 @@ crate::catalogue! {
         above_broker_limit(limit: &str) = "The delay exceeds the broker's limit of {limit} (timerMaxDelaySec in MessageStoreConfig). Retrying does not help.", "延迟时间超过了 Broker 的上限 {limit}（MessageStoreConfig 的 timerMaxDelaySec），重试无效。";
         offset_beyond_end(client: &str, from: u32, to: u32) = "The power loss truncated the queue, so the offset {from} of {client} was beyond its end. The broker corrected the offset to {to} (OFFSET_OVERFLOW_BADLY), and the messages from there on were delivered again.", "断电截断了队列，{client} 的位点 {from} 因此超出队列末尾。Broker 把位点纠正为 {to}（OFFSET_OVERFLOW_BADLY），此后的消息被重新投递。";
         retry_to_other_listener(msg: &str, client: &str) = "{msg} failed, and its retry went to {client}, which does not subscribe to its topic. All members of a consumer group share one retry topic, so the listener that failed got no second attempt.", "{msg} 消费失败后，其重试消息被投递给了未订阅该主题的 {client}。消费组的所有成员共用一个重试主题，因此原来的监听器没有得到第二次机会。";
-        rebalance_period(time: &str) = "A consumer that misses a queue in one rebalance gets it only in a later one, up to {time} later (`rocketmq.client.rebalance.waitInterval`).", "消费者在一次重平衡中没有拿到队列时，只能等下一次重平衡，最长间隔 {time}（`rocketmq.client.rebalance.waitInterval`）。";
         status(msg: &str, at: &str, why: &str) = "Status of {msg} at {at}: {why}", "{msg} 在 {at} 的状态：{why}";
     }
 }
@@ -254,15 +254,16 @@ impl Speaker<'_> {
             Cause::Status { msg, at_ms, ref reason } => {
                 let status =
                     text.status(&self.msg(msg), &clock(at_ms), &self.reason(Some(msg), reason));
-                if !matches!(reason, Reason::Rebalancing { .. }) {
-                    return status;
+                let period = span(self.world.shared.model.rebalance_wait_interval_ms);
+                match reason {
+                    Reason::Rebalancing { .. } => {
+                        self.two(status, IssueText(self.locale).rebalance_period(&period))
+                    }
+                    Reason::LockHeld { gives_ms: Some(_), .. } => {
+                        self.two(status, IssueText(self.locale).unlock_delay().to_owned())
+                    }
+                    _ => status,
                 }
-                self.two(
-                    status,
-                    text.rebalance_period(&span(
-                        self.world.shared.model.rebalance_wait_interval_ms,
-                    )),
-                )
             }
             Cause::SameClientId { first, second } => {
                 let id = self.world.shared.names.fixed_client_id(first).unwrap_or_default();

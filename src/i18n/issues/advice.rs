@@ -1,15 +1,19 @@
-//! What the application or its operator must do about an issue that no setting prevents.
+//! What a replay cannot show: advice for the application or its operator, and the caveats of remedies.
 
-use lockstep_analysis::diagnose::{Cause, Issue, Problem, SymptomKind};
+use lockstep_analysis::diagnose::{Cause, Issue, Problem, Remedy, RemedyKind as Kind, SymptomKind};
 use lockstep_analysis::explain::Reason;
+use lockstep_sim::model::Version;
 
+use super::remedy_table::SLAVE_FAULTS;
+use super::IssueText;
 use crate::sentence::Speaker;
 
 crate::catalogue! {
     /// Advice that needs no replay.
     AdviceText;
     plain {
-        hang = "Find out why the consumer hung, for example in garbage collection, and let a liveness check restart it. Its locks or invisible times must still expire.", "查明消费者为何假死（例如垃圾回收），并通过存活检查将其重启。它持有的锁或不可见时间仍须等待过期。";
+        hang = "Find out why the consumer hung, for example in garbage collection. Killing it shortens only a hang that outlasts its locks or invisible times.", "查明消费者为何假死（例如垃圾回收）。只有假死的时间超过锁或不可见时间，终止进程才能缩短等待。";
+        stuck_call = "Take a thread dump of the consumer to see what the call waits for, and give that a timeout.", "抓取消费者的线程转储，查看该调用在等待什么，并为其设置超时。";
         reset = "Check the target of an offset reset before you run it. Skipped messages come back only with a reset to before them, which repeats the later ones too.", "重置位点之前先确认目标位置。被跳过的消息只有把位点重置到它们之前才会重新投递，其后的消息也会重复。";
         disorder = "Give each message a sequence number, and let the listener store an early one until its predecessors have arrived.", "为每条消息加上序号，监听器先保存提前到达的消息，等前面的消息到齐后再处理。";
         loss = "Keep each message in the producer's database until it is known to be processed, and send the missing ones again.", "在生产者的数据库中保留每条消息，直到确认已被处理，并重新发送缺失的消息。";
@@ -22,25 +26,55 @@ crate::catalogue! {
 impl Speaker<'_> {
     pub(crate) fn general_advice(&self, issue: &Issue) -> Option<&'static str> {
         let text = AdviceText(self.locale);
-        let is_hang = matches!(
-            issue.cause,
-            Cause::Problem {
-                problem: Problem::Hung { .. }
-                    | Problem::Returned { .. }
-                    | Problem::Stands { reason: Reason::Hangs { .. }, .. },
-                ..
+        self.advice_for_cause(issue).or(match issue.symptoms.first()?.kind {
+            SymptomKind::Reordered => Some(text.disorder()),
+            SymptomKind::Lost | SymptomKind::NeverDelivered | SymptomKind::Refused => {
+                Some(text.loss())
             }
-        );
-
-        Some(match issue.symptoms.first()?.kind {
-            _ if is_hang => text.hang(),
-            _ if matches!(issue.cause, Cause::SkippedByReset { .. }) => text.reset(),
-            SymptomKind::Reordered => text.disorder(),
-            SymptomKind::Lost | SymptomKind::NeverDelivered | SymptomKind::Refused => text.loss(),
             SymptomKind::Duplicated | SymptomKind::TwoOwners | SymptomKind::Redelivered => {
-                text.repeat()
+                Some(text.repeat())
             }
-            SymptomKind::Stalled | SymptomKind::GrowingLag => text.wait(),
+            SymptomKind::Stalled | SymptomKind::GrowingLag => Some(text.wait()),
+            _ => None,
+        })
+    }
+
+    /// Returns the advice that comes before any setting.
+    pub(super) fn advice_for_cause(&self, issue: &Issue) -> Option<&'static str> {
+        let text = AdviceText(self.locale);
+        match issue.cause {
+            Cause::Problem { problem, .. } => match problem {
+                Problem::Hung { .. }
+                | Problem::Returned { .. }
+                | Problem::Stands { reason: Reason::Hangs { .. }, .. } => Some(text.hang()),
+                Problem::Slow { runs: true, .. } => Some(text.stuck_call()),
+                _ => None,
+            },
+            Cause::SkippedByReset { .. } => Some(text.reset()),
+            _ => None,
+        }
+    }
+
+    /// Returns the part of a trade-off that depends on the run, or on the other steps of a plan.
+    pub(super) fn caveat(&self, remedy: &Remedy, steps: &[Remedy]) -> Option<&'static str> {
+        let text = IssueText(self.locale);
+        let is_classic = self
+            .world
+            .clients
+            .iter()
+            .any(|one| remedy.groups.contains(&one.group()) && one.classic().is_some());
+        let has_wait = steps.iter().any(|step| step.kind == Kind::AwaitTermination);
+
+        Some(match remedy.kind {
+            Kind::GracefulShutdown if is_classic && !has_wait => text.needs_wait(),
+            Kind::DeadLetterHandling if self.world.shared.model.version < Version(5, 0, 0) => {
+                text.late_dead_letter()
+            }
+            Kind::MoreQueues | Kind::MoreConsumers => text.from_the_start(),
+            Kind::SyncMaster if remedy.value > 0 => text.needs_slave(),
+            Kind::SlaveReads | Kind::ActingMaster | Kind::StrictLocks | Kind::AutomaticFailover => {
+                self.either(SLAVE_FAULTS)
+            }
             _ => return None,
         })
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lockstep_analysis::diagnose::{Diagnosis, Issue, Remedy, RemedyKind, RootFactor};
+use lockstep_analysis::diagnose::{Diagnosis, Issue, RemedyKind, RootFactor};
 use lockstep_sim::session::Session;
 
 use super::{IssueText, RemedyText};
@@ -38,17 +38,14 @@ impl Speaker<'_> {
         lines.extend(notes.iter().map(|note| format!("  {note}")));
 
         let plan = &diagnosis.plan;
-        let remedies = self.unplanned_remedies(diagnosis).into_iter();
-        let mut advice: Vec<String> =
-            remedies.flat_map(|remedy| self.advice_lines(remedy)).collect();
-        if advice.is_empty() {
-            advice.extend(self.unaddressed(plan).map(str::to_owned));
-            advice.extend(plan.unaddressed.and(self.general_advice(worst)).map(str::to_owned));
-        }
+        let (first, last) = self.unplanned_remedies(diagnosis);
+        let mut advice = Vec::from_iter(self.opening_advice(diagnosis, &first));
+        advice.extend(first.into_iter().flat_map(|remedy| self.advice_lines(remedy)));
         for step in &plan.steps {
             advice.extend(self.advice_lines(self.step_of(plan, step)));
         }
         advice.extend(self.plan_results(diagnosis));
+        advice.extend(last.into_iter().flat_map(|remedy| self.advice_lines(remedy)));
 
         if !advice.is_empty() {
             lines.extend([String::new(), page.colon(text.what_to_do())]);
@@ -68,14 +65,11 @@ impl Speaker<'_> {
             .first()
             .map(|worst| page.labelled(text.why(), &self.first_cause(worst)));
 
-        let advice = match self.unplanned_remedies(diagnosis).into_iter().next() {
-            Some(remedy) => Some(self.two(remedy.setting, remedy.trade_off.unwrap_or_default())),
-            None => diagnosis
-                .plan
-                .unaddressed
-                .and_then(|_| self.general_advice(diagnosis.issues.first()?))
-                .map(str::to_owned),
-        };
+        let (first, _) = self.unplanned_remedies(diagnosis);
+        let advice = self.opening_advice(diagnosis, &first).or_else(|| {
+            let remedy = first.into_iter().next()?;
+            Some(self.two(remedy.setting, remedy.trade_off.unwrap_or_default()))
+        });
         let advice = advice.map(|advice| page.labelled(text.what_to_do(), advice.trim_end()));
         why.into_iter().chain(advice).collect()
     }
@@ -92,26 +86,66 @@ impl Speaker<'_> {
         page.sourced(title, &page.labelled(&self.group_list(&Vec::from_iter(groups)), &total))
     }
 
-    /// Returns the best remedy for the worst issue and its further advice, unless the plan addresses it.
-    fn unplanned_remedies(&self, diagnosis: &Diagnosis) -> Vec<RemedyText> {
-        let is_planned = !diagnosis.plan.steps.is_empty() && diagnosis.plan.unaddressed.is_none();
-        let Some(worst) = diagnosis.issues.first().filter(|_| !is_planned) else {
-            return Vec::new();
-        };
+    /// Returns the advice for the worst issue's cause, or for its symptom if no remedy stands `first`.
+    fn opening_advice(&self, diagnosis: &Diagnosis, first: &[RemedyText]) -> Option<String> {
+        let worst = diagnosis.issues.first()?;
+        if let Some(advice) = self.advice_for_cause(worst) {
+            return Some(advice.to_owned());
+        }
 
-        // Beside a plan, a setting that it has left out would read as one of its steps.
-        let steps = &diagnosis.plan.steps;
-        let fits =
-            |one: &&Remedy| steps.is_empty() || one.resumes_at_ms.is_some() || one.is_harmful;
-        let best = worst.remedies.iter().filter(fits).min_by_key(|one| one.is_harmful);
-        let chosen = worst.remedies.iter().filter(|one| Some(*one) == best || one.change.is_none());
-        let describe = |remedy: &Remedy| {
-            let mut text = self.remedy(worst, remedy);
-            // Fixing the listener has no cost to warn of.
-            text.trade_off.take_if(|_| remedy.kind == RemedyKind::FixListener);
-            text
-        };
-        chosen.map(describe).collect()
+        let reason = self.unaddressed(&diagnosis.plan).filter(|_| first.is_empty())?.to_owned();
+        Some(match self.general_advice(worst) {
+            Some(advice) => self.two(reason, advice.to_owned()),
+            None => reason,
+        })
+    }
+
+    /// Returns the remedies that the plan lacks: those to state before it, and those after its figures.
+    fn unplanned_remedies(&self, diagnosis: &Diagnosis) -> (Vec<RemedyText>, Vec<RemedyText>) {
+        let plan = &diagnosis.plan;
+        let is_planned = !plan.steps.is_empty() && plan.unaddressed.is_none();
+        let mut first = Vec::new();
+        let mut last = Vec::new();
+
+        for (index, issue) in diagnosis.issues.iter().enumerate() {
+            let is_worst = index == 0;
+            let is_reduced = issue
+                .symptoms
+                .iter()
+                .any(|one| plan.effects.iter().any(|effect| effect.kind == one.kind));
+            let has_step = issue.remedies.iter().any(|one| one.is_recommended);
+            let best = issue.remedies.iter().min_by_key(|one| one.is_harmful);
+            let last_advice = issue.remedies.iter().rfind(|one| one.change.is_none());
+
+            for remedy in &issue.remedies {
+                let is_advice = remedy.change.is_none();
+                let is_chosen = if is_worst {
+                    is_advice && !has_step || Some(remedy) == best && !is_planned
+                } else {
+                    Some(remedy) == last_advice && !is_reduced
+                };
+                if !is_chosen {
+                    continue;
+                }
+
+                let mut text = self.remedy(issue, remedy);
+                // Fixing the listener has no cost to warn of.
+                text.trade_off.take_if(|_| remedy.kind == RemedyKind::FixListener);
+                if first.contains(&text) || last.contains(&text) {
+                    continue;
+                }
+
+                // Before a plan, a setting that it has left out would read as one of its steps.
+                if is_worst
+                    && (is_advice || plan.steps.is_empty() || remedy.resumes_at_ms.is_some())
+                {
+                    first.push(text);
+                } else {
+                    last.push(text);
+                }
+            }
+        }
+        (first, last)
     }
 
     /// Formats a change with its code, its effect and its trade-off.

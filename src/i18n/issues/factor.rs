@@ -1,8 +1,10 @@
 //! The words for the circumstance behind a cause.
 
 use lockstep_analysis::diagnose::{BadConsumer, Cause, Held, RootFactor, SecondCause};
+use lockstep_analysis::diagnose::{Issue, Problem};
 use lockstep_analysis::sweep::Bottleneck;
 use lockstep_sim::base::ids::Party;
+use lockstep_sim::protocol::pop::{GrpcKind, SimpleMode};
 
 use super::IssueText;
 use crate::sentence::Speaker;
@@ -11,6 +13,30 @@ use crate::sweep::{rate, SweepText};
 use crate::{clock, number, span};
 
 impl Speaker<'_> {
+    /// Returns the figure that an example of one message does not show.
+    pub(super) fn trigger(&self, issue: &Issue) -> Option<String> {
+        let text = IssueText(self.locale);
+        let Cause::Problem { problem, .. } = issue.cause else { return None };
+
+        match problem {
+            Problem::Poison { .. } | Problem::GivenUp { with: 0, .. }
+                if issue.bad_consumer.is_none() =>
+            {
+                let count = issue.symptoms.first()?.messages.len();
+                (count > 1).then(|| text.several_failed(count))
+            }
+            Problem::InvisibleTooShort { group, .. } => {
+                let members = self.world.clients.iter().filter(|one| one.group() == group);
+                let durations = members.map(|one| match one.grpc()?.kind {
+                    GrpcKind::Simple(SimpleMode::Loops { invisible_ms, .. }) => Some(invisible_ms),
+                    _ => None,
+                });
+                Some(text.invisible_for(&span(durations.min()??)))
+            }
+            _ => None,
+        }
+    }
+
     pub(super) fn bad_consumer(&self, consumer: BadConsumer) -> String {
         let text = IssueText(self.locale);
         let name = self.client(consumer.client());

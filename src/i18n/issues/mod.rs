@@ -134,6 +134,9 @@ impl Speaker<'_> {
     /// Like [`Self::issue_cause`], without the second cause that a replay has shown.
     pub(crate) fn first_cause(&self, issue: &Issue) -> String {
         let mut cause = self.qualified_cause(issue);
+        if let Some(trigger) = self.trigger(issue) {
+            cause = self.two(cause, trigger);
+        }
         if let Some(consumer) = issue.bad_consumer {
             cause = self.two(self.bad_consumer(consumer), cause);
         }
@@ -325,26 +328,35 @@ impl Speaker<'_> {
 
     /// Describes a remedy of an issue.
     pub fn remedy(&self, issue: &Issue, remedy: &Remedy) -> RemedyText {
-        self.remedy_leaving(remedy, issue.still_out_of_order)
+        self.remedy_leaving(remedy, issue.still_out_of_order, &[])
     }
 
     /// Describes a step of a plan. Its effect is that of the whole plan.
     pub fn plan_step(&self, step: &Remedy) -> RemedyText {
+        self.step_among(&[], step)
+    }
+
+    fn step_among(&self, steps: &[Remedy], step: &Remedy) -> RemedyText {
         let mut step = step.clone();
         step.side_effects.clear();
         step.hindered_sends = None;
         step.overtaking_calls = None;
-        RemedyText { measured: None, ..self.remedy_leaving(&step, None) }
+        RemedyText { measured: None, ..self.remedy_leaving(&step, None, steps) }
     }
 
     /// Like [`Self::plan_step`], with code that keeps what the other steps of `plan` set.
     pub fn step_of(&self, plan: &Plan, step: &Remedy) -> RemedyText {
-        let text = self.plan_step(step);
+        let text = self.step_among(&plan.steps, step);
         let joint = remedy_code::joint_update(self.world, &plan.steps, step);
         RemedyText { code: joint.or(text.code), ..text }
     }
 
-    fn remedy_leaving(&self, remedy: &Remedy, out_of_order: Option<[MsgId; 2]>) -> RemedyText {
+    fn remedy_leaving(
+        &self,
+        remedy: &Remedy,
+        out_of_order: Option<[MsgId; 2]>,
+        steps: &[Remedy],
+    ) -> RemedyText {
         let text = IssueText(self.locale);
         let value = match &remedy.change {
             Some(Change::Release(version)) => version.to_string(),
@@ -380,19 +392,9 @@ impl Speaker<'_> {
         if remedy.is_harmful && !remedy.is_recommended || remedy.kind.is_trade_off() {
             setting = PageText(self.locale).labelled(text.harmful(), &setting);
         }
-        if remedy.kind == RemedyKind::SyncMaster && remedy.value > 0 {
-            trade_off = self.two(trade_off, text.needs_slave().to_owned());
+        if let Some(caveat) = self.caveat(remedy, steps) {
+            trade_off = self.two(trade_off, caveat.to_owned());
         }
-        if matches!(
-            remedy.kind,
-            RemedyKind::SlaveReads
-                | RemedyKind::ActingMaster
-                | RemedyKind::StrictLocks
-                | RemedyKind::AutomaticFailover
-        ) {
-            trade_off = self.two(trade_off, fill(remedy_table::SLAVE_FAULTS));
-        }
-
         let code = remedy_code::code(self.world, remedy);
         if code.as_ref().is_some_and(|(_, code)| code.contains("updateSubGroup")) {
             trade_off = self.two(trade_off, fill(remedy_table::RESETS_GROUP));

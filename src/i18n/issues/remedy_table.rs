@@ -27,8 +27,8 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("Make the listener of {group} idempotent: record a business key in the same transaction as its work, and skip keys that are already recorded.", "让 {group} 的监听器幂等：在业务事务中记录业务唯一键，跳过已记录的键。"),
             ("Messages are still delivered again, and each needs a lookup. A deliberate replay is skipped too.", "消息仍会重复投递，且每条消息都需要一次查询。有意重放的消息也会被跳过。")),
         Kind::GracefulShutdown => (
-            ("Stop consumers with SIGTERM and shut the client down, instead of killing them.", "用 SIGTERM 停止消费者并关闭客户端，不要强制终止进程。"),
-            ("This does not help when a process or its host really crashes. A 4.x consumer waits for running calls only with `awaitTerminationMillisWhenShutdown`.", "进程或主机真正崩溃时，此方法无效。4.x 消费者只有设置了 `awaitTerminationMillisWhenShutdown` 才会等待正在执行的调用。")),
+            ("If consumers are killed, for example in a deployment, stop them with SIGTERM and shut the client down instead.", "如果消费者是被强制终止的（例如在发布时），请改用 SIGTERM 并关闭客户端。"),
+            ("No help in a real crash: find its cause, and allow for the wait and for duplicates.", "真正崩溃时此方法无效：请查明崩溃原因，并容忍等待和重复消费。")),
         Kind::AwaitTermination => (
             ("Set `awaitTerminationMillisWhenShutdown` to {value} in {group}.", "把 {group} 的 `awaitTerminationMillisWhenShutdown` 设为 {value}。"),
             ("A shutdown can take up to twice this time, so the grace period must be longer than that.", "停止过程最长需要该时长的两倍，终止宽限期必须更长。")),
@@ -64,7 +64,7 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("A call that is stuck holds back the consumer offset for longer.", "卡住的调用会更久地阻止消费位点推进。")),
         Kind::ShorterCalls => (
             ("Keep listener calls in {group} within {time} by making their work faster.", "加快处理，把 {group} 的监听器调用控制在 {time} 以内。"),
-            ("The replay assumes that the shorter calls succeed. A timeout does not achieve that: work that needs longer would fail in every attempt.", "重放时假定缩短后的调用都能成功。仅设置超时做不到这一点：耗时更长的处理每次尝试都会失败。")),
+            ("The replay assumes that the shorter calls succeed. A timeout helps only a call that is stuck: work that needs longer would fail in every attempt.", "重放时假定缩短后的调用都能成功。超时只对卡住的调用有效：耗时更长的处理每次尝试都会失败。")),
         Kind::Threads => (
             ("Give each consumer in {group} {value} threads.", "为 {group} 的每个消费者配置 {value} 个线程。"),
             ("More calls run at once against downstream services.", "下游服务会承受更多并发调用。")),

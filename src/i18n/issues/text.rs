@@ -23,6 +23,10 @@ crate::catalogue! {
         reduced = "This cause disappears or shrinks in a replay, but other findings must be fixed too.", "重放后该原因消失或减轻，但还需要解决其他问题。";
         nothing_to_try = "Lockstep knows no setting to try for this cause.", "针对这一原因，Lockstep 没有可尝试的配置。";
         at_least_once = "RocketMQ delivers at least once, so the listener has to tolerate duplicates.", "RocketMQ 保证至少投递一次，因此监听器必须能容忍重复消息。";
+        needs_wait = "A 4.x consumer waits for running calls only with `awaitTerminationMillisWhenShutdown`.", "4.x 消费者只有设置了 `awaitTerminationMillisWhenShutdown` 才会等待正在执行的调用。";
+        late_dead_letter = "On this release, a dead letter can wait in a delay level before it appears there.", "在该版本中，死信可能先在延迟级别中等待，之后才出现在死信队列里。";
+        from_the_start = "The replay has these queues from its start.", "重放从一开始就使用这些队列。";
+        unlock_delay = "This release delays the unlock when a rebalance, such as after a join, moves a queue with cached messages. The pause ends by itself.", "重平衡（例如有消费者加入）移走仍有缓存消息的队列时，该版本会延迟解锁。停顿会自行结束。";
         needs_slave = "With `inSyncReplicas=2`, sends can fail while no slave is in sync.", "设置 `inSyncReplicas=2` 后，没有保持同步的从节点时，发送可能失败。";
         second_cause_unknown = "That cause was not identified.", "该原因未能确定。";
         needed_by_plan = "The other changes alone give a worse run.", "只做其他更改时，运行结果更差。";
@@ -77,7 +81,10 @@ crate::catalogue! {
         higher_peak(before: &str, after: &str) = "The peak lag rises from {before} to {after}.", "堆积峰值从 {before} 升至 {after}。";
         backlog(peak: &str, group: &str, time: &str, parts: &str) = "The lag reached {peak} in {group}, and messages waited up to {time}: {parts}.", "{group} 的堆积最多达到 {peak} 条，消息最长等待 {time}：{parts}。";
         has_waited(msg: &str, time: &str, parts: &str) = "{msg} has been in its queue for {time}: {parts}.", "{msg} 已在队列中停留 {time}：{parts}。";
-        behind_work(percent: u32) = "{percent}% behind successful calls", "{percent}% 的时间在等待正常的调用";
+        several_failed(count: usize) = "This affected {count} different ‹message|messages›, so check what their calls share, such as a dependency.", "共有 {count} 条不同的消息受到影响，请检查这些调用的共同点，例如所依赖的服务。";
+        invisible_for(time: &str) = "Its batch took longer than the invisible duration of {time}.", "它所在批次的处理时间超过了 {time} 的不可见时间。";
+        rebalance_period(time: &str) = "That is normal when consumers join or leave: a missed queue waits up to {time} for the next rebalance, unless you lower `rocketmq.client.rebalance.waitInterval`.", "消费者加入或退出时这很常见：没有拿到的队列最长要等 {time} 才会再次重平衡，除非调低 `rocketmq.client.rebalance.waitInterval`。";
+        behind_work(percent: u32) = "{percent}% behind successful or running calls", "{percent}% 的时间在等待成功的或尚未结束的调用";
         behind_failures(percent: u32) = "{percent}% behind failures and retries", "{percent}% 的时间在等待失败的调用和重试";
         unavailable(percent: u32) = "{percent}% while the queue was unreachable", "{percent}% 的时间队列无法访问";
         without_owner(percent: u32) = "{percent}% with no consumer working on the queue", "{percent}% 的时间没有消费者处理该队列";

@@ -271,7 +271,7 @@ fn a_report_states_the_limits_of_its_causes_and_changes() {
         ("unordered-group-and-hang", "updateSubGroup"),
         ("power-loss-and-slow-consumer", "SYNC_FLUSH"),
         ("no-retry-queue-and-crashes", "-t %RETRY%mail -r 1 -w 1"),
-        ("hot-key", "A timeout does not achieve that"),
+        ("hot-key", "A timeout helps only a call that is stuck"),
         ("failures-in-late-batches", "The other changes alone give a worse run."),
         ("mixed-strategies-and-overlap", "Use the same `allocateMessageQueueStrategy`"),
         ("round-robin-and-restarts", "SelectMessageQueueByHash"),

@@ -58,7 +58,7 @@ fn killed_consumer_is_fixed_by_a_shutdown_and_needs_no_retry_limit() {
     let (diagnosis, report) = diagnosed(&case("kill-consumer"));
     assert_eq!(codes(&diagnosis), ["lock-not-released", "consumer-crashed"]);
     assert_eq!(kinds(&diagnosis.issues[0]), [GracefulShutdown, ShorterLease]);
-    assert!(report.contains("consumer::shutdown") && report.contains("really crashes"), "{report}");
+    assert!(report.contains("consumer::shutdown") && report.contains("a real crash"), "{report}");
     assert!(!report.contains("retry limit"), "{report}");
     let (before, after) = (diagnosis.summary.total(), diagnosis.after.unwrap().total());
     assert_eq!((before.longest_stall_ms / 1_000, before.duplicates), (52, 1));

@@ -138,7 +138,7 @@ fn a_wait_names_the_dead_holder_or_the_queue_as_its_limit() {
         ("dead.scn --at 40s A1", "c1 has died. Until the proxy notices"),
         ("dead.scn --at 40s A2", "c1 has died. Until the proxy notices"),
         ("dead.scn --at 40s A2", "% with no consumer working on the queue"),
-        ("burst.scn --at 100s group g", "100% behind successful calls"),
+        ("burst.scn --at 100s group g", "100% behind successful or running calls"),
         ("burst.scn --at 100s group g", "16 idle threads out of 20. The queue is the limit"),
     ] {
         assert_contains(&folder.run(&format!("explain {arguments}")).out, note);
