@@ -95,6 +95,18 @@ impl Playback {
         LastAction { side, at_ms, command: Some(command.clone()), refusal }
     }
 
+    /// Replaces the first run with one of the same scenario that has manual actions.
+    pub(super) fn restart_with(&mut self, session: Session, at_ms: Ms) {
+        let mut core = self.core.write();
+        core.session = session;
+        core.end_animation();
+        core.generation += 1;
+        drop(core);
+
+        self.update_edited_source(Side::First);
+        self.seek_time(at_ms);
+    }
+
     /// Whether either run contains a manual action.
     fn has_manual_actions(&self) -> bool {
         let second = self.second.as_ref().and_then(|second| second.written.as_ref());

@@ -210,6 +210,8 @@ impl Root {
         let Some(version) = self.setup.history.undo(self.play.text(), self.play.now()) else {
             return;
         };
+        self.undo_fix(&version);
+
         // Removing injected commands is cheaper than replaying the run, unless it needs a long seek.
         while self.play.text() != version.text
             && self.play.written.is_some()

@@ -1,6 +1,8 @@
 //! Texts of the diagram that are not part of the public catalogues.
 
 use lockstep_sim::base::ids::Ms;
+use lockstep_sim::nodes::proxy::validate;
+use lockstep_sim::rules::message_type::TopicType;
 use lockstep_view::lifecycle::State;
 
 use crate::i18n::focus_view::SceneText;
@@ -8,7 +10,11 @@ use crate::i18n::lifecycle::LifecycleText;
 use crate::i18n::stage::StageText;
 use crate::i18n::{catalogue, span, Locale};
 use crate::state::message::MessageState;
-pub(crate) use crate::state::playground::type_name;
+
+/// Returns RocketMQ's name for a topic type.
+pub(crate) fn type_name(kind: TopicType) -> &'static str {
+    validate::type_name(Some(kind))
+}
 
 catalogue! {
     DiagramText;

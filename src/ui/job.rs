@@ -12,6 +12,7 @@ use crate::i18n::tools::ToolsText;
 use crate::platform::real_time;
 use crate::platform::worker::Worker;
 use crate::state::job::{Job, Report, Task};
+use crate::state::playground::fix::Fix;
 use crate::ui::focus;
 use crate::ui::workbench::panel::prose;
 
@@ -44,6 +45,7 @@ pub(super) struct JobState {
     pub results: Option<Rc<RunReport>>,
     pub sweep: Option<Rc<SweepReport>>,
     pub findings: Vec<Finding>,
+    pub fixes: Vec<Rc<Fix>>,
     phase: Phase,
     /// Wall-clock time at which the first step began, in ms.
     since_ms: f64,
@@ -78,6 +80,9 @@ impl Reducible for JobState {
                 if done == 0 {
                     state.since_ms = real_time::now_ms();
                 }
+            }
+            (Event::Reported(Report::Fixes(fixes)), _) => {
+                state.fixes = fixes.into_iter().map(Rc::new).collect()
             }
             (Event::Reported(Report::Clear), _) => state.findings.clear(),
             (Event::Reported(Report::Done(summary)), _) => state.phase = Phase::Done(summary),

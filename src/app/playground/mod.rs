@@ -3,6 +3,7 @@
 
 mod challenge;
 mod entry;
+mod fix;
 mod runs;
 
 use std::rc::Rc;
@@ -25,6 +26,7 @@ use crate::state::playground::context::{Notice, Playground, Request};
 use crate::state::playground::{
     Addition, Control, Conversion, Edit, Experiment, Observed, Origin, Present,
 };
+use crate::state::playground::{ControlText, ManualRun};
 use crate::state::setup;
 use crate::state::slice::{Slice, SLICE_MS};
 use crate::ui::playground::PlaygroundPage;
@@ -61,6 +63,8 @@ pub(super) struct PlaygroundState {
     reported_choice: (usize, Option<TopicId>),
     /// Controls that were used during a seek.
     waiting: Vec<Control>,
+    /// The run that the last fix replaced.
+    unfixed: Option<ManualRun>,
 }
 
 impl PlaygroundState {
@@ -83,6 +87,7 @@ impl PlaygroundState {
             sentence_ms: 0,
             reported_choice: (0, None),
             waiting: Vec::new(),
+            unfixed: None,
         }
     }
 }
@@ -99,7 +104,6 @@ impl Root {
         let index = core.ledger();
         let present = Present {
             run: Observed::new(&core.session, &index, &core.processed, self.play.now()),
-            activity: &core.activity,
             generation: core.generation,
             scenario: &self.play.scenario,
             text: self.play.text(),
@@ -146,13 +150,19 @@ impl Root {
                 }
                 self.play.complete_action();
             }
+            Some(Ok(Edit::Rewrite(_))) if let Control::Fix(fix) = control => self.try_fix(fix),
             Some(Ok(Edit::Rewrite(source))) => {
                 self.rewrite(control, source);
                 self.rewind_challenge();
                 self.watch();
             }
             Some(Err(error)) => {
-                let message = SetupText(self.settings.locale).error(&error);
+                let message = match control {
+                    Control::Revise(..) => {
+                        ControlText(self.settings.locale).action_is_needed().to_owned()
+                    }
+                    _ => SetupText(self.settings.locale).error(&error),
+                };
                 self.playground
                     .iter_mut()
                     .for_each(|playground| playground.shared.error = Some(message.clone()));
@@ -324,6 +334,8 @@ impl Root {
                 report.sentence.clone_from(&last.sentence);
                 report.note.clone_from(&last.note);
                 report.kind = last.kind;
+                report.board.concern = last.board.concern;
+                report.unfixed = last.unfixed;
             }
             let has_changed = playground.shared.why.take().is_some() || report != **last;
             let changes_diagram = !PlaygroundPage::has_same_diagram(&report, last);

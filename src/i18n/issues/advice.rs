@@ -24,7 +24,8 @@ crate::catalogue! {
 }
 
 impl Speaker<'_> {
-    pub(crate) fn general_advice(&self, issue: &Issue) -> Option<&'static str> {
+    /// Says what the application must do about an issue, as far as no setting prevents it.
+    pub fn general_advice(&self, issue: &Issue) -> Option<&'static str> {
         let text = AdviceText(self.locale);
         self.advice_for_cause(issue).or(match issue.symptoms.first()?.kind {
             SymptomKind::Reordered => Some(text.disorder()),

@@ -11,6 +11,8 @@ use lockstep_scenario::Parameter;
 use lockstep_sim::base::ids::Ms;
 use serde::{Deserialize, Serialize};
 
+use super::playground::fix::{self, Fix, FixText};
+use super::playground::Concern;
 use crate::i18n::summary::RunReport;
 use crate::i18n::sweep::SweepReport;
 use crate::i18n::Locale;
@@ -28,6 +30,8 @@ pub(crate) struct Job {
 pub(crate) enum Task {
     /// Reports on the run up to a time, or compares it with the run of a second source.
     Results { until_ms: Ms, second: Option<String> },
+    /// Finds the fixes for a problem that the playground shows at a time.
+    Fixes { concern: Concern, now_ms: Ms },
     /// Searches fault schedules.
     Search(SearchSettings),
     /// Runs the scenario with each of some values, which commas separate.
@@ -61,6 +65,8 @@ pub(crate) enum Report {
     Results(Box<RunReport>),
     /// The values of a sweep that are done, which replace any earlier ones.
     Sweep(Box<SweepReport>),
+    /// The fixes, best first.
+    Fixes(Vec<Fix>),
     /// Starts a finding, with its heading and description.
     Finding(String, String),
     /// A fact that supports the last finding: its time, its event and its description.
@@ -79,6 +85,15 @@ impl Job {
         let summary = match &self.task {
             Task::Results { until_ms, second } => {
                 results::run(self, *until_ms, second.as_deref(), report)
+            }
+            Task::Fixes { concern, now_ms } => {
+                match fix::find(&self.source, *concern, *now_ms, self.locale) {
+                    Some(fixes) => {
+                        report(Report::Fixes(fixes));
+                        String::new()
+                    }
+                    None => FixText(self.locale).too_long().to_owned(),
+                }
             }
             Task::Search(settings) => search::run(self, settings, report),
             Task::Sweep { group, parameter, values } => {

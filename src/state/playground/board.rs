@@ -15,8 +15,7 @@ use lockstep_sim::world::World;
 use lockstep_view::actions::Draft;
 
 use super::orders::Orders;
-use super::{Allowed, Clients, Order, Remedy};
-use crate::state::activity::Past;
+use super::{Allowed, Clients, Concern, Order};
 
 /// The steppers end at these values. Setup allows more.
 pub(crate) const MAX_QUEUES: u16 = 16;
@@ -46,14 +45,14 @@ pub(crate) struct Board {
     pub listener: Option<ListenerKind>,
     /// `None` if the scenario mixes them.
     pub clients: Option<Clients>,
-    pub remedy: Option<Remedy>,
+    /// The problem that the sentence reports.
+    pub concern: Option<Concern>,
 }
 
 impl Board {
     /// The journal of `run` must lack the actions that acting now would replace.
     pub(super) fn of(
         run: &Run<'_>,
-        past: Past<'_>,
         setup: Option<&Setup>,
         group: GroupId,
         topic: Option<TopicId>,
@@ -94,7 +93,7 @@ impl Board {
             listener: delivery(world, group)
                 .filter(|_| has_listener && allowed.has(PlaygroundControl::Listener)),
             clients: setup.and_then(Clients::of),
-            remedy: Remedy::of(run, past),
+            concern: None,
             allowed,
         }
     }

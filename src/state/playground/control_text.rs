@@ -4,8 +4,7 @@ use lockstep_scenario::SetupKey;
 use lockstep_sim::protocol::command::Label;
 use lockstep_sim::protocol::fact::SendFailure;
 
-use super::remedy::type_name;
-use super::{Addition, Clients, Control, Difference, Remedy};
+use super::{Addition, Clients, Control, Difference};
 use crate::i18n::catalogue;
 use crate::i18n::setup::SetupText;
 
@@ -18,6 +17,11 @@ catalogue! {
             "选一个问题，立即运行。撤销即可回到当前实验。";
         add = "Add", "添加";
         menu = "Menu", "菜单";
+        replace_with = "Replace with…", "替换为…";
+        move_action = "Move", "移动";
+        new_time = "Time of the action, in seconds", "操作的时刻（秒）";
+        remove_action = "Remove", "删除";
+        action_is_needed = "A later action depends on this one. Move or remove that action first.", "后面的操作依赖这个操作。请先移动或删除那个操作。";
         client_switch = "Client version", "客户端版本";
         more = "More actions and settings", "更多操作和设置";
         send_form = "Send with a tag or key…", "带 Tag 或 Key 发送…";
@@ -31,6 +35,7 @@ catalogue! {
         unknown_question(id: &str) =
             "There is no question “{id}”. Choose one from “What if…?”.",
             "没有问题“{id}”。请从“如果……？”中选择。";
+        edit_action(action: &str) = "Edit the action: {action}", "编辑操作：{action}";
         and_more(count: usize) = "And {count} more.", "另有 {count} 项。";
         capacity(rate: &str) = "capacity {rate}/s", "消费上限 {rate}/秒";
         send_tagged(message: &Label, tag: &str) =
@@ -116,37 +121,6 @@ impl ControlText {
             Difference::Removed(statement) => self
                 .0
                 .pick(format!("`{statement}` was removed."), format!("已移除 `{statement}`。")),
-        }
-    }
-
-    pub(crate) fn refusal(self, remedy: &Remedy) -> String {
-        let message = &remedy.message;
-        match remedy.failure {
-            SendFailure::GroupWithDelay => self.no_delay(message),
-            SendFailure::TypeConflict { actual, .. } => {
-                let kind = type_name(actual);
-                self.0.pick(
-                    format!("The topic does not accept {kind} messages such as {message}."),
-                    format!("该主题不接受 {message} 这样的 {kind} 消息。"),
-                )
-            }
-            _ => self.0.pick(
-                format!("The queue selector found no queue for {message}."),
-                format!("队列选择器没有为 {message} 选出队列。"),
-            ),
-        }
-    }
-
-    pub(crate) fn remedy(self, remedy: &Remedy) -> String {
-        match &remedy.control {
-            Control::Set(_, SetupKey::TopicType, kind) => {
-                self.0.pick(format!("Make the topic {kind}"), format!("把主题改为 {kind}"))
-            }
-            Control::Clients(clients) => {
-                let name = self.clients(*clients);
-                self.0.pick(format!("Use the {name}"), format!("改用 {name}"))
-            }
-            _ => self.0.pick("Select by hash", "改为按哈希选择").to_owned(),
         }
     }
 }

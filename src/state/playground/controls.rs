@@ -1,5 +1,7 @@
 //! The playground's controls, and the edits of the run that they make.
 
+use std::rc::Rc;
+
 use lockstep_analysis::explain::{reason, Run};
 use lockstep_scenario::{
     set_traffic, PlaygroundControl, Setup, SetupEdit, SetupError, SetupItem, SetupKey, Traffic,
@@ -15,7 +17,9 @@ use lockstep_sim::world::World;
 use lockstep_view::actions::{available_actions, ActionCategory, ActionTarget, Draft};
 
 use super::actions::{source_with, Script};
+use super::fix::Fix;
 use super::{board, orders, Addition, Clients, Conversion, SendStyle};
+use super::{Mark, Revision};
 use crate::state::message::is_failure;
 
 /// The least processing time of a slow message.
@@ -55,6 +59,10 @@ pub(crate) enum Control {
     Set(SetupItem, SetupKey, String),
     /// Turns a behaviour of the listener on or off for one message.
     Toggle(MsgId, Behaviour),
+    /// Replays the run with a remedy.
+    Fix(Rc<Fix>),
+    /// Replays the run with an edited action.
+    Revise(Box<Mark>, Revision),
 }
 
 /// Returns the control that changes a setting, if the playground has one.
@@ -92,6 +100,8 @@ pub(super) enum Change {
     Setting { key: SetupKey, old: String, new: String },
     Behaviour { label: Label, behaviour: Behaviour, is_on: bool },
     TrafficStopped,
+    Fix(Rc<Fix>),
+    Revision(Box<Mark>, Revision),
 }
 
 /// An edit, and its change unless that is one of the run's actions.
@@ -142,6 +152,16 @@ impl Situation<'_> {
             Control::StopHost(host) => self.first_action(*host, ActionCategory::Fault),
             Control::StartHost(host) => self.first_action(*host, ActionCategory::Mend),
             Control::Set(item, key, value) => return self.set(item, *key, value),
+            Control::Fix(fix) => {
+                return Ok((Edit::Rewrite(fix.source.clone()), Some(Change::Fix(Rc::clone(fix)))))
+            }
+            Control::Revise(action, revision) => {
+                let text = revision.apply(self.text, action).ok_or(SetupError::NotFound)?;
+                return Ok((
+                    Edit::Rewrite(text),
+                    Some(Change::Revision(action.clone(), revision.clone())),
+                ));
+            }
             Control::Toggle(msg, behaviour) => return self.toggle(*msg, *behaviour),
         };
         Ok((Edit::Act(commands.ok_or(SetupError::NotFound)?), None))

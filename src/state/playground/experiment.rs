@@ -12,12 +12,12 @@ use lockstep_sim::protocol::command::Command;
 use super::actions::{source_with, Journal, Script};
 use super::challenge::outlook::{Attempts, Outlook};
 use super::controls::{Change, Situation};
+use super::fix::Fix;
 use super::sentence::{LastChange, Narrator, Without};
 use super::{
     skip, Allowed, Board, Control, Counters, EarlierRow, Edit, GoalState, Observed, Replay, Why,
 };
 use crate::i18n::Locale;
-use crate::state::activity::Activity;
 use crate::state::lesson::scenario::Scenario;
 
 /// The run is extended when less than this is left of it.
@@ -72,6 +72,15 @@ struct Rewrite {
     after: String,
 }
 
+impl Rewrite {
+    fn fix(&self) -> Option<Rc<Fix>> {
+        match &self.change {
+            Change::Fix(fix) => Some(Rc::clone(fix)),
+            _ => None,
+        }
+    }
+}
+
 /// The result of the last search for the end of a wait.
 #[derive(Clone, Copy)]
 struct Wait {
@@ -105,6 +114,9 @@ pub(crate) struct Report {
     pub held_lock: Option<(MessageQueue, String)>,
     /// After a replay: the heading and the rows of the earlier outcome.
     pub earlier: Option<(String, Rc<[EarlierRow]>)>,
+    /// The fix that was the last change, and the counters of the run without it.
+    pub fix: Option<Rc<Fix>>,
+    pub unfixed: Option<Counters>,
     /// The end of the wait, if there is one to skip.
     pub wait_until_ms: Option<Ms>,
     pub marks: Vec<Mark>,
@@ -123,7 +135,6 @@ pub(crate) struct Mark {
 /// The run on the screen.
 pub(crate) struct Present<'a> {
     pub run: Observed<'a>,
-    pub activity: &'a Activity,
     /// Changes whenever the run's recorded facts are replaced.
     pub generation: u32,
     pub scenario: &'a Scenario,
@@ -174,7 +185,12 @@ impl Experiment {
         let (edit, change) = situation.resolve(control)?;
         if let (Edit::Rewrite(after), Some(change)) = (&edit, change) {
             let since_ms = if change == Change::TrafficStopped { run.now_ms() } else { 0 };
-            let (before, after) = (text.to_owned(), after.clone());
+            // One fix replaces another, so both are compared with the same run.
+            let replaced = self.rewrite.take().filter(|last| {
+                last.after == text && last.fix().is_some() && matches!(change, Change::Fix(_))
+            });
+            let before = replaced.map_or_else(|| text.to_owned(), |last| last.before);
+            let after = after.clone();
             self.rewrite = Some(Rewrite { change, since_ms, before, after });
         }
         Ok(edit)
@@ -183,7 +199,11 @@ impl Experiment {
     /// Takes the run that the last edit has replaced, so that it need not be simulated again. `text`
     /// and `generation` are those of the new run.
     pub(crate) fn compare_with(&mut self, replaced: Replay, text: &str, generation: u32) {
-        if self.rewrite.as_ref().is_some_and(|rewrite| rewrite.after == text) {
+        if self
+            .rewrite
+            .as_ref()
+            .is_some_and(|rewrite| rewrite.after == text && rewrite.fix().is_none())
+        {
             self.narrator = Narrator::after_rewrite(generation, replaced);
         }
     }
@@ -238,6 +258,7 @@ impl Experiment {
         };
 
         self.rewrite.take_if(|rewrite| *rewrite.after != *present.text);
+        report.fix = self.rewrite.as_ref().and_then(Rewrite::fix);
         let past = &actions[..actions.partition_point(|index| journal[*index].0 <= now_ms)];
         let last = last_change(self.rewrite.as_ref(), run, past);
         self.narrator.narrate(present, past, last.as_ref(), is_late, &mut report);
@@ -253,9 +274,8 @@ impl Experiment {
         let run = &present.run;
         let setup = self.setup.get(present);
         let journal = self.script.journal_until(run.session.journal(), run.now_ms());
-        let past = present.activity.until(run.world.event(), run.session.facts(), run.index);
         let run = Run { journal: &journal, ..run.run() };
-        Board::of(&run, past, setup, present.group, present.topic, Allowed::of(present.scenario))
+        Board::of(&run, setup, present.group, present.topic, Allowed::of(present.scenario))
     }
 
     fn wait_until_ms(&mut self, present: &Present<'_>) -> Option<Ms> {

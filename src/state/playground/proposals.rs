@@ -8,7 +8,6 @@ use super::consequence::blame::is_routine;
 use super::{skip, Experiment, Present, Replay, Report};
 use crate::i18n::sentence::Speaker;
 use crate::i18n::Locale;
-use crate::state::activity::Activity;
 use crate::state::lesson::scenario::{lang, Scenario};
 
 const MAX_STEPS: usize = 12;
@@ -192,8 +191,6 @@ impl Proposer<'_> {
     fn report(&mut self, at_ms: Ms) -> Option<Report> {
         let present = Present {
             run: self.replay.advance(at_ms, self.is_late)?,
-            // Only the controls read it, and a caption has none.
-            activity: &Activity::default(),
             generation: 0,
             scenario: self.scenario,
             text: self.scenario.text.clone(),

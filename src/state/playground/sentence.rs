@@ -15,12 +15,15 @@ use lockstep_sim::protocol::fact::{Fact, SendFailure};
 
 use super::consequence::{Claim, Consequence};
 use super::controls::Change;
+use super::fix::FixText;
+use super::Revision;
 use super::{outcomes, Allowed, Behaviour, Observed};
 use crate::i18n::live::{ConsequenceText, LiveText};
 use crate::i18n::sentence::Speaker;
 use crate::i18n::setup::SetupText;
 use crate::i18n::{left, number, span, Locale};
 use crate::state::lesson::scenario::{lang, Scenario};
+use lockstep_i18n::clock;
 pub(super) use narrator::{LastChange, Narrator, Without};
 use text::OutcomeText;
 
@@ -81,6 +84,15 @@ impl<'a> Writer<'a> {
                     Behaviour::Slow => text.is_not_slow(label),
                 }
             }
+            Change::Fix(fix) => FixText(text.0).replayed(&fix.title),
+            Change::Revision(action, revision) => {
+                let old = self.speaker.command(&action.command);
+                match revision {
+                    Revision::Replace(new) => self.words.replaced(&self.speaker.command(new)),
+                    Revision::Move(at_ms) => self.words.moved(&old, &clock(*at_ms)),
+                    Revision::Remove => self.words.removed(&old),
+                }
+            }
             Change::TrafficStopped => text.traffic_stopped().to_owned(),
         }
     }
@@ -91,10 +103,8 @@ impl<'a> Writer<'a> {
             Change::Setting { key: key @ SetupKey::Listener, old, .. } => {
                 Some(self.text.before_with(&self.setting(*key, old)))
             }
-            Change::Setting { .. } | Change::Behaviour { .. } => {
-                Some(self.text.before().to_owned())
-            }
             Change::Action(_) | Change::TrafficStopped => None,
+            _ => Some(self.text.before().to_owned()),
         }
     }
 

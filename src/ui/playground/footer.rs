@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::super::prose::with_code;
+use super::fixes::{account, use_fixes};
 use super::sending::{order_button, producer_button, Sending};
 use super::timeline::Timeline;
 use crate::i18n::actions::DeedText;
@@ -18,6 +19,7 @@ use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::msg::Msg;
 use crate::state::playground::context::{use_playground, Playground, Request};
+use crate::state::playground::fix::FixText;
 use crate::state::playground::{Counters, OutcomeText, Why};
 use crate::state::setup::use_setup;
 use crate::ui::focus;
@@ -42,35 +44,37 @@ pub(super) struct Props {
 pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
     let (playground, text) = (use_playground().unwrap_or_default(), LiveText(frame.locale));
     let report = &playground.report;
-    let sentence =
-        playground.error.as_ref().or(report.sentence.as_ref()).map_or("", String::as_str);
-    let lead = if playground.error.is_some() { "" } else { &report.lead };
-    let note = if playground.error.is_some() { "" } else { &report.note };
+    let fixes = use_fixes(frame);
+    let [lead, sentence, note] = &match (&playground.error, &report.fix) {
+        (Some(error), _) => [String::new(), error.clone(), String::new()],
+        (None, Some(fix)) => account(fix, FixText(frame.locale)),
+        (None, None) => {
+            [report.lead.clone(), report.sentence.clone().unwrap_or_default(), report.note.clone()]
+        }
+    };
     // Counts and times within one kind of sentence change too often to be read aloud.
     let announced = use_memo(
         (report.last_change.clone(), report.kind, playground.error.clone(), frame.locale),
         |_| format!("{lead} {sentence} {note}"),
     );
-    let skip = playground.send.reform(|_: MouseEvent| {
-        // The button disappears.
-        focus::first_seen(&["[data-testid=play]"]);
-        Request::SkipWait
-    });
     let size = size_class(&[lead, sentence, note]);
     // A phone has no room for the events behind the labels.
     let has_events = !has_sending;
     let can_undo = use_setup().can_undo;
     html! {
-        <section class="live-footer" onkeydown={playground.why.is_some().then(|| on_escape(close_why(&playground)))} aria-label={text.consequence()}>
+        <section class={classes!("live-footer", fixes.is_open.then_some("has-fixes"))} onkeydown={playground.why.is_some().then(|| on_escape(close_why(&playground)))} aria-label={text.consequence()}>
             <p key="sentence" class={classes!("live-sentence", size)} tabindex={size.map(|_| "0")} data-kind={report.kind} data-testid="sentence">
                 <b>{ with_code(frame, lead, has_events) }</b>{ " " }<span>{ with_code(frame, sentence, has_events) }</span>{ " " }
-                <button hidden={!report.has_why} aria-expanded={playground.why.is_some().to_string()} onclick={playground.on(Request::ShowWhy(playground.why.is_none()))}>{ text.why() }</button>
                 <small>{ " " }{ with_code(frame, note, false) }</small>
             </p>
             <p key="status" class="visually-hidden" role="status">{ (*announced).clone() }</p>
             <div key="why" aria-live="polite">{ playground.why.as_ref().map(|why| why_card(frame, &playground, why, on)) }</div>
-            <button key="skip" class="button primary live-skip" hidden={report.wait_until_ms.is_none()} onclick={skip}>{ icon(Icon::NextDue) }{ text.skip_wait() }</button>
-            { counters(report.counters, text) }
+            <div key="buttons" class="live-answers">
+                <button class="button" hidden={!report.has_why} aria-expanded={playground.why.is_some().to_string()} onclick={playground.on(Request::ShowWhy(playground.why.is_none()))}>{ text.why() }</button>
+                { fixes.button(frame, &playground) }
+            </div>
+            { counters(report.counters, report.unfixed, text) }
+            <key="fixes">{ fixes.panel(frame, &playground) }</>
             { transport(frame, &playground, can_undo, on) }
             <div key="sending" class="live-phone-sending" hidden={!has_sending}>
                 if *has_sending {
@@ -91,7 +95,7 @@ fn size_class(texts: &[&str]) -> Option<&'static str> {
 
 fn close_why(playground: &Playground) -> Callback<()> {
     playground.send.reform(|()| {
-        focus::first_seen(&[".live-sentence > button"]);
+        focus::first_seen(&[".live-answers > button"]);
         Request::ShowWhy(false)
     })
 }
@@ -117,33 +121,34 @@ fn why_card(frame: &Frame, playground: &Playground, why: &Why, on: &Callback<Msg
     }
 }
 
-fn counters(counters: Counters, text: LiveText) -> Html {
+fn counters(counters: Counters, unfixed: Option<Counters>, text: LiveText) -> Html {
     let words = OutcomeText(text.0);
     let duplicates =
         if counters.duplicates == 1 { &words.one_duplicate() } else { text.duplicates() };
     let dead_letters =
         if counters.dead_letters == 1 { &words.one_dead_letter() } else { text.dead_letters() };
 
+    let both = |of: fn(Counters) -> usize| [counters, unfixed.unwrap_or(counters)].map(of);
     // At-least-once delivery allows duplicates, so they are no alert.
     let all = [
-        ("processed", counters.processed, text.processed(), false),
-        ("out-of-order", counters.out_of_order, text.out_of_order(), true),
-        ("duplicates", counters.duplicates, duplicates, false),
-        ("dead-letters", counters.dead_letters, dead_letters, false),
+        ("processed", both(|run| run.processed), text.processed(), false),
+        ("out-of-order", both(|run| run.out_of_order), text.out_of_order(), true),
+        ("duplicates", both(|run| run.duplicates), duplicates, false),
+        ("dead-letters", both(|run| run.dead_letters), dead_letters, false),
     ];
     let overlapped = words.overlapped_count();
     let (missing, failed) = (words.missing_count(), words.failed_count());
     let rare = [
-        ("overlapped", counters.overlapped, overlapped.as_str(), true),
-        ("missing", counters.missing, missing.as_str(), true),
-        ("failed-sends", counters.failed_sends, failed.as_str(), true),
+        ("overlapped", both(|run| run.overlapped), overlapped.as_str(), true),
+        ("missing", both(|run| run.missing), missing.as_str(), true),
+        ("failed-sends", both(|run| run.failed_sends), failed.as_str(), true),
     ];
-    let rare = rare.into_iter().filter(|(_, count, ..)| *count > 0);
+    let rare = rare.into_iter().filter(|(_, counts, ..)| *counts != [0, 0]);
     let class = classes!("live-counters", (rare.clone().count() > 0).then_some("is-crowded"));
 
-    let items = all.into_iter().chain(rare).map(|(id, count, name, is_alert)| {
+    let items = all.into_iter().chain(rare).map(|(id, [count, earlier], name, is_alert)| {
         let class = (count > 0).then_some(if is_alert { "is-alert" } else { "is-counted" });
-        html! { <div {class}><dt>{ name }</dt><dd data-testid={id}>{ number(count as i64) }</dd></div> }
+        html! { <div {class}><dt>{ name }</dt><dd data-testid={id}>{ number(count as i64) }if earlier != count { <small>{ " " }{ FixText(text.0).was(earlier) }</small> }</dd></div> }
     });
     html! { <dl key="counters" {class}>{ for items }</dl> }
 }
@@ -154,7 +159,7 @@ fn transport(
     can_undo: bool,
     on: &Callback<Msg>,
 ) -> Html {
-    let (text, undo) = (TransportText(frame.locale), DeedText(frame.locale).take_back());
+    let text = TransportText(frame.locale);
     let (sign, play) =
         if frame.playing { (Icon::Pause, text.pause()) } else { (Icon::Play, text.play()) };
     let speed =
@@ -163,6 +168,17 @@ fn transport(
     let onchoose = playground
         .send
         .reform(|index: usize| Request::SetSpeed(SPEEDS[index.min(SPEEDS.len() - 1)]));
+    let skip = playground.send.reform(|_: MouseEvent| {
+        // The button disappears.
+        focus::first_seen(&["[data-testid=play]"]);
+        Request::SkipWait
+    });
+    let undo = if playground.report.fix.is_some() {
+        FixText(frame.locale).undo_fix()
+    } else {
+        DeedText(frame.locale).take_back()
+    };
+    let skip_name = LiveText(frame.locale).skip_wait();
     let reset = LiveText(frame.locale).reset();
     html! {
         <div key="transport" class="live-transport">
@@ -170,6 +186,7 @@ fn transport(
             <Select class="framed" label={text.speed()} {choices} {onchoose} />
             <Timeline frame={frame.clone()} on={on.clone()} />
             <span class="clock" data-timed={Timed::Clock.value()}></span>
+            <button class={classes!("button", "primary", "live-skip", playground.report.wait_until_ms.is_none().then_some("is-absent"))} aria-label={skip_name} onclick={skip}>{ icon(Icon::NextDue) }<span>{ skip_name }</span></button>
             <button class="button" aria-label={undo} aria-disabled={(!can_undo).to_string()} onclick={can_undo.then(|| on.reform(|_| Msg::TakeBack))}>{ icon(Icon::Left) }<span>{ undo }</span></button>
             <button class="button" aria-label={reset} onclick={playground.on(Request::Reset)}>{ replay_icon() }<span>{ reset }</span></button>
         </div>

@@ -1,8 +1,10 @@
 //! The playground's page: the focus view's diagram with controls, one sentence and a timeline.
 
+mod action_editor;
 mod action_label;
 mod card;
 mod controls;
+mod fixes;
 mod footer;
 mod header;
 mod notice;
@@ -31,7 +33,10 @@ use crate::ui::workbench::header::title;
 pub(crate) use card::CardActions;
 pub(crate) use controls::{Controls, Props as ControlsProps};
 
-const STYLE: &str = include_str!("../../../www/styles/live-controls.css");
+const STYLE: &str = concat!(
+    include_str!("../../../www/styles/live-controls.css"),
+    include_str!("../../../www/styles/fixes.css")
+);
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct PageProps {

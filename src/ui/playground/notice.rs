@@ -21,36 +21,21 @@ pub(super) fn PlaygroundNotice(Props { frame, on }: &Props) -> Html {
     let playground = use_playground().unwrap_or_default();
     let text = ControlText(frame.locale);
 
-    let dismissed = use_state_eq(|| None);
-    let remedy =
-        playground.report.board.remedy.clone().filter(|_| playground.report.goal.is_none());
-    use_effect_with(remedy.clone(), {
-        let dismissed = dismissed.setter();
-        move |_| dismissed.set(None)
-    });
-
     let undo = (DeedText(frame.locale).take_back().to_owned(), on.reform(|_| Msg::TakeBack));
-    let content = match (&playground.notice, &remedy) {
-        (Some(Notice::NotCarriedOver(all)), _) => Some((differences(all, text), Some(undo))),
-        (Some(Notice::FutureReplaced), _) => Some((text.future_replaced().to_owned(), Some(undo))),
-        (Some(Notice::UnknownQuestion(id)), _) => Some((text.unknown_question(id), None)),
-        (Some(Notice::LastRun), _) => {
+    let content = match &playground.notice {
+        Some(Notice::NotCarriedOver(all)) => Some((differences(all, text), Some(undo))),
+        Some(Notice::FutureReplaced) => Some((text.future_replaced().to_owned(), Some(undo))),
+        Some(Notice::UnknownQuestion(id)) => Some((text.unknown_question(id), None)),
+        Some(Notice::LastRun) => {
             let action =
                 (text.continue_last_run().to_owned(), playground.on(Request::ContinueLastRun));
             Some((text.has_last_run().to_owned(), Some(action)))
         }
-        (None, Some(remedy)) if dismissed.as_ref() != Some(remedy) => {
-            let action = (text.remedy(remedy), playground.on(Request::Use(remedy.control.clone())));
-            Some((text.refusal(remedy), Some(action)))
-        }
-        (None, _) => None,
+        None => None,
     };
 
     let close = Shell(frame.locale).dismiss();
-    let dismiss = playground.send.reform(move |()| {
-        dismissed.set(remedy.clone());
-        Request::DismissNotice
-    });
+    let dismiss = playground.on(Request::DismissNotice);
     // Either button disappears with the notice.
     let leave = |_: MouseEvent| focus::first_seen(&[".diagram-scroll"]);
 

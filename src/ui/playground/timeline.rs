@@ -8,12 +8,14 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::super::prose::chip;
+use super::action_editor::{describe, ActionEditor, EDITOR};
 use super::Props;
 use crate::i18n::live::LiveText;
 use crate::i18n::span;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::playground::context::use_playground;
+use crate::state::playground::ControlText;
 use crate::state::playground::Mark;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::workbench::transport::use_slider;
@@ -21,7 +23,7 @@ use crate::ui::workbench::transport::use_slider;
 /// The width of a mark, and that of the controls beside the timeline, in px. Of marks that would
 /// overlap, the last is drawn with their number.
 const MARK_PX: f64 = 34.0;
-const OTHER_CONTROLS_PX: f64 = 480.0;
+const OTHER_CONTROLS_PX: f64 = 630.0;
 const LEAST_WIDTH_PX: f64 = 150.0;
 /// The least width of a skipped stretch that gets a label.
 const SKIPPED_PX: f64 = 190.0;
@@ -31,6 +33,7 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
     let playground = use_playground().unwrap_or_default();
     let report = &playground.report;
     let length_ms = report.timeline_ms.max(1);
+    let edited = use_state_eq(Vec::new);
     let slider = use_slider(length_ms, true);
     let oninput = on.reform(|event: InputEvent| {
         Msg::Scrub(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as i64)
@@ -43,6 +46,8 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
     while let Some(last) = rest.last() {
         let apart = rest.partition_point(|mark| mark.at_ms < last.at_ms - mark_ms);
         let count = rest.len() - apart;
+        let own: Vec<Mark> =
+            rest[apart..].iter().filter(|mark| !mark.is_scripted).cloned().collect();
         rest = &rest[..apart];
 
         let class = classes!(
@@ -50,8 +55,24 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
             last.is_scripted.then_some("is-scripted")
         );
         let style = format!("--at:{}", last.at_ms * 1_000 / length_ms);
-        marks.push(html! { <i {class} {style}>{ sign(frame, last) }if count > 1 { <sup>{ count }</sup> }</i> });
+        let name = own
+            .last()
+            .map(|mark| ControlText(frame.locale).edit_action(&describe(frame, &mark.command)));
+        let edit = edited.setter();
+        let onclick = on.reform(move |_: MouseEvent| {
+            edit.set(own.clone());
+            Msg::Pause
+        });
+        marks.push(html! {
+            <i {class} {style} aria-hidden={name.is_none().then_some("true")}>
+                { sign(frame, last) }
+                if count > 1 { <sup>{ count }</sup> }
+                if let Some(name) = name { <button popovertarget={EDITOR} popovertargetaction="show" aria-label={name.clone()} title={name} {onclick} /> }
+            </i>
+        });
     }
+
+    marks.reverse();
 
     for skipped in &playground.skipped {
         let [from, to] = [skipped.start, skipped.end].map(|ms| ms as f64 / length_ms as f64);
@@ -66,7 +87,8 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
         <div class="live-timeline">
             <input ref={slider} class="transport-slider" type="range" min="0" max={length_ms.to_string()} step="100"
                 aria-label={LiveText(frame.locale).timeline()} {oninput} />
-            <div aria-hidden="true">{ for marks }</div>
+            <div>{ for marks }</div>
+            <ActionEditor frame={frame.clone()} actions={(*edited).clone()} />
         </div>
     }
 }

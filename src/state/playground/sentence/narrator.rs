@@ -14,6 +14,7 @@ use crate::state::playground::consequence::{blame, problems, Claim, Consequence}
 use crate::state::playground::controls::Change;
 use crate::state::playground::why::{self, cause};
 use crate::state::playground::{outcomes, skip, Observed, Present, Report, Why, STARTER_READY_MS};
+use crate::state::playground::{Concern, Counters};
 
 /// The most actions that are tested for one problem, and the most events of their replays together.
 const MAX_SUSPECTS: usize = 8;
@@ -265,6 +266,7 @@ impl Narrator {
             return Some(report.counters.totals());
         }
 
+        report.unfixed = report.fix.is_some().then(|| Counters::of(baseline));
         let heading = writer.earlier_heading(&last.change);
         report.earlier =
             heading.map(|heading| (heading, outcomes::earlier_rows(run, baseline).into()));
@@ -358,6 +360,11 @@ impl Narrator {
         report.sentence =
             Some(writer.join([outcome].into_iter().chain(details.into_iter().flatten())));
         report.kind = kind;
+        let stated = [main]
+            .into_iter()
+            .chain(&statement.other)
+            .find_map(|claim| Concern::of(&claim.consequence));
+        report.board.concern = stated.or_else(|| writer.has_backlog().then_some(Concern::Backlog));
         report.has_why = why::is_explained(&main.consequence);
         report.distant_message = main.consequence.distant_message();
         report.held_lock = writer.held_lock(&main.consequence);
@@ -414,6 +421,7 @@ fn before_changes(writer: &Writer<'_>, report: &mut Report) -> Option<Statement>
     report.kind = "invitation";
     if let (None, Some(worst)) = (report.goal, worst) {
         report.note = writer.sentence(&worst).1;
+        report.board.concern = Concern::of(&worst.consequence);
     }
     None
 }

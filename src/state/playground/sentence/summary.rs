@@ -68,6 +68,11 @@ impl Writer<'_> {
             .then(|| self.words.hot_queue(count, &self.speaker.queue(queue), self.client(idle.id)))
     }
 
+    pub(super) fn has_backlog(&self) -> bool {
+        self.backlog().is_some()
+            || !self.run.is_busy() && self.run.groups().any(|group| self.hot_queue(group).is_some())
+    }
+
     /// Sums up a run without harm; `None` while its few messages are on their usual way.
     pub(super) fn summary(&self, counters: Counters) -> Option<String> {
         let run = self.run;

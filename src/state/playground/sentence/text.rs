@@ -17,6 +17,9 @@ catalogue! {
         reconnected(a: &str, b: &str) = "You reconnected {a} and {b}.", "你恢复了 {a} 与 {b} 之间的网络。";
         reset_offset(group: &str) = "You reset the offset of {group}.", "你重置了 {group} 的位点。";
         set_latency(name: &str, time: &str) = "You gave {name} a latency of {time}.", "你把 {name} 的网络延迟设为 {time}。";
+        replaced(action: &str) = "Replayed with “{action}” instead.", "已改为“{action}”并重放。";
+        moved(action: &str, time: &str) = "Replayed with “{action}” at {time}.", "已把“{action}”移到 {time} 并重放。";
+        removed(action: &str) = "Replayed without “{action}”.", "已删除“{action}”并重放。";
         made_fail(label: &str) = "You made {label} fail.", "你让 {label} 消费失败。";
         made_fail_once(label: &str) = "You made {label} fail once.", "你让 {label} 失败一次。";
         made_succeed(label: &str) = "You let {label} succeed.", "你让 {label} 消费成功。";

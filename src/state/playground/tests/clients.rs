@@ -17,9 +17,9 @@ fn switch(player: &mut Player, clients: Clients) -> Vec<Difference> {
 }
 
 fn apply_remedy(player: &mut Player) {
-    let remedy = player.report().board.remedy.expect("a remedy is offered");
-    player.use_control(&remedy.control);
-    assert_eq!(player.report().board.remedy, None);
+    let fix = player.fixes().remove(0);
+    player.use_control(&Control::Fix(fix.into()));
+    assert_eq!(player.report().counters.failed_sends, 0);
 }
 
 #[test]
@@ -60,7 +60,7 @@ fn a_delay_is_reported_and_comes_back() {
     assert_eq!(switch(&mut player, Clients::Grpc), [Difference::Delay(parse_label("A1").unwrap())]);
     player.expect_after(10, "A1 not stored");
 
-    apply_remedy(&mut player);
+    switch(&mut player, Clients::Remoting);
     player.expect_after(0, "A1 handled after 7s");
 }
 

@@ -9,9 +9,11 @@ mod claims;
 mod clients;
 mod controls;
 mod experiments;
+mod fixes;
 mod outcomes;
 mod questions;
 mod random;
+mod revisions;
 mod saved;
 
 use std::rc::Rc;
@@ -80,11 +82,8 @@ impl Player {
     fn with_present<T>(&mut self, work: impl FnOnce(&mut Experiment, &Present<'_>) -> T) -> T {
         let (index, mut processed) = (FactIndex::of(self.session.facts()), Processed::default());
         processed.feed(&self.session);
-        let mut activity = Activity::default();
-        activity.feed(self.session.facts());
 
         let present = Present {
-            activity: &activity,
             run: Observed::new(&self.session, &index, &processed, self.now_ms),
             generation: self.generation,
             scenario: &self.scenario,

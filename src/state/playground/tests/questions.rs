@@ -7,9 +7,9 @@ use super::super::{Clients, ControlText, Question};
 use super::Player;
 use crate::i18n::Locale;
 
-const WATCHED_MS: i64 = 180_000;
+pub(super) const WATCHED_MS: i64 = 180_000;
 
-fn asked(question: Question, clients: Clients) -> Player {
+pub(super) fn asked(question: Question, clients: Clients) -> Player {
     let (source, at_ms) =
         question.scenario(clients).unwrap_or_else(|| panic!("{} has errors", question.id));
     let mut player = Player::starter();

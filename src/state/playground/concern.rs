@@ -1,0 +1,64 @@
+//! The problem that the sentence reports, by which remedies and a card's first controls are chosen.
+
+use lockstep_analysis::diagnose::SymptomKind;
+use lockstep_analysis::explain::{Doing, Reason};
+use lockstep_analysis::processed::Mark;
+use serde::{Deserialize, Serialize};
+
+use super::consequence::Consequence;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Concern {
+    Loss,
+    Disorder,
+    FailedSend,
+    /// Retries and dead letters.
+    Failures,
+    Duplicate,
+    Stall,
+    /// Messages wait behind successful calls.
+    Backlog,
+}
+
+impl Concern {
+    pub(super) fn of(consequence: &Consequence) -> Option<Self> {
+        Some(match consequence {
+            Consequence::Anomaly(entry) => match entry.mark {
+                Mark::Missing => Self::Loss,
+                Mark::OutOfOrder { .. } => Self::Disorder,
+                Mark::DeadLettered => Self::Failures,
+                Mark::Repeated => Self::Duplicate,
+                _ => return None,
+            },
+            Consequence::Overlap { .. }
+            | Consequence::TwoOwners { .. }
+            | Consequence::Rerouted { .. } => Self::Disorder,
+            Consequence::SendFailed { .. } => Self::FailedSend,
+            Consequence::Failing { .. } => Self::Failures,
+            Consequence::Stalled { reason, .. } => match reason {
+                Reason::Scheduled { .. } | Reason::Wheel { .. } => return None,
+                Reason::Passed { .. } | Reason::NotReadable { .. } => Self::Loss,
+                Reason::Behind { doing: Doing::Handled { .. }, .. } => Self::Backlog,
+                _ => Self::Stall,
+            },
+            Consequence::LockHeld { .. }
+            | Consequence::TakenOver { .. }
+            | Consequence::Shifted { later_ms: 1.., .. } => Self::Stall,
+            _ => return None,
+        })
+    }
+
+    /// Returns the symptoms that it is, or that it becomes if the run goes on.
+    pub(super) fn symptoms(self) -> &'static [SymptomKind] {
+        use SymptomKind as Kind;
+
+        match self {
+            Self::Loss => &[Kind::Lost, Kind::NeverDelivered],
+            Self::Disorder => &[Kind::Reordered, Kind::TwoOwners],
+            Self::FailedSend => &[Kind::Refused],
+            Self::Failures => &[Kind::DeadLettered, Kind::Failing, Kind::Stalled],
+            Self::Duplicate => &[Kind::Duplicated],
+            Self::Stall | Self::Backlog => &[Kind::Stalled, Kind::GrowingLag],
+        }
+    }
+}

@@ -1,0 +1,85 @@
+//! The figures by which a fix is judged.
+
+use lockstep_analysis::index::FactIndex;
+use lockstep_analysis::summary::Summary;
+use lockstep_i18n::{left, number};
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::session::Session;
+use serde::{Deserialize, Serialize};
+
+use super::FixText;
+
+/// A shorter stall, or a smaller change of one, is ordinary latency.
+const MIN_STALL_MS: Ms = 1_000;
+/// The same for the peak lag.
+const MIN_LAG: i64 = 20;
+
+/// One figure of the run without and with a fix. Less is better.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Figure {
+    pub name: String,
+    pub before: i64,
+    pub after: i64,
+    is_time: bool,
+    /// The least amount that matters.
+    tolerance: i64,
+}
+
+impl Figure {
+    /// Returns the figures that matter in either run, worst first.
+    pub(crate) fn all(runs: [&Session; 2], until_ms: Ms, text: FixText) -> Vec<Self> {
+        let [before, after] =
+            runs.map(|run| Summary::of(run, &FactIndex::of(run.facts()), until_ms));
+        let count = |name: &str, of: fn(&Summary) -> i64| Self {
+            name: name.to_owned(),
+            before: of(&before),
+            after: of(&after),
+            is_time: false,
+            tolerance: 1,
+        };
+
+        let mut all = vec![
+            count(text.lost(), |run| run.total().lost.into()),
+            count(text.out_of_order(), |run| run.total().disorder.overtaken.into()),
+            count(text.overlapped(), |run| run.total().disorder.overlapped.into()),
+            count(text.failed_sends(), |run| run.failed_sends.into()),
+            count(text.dead_letters(), |run| run.total().dead_letters.into()),
+            Self {
+                is_time: true,
+                tolerance: MIN_STALL_MS,
+                ..count(text.longest_stall(), |run| run.total().longest_stall_ms)
+            },
+            count(text.duplicates(), |run| run.total().duplicates.into()),
+            Self {
+                tolerance: MIN_LAG,
+                ..count(text.peak_lag(), |run| run.total().peak_lag.into())
+            },
+            count(text.unfinished(), |run| run.total().waiting.into()),
+        ];
+        all.retain(|one| one.before.max(one.after) >= one.tolerance);
+        all
+    }
+
+    pub(crate) fn is_improved(&self) -> bool {
+        self.before - self.after >= self.tolerance
+    }
+
+    pub(crate) fn is_worse(&self) -> bool {
+        self.after - self.before >= self.tolerance
+    }
+
+    pub(crate) fn remains(&self) -> bool {
+        self.after >= self.tolerance
+    }
+
+    /// Formats both values.
+    pub(crate) fn change(&self, text: FixText) -> String {
+        let [before, after] =
+            [self.before, self.after].map(if self.is_time { left } else { number });
+        if before == after {
+            text.still(&after)
+        } else {
+            format!("{before} → {after}")
+        }
+    }
+}

@@ -1,0 +1,144 @@
+//! The texts of "Fix it". The remedies themselves are worded by the diagnosis.
+
+use lockstep_analysis::diagnose::{Remedy, RemedyKind as Kind};
+use lockstep_i18n::{clock, span};
+
+use super::{Concern, Figure, Fix, Rating};
+use crate::i18n::catalogue;
+
+catalogue! {
+    FixText;
+    plain {
+        fix_it = "Fix it", "修复";
+        other_fixes = "Other fixes", "其他修复";
+        undo_fix = "Undo the fix", "撤销修复";
+        remedies = "Remedies", "修复方案";
+        method = "The figures come from replaying your actions to the end of the run.", "各项数字来自把你的操作重放到运行结束。";
+        searching = "Replaying your actions with each remedy…", "正在用各个方案重放你的操作…";
+        too_long = "The run reaches a limit of the simulation. Lower the traffic, or reset.", "运行达到了模拟上限。请降低流量，或者重置。";
+        try_it = "Try it", "试一试";
+        next = "Next remedy", "下一个方案";
+        cost = "Cost:", "代价：";
+        not_covered = "Not covered:", "未解决：";
+        in_application = "What the application must do", "应用需要做什么";
+        idempotent = "No RocketMQ setting: make the listener idempotent", "不是 RocketMQ 配置：让监听器幂等";
+        in_hook = "A shutdown hook", "关闭钩子";
+        lost = "Lost", "丢失";
+        out_of_order = "Out of order", "乱序";
+        overlapped = "Overlapped", "处理重叠";
+        failed_sends = "Failed sends", "发送失败";
+        dead_letters = "Dead letters", "死信";
+        longest_stall = "Longest stall", "最长停滞";
+        duplicates = "Duplicates", "重复";
+        peak_lag = "Peak lag", "堆积峰值";
+        unfinished = "Unfinished", "未完成";
+        same_queue = "This run stays in order only by its timing. Send each order to one queue, and drain the topic before its queues change.", "本次运行没有乱序只是因为时机巧合。请把同一订单发往同一队列，并在队列变化之前消费完存量消息。";
+        ordinary_wait = "The diagnosis finds nothing to change: in ordered consumption, a slow or failing message holds up its queue. More queues separate different orders. Within one order, only faster calls or a finer key help.", "诊断没有发现需要修改的地方：顺序消费时，缓慢或失败的消息会挡住所在队列。增加队列可以分开不同的订单；同一订单内，只能加快处理或使用更细的分区键。";
+    }
+    with {
+        still(value: &str) = "still {value}", "仍为 {value}";
+        was(value: usize) = "was {value}", "原为 {value}";
+        replayed(title: &str) = "Same actions, replayed with “{title}”.", "同样的操作，按“{title}”重放。";
+        by(time: &str, figures: &str) = "By {time}: {figures}", "到 {time} 为止：{figures}";
+        lease(time: &str) = "`lockMaxLiveTime` {time}, and two client settings", "`lockMaxLiveTime` {time}，以及两项客户端配置";
+    }
+}
+
+impl FixText {
+    pub(crate) fn rating(self, rating: Rating) -> &'static str {
+        match rating {
+            Rating::Recommended => self.0.pick("Recommended", "推荐"),
+            Rating::Alternative => self.0.pick("Alternative", "备选"),
+            Rating::TradeOff => self.0.pick("Trade-off", "需要权衡"),
+            Rating::Partial => self.0.pick("Partial fix", "部分解决"),
+            Rating::Advice => self.0.pick("Not replayed", "未重放"),
+        }
+    }
+
+    pub(super) fn title(self, kind: Kind) -> &'static str {
+        let (en, zh) = match kind {
+            Kind::Idempotence => ("Ignore repeated messages", "忽略重复的消息"),
+            Kind::GracefulShutdown => ("Shut down gracefully", "优雅停机"),
+            Kind::AwaitTermination => ("Wait for running calls", "等待正在执行的调用"),
+            Kind::ShorterLease => ("Let the lock expire sooner", "让锁更早过期"),
+            Kind::OrderlyListener | Kind::OrderedGroup => ("Consume in order", "顺序消费"),
+            Kind::RetryLimit => ("Change the retry limit", "修改重试上限"),
+            Kind::ShorterPause => ("Retry sooner", "更快地重试"),
+            Kind::KeepRetrying => ("Keep retrying", "保持重试"),
+            Kind::FixListener | Kind::RepairConsumer => ("Repair the listener", "修复监听器"),
+            Kind::DeadLetterHandling | Kind::Resend => ("Send the message again", "重新发送消息"),
+            Kind::ShorterCalls => ("Process faster", "加快处理"),
+            Kind::Threads => ("Add threads", "增加线程"),
+            Kind::MoreQueues => ("Add queues", "增加队列"),
+            Kind::MoreConsumers => ("Add queues and consumers", "增加队列和消费者"),
+            Kind::FinerMessageGroups => ("Use a finer key", "使用更细的分区键"),
+            Kind::InvisibleDuration | Kind::ProxyInvisibleTime => {
+                ("Change the invisible time", "修改不可见时间")
+            }
+            Kind::HandoverDelays => ("Hand queues over sooner", "更快地移交队列"),
+            Kind::SameSubscription => ("Subscribe alike", "保持订阅一致"),
+            Kind::GroupPerListener => ("Use separate consumer groups", "使用不同的消费组"),
+            Kind::HashSelector | Kind::MessageGroupSelector => ("Route by the key", "按分区键路由"),
+            Kind::SyncSends => ("Send synchronously", "同步发送"),
+            Kind::OneSender => ("Use one sender", "只用一个发送方"),
+            Kind::NoDelay => ("Send without a delay", "发送时不设延迟"),
+            Kind::PinnedQueues => ("Pin the list of queues", "固定队列列表"),
+            Kind::DrainBeforeResize => ("Drain before resizing", "先消费完再改队列数"),
+            Kind::ReadQueues => ("Keep reading old queues", "继续读取旧队列"),
+            Kind::MatchingTopicType => ("Change the topic's type", "修改主题类型"),
+            Kind::SyncFlush => ("Flush before responding", "同步刷盘"),
+            Kind::SyncMaster => ("Wait for a slave", "同步复制"),
+            Kind::SlaveReads | Kind::ActingMaster => ("Consume from a slave", "从从节点消费"),
+            Kind::AutomaticFailover => ("Fail over automatically", "自动主从切换"),
+            Kind::Upgrade => ("Upgrade RocketMQ", "升级 RocketMQ"),
+            Kind::Recovery | Kind::ResetOffset => ("Recover now", "立即恢复"),
+            _ => ("Change the configuration", "修改配置"),
+        };
+        self.0.pick(en, zh)
+    }
+
+    /// Returns the short form of a remedy whose sentence is long or lacks RocketMQ's name.
+    pub(super) fn setting(self, remedy: &Remedy, code_label: &str) -> Option<String> {
+        let value = remedy.value;
+        Some(match remedy.kind {
+            Kind::Idempotence => self.idempotent().to_owned(),
+            Kind::GracefulShutdown => self.in_hook().to_owned(),
+            Kind::ShorterLease => self.lease(&span(value)),
+            Kind::AwaitTermination => {
+                format!("`awaitTerminationMillisWhenShutdown` {}", span(value))
+            }
+            Kind::RetryLimit if code_label == "Java" => format!("`maxReconsumeTimes` {value}"),
+            Kind::RetryLimit => format!("`retryMaxTimes` {value}"),
+            Kind::InvisibleDuration => format!("`invisibleDuration` {}", span(value)),
+            Kind::MoreQueues => format!("`readQueueNums`, `writeQueueNums` {value}"),
+            Kind::ReadQueues => format!("`readQueueNums` {value}"),
+            Kind::HashSelector => "`SelectMessageQueueByHash`".to_owned(),
+            Kind::PinnedQueues => "`orderTopicConf`, `orderMessageEnable`".to_owned(),
+            _ => return None,
+        })
+    }
+
+    pub(super) fn without_issue(self, concern: Concern) -> &'static str {
+        if concern == Concern::Disorder {
+            self.same_queue()
+        } else {
+            self.ordinary_wait()
+        }
+    }
+
+    pub(crate) fn improvements(self, fix: &Fix) -> String {
+        self.by(&clock(fix.until_ms), &self.figures(fix, true).unwrap_or_default())
+    }
+
+    /// Lists the figures that a fix improves, or else the others.
+    pub(crate) fn figures(self, fix: &Fix, are_improved: bool) -> Option<String> {
+        let describe = |one: &Figure| format!("{} {}", one.name.to_lowercase(), one.change(self));
+        let all: Vec<String> = fix
+            .figures
+            .iter()
+            .filter(|one| one.is_improved() == are_improved)
+            .map(describe)
+            .collect();
+        (!all.is_empty()).then(|| all.join(self.0.pick("; ", "；")) + self.0.pick(".", "。"))
+    }
+}
