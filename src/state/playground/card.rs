@@ -3,7 +3,7 @@
 
 use lockstep_analysis::explain::Run;
 use lockstep_scenario::{Setup, SetupField, SetupItem, SetupKey};
-use lockstep_sim::base::ids::{ClientId, GroupId, ProducerId};
+use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId, ProducerId};
 use lockstep_sim::protocol::command::{Command, Subscription};
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::pop::PopCommand;
@@ -13,7 +13,10 @@ use lockstep_view::actions::{
     available_actions, ActionCategory, ActionTarget, AvailableAction, Draft,
 };
 
+use super::consequence::MAX_MESSAGES;
 use super::orders::TAG;
+use super::tuning::{INVISIBLE_DURATION, LEASE, PROXY_INVISIBLE_TIME};
+use super::{recoveries, Concern, Tuning};
 use super::{setting_control, Board, Clients, Control, SendStyle};
 
 /// The number of orders without a button that a producer's card shows at first.
@@ -29,11 +32,13 @@ pub(crate) struct Card {
 pub(crate) struct CardSection {
     pub actions: Vec<Control>,
     pub settings: Vec<(SetupItem, SetupField)>,
+    /// Each with its value.
+    pub tunings: Vec<(Tuning, Ms)>,
 }
 
 impl CardSection {
     pub(crate) fn is_empty(&self) -> bool {
-        self.actions.is_empty() && self.settings.is_empty()
+        self.actions.is_empty() && self.settings.is_empty() && self.tunings.is_empty()
     }
 }
 
@@ -58,6 +63,14 @@ impl Card {
         }
 
         card.add_actions(available_actions(run, target, group));
+        card.add_recoveries(run, target, group);
+        for (tuning, value_ms) in Tuning::of(run.world, target) {
+            let is_timeout = [LEASE, INVISIBLE_DURATION, PROXY_INVISIBLE_TIME].contains(&tuning);
+            let is_common =
+                is_timeout && matches!(board.concern, Some(Concern::Stall | Concern::Duplicate));
+            card.section(is_common).tunings.push((tuning, value_ms));
+        }
+
         match target {
             ActionTarget::Subject(Subject::Producer(id)) => card.add_sends(run, board, id),
             ActionTarget::Subject(Subject::Client(id)) => card.add_tag_filter(run, id),
@@ -97,6 +110,34 @@ impl Card {
             let position = if sort == ActionCategory::Mend { 0 } else { actions.len() };
             actions.insert(position, Control::Do(command));
         }
+    }
+
+    fn add_recoveries(&mut self, run: &Run<'_>, target: ActionTarget, group: Option<GroupId>) {
+        let shared = &run.world.shared;
+        let messages = match target {
+            ActionTarget::Subject(Subject::Message(msg)) => vec![msg],
+            // A message whose send failed has no tile to select.
+            ActionTarget::Subject(Subject::Producer(id)) => {
+                let all = (0..shared.messages.len() as u32).map(MsgId);
+                all.rev()
+                    .filter(|msg| shared.message(*msg).producer == id)
+                    .take(MAX_MESSAGES)
+                    .collect()
+            }
+            ActionTarget::Subject(Subject::Queue(queue))
+                if shared.names.topics[queue.topic.index()].usage == TopicUse::User =>
+            {
+                return self
+                    .more
+                    .actions
+                    .extend(recoveries::of_topic(run, queue.topic).into_iter().map(Control::Do));
+            }
+            _ => return,
+        };
+
+        let sends =
+            messages.into_iter().rev().filter_map(|msg| recoveries::resend(run, msg, group));
+        self.common.actions.splice(..0, sends.take(COMMON_ORDERS).map(Control::Do));
     }
 
     fn add_sends(&mut self, run: &Run<'_>, board: &Board, producer: ProducerId) {
@@ -170,6 +211,11 @@ impl Card {
                 // The switch above the consumers sets the first two, and the group has the third.
                 (_, SetupKey::Listener | SetupKey::ConsumeOrderly)
                 | (SetupItem::Consumer(_), SetupKey::Client) => continue,
+                (_, key)
+                    if let Some(concern) = board.concern.filter(|_| board.allowed.is_all()) =>
+                {
+                    concern.settings().contains(&key)
+                }
                 (SetupItem::Group(_), key) => control.is_some() || key == SetupKey::HandlingTime,
                 (_, SetupKey::BrokerRole | SetupKey::FlushDiskType) => true,
                 (SetupItem::Run, _) => false,
@@ -208,15 +254,16 @@ fn items(run: &Run<'_>, target: ActionTarget) -> Vec<SetupItem> {
 pub(crate) fn setting_values(field: &SetupField) -> Vec<String> {
     let examples: &[&str] = match field.key {
         // -1 is the push consumer's default. A gRPC group would never deliver with it.
-        SetupKey::MaxReconsumeTimes => &["-1", "0", "1", "3", "5", "16"],
+        SetupKey::MaxReconsumeTimes => &["-1", "0", "1", "3", "5", "16", "600"],
         SetupKey::RetryMaxTimes => &["0", "1", "3", "5", "16"],
         SetupKey::HandlingTime => &["100ms", "500ms", "2s", "1s..3s", "20s", "90s"],
         SetupKey::FailureRate => &["0%", "5%", "20%", "50%"],
+        SetupKey::RetryPolicy => &["customized 1s", "customized 10s"],
         SetupKey::Suspend => &["100ms", "1s", "5s", "30s"],
         SetupKey::Batch | SetupKey::SenderThreads => &["1", "2", "4"],
         SetupKey::Threads => &["1", "2", "20"],
         SetupKey::MaxAttempts => &["1", "3"],
-        SetupKey::AwaitTermination | SetupKey::ReplicationLag => &["0", "2s", "30s"],
+        SetupKey::AwaitTermination | SetupKey::ReplicationLag => &["0", "2s", "10s", "30s"],
         SetupKey::Latency => &["0", "50ms", "500ms"],
         SetupKey::Slaves => &["0", "1", "2"],
         SetupKey::Brokers | SetupKey::InSyncReplicas | SetupKey::TotalReplicas => &["1", "2", "3"],
@@ -225,8 +272,10 @@ pub(crate) fn setting_values(field: &SetupField) -> Vec<String> {
 
     let mut values = field.choices.clone();
     values.extend(examples.iter().map(|value| (*value).to_owned()));
-    if !values.contains(&field.value) {
-        values.push(field.value.clone());
+    for value in [&field.value].into_iter().chain(field.changes.iter().map(|(_, value)| value)) {
+        if !values.contains(value) {
+            values.push(value.clone());
+        }
     }
     values
 }

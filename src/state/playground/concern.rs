@@ -3,6 +3,7 @@
 use lockstep_analysis::diagnose::SymptomKind;
 use lockstep_analysis::explain::{Doing, Reason};
 use lockstep_analysis::processed::Mark;
+use lockstep_scenario::SetupKey;
 use serde::{Deserialize, Serialize};
 
 use super::consequence::Consequence;
@@ -46,6 +47,31 @@ impl Concern {
             | Consequence::Shifted { later_ms: 1.., .. } => Self::Stall,
             _ => return None,
         })
+    }
+
+    /// Returns the settings that bear on it.
+    pub(super) fn settings(self) -> &'static [SetupKey] {
+        use SetupKey as Key;
+
+        match self {
+            Self::Loss => &[Key::FlushDiskType, Key::BrokerRole, Key::From],
+            Self::Disorder => &[
+                Key::Selector,
+                Key::SendMode,
+                Key::SenderThreads,
+                Key::HandlingTime,
+                Key::AwaitTermination,
+            ],
+            Self::FailedSend => &[Key::TopicType, Key::Selector, Key::InSyncReplicas],
+            Self::Failures => {
+                &[Key::MaxReconsumeTimes, Key::RetryMaxTimes, Key::Suspend, Key::RetryPolicy]
+            }
+            Self::Duplicate => &[Key::Idempotent, Key::AwaitTermination],
+            Self::Stall => {
+                &[Key::AwaitTermination, Key::Idempotent, Key::SlaveReadEnable, Key::ActingMaster]
+            }
+            Self::Backlog => &[Key::HandlingTime, Key::Threads, Key::Accelerator],
+        }
     }
 
     /// Returns the symptoms that it is, or that it becomes if the run goes on.

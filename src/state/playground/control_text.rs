@@ -4,6 +4,7 @@ use lockstep_scenario::SetupKey;
 use lockstep_sim::protocol::command::Label;
 use lockstep_sim::protocol::fact::SendFailure;
 
+use super::Tuning;
 use super::{Addition, Clients, Control, Difference};
 use crate::i18n::catalogue;
 use crate::i18n::setup::SetupText;
@@ -18,6 +19,8 @@ catalogue! {
         add = "Add", "添加";
         menu = "Menu", "菜单";
         replace_with = "Replace with…", "替换为…";
+        simulation_only = "simulation only", "仅用于模拟";
+        own_code = "your own code", "由应用代码实现";
         move_action = "Move", "移动";
         new_time = "Time of the action, in seconds", "操作的时刻（秒）";
         remove_action = "Remove", "删除";
@@ -36,6 +39,8 @@ catalogue! {
             "There is no question “{id}”. Choose one from “What if…?”.",
             "没有问题“{id}”。请从“如果……？”中选择。";
         edit_action(action: &str) = "Edit the action: {action}", "编辑操作：{action}";
+        send_again(message: &Label) = "Send {message} again", "重新发送 {message}";
+        read_and_write(read: u16, write: u16) = "Read {read} ‹queue|queues›, write to {write}", "读队列数 {read}，写队列数 {write}";
         and_more(count: usize) = "And {count} more.", "另有 {count} 项。";
         capacity(rate: &str) = "capacity {rate}/s", "消费上限 {rate}/秒";
         send_tagged(message: &Label, tag: &str) =
@@ -96,6 +101,28 @@ impl ControlText {
         match key {
             SetupKey::TopicType => self.0.pick("Topic type", "主题类型"),
             key => SetupText(self.0).label(key).0,
+        }
+    }
+
+    pub(crate) fn tuning(self, tuning: Tuning) -> &'static str {
+        let [en, zh] = tuning.label;
+        self.0.pick(en, zh)
+    }
+
+    /// Returns RocketMQ's name for a setting, or says that it is none of RocketMQ's.
+    pub(crate) fn origin(self, key: SetupKey) -> &'static str {
+        match key {
+            SetupKey::Blocking
+            | SetupKey::Seed
+            | SetupKey::Latency
+            | SetupKey::ReplicationLag
+            | SetupKey::HandlingTime
+            | SetupKey::FailureRate
+            | SetupKey::Failures => self.simulation_only(),
+            SetupKey::Idempotent | SetupKey::OnInterrupt | SetupKey::SenderThreads => {
+                self.own_code()
+            }
+            _ => SetupText(self.0).label(key).1,
         }
     }
 

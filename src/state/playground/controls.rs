@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_analysis::explain::{reason, Run};
+use lockstep_analysis::explain::{reason, Reason, Run};
 use lockstep_scenario::{
     set_traffic, PlaygroundControl, Setup, SetupEdit, SetupError, SetupItem, SetupKey, Traffic,
 };
@@ -19,6 +19,7 @@ use lockstep_view::actions::{available_actions, ActionCategory, ActionTarget, Dr
 use super::actions::{source_with, Script};
 use super::fix::Fix;
 use super::{board, orders, Addition, Clients, Conversion, SendStyle};
+use super::{is_shop, Tuning};
 use super::{Mark, Revision};
 use crate::state::message::is_failure;
 
@@ -59,6 +60,7 @@ pub(crate) enum Control {
     Set(SetupItem, SetupKey, String),
     /// Turns a behaviour of the listener on or off for one message.
     Toggle(MsgId, Behaviour),
+    Tune(Tuning, Ms),
     /// Replays the run with a remedy.
     Fix(Rc<Fix>),
     /// Replays the run with an edited action.
@@ -100,6 +102,7 @@ pub(super) enum Change {
     Setting { key: SetupKey, old: String, new: String },
     Behaviour { label: Label, behaviour: Behaviour, is_on: bool },
     TrafficStopped,
+    Tuning(Tuning, Ms),
     Fix(Rc<Fix>),
     Revision(Box<Mark>, Revision),
 }
@@ -161,6 +164,10 @@ impl Situation<'_> {
                     Edit::Rewrite(text),
                     Some(Change::Revision(action.clone(), revision.clone())),
                 ));
+            }
+            Control::Tune(tuning, value_ms) => {
+                let text = tuning.apply(self.text, *value_ms).ok_or(SetupError::NotFound)?;
+                return Ok((Edit::Rewrite(text), Some(Change::Tuning(*tuning, *value_ms))));
             }
             Control::Toggle(msg, behaviour) => return self.toggle(*msg, *behaviour),
         };
@@ -249,7 +256,7 @@ impl Situation<'_> {
     }
 
     /// Replays the run with a rule from just before the message's send. Turning a fault off while
-    /// the message is unfinished is a repair, and happens now.
+    /// the message is unfinished or a dead letter is a repair, and happens now.
     fn toggle(&self, msg: MsgId, behaviour: Behaviour) -> Resolved {
         let world = self.run.world;
         if !Subject::Message(msg).is_in(world)
@@ -259,9 +266,10 @@ impl Situation<'_> {
         }
         let (label, is_on) = (world.shared.label(msg), !behaviour.is_on(world, self.group, msg));
         let rules = behaviour.rules(&label, is_on, world.shared.group(self.group).handle_ms);
+        let state = reason(&self.whole, msg, Some(self.group));
         let is_repair = !is_on
             && behaviour == Behaviour::FailAlways
-            && !reason(&self.whole, msg, Some(self.group)).is_over();
+            && (state == Reason::Dead || !state.is_over());
         // The source cannot name a message of a load before the load has started.
         let mut journal = self.run.journal.iter();
         let send = journal.find(|(_, command)| board::labels(command).any(|sent| *sent == label));

@@ -24,12 +24,14 @@ mod orders;
 mod outcomes;
 mod proposals;
 mod question;
+mod recoveries;
 mod revision;
 mod saved;
 mod sentence;
 mod skip;
 #[cfg(test)]
 pub(crate) mod tests;
+mod tuning;
 mod why;
 
 use lockstep_sim::base::ids::Ms;
@@ -58,6 +60,7 @@ pub(crate) use question::Question;
 pub(crate) use revision::{replacements, Revision};
 pub(crate) use saved::{Origin, SavedRun};
 pub(crate) use sentence::text::OutcomeText;
+pub(crate) use tuning::Tuning;
 pub(crate) use why::Why;
 
 /// The scenario with which the playground opens.

@@ -16,6 +16,7 @@ use lockstep_sim::protocol::fact::{Fact, SendFailure};
 use super::consequence::{Claim, Consequence};
 use super::controls::Change;
 use super::fix::FixText;
+use super::ControlText;
 use super::Revision;
 use super::{outcomes, Allowed, Behaviour, Observed};
 use crate::i18n::live::{ConsequenceText, LiveText};
@@ -93,6 +94,9 @@ impl<'a> Writer<'a> {
                     Revision::Remove => self.words.removed(&old),
                 }
             }
+            Change::Tuning(tuning, value_ms) => text.replayed_with(
+                &text.setting(ControlText(text.0).tuning(*tuning), &span(*value_ms)),
+            ),
             Change::TrafficStopped => text.traffic_stopped().to_owned(),
         }
     }

@@ -64,6 +64,12 @@ fn command_label(frame: &Frame, command: &Command) -> String {
                 None => text.subscribe_to_all(&consumer),
             };
         }
+        Command::Send { ref messages, .. } if let [only] = &messages[..] => {
+            return ControlText(frame.locale).send_again(&only.label)
+        }
+        Command::UpdateTopic { read_queues, write_queues, .. } => {
+            return ControlText(frame.locale).read_and_write(read_queues, write_queues)
+        }
         other => return Speaker { world, locale: frame.locale }.deed(&other),
     };
     format!("{verb} {name}")

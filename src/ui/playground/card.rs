@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{PlaygroundControl, Setup, SetupField, SetupItem};
-use lockstep_sim::base::ids::{ClientId, MsgId};
+use lockstep_scenario::{write_time, PlaygroundControl, Setup, SetupField, SetupItem};
+use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
@@ -19,6 +19,7 @@ use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::playground::context::{use_playground, Playground, Request};
+use crate::state::playground::Tuning;
 use crate::state::playground::{
     setting_values, Behaviour, Card, CardSection, Control, ControlText,
 };
@@ -115,6 +116,7 @@ fn section(
     html! {<>
         <div class="live-actions" hidden={section.actions.is_empty()}>{ for section.actions.iter().filter_map(button) }</div>
         { for section.settings.iter().map(|(item, field)| setting(frame, item, field, onuse)) }
+        { for section.tunings.iter().map(|(one, value_ms)| tuning(frame, *one, *value_ms, onuse)) }
     </>}
 }
 
@@ -191,7 +193,7 @@ fn setting(frame: &Frame, item: &SetupItem, field: &SetupField, onuse: &Callback
     let values = setting_values(field);
     let choice = |value: &String| Choice {
         text: SetupText(frame.locale).choice(key, value).into(),
-        chosen: *value == field.value,
+        chosen: value == field.value_at(frame.now_ms),
     };
     let choices: Vec<Choice> = values.iter().map(choice).collect();
 
@@ -200,6 +202,37 @@ fn setting(frame: &Frame, item: &SetupItem, field: &SetupField, onuse: &Callback
         Control::Set(item.clone(), key, values.get(index).cloned().unwrap_or_default())
     });
 
-    let label = ControlText(frame.locale).setting(key);
-    html! { <div class="live-setting"><span aria-hidden="true">{ label }</span><Select class="framed" {label} {choices} {onchoose} /></div> }
+    let text = ControlText(frame.locale);
+    row(text.setting(key), text.origin(key), choices, onchoose)
+}
+
+fn tuning(frame: &Frame, tuning: Tuning, value_ms: Ms, onuse: &Callback<Control>) -> Html {
+    let mut values = tuning.values_ms.to_vec();
+    if !values.contains(&value_ms) {
+        values.push(value_ms);
+    }
+
+    let choices = values
+        .iter()
+        .map(|ms| Choice { text: write_time(*ms).into(), chosen: *ms == value_ms })
+        .collect();
+    let onchoose = onuse.reform(move |index: usize| {
+        Control::Tune(tuning, values.get(index).copied().unwrap_or(value_ms))
+    });
+    row(ControlText(frame.locale).tuning(tuning), tuning.name, choices, onchoose)
+}
+
+fn row(
+    label: &'static str,
+    origin: &'static str,
+    choices: Vec<Choice>,
+    onchoose: Callback<usize>,
+) -> Html {
+    html! {
+        <div class="live-setting">
+            <span aria-hidden="true">{ label }</span>
+            <Select class="framed" {label} {choices} {onchoose} />
+            <small hidden={origin.is_empty()}>{ origin }</small>
+        </div>
+    }
 }

@@ -13,6 +13,7 @@ mod fixes;
 mod outcomes;
 mod questions;
 mod random;
+mod recoveries;
 mod revisions;
 mod saved;
 
