@@ -5,6 +5,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_view::actions::Draft;
 
 use super::controls::{Resolved, Situation};
+use super::Control;
 use super::{board, is_shop, Edit};
 
 /// The settings that a new consumer group takes from the shown one, with their keywords.
@@ -37,9 +38,11 @@ impl Situation<'_> {
         let lines = match addition {
             Addition::Producer => self.new_producer(&setup),
             Addition::Group => self.new_group(&setup),
-            Addition::Slave => return self.increment(&setup, SetupKey::Slaves),
+            Addition::Slave => return self.increment(&setup, &SetupItem::Run, SetupKey::Slaves),
             // In an unused system, nobody has to wait for the clients to poll their routes.
-            Addition::Broker if !has_messages => return self.increment(&setup, SetupKey::Brokers),
+            Addition::Broker if !has_messages => {
+                return self.increment(&setup, &SetupItem::Run, SetupKey::Brokers)
+            }
             Addition::Broker => {
                 let name = self.free_name("broker-", 2);
                 return Ok((Edit::Act(vec![Command::AddBroker { name }]), None));
@@ -54,10 +57,38 @@ impl Situation<'_> {
         Ok((Edit::Rewrite(text), None))
     }
 
-    fn increment(&self, setup: &Setup, key: SetupKey) -> Resolved {
-        let field = setup.field(&SetupItem::Run, key).ok_or(SetupError::NotFound)?;
+    /// Whether the shop is still being built, so that nobody has to wait for a route or a rebalance.
+    fn is_unused_shop(&self) -> bool {
+        is_shop(self.text) && self.whole.journal.iter().all(|(at_ms, _)| *at_ms == 0)
+    }
+
+    /// Makes a stepper's change from the start of the run, if the shop is still being built.
+    pub(super) fn declare(&self, control: &Control) -> Option<Resolved> {
+        let setup = self.setup.filter(|_| self.is_unused_shop())?;
+        let world = self.run.world;
+        let names = &world.shared.names;
+
+        match control {
+            Control::Queues(count) => {
+                let topic = &names.topics[board::topic_of(world, self.group, self.topic)?.index()];
+                Some(self.set(
+                    &SetupItem::Topic(topic.name.clone()),
+                    SetupKey::Queues,
+                    &count.to_string(),
+                ))
+            }
+            Control::AddConsumer => {
+                let group = SetupItem::Group(names.groups.get(self.group.index())?.name.clone());
+                Some(self.increment(setup, &group, SetupKey::Consumers))
+            }
+            _ => None,
+        }
+    }
+
+    fn increment(&self, setup: &Setup, item: &SetupItem, key: SetupKey) -> Resolved {
+        let field = setup.field(item, key).ok_or(SetupError::NotFound)?;
         let count: u32 = field.value.parse().map_err(|_| SetupError::NotFound)?;
-        self.set(&SetupItem::Run, key, &(count + 1).to_string())
+        self.set(item, key, &(count + 1).to_string())
     }
 
     fn new_producer(&self, setup: &Setup) -> Option<String> {
@@ -70,7 +101,7 @@ impl Situation<'_> {
         Some(format!("producer {name} to {}, selects {selector}\n{label}", self.topic_name()?))
     }
 
-    /// Declares a consumer group whose first consumer starts now.
+    /// Declares a consumer group with one consumer.
     fn new_group(&self, setup: &Setup) -> Option<String> {
         let world = self.run.world;
         let shown = world.shared.names.groups.get(self.group.index());
@@ -90,6 +121,9 @@ impl Situation<'_> {
         let time = write_time(world.now_ms() + 1);
         let consumer = self.free_name("c", 1);
         let kind = value(SetupKey::Client).unwrap_or_default();
+        if self.is_unused_shop() {
+            return Some(format!("{group}\nconsumer {consumer} in {name} {kind}\n"));
+        }
         Some(format!("{group}\nat {time} {consumer} joins {name} {kind}\n"))
     }
 

@@ -27,6 +27,10 @@ pub(crate) enum Difference {
     /// A message has both a message group and a delay.
     Delay(Label),
     UnlimitedRetries,
+    /// The default limit of a 5.x consumer group gave way to none.
+    NoRetryLimit,
+    /// These clients pause for other times between the attempts at an ordered message.
+    RetryPauses(Clients),
     /// A setting's value was replaced, or does not apply.
     Setting(SetupKey, String),
     /// A statement that stays, but does not reach these clients.
@@ -223,18 +227,30 @@ impl Conversion {
                 if is_orderly && has_default_limit {
                     self.differences.push(Difference::UnlimitedRetries);
                 }
+                self.note_pauses(is_orderly);
                 self.set(group, SetupKey::RetryMaxTimes, &reconsume_times)?;
                 self.set(group, SetupKey::ConsumeOrderly, if is_orderly { "on" } else { "off" })
             }
             Clients::Remoting => {
                 let retries = self.value(group, SetupKey::RetryMaxTimes);
+                let is_orderly = self.value(group, SetupKey::ConsumeOrderly) == "on";
                 if retries != DEFAULT_RETRY_MAX_TIMES || !has_default_limit {
                     self.set(group, SetupKey::MaxReconsumeTimes, &retries)?;
+                } else if is_orderly {
+                    self.differences.push(Difference::NoRetryLimit);
                 }
-                let is_orderly = self.value(group, SetupKey::ConsumeOrderly) == "on";
+                self.note_pauses(is_orderly);
+
                 let listener = if is_orderly { "orderly" } else { "concurrent" };
                 self.set(group, SetupKey::Listener, listener)
             }
+        }
+    }
+
+    fn note_pauses(&mut self, is_orderly: bool) {
+        let pauses = Difference::RetryPauses(self.clients);
+        if is_orderly && !self.differences.contains(&pauses) {
+            self.differences.push(pauses);
         }
     }
 

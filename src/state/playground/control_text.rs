@@ -21,6 +21,9 @@ catalogue! {
         replace_with = "Replace with…", "替换为…";
         simulation_only = "simulation only", "仅用于模拟";
         own_code = "your own code", "由应用代码实现";
+        no_retry_limit = "The limit of 16 retries is gone: a 4.x orderly listener has none by default.", "16 次的重试上限不再适用：4.x 顺序监听器默认无限重试。";
+        longer_pauses = "By default, 5.x retries back off from 1 s to 2 h instead of pausing 1 s, so the same limit lasts longer.", "5.x 的重试间隔默认从 1 秒递增到 2 小时，而不是固定 1 秒，因此同样的上限持续得更久。";
+        shorter_pauses = "By default, 4.x retries pause 1 s instead of backing off to 2 h, so the same limit runs out sooner.", "4.x 的重试间隔默认固定为 1 秒，不会递增到 2 小时，因此同样的上限用完得更快。";
         move_action = "Move", "移动";
         new_time = "Time of the action, in seconds", "操作的时刻（秒）";
         remove_action = "Remove", "删除";
@@ -133,6 +136,9 @@ impl ControlText {
                 "A 5.x consumer group has no unlimited retries, so its default limit applies.",
                 "5.x 消费组不能无限重试，因此使用默认的重试上限。",
             )),
+            Difference::NoRetryLimit => self.no_retry_limit().to_owned(),
+            Difference::RetryPauses(Clients::Grpc) => self.longer_pauses().to_owned(),
+            Difference::RetryPauses(Clients::Remoting) => self.shorter_pauses().to_owned(),
             Difference::Setting(key, value) => {
                 let name = self.setting(*key);
                 let value = SetupText(self.0).choice(*key, value);

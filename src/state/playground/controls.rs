@@ -9,7 +9,7 @@ use lockstep_scenario::{
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId, ProducerId, TopicId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::nodes::consumer::status::Status;
-use lockstep_sim::protocol::command::{Attempts, Command, HandlerRule, Label};
+use lockstep_sim::protocol::command::{Attempts, Command, GroupSetting, HandlerRule, Label};
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand};
 use lockstep_sim::world::subject::Subject;
@@ -125,6 +125,10 @@ pub(super) struct Situation<'a> {
 
 impl Situation<'_> {
     pub(super) fn resolve(&self, control: &Control) -> Resolved {
+        if let Some(declared) = self.declare(control) {
+            return declared;
+        }
+
         let world = self.run.world;
         let commands = match control {
             Control::Send { series, delay_level } => {
@@ -223,9 +227,27 @@ impl Situation<'_> {
         let now_ms = self.run.world.now_ms();
         let producer = Draft::new(&self.run, None).ok_or(SetupError::NotFound)?.producer;
         let traffic = Traffic::new(&producer, per_second, TRAFFIC_GROUPS, 0);
-        let past = self.script.source_without(self.text, |at_ms, _| at_ms > now_ms);
+        let mut past = self.script.source_without(self.text, |at_ms, _| at_ms > now_ms);
+        if per_second > 0 && is_shop(self.text) {
+            past = source_with(&past, now_ms, &self.varied_calls());
+        }
         let text = set_traffic(&past, now_ms, Some(&traffic).filter(|_| per_second > 0))?;
         Ok((Edit::Rewrite(text), (per_second == 0).then_some(Change::TrafficStopped)))
+    }
+
+    /// Lets fixed processing times vary around their value. With equal calls, a concurrent listener
+    /// would seem to keep the order.
+    fn varied_calls(&self) -> Vec<Command> {
+        let groups = self.run.world.shared.names.groups.iter();
+        let fixed = groups.filter(|group| group.handle_ms.0 == group.handle_ms.1);
+        let vary = fixed.map(|group| {
+            let usual_ms = group.handle_ms.0;
+            Command::SetGroup {
+                group: group.name.clone(),
+                setting: GroupSetting::HandleMs(usual_ms / 2, usual_ms * 3 / 2),
+            }
+        });
+        vary.collect()
     }
 
     fn switch_to(&self, clients: Clients) -> Resolved {
@@ -239,6 +261,13 @@ impl Situation<'_> {
         let setup = self.setup.ok_or(SetupError::NotFound)?;
         let mut old = setup.field(item, key).ok_or(SetupError::NotFound)?.value.clone();
         let mut text = SetupEdit::Set(item.clone(), key, value.to_owned()).apply(self.text)?;
+
+        if let (SetupItem::Group(name), SetupKey::HandlingTime) = (item, key) {
+            text = self.script.source_without(&text, |_, command| match command {
+                Command::SetGroup { group, setting: GroupSetting::HandleMs(..) } => group == name,
+                _ => false,
+            });
+        }
 
         // A gRPC consumer has no listener type. The broker's setting for its group decides.
         let client = setup.field(item, SetupKey::Client);

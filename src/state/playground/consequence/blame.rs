@@ -3,28 +3,27 @@
 use std::mem::discriminant;
 
 use lockstep_analysis::diagnose::{Harm, Recurrence};
-use lockstep_analysis::explain::Reason;
-use lockstep_analysis::processed::{Entry, Mark};
 use lockstep_sim::base::ids::Ms;
-use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::{Fact, GrantKind};
 use lockstep_sim::protocol::pop::PopCommand;
 
-use super::{problems, waits, Claim, Consequence};
+use super::{waits, Claim, Consequence};
 use crate::state::playground::why::cause::MAX_REQUESTED_EVENTS;
-use crate::state::playground::{outcomes, Observed};
+use crate::state::playground::Observed;
 
 const MIN_HOLD_UP_MS: Ms = 5_000;
 /// A run with at most this many events is measured for every report.
 const SHORT_RUN_EVENTS: u32 = 2_000;
 
-/// Whether a command only supplies messages or declares a name. Every outcome needs some of these,
+/// Whether a command only supplies traffic or declares a name. Every outcome needs some of these,
 /// so they explain none.
 pub(crate) fn is_routine(command: &Command) -> bool {
     match command {
         Command::Send { messages, .. } => {
             messages.iter().all(|one| one.delay_level == 0 && one.timer_delay_ms == 0)
         }
+        Command::SetGroup { setting: GroupSetting::HandleMs(low, high), .. } => low < high,
         Command::SendLoad { .. }
         | Command::NameMessageGroup { .. }
         | Command::CreateGroup { .. }

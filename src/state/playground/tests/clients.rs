@@ -6,13 +6,17 @@ use lockstep_sim::base::listener::ListenerKind;
 use super::super::{Behaviour, Clients, Control, Conversion, Difference};
 use super::Player;
 
-/// Switches, and returns what did not carry over.
+/// Switches, and returns what did not carry over besides the pauses between retries.
 fn switch(player: &mut Player, clients: Clients) -> Vec<Difference> {
     let conversion = Conversion::of(&player.text(), clients).unwrap();
-    let differences = conversion.differences(&player.session.world().shared.names);
+    let mut differences = conversion.differences(&player.session.world().shared.names);
 
     player.use_control(&Control::Clients(clients));
     assert_eq!(player.report().board.clients, Some(clients));
+
+    let is_orderly = player.report().board.listener == Some(ListenerKind::Orderly);
+    assert_eq!(differences.contains(&Difference::RetryPauses(clients)), is_orderly);
+    differences.retain(|one| *one != Difference::RetryPauses(clients));
     differences
 }
 
@@ -139,4 +143,12 @@ fn every_lesson_can_be_switched() {
         }
     }
     assert!(failed.is_empty(), "{}", failed.join("\n"));
+}
+
+#[test]
+fn the_retry_limit_that_comes_and_goes_is_reported() {
+    let mut player = Player::starter();
+    player.choose("c1", SetupKey::MaxReconsumeTimes, "-1");
+    assert_eq!(switch(&mut player, Clients::Grpc), [Difference::UnlimitedRetries]);
+    assert_eq!(switch(&mut player, Clients::Remoting), [Difference::NoRetryLimit]);
 }

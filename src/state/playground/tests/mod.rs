@@ -16,6 +16,7 @@ mod random;
 mod recoveries;
 mod revisions;
 mod saved;
+mod shop;
 
 use std::rc::Rc;
 

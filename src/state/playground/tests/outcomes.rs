@@ -282,7 +282,11 @@ fn the_ready_questions_end_with_their_answers() {
 #[test]
 fn no_takeover_is_promised_before_the_consumer_knows_the_new_queue() {
     let mut player = Player::starter();
-    player.use_control(&Control::Queues(8));
+    player.run_command(Command::UpdateTopic {
+        name: "orders".into(),
+        read_queues: 8,
+        write_queues: 8,
+    });
     player.wait(1_000);
     player.send("A");
     player.wait(5_000);
