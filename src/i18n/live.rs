@@ -133,7 +133,7 @@ crate::catalogue! {
         challenge = "Challenge:", "挑战：";
         goal = "Goal:", "目标：";
         reached = "Goal reached:", "目标达成：";
-        missed = "This run cannot reach it any more. Try another change, or reset.", "本次运行已无法达成目标。请尝试其他更改，或者重置。";
+        missed = "This run misses it. Try another change, edit an action, or reset.", "本次运行没有达成目标。请尝试其他更改、编辑操作，或者重置。";
         solved = "solved", "已完成";
         hint = "Hint", "提示";
         another_hint = "Another hint", "再给一个提示";

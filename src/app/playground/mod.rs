@@ -276,9 +276,12 @@ impl Root {
             playground.reported =
                 Some((present.generation, present.run.world.now_ms(), present.locale));
             playground.shared.why = is_shown.then(|| playground.experiment.why(present)).flatten();
+            playground.reported_choice.0 =
+                playground.shared.why.as_ref().map_or(present.group, |why| why.group).index();
+            playground.reported_choice.0
         };
         if !self.play.is_seeking() {
-            self.with_present(explain);
+            self.state.group = self.with_present(explain).unwrap_or(self.state.group);
         }
     }
 

@@ -17,12 +17,13 @@ use super::consequence::{Claim, Consequence};
 use super::controls::Change;
 use super::fix::FixText;
 use super::ControlText;
+use super::Present;
 use super::Revision;
 use super::{outcomes, Allowed, Behaviour, Observed};
 use crate::i18n::live::{ConsequenceText, LiveText};
 use crate::i18n::sentence::Speaker;
 use crate::i18n::setup::SetupText;
-use crate::i18n::{left, number, span, Locale};
+use crate::i18n::{left, number, span};
 use crate::state::lesson::scenario::{lang, Scenario};
 use lockstep_i18n::clock;
 pub(super) use narrator::{LastChange, Narrator, Without};
@@ -36,10 +37,13 @@ struct Writer<'a> {
     words: OutcomeText,
     /// Whether the text is for a lesson, whose reader is not prompted to act.
     is_caption: bool,
+    /// The consumer group in the diagram.
+    shown: GroupId,
 }
 
 impl<'a> Writer<'a> {
-    fn new(run: &'a Observed<'a>, scenario: &'a Scenario, locale: Locale) -> Self {
+    fn new(present: &'a Present<'a>) -> Self {
+        let Present { ref run, scenario, locale, group: shown, .. } = *present;
         let speaker = Speaker { world: &run.world, locale };
         Self {
             run,
@@ -48,6 +52,7 @@ impl<'a> Writer<'a> {
             text: ConsequenceText(locale),
             words: OutcomeText(locale),
             is_caption: false,
+            shown,
         }
     }
 

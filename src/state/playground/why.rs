@@ -30,6 +30,8 @@ pub(crate) struct Why {
     /// Backticks mark code.
     pub cause: String,
     pub lesson: Option<&'static str>,
+    /// The consumer group that it is about, which the diagram then shows.
+    pub group: GroupId,
 }
 
 pub(super) fn is_explained(consequence: &Consequence) -> bool {
@@ -103,7 +105,7 @@ impl Why {
         let text = ConsequenceText(locale);
         let is_too_long = run.session.event() > cause::MAX_REQUESTED_EVENTS;
         let otherwise = if is_too_long { text.too_long() } else { text.cause_unknown() };
-        Some(Self { cause: cause.unwrap_or_else(|| otherwise.to_owned()), lesson })
+        Some(Self { cause: cause.unwrap_or_else(|| otherwise.to_owned()), lesson, group })
     }
 }
 

@@ -21,7 +21,7 @@ const STEP_MS: Ms = 1_000;
 pub(crate) enum Outlook {
     /// It reaches the goal by this time.
     Succeeds(Ms),
-    /// One more setting would reach the goal, which that setting alone does not.
+    /// One more setting would reach the goal or end its contradiction, and alone does less.
     NeedsSetting,
     /// It contradicts the goal.
     Fails,
@@ -68,7 +68,8 @@ fn judge(original: &str, present: &Present<'_>, has_actions: bool) -> Option<Out
 
     let allowed = Allowed::of(present.scenario);
     Some(
-        if (has_settings || forecast.is_contradicted) && needs_one_setting(original, text, &allowed)
+        if (has_settings || forecast.is_contradicted)
+            && needs_one_setting(original, text, &allowed, forecast.is_contradicted)
         {
             Outlook::NeedsSetting
         } else if forecast.is_contradicted {
@@ -81,7 +82,7 @@ fn judge(original: &str, present: &Present<'_>, has_actions: bool) -> Option<Out
     )
 }
 
-fn needs_one_setting(original: &str, text: &str, allowed: &Allowed) -> bool {
+fn needs_one_setting(original: &str, text: &str, allowed: &Allowed, is_contradicted: bool) -> bool {
     let Some(setup) = Setup::read(text) else { return false };
     let mut edits = Vec::new();
     for section in &setup.sections {
@@ -96,11 +97,16 @@ fn needs_one_setting(original: &str, text: &str, allowed: &Allowed) -> bool {
         }
     }
 
-    let solves = |edit: &SetupEdit, source| {
-        let forecast = edit.apply(source).ok().and_then(|text| Forecast::of(&text, HORIZON_MS));
-        forecast.is_some_and(|forecast| forecast.reached_ms.is_some())
+    let progress = |edit: &SetupEdit, source| {
+        let forecast = Forecast::of(&edit.apply(source).ok()?, HORIZON_MS)?;
+        (!forecast.is_contradicted)
+            .then_some((forecast.reached_ms.is_some(), forecast.conditions_met))
     };
-    edits.iter().any(|edit| solves(edit, text) && !solves(edit, original))
+    edits.iter().any(|edit| {
+        let own = progress(edit, text);
+        own.is_some_and(|(is_reached, _)| is_reached || is_contradicted)
+            && own > progress(edit, original)
+    })
 }
 
 #[derive(Default)]

@@ -11,7 +11,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, GrantKind, StoredKind};
 
 use super::blame::Recurrences;
-use super::{blame, problems, waits, Claim, Consequence};
+use super::{problems, waits, Claim, Consequence};
 use crate::state::playground::controls::Change;
 use crate::state::playground::{board, outcomes, Counters, Observed};
 
@@ -24,6 +24,8 @@ pub(in crate::state::playground) struct Comparison<'a> {
     pub change: &'a Change,
     /// The runs are equal before this time.
     pub since_ms: Ms,
+    /// The consumer group in the diagram.
+    pub shown: GroupId,
 }
 
 impl Comparison<'_> {
@@ -48,7 +50,7 @@ impl Comparison<'_> {
             found.push(self.counters.totals());
         }
 
-        found.order_by_key(|claim| claim.consequence.rank());
+        found.order_by_key(|claim| (claim.consequence.rank(), claim.group != Some(self.shown)));
         // One example stands for each kind of harm, because each has to be looked for in the baseline.
         found.dedup_by(|one, other| {
             one.consequence.is_harm()

@@ -1,6 +1,6 @@
 //! The problems of one run, whichever action caused them.
 
-use lockstep_sim::base::ids::{Ms, MsgId};
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::protocol::fact::Fact;
 
@@ -8,20 +8,28 @@ use super::{waits, Claim, Consequence};
 use crate::state::playground::{outcomes, Observed};
 
 /// Returns the most important problem. Of several alike, it is the first since the last of
-/// `changes_ms` that any of them follows, so that continuing harm keeps one example.
-pub(in crate::state::playground) fn worst(run: &Observed<'_>, changes_ms: &[Ms]) -> Option<Claim> {
+/// `changes_ms` that any of them follows, so that continuing harm keeps one example. The
+/// consumer group that is `shown` comes before the others.
+pub(in crate::state::playground) fn worst(
+    run: &Observed<'_>,
+    changes_ms: &[Ms],
+    shown: GroupId,
+) -> Option<Claim> {
     let mut all: Vec<Claim> = failed_sends(run).chain(overlaps(run)).collect();
     for group in run.groups() {
         let entries = outcomes::anomalies(run, group).into_iter();
         all.extend(entries.map(|entry| Claim::of_group(Consequence::Anomaly(entry), group)));
     }
     if !all.iter().any(|claim| claim.consequence.is_harm()) {
-        all.extend(worst_wait(run));
+        all.extend(waits(run));
         all.extend(rerouted(run).pop());
     }
 
     let rank = all.iter().map(|claim| claim.consequence.rank()).min()?;
     all.retain(|claim| claim.consequence.rank() == rank);
+    if all.iter().any(|claim| claim.group == Some(shown)) {
+        all.retain(|claim| claim.group == Some(shown));
+    }
 
     let latest_ms = all.iter().filter_map(|claim| claim.consequence.at_ms()).max();
     let since_ms = changes_ms.iter().copied().rfind(|ms| Some(*ms) <= latest_ms);
@@ -29,13 +37,13 @@ pub(in crate::state::playground) fn worst(run: &Observed<'_>, changes_ms: &[Ms])
     all.into_iter().min_by_key(|claim| claim.consequence.at_ms())
 }
 
-fn worst_wait(run: &Observed<'_>) -> Option<Claim> {
+fn waits(run: &Observed<'_>) -> Vec<Claim> {
     let mut all = Vec::new();
     for group in run.groups() {
         let own = waits::unfinished(run, group, None).into_iter().filter(Consequence::is_problem);
         all.extend(own.map(|wait| Claim::of_group(wait, group)));
     }
-    all.into_iter().min_by_key(|claim| claim.consequence.rank())
+    all
 }
 
 pub(in crate::state::playground) fn failed_sends<'a>(

@@ -166,7 +166,7 @@ impl Narrator {
                 ..Self::default()
             };
         }
-        let mut writer = Writer::new(&present.run, present.scenario, present.locale);
+        let mut writer = Writer::new(present);
         writer.is_caption = self.writes_captions;
 
         let statement = match last {
@@ -219,8 +219,12 @@ impl Narrator {
         let changes_ms: Vec<Ms> = suspects.iter().map(|index| journal[*index].0).collect();
         let first_ms =
             actions.first().map_or(Ms::MAX, |index| journal[*index].0).min(last.since_ms);
-        let mut statement =
-            Statement::choose(effect, problems::worst(run, &changes_ms), last, first_ms);
+        let mut statement = Statement::choose(
+            effect,
+            problems::worst(run, &changes_ms, writer.shown),
+            last,
+            first_ms,
+        );
 
         let until_ms = statement.main.consequence.at_ms().unwrap_or(Ms::MAX);
         suspects.retain(|index| journal[*index].0 <= until_ms);
@@ -276,6 +280,7 @@ impl Narrator {
             counters: report.counters,
             change: &last.change,
             since_ms: last.since_ms,
+            shown: writer.shown,
         };
         Some(comparison.consequence(self.recurrences.entry(last.action()).or_default()))
     }
@@ -401,7 +406,7 @@ fn is_progress(claim: &Claim, last: Option<&LastChange<'_>>) -> bool {
 
 /// Returns the statement about a run that the user has not changed, or writes the invitation.
 fn before_changes(writer: &Writer<'_>, report: &mut Report) -> Option<Statement> {
-    let worst = problems::worst(writer.run, &[]);
+    let worst = problems::worst(writer.run, &[], writer.shown);
     let step = writer.scenario.program.beats.first();
     let is_at_step = writer.run.now_ms() == step.map_or(STARTER_READY_MS, |step| step.at_ms);
 

@@ -99,7 +99,7 @@ catalogue! {
         watch() = "Watch the run", "观看经过";
         succeeds() = "On track: let it run.", "方向正确，让它继续运行。";
         needs_setting() = "That helps. One more setting is needed.", "有进展，还需要再改一项设置。";
-        fails() = "This attempt will miss it. Undo, or reset.", "这次尝试将无法达成目标。请撤销或重置。";
+        fails() = "As it stands, this will miss it. Change something, or undo.", "照目前这样将无法达成。请再做更改，或者撤销。";
         closer() = "That meets part of it. Keep going.", "已满足部分目标，请继续。";
         insufficient() = "This alone will not reach it. Do more, or reset.", "仅凭这些还无法达成。请继续操作，或者重置。";
 

@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
+mod agreement;
 mod behaviours;
 mod cards;
 mod challenges;
@@ -31,7 +32,6 @@ use super::{
     STARTER_READY_MS,
 };
 use crate::i18n::Locale;
-use crate::state::activity::Activity;
 use crate::state::lesson::scenario::Scenario;
 pub(crate) use random::play_randomly;
 

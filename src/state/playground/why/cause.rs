@@ -1,11 +1,10 @@
 //! The diagnosed cause of harm, which the sentence names and "Why?" explains.
 
-use lockstep_analysis::diagnose::{Diagnosis, Issue, Observation, SymptomKind};
-use lockstep_analysis::processed::Mark;
+use lockstep_analysis::diagnose::{Diagnosis, Issue};
 use lockstep_sim::base::ids::Ms;
 
 use crate::state::playground::consequence::replay::Replay;
-use crate::state::playground::consequence::{Claim, Consequence};
+use crate::state::playground::consequence::Claim;
 use crate::state::playground::Observed;
 
 /// The most events that are diagnosed for the sentence, which holds up a frame.
@@ -38,8 +37,9 @@ fn issue_of(claim: &Claim, run: &Observed<'_>) -> Option<Issue> {
 
     // A message can have one symptom for two causes. The later cause is that of the later case.
     let at_ms = claim.consequence.at_ms();
-    issues.into_iter().max_by_key(|issue| {
+    let issue = issues.into_iter().max_by_key(|issue| {
         let own = issue.symptoms.iter().filter(|symptom| harm.is_in(symptom));
         own.map(|symptom| symptom.at_ms).filter(|ms| Some(*ms) <= at_ms).max()
-    })
+    });
+    Some(harm.as_example_of(issue?))
 }

@@ -6,6 +6,7 @@ use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::session::Session;
 
 use super::Matcher;
+use crate::diagnose::Issue;
 use crate::index::FactIndex;
 use crate::measure::{Measurement, Observation, Occurrence, SymptomKind};
 
@@ -40,6 +41,11 @@ impl Harm {
     /// Whether a symptom of a diagnosis includes it.
     pub fn is_in(&self, symptom: &Observation) -> bool {
         self.is_like(symptom.kind, symptom.group) && symptom.messages.contains(&self.msg)
+    }
+
+    /// Describes an issue by an example of this kind of harm.
+    pub fn as_example_of(&self, issue: Issue) -> Issue {
+        self.kinds.iter().fold(issue, |issue, kind| issue.showing(*kind))
     }
 
     fn is_like(&self, kind: SymptomKind, group: Option<GroupId>) -> bool {
