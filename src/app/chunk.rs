@@ -15,6 +15,7 @@ use super::Root;
 use crate::platform::worker::EncodedJob;
 use crate::state::focus_view;
 use crate::state::frame::Frame;
+use crate::state::setup::Place;
 use crate::state::teaching::context::{self as teaching, Teaching};
 use crate::ui::lazy::{self, Delay};
 
@@ -25,6 +26,7 @@ pub(super) struct Code {
     handle: fn(&mut Root, RootMsg) -> bool,
     pub workbench: fn(&Root, &Rc<Frame>, &Teaching) -> Html,
     pub teaching: fn(&Root, &Rc<Frame>) -> Html,
+    pub playground_place: fn(&Root) -> Option<Place>,
     pub playground_page: fn(&Root, &Rc<Frame>) -> Html,
     pub follow_playground: fn(&mut Root) -> bool,
     pub follow_track: fn(&mut Root),
@@ -64,6 +66,7 @@ static CODE: Code = Code {
     handle: Root::handle_in_chunk,
     workbench: Root::workbench,
     teaching: Root::teaching_view,
+    playground_place: Root::playground_place,
     playground_page: Root::playground_page,
     follow_playground: Root::follow_playground,
     follow_track: Root::follow_track,

@@ -13,7 +13,6 @@ use super::Root;
 use crate::i18n::panel::new_scenario;
 use crate::i18n::Locale;
 use crate::state::actions::LastAction;
-use crate::state::focus_view::Screen;
 use crate::state::history::{History, Version};
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Against, Msg, Start, Tab};
@@ -23,8 +22,6 @@ use crate::state::storage::title_of;
 
 pub(super) struct SetupState {
     pub(super) history: History,
-    /// Whether Setup or Results was opened from the playground, to which it leads back.
-    pub(super) returns_to_playground: bool,
     pub(super) shows_setup: bool,
     pub(super) shows_requests: bool,
     /// The source that was last added to the recent scenarios from here.
@@ -38,7 +35,6 @@ impl SetupState {
     pub fn new(send: Callback<Request>) -> Self {
         Self {
             history: History::default(),
-            returns_to_playground: false,
             shows_setup: false,
             shows_requests: false,
             recorded: None,
@@ -61,7 +57,7 @@ impl Root {
             shows_setup: state.shows_setup,
             shows_results: self.state.shows_results,
             shows_requests: state.shows_requests,
-            returns_to_playground: state.returns_to_playground && self.playground.is_some(),
+            place: self.chunk.code.and_then(|code| (code.playground_place)(self)),
             can_undo: state.history.can_undo(),
             can_redo: state.history.can_redo(),
             keeps_input: state.opened.as_ref().is_some_and(|s| Rc::ptr_eq(s, &self.play.scenario)),
@@ -125,21 +121,11 @@ impl Root {
         let (text, now_ms) = (self.play.text(), self.play.now());
         match request {
             Request::ShowSetup => {
-                self.setup.returns_to_playground |= self.shows_playground();
                 self.require_workbench();
                 self.setup.shows_setup = true;
                 self.state.act(Msg::OpenTab(Tab::Scenario));
             }
-            Request::ShowResults(is_shown) => {
-                self.setup.returns_to_playground |= self.shows_playground();
-                self.show_results(is_shown);
-                if !is_shown
-                    && self.setup_context().returns_to_playground
-                    && self.comparison.is_none()
-                {
-                    self.set_screen(Screen::Focus);
-                }
-            }
+            Request::ShowResults(is_shown) => self.show_results(is_shown),
             Request::ShowRequests(is_shown) => self.setup.shows_requests = is_shown,
             Request::Open(new) if load(&new).is_err() => {
                 (self.state.offered, self.setup.shows_setup) = (Some(new), false);
@@ -154,7 +140,6 @@ impl Root {
                 // A preset is not a version of the scenario that it replaces.
                 let is_version =
                     matches!(request, Request::Restart(_)) && title_of(new) == title_of(&text);
-                self.setup.returns_to_playground &= is_version;
                 self.add_to_recent(Some(&text).filter(|_| is_version));
                 self.record(Version { text, at_ms: Some(now_ms) });
             }

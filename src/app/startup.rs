@@ -39,7 +39,7 @@ impl Root {
             <ContextProvider<Setup> context={self.setup_context()}>
                 <Patterns />
                 <div class={shell(frame)}>
-                    <header key="header-first" class="header"><span class="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span></header>
+                    <header key="header-first" class="page-header header"><span class="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span></header>
                     { welcome(frame, on) }
                     <main key="stage" class="stage-region" id="stage" tabindex="-1">
                         <Stage key="one" frame={frame.clone()} calm={frame.clone()} on={on.clone()} />

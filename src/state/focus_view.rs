@@ -67,6 +67,8 @@ pub(crate) enum Request {
     OpenPlayground,
     /// Continues the open run in the playground.
     WhatIf,
+    /// Returns to the lesson or slide from any view of the playground.
+    LeavePlayground,
     /// Opens the lesson's experiment in the playground.
     Experiment,
     /// Opens a node, or closes the open one.

@@ -25,6 +25,24 @@ pub(crate) enum Request {
     Redo,
 }
 
+/// The header's title for a run of the playground.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Place {
+    pub exit: Exit,
+    /// The words before a challenge's title.
+    pub number: Option<String>,
+    pub title: String,
+}
+
+/// The target of the way back.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Exit {
+    Course,
+    Challenges,
+    /// The lesson or slide with this name.
+    Origin(String),
+}
+
 /// The context value.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Setup {
@@ -34,8 +52,8 @@ pub(crate) struct Setup {
     pub shows_results: bool,
     /// Whether the Log tab shows the sequence diagram.
     pub shows_requests: bool,
-    /// Whether the workbench only shows Setup or Results for the playground.
-    pub returns_to_playground: bool,
+    /// `None` unless the run is the playground's.
+    pub place: Option<Place>,
     pub can_undo: bool,
     pub can_redo: bool,
     /// Whether the open scenario came from a [`Request`] or an undo, which keep unapplied input.

@@ -43,6 +43,8 @@ pub(crate) mod lesson;
 mod lesson_form;
 #[cfg(target_arch = "wasm32")]
 pub mod notice;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod page_header;
 pub mod picker;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod playground;

@@ -9,14 +9,12 @@ use yew::prelude::*;
 
 use super::actions::SelectionActions;
 use super::focus;
-use super::icon::{icon, sized, Icon};
+use super::icon::{sized, Icon};
 use super::keys::is_typing;
 use crate::i18n::setup::SetupText;
 use crate::i18n::{span, Locale};
-use crate::state::focus_view::{self, use_focus_view, Screen};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::state::playground::ControlText;
 use crate::state::setup::{use_setup, Request};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -45,24 +43,6 @@ pub(crate) fn SetupButton(props: &SetupButtonProps) -> Html {
             </svg>
             { props.label }
         </button>
-    }
-}
-
-/// The button that leads from Setup and Results back to the playground.
-#[component]
-pub(crate) fn BackToPlayground() -> Html {
-    let locale = use_context::<Locale>().unwrap_or_default();
-    let onclick = use_focus_view().send.reform(|_: MouseEvent| {
-        focus::when_drawn("#stage");
-        focus_view::Request::Show(Screen::Focus)
-    });
-
-    html! {
-        <div class="scenario-picker">
-            <button class="scenario-button" {onclick}>
-                { icon(Icon::Left) }<span class="scenario-title">{ ControlText(locale).back_to_playground() }</span>
-            </button>
-        </div>
     }
 }
 

@@ -12,12 +12,10 @@ use crate::i18n::embed::EmbedText;
 use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
 use crate::state::setup::{use_setup, Request};
-use crate::state::teaching::context::{use_teaching, Dialog};
 use crate::ui::copy::{CopyButton, ManualCopy};
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::presenter::{is_local, WorkshopText};
-use crate::ui::track::dialog_button;
 
 /// The result of one click on Share.
 #[derive(Debug, PartialEq, Eq)]
@@ -49,7 +47,6 @@ pub(crate) fn ShareCard(props: &Props) -> Html {
         let listener = card.cast::<HtmlElement>().filter(|_| is_new).map(open);
         move || drop(listener)
     });
-    let teaching = use_teaching();
     let send = use_setup().send;
     let typed = use_state_eq(|| shared.title.clone().unwrap_or_default());
     let oninput = {
@@ -95,7 +92,6 @@ pub(crate) fn ShareCard(props: &Props) -> Html {
             }
             <CopyButton text={shared.embed_code.clone()} name={texts.embed_code()} label={texts.copy_embed_code()}
                 done={texts.embed_code_copied()} hint={texts.embed_hint()} />
-            <div class="share-files">{ for [Dialog::Export, Dialog::Clip].map(|dialog| dialog_button(dialog, &teaching, props.locale)) }</div>
         </div>
     }
 }

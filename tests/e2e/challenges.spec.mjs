@@ -41,7 +41,7 @@ test('a challenge from the course page has hints and a takeaway, and stays solve
   await expect(goal(page)).not.toContainText('reached');
   await page.reload();
   await button(page, 'Challenges').click();
-  await expect(page.getByRole('dialog')).toContainText('1 of 13 solved');
+  await expect(page.locator('.course-later')).toContainText('1 of 13 solved');
   await expect(page.getByRole('link', { name: /Bill one order twice/ }).getByRole('img', { name: 'solved' })).toBeVisible();
 });
 
@@ -84,7 +84,7 @@ test('a slide opens its challenge, and Back returns to it', async ({ page }) => 
   }).toPass({ intervals: [0] });
   await open.click();
   await expect(page.locator('.live.is-slide #task-title')).toHaveText('Challenge 1: Survive a slow payment');
-  await page.getByRole('button', { name: /^Back to slide \d+$/ }).click();
+  await page.getByRole('button', { name: /^Slide \d+$/ }).click();
   await expect(open).toBeVisible();
 });
 
@@ -98,7 +98,7 @@ test("a core lesson's experiment opens in the playground, and Back returns to th
   await expect(page.getByTestId('sentence')).toContainText('A3');
   await button(page, 'Answer').click();
   await expect(card(page)).toContainText('the order ships');
-  await button(page, 'Back to the lesson').click();
+  await page.getByTestId('leave-playground').click();
   await expect(caption(page)).toHaveAttribute('data-kind', 'takeaway');
 });
 

@@ -3,6 +3,7 @@
 import { brotliCompressSync } from 'node:zlib';
 
 import { WORKBENCH } from './diagram.mjs';
+import { showView } from './header.mjs';
 
 import { expect, test } from '@playwright/test';
 
@@ -75,7 +76,7 @@ test('a lesson plays up to its exercise without the chunk', async ({ page }) => 
 });
 
 const REQUESTS = [
-  ['Open workbench', (page) => page.getByTestId('screen').click(), '.shell .timeline-region'],
+  ['Open workbench', (page) => showView(page, 'Workbench'), '.shell .timeline-region'],
   ['the help', (page) => page.keyboard.press('?'), 'dialog[open]'],
 ];
 

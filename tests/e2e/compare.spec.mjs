@@ -1,6 +1,7 @@
 // Two runs side by side on one clock: opened, moved, understood and shared, by mouse and keyboard.
 import AxeBuilder from '@axe-core/playwright';
 import { marksOn, QUEUE, scene, token, tokens } from './diagram.mjs';
+import { share } from './header.mjs';
 import { expect, frames, openText, state, test, until } from './page.mjs';
 import { displayVariants } from './sampling.mjs';
 
@@ -239,7 +240,7 @@ test('in a comparison it is said why a change of the second run cannot be compar
 test('a link opens the comparison, and a shared link is that link', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await beside(page, `s=${PAYS}&t=4500&c=${PAYS}-repaired`, 4_500);
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await share(page);
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link).toContain(`#s=${PAYS}&t=4500&c=${PAYS}-repaired`);
   // A text beside a text.

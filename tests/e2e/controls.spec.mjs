@@ -53,24 +53,28 @@ for (const [hand, { press, choose }] of sample(Object.entries(HANDS), ([hand]) =
         await expect(page.getByRole('dialog', { name })).toBeHidden();
       };
       await opens(page.locator('.scenario-button'), 'Scenarios');
-      await opens(page.locator('.verdict-chips > .holds').first(), 'Guarantees');
-      await opens(button(page, 'All guarantees'), 'Guarantees');
+      await opens(page.locator('.verdicts > .holds').first(), 'Guarantees');
       await opens(page.locator('.compare-button'), 'Choose what to compare this run with');
-      await opens(button(page, 'Shortcuts and glossary'), 'Keyboard shortcuts');
-      for (const [control, name] of [[page.locator('.compare-button'), 'Choose what to compare this run with'], [button(page, 'Shortcuts and glossary'), 'Keyboard shortcuts']]) {
+      await press(page, button(page, 'Menu'));
+      await opens(button(page, 'Help'), 'Keyboard shortcuts');
+      for (const [control, name] of [[page.locator('.compare-button'), 'Choose what to compare this run with'], [button(page, 'Help'), 'Keyboard shortcuts']]) {
+        if (await control.isHidden()) await press(page, button(page, 'Menu'));
         await press(page, control);
         const dialog = page.getByRole('dialog', { name });
         await press(page, dialog.getByRole('button', { name: 'Close' }));
         await expect(dialog).toBeHidden();
       }
       await press(page, page.locator('.share-button'));
+      await press(page, button(page, 'Copy link'));
       expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('#s=05-1-poison-message&t=5000');
-      await press(page, page.locator('.locale-button'));
+      await press(page, page.locator('.locale-button:visible'));
       await expect(page.locator('html')).toHaveAttribute('lang', /zh/);
-      await press(page, page.locator('.locale-button'));
+      await press(page, page.locator('.locale-button:visible'));
       await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+      await press(page, button(page, 'Menu'));
       await press(page, button(page, 'Dark theme'));
       await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+      await press(page, button(page, 'Menu'));
       await press(page, button(page, 'Light theme'));
       await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
     });
@@ -286,13 +290,13 @@ test('the group whose states the queues show is chosen by its tab and by its key
 // Below: every control that the page has in its main states, by what finds it. One that is new has
 // to be driven above, or in the spec that is named, before it can be added.
 const DRIVEN = [
-  '.skip-link', '.scenario-button', '.chip', '.compare-button', '.share-button', '.locale-button', '.header-actions .icon-button',
+  '.skip-link', '.scenario-button', '.chip', '.compare-button', '.share-button', '.locale-button', '.header-tools .icon-button', '.more-button', '.way-back',
   '.diagram-scroll', '.twin button', '.diagram-tabs button', '.narration button', '.transport button', '.transport select',
   '.tl-zoom button', '.tl-name', '.tl-tracks', '.tl-mark-now', '.tl-beat', '.tl-bookmark', '.tl-rows-select select', '.splitter',
   '[role=tab]', '.beat > button', '.option', '.question .tick-link', '.question-foot button', '.hint-button', '[data-testid=change-text]',
   '.twist-answer summary',
   // results.spec: the switch of views and the summary of a comparison.
-  '.view-switch button', '.pair-results button',
+  '.header-menu button', '.pair-results button',
   // lessons.spec: ways on; compare.spec: comparisons; violation.spec: causes and what would move a thing.
   '[data-opens]', '[data-testid=compare]', '.lesson-ways button', '.tick-link', '[data-testid=try]', '[data-testid=to-question]', '[data-testid=why] button',
   '.toggle', '.log-list', '.log-line button', 'input[type=search]',
@@ -306,7 +310,7 @@ const DRIVEN = [
   '.segment button', '.wide-button', '.view-card button', '.panel-region select', '.panel-region .button.small', '.panel-region .link', '.table-box',
   '[data-testid=editor]', '[data-testid=run]',
   // playground.spec and long-work.spec.
-  '.setup-button', '.goal-setup', '.setup :is(input, select, button, summary)', '.selection-actions button', '.run-end button', '.delay-note button',
+  '.goal-setup', '.setup :is(input, select, button, summary)', '.selection-actions button', '.run-end button', '.delay-note button',
   '[data-testid=cancel-task]', '[data-testid=check-again]',
 ];
 

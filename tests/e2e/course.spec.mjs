@@ -33,7 +33,7 @@ async function openMidway(page) {
 test('the header leads to the course page, which has an address, and Back returns', async ({ page }) => {
   await openAt(page, CRASH, 'b=2');
   const before = await state(page);
-  await page.getByRole('link', { name: 'Lesson 7 of 12 When a consumer dies' }).click();
+  await page.getByRole('link', { name: 'Course', exact: true }).click();
   await expect(page).toHaveURL(/#course$/);
   await page.reload();
   await expect(title(page)).toHaveText('When a consumer dies');

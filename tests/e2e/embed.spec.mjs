@@ -4,6 +4,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { baseURL } from './browser.mjs';
 import { QUEUE } from './diagram.mjs';
 import { playTwoSeconds } from './embed-clock.mjs';
+import { share } from './header.mjs';
 import { expect, openText, state, test as base, until } from './page.mjs';
 import { serve } from './serve.mjs';
 import { snippets } from './snippets.mjs';
@@ -140,7 +141,7 @@ test('the copied embed code shows the same run, and markup in the title stays te
   const title = '"><b>Q&amp;A</b>';
   await openText(page, SOURCE.replace('Mine', title), 1_500);
   const { hash } = await state(page);
-  await button(page, 'Share').click();
+  await share(page);
   await button(page, 'Copy embed code').click();
   await expect(button(page, 'Embed code copied')).toBeVisible();
   await host(await page.evaluate(() => navigator.clipboard.readText()));

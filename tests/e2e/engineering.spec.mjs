@@ -127,6 +127,7 @@ task('7: two consumers share a client ID, and then broadcast', async (page, user
   await user.traffic();
   await user.results();
   await expect(page.getByTestId('finding').filter({ hasText: 'host@app' }).first()).toContainText(/client ID/i);
+  await user.press(button(page, 'Menu'));
   await user.press(button(page.locator('.header'), 'Setup'));
   await user.choose('Message model', 'broadcasting');
   await user.apply();

@@ -1,7 +1,8 @@
 // The diagram as a standalone SVG or PNG file.
 import { MANY_QUEUES, scene } from './diagram.mjs';
+import { share } from './header.mjs';
 import { expect, openLesson, openText, test, until } from './page.mjs';
-import { button, download, MARKUP, openDialog, OWN_LESSON } from './teaching.mjs';
+import { download, MARKUP, openDialog, OWN_LESSON } from './teaching.mjs';
 
 /** Saves the diagram as SVG and parses the file. */
 async function exported(page) {
@@ -81,8 +82,7 @@ test("a lesson's picture has its callout, its time chart, its caption and its fo
   await expect(page.locator('.time-chart')).toBeVisible();
   const shown = await page.locator('.is-callout, .time-chart text, .caption-heading').allTextContents();
 
-  await button(page, 'Share').click();
-  await button(page, 'Save picture').click();
+  await share(page, 'Save picture');
   const svg = String((await download(page, 'Save as SVG')).bytes);
   for (const text of shown) expect(svg).toContain(`>${text}<`);
   expect(svg).toContain('src:url(data:font/woff2;base64,d09GM');

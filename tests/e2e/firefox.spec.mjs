@@ -35,7 +35,7 @@ async function diagnoseAndPlayAnotherLesson(page) {
   await pausedIn(page, POISON);
   expect(await page.$eval('.diagram', (element) => element.textContent)).toContain('Processed');
   await page.locator('[data-testid="screen"]').click();
-  await page.locator('.view-switch [aria-label="Results"]').click();
+  await page.locator('#view-menu > :nth-child(2)').click();
   const finding = await page.waitForSelector('[data-testid="finding"]');
   expect(await finding.evaluate((element) => element.textContent)).toContain('A2');
   await page.evaluate((id) => (location.hash = `s=${id}&t=0`), UNVISITED);

@@ -5,6 +5,7 @@ import AxeBuilder from '@axe-core/playwright';
 
 import { caption, next, openAt, settled, skipToNext } from './focus-view.mjs';
 import { fixFrameTime } from './frame-clock.mjs';
+import { showView } from './header.mjs';
 import { expect, openText, state, test, until } from './page.mjs';
 
 test.use({ pacing: null, chosenScreen: null, viewport: { width: 1440, height: 900 } });
@@ -13,26 +14,25 @@ test.beforeEach(({ page }) => fixFrameTime(page, 40));
 const POISON = '05-1-poison-message';
 const NO_STEPS = 'topic t FIFO 2 queues\ngroup g reads t orderly\nproducer p1\nconsumer c1 in g\nat 2s p1 sends A1 A2\n';
 const diagram = (page) => page.locator('.diagram .stage-canvas');
-const screenButton = (page) => page.getByTestId('screen');
 
 test('the workbench opens at the same instant, and the choice is remembered', async ({ page }) => {
   await openAt(page, POISON, 'b=4');
   const before = await state(page);
-  await page.getByRole('button', { name: 'Open workbench' }).click();
+  await showView(page, 'Workbench');
   await expect(page.locator('.timeline-region')).toBeVisible();
-  await expect(screenButton(page)).toBeFocused();
+  await expect(page.locator('#stage')).toBeFocused();
   expect(await state(page)).toEqual(before);
   const later = await page.context().newPage();
   await openAt(later, '04-1-kill-minus-nine', 'b=1');
   await expect(later.locator('.timeline-region')).toBeVisible();
-  await page.getByRole('button', { name: 'Focus view' }).click();
+  await showView(page, 'Diagram');
   await expect(caption(page)).toContainText('A2 fails');
   expect(await state(page)).toEqual(before);
 });
 
 test("the workbench has a lesson's names and parts, and the course page returns to the focus view", async ({ page }) => {
   await openAt(page, 'core-01-why-order-matters', 'b=4');
-  await page.getByRole('button', { name: 'Open workbench' }).click();
+  await showView(page, 'Workbench');
   const stage = page.locator('.stage-body .stage-canvas');
   await expect(stage).toContainText('Shop');
   await expect(stage).not.toContainText(/Level \d|Dead letters|% 1/);
@@ -134,7 +134,7 @@ test('a manual action in a lesson opens the playground, which shows its conseque
   await diagram(page).locator('.tok', { hasText: 'D1' }).first().click();
   await page.getByRole('button', { name: 'Send D4' }).click();
   await expect(page.getByTestId('sentence')).toContainText('D4 was processed before D2');
-  await page.getByRole('button', { name: 'Back to the lesson' }).click();
+  await page.getByTestId('leave-playground').click();
   await expect(caption(page)).toBeVisible();
   expect((await state(page)).hash).toBe(before.hash);
 });
@@ -174,7 +174,7 @@ test('the help lists the keys of this screen', async ({ page }) => {
 
 test('a scenario without steps opens in the workbench, and plays in the focus view too', { tag: '@slow' }, async ({ page }) => {
   await page.goto(`./#x=${encodeURIComponent(NO_STEPS)}&t=0`);
-  await page.getByRole('button', { name: 'Focus view' }).click();
+  await showView(page, 'Diagram');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(diagram(page)).toContainText('2 in order');
 });

@@ -2,6 +2,7 @@
 // mouse and by keyboard, in both languages, on a wide screen and on a phone.
 import AxeBuilder from '@axe-core/playwright';
 import { AT_EDGE, LOCK, PRODUCER, TOKEN, token } from './diagram.mjs';
+import { share } from './header.mjs';
 import { expect, openText, state, test, until } from './page.mjs';
 import { displayVariants } from './sampling.mjs';
 
@@ -355,7 +356,7 @@ test('a link has what was done by hand', async ({ page, context }) => {
   await poison(page);
   await menuOf(page, CONSUMER_NAME);
   await item(page, 'Crash c1 (kill -9)').click();
-  await page.locator('.share-button').click();
+  await share(page);
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(decodeURIComponent(link)).toContain('at 6.05s c1 crashes');
 });

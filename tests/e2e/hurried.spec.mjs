@@ -71,7 +71,7 @@ for (const beside of ['', '&c=concurrent']) {
     for (const tab of '123456') {
       for (const key of [tab, 'ArrowLeft', 'Home']) await page.keyboard.press(key);
       await until(page, (now) => now.event === 0);
-      await page.locator('.locale-button').click();
+      await page.locator('.locale-button:visible').click();
       await page.keyboard.press('End');
       await until(page, (now) => now.time >= 70_000);
     }
@@ -89,7 +89,7 @@ test('guarantees that were judged ahead of what is read are not kept for the beg
     while (document.body.dataset.scenario !== id) await new Promise(requestAnimationFrame);
     document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'Home', bubbles: true }));
   }, '01-3-offsets-and-lag');
-  await page.locator('.locale-button').click();
+  await page.locator('.locale-button:visible').click();
   await expect(page.locator('.verdict-menu')).not.toContainText('billing');
 });
 

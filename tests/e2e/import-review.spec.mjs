@@ -1,6 +1,7 @@
 // The review of a project's ordering in the import dialog.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { fromMenu } from './header.mjs';
 import { expect, test } from './page.mjs';
 
 test.use({ viewport: { width: 1440, height: 900 } });
@@ -25,7 +26,8 @@ function project(info) {
 
 async function openDialog(page) {
   await page.goto('./#playground');
-  await page.getByRole('button', { name: 'Import', exact: true }).click();
+  await expect(page.getByTestId('sentence')).toBeVisible();
+  await fromMenu(page, 'Import');
   const dialog = page.getByRole('dialog', { name: /^Import/ });
   await expect(dialog).toBeVisible();
   return dialog;

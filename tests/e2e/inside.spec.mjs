@@ -2,6 +2,7 @@
 import AxeBuilder from '@axe-core/playwright';
 
 import { openAt, settled } from './focus-view.mjs';
+import { share } from './header.mjs';
 import { expect, test, until } from './page.mjs';
 import { WINDOWS, diagramFaults } from './sizes.mjs';
 
@@ -162,7 +163,7 @@ test('a state of the lifecycle strip leads to its instant, backwards and forward
 test('a shared link, an embed and a slide show the open node', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await open(page, SHOP, 6_000, '&view=playground&inside=c1');
-  await button(page, 'Share').click();
+  await share(page);
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain('&inside=c1');
 
   await open(page, SHOP, 6_000, '&inside=broker', '?embed');

@@ -1,6 +1,7 @@
 // Lessons, as people go through them: beats, questions, goals with their hints, progress.
 import { readFileSync } from 'node:fs';
 import { AT_EDGE, QUEUE, token, topicTabs } from './diagram.mjs';
+import { share } from './header.mjs';
 import { expect, frames, open, runUntil, state, test, until } from './page.mjs';
 import { lessonIds, sampleLessons } from './sampling.mjs';
 
@@ -275,7 +276,7 @@ test('what is shared of a changed lesson is that lesson, changed', { tag: '@slow
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await begin(page, '05-5-neighbour-pays');
   await followHint(page);
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await share(page);
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await page.goto('about:blank');
   await page.goto(link);

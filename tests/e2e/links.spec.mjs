@@ -1,5 +1,6 @@
 // Links, the good ones and those that a chat program has cut off.
 import { textsOf } from './diagram.mjs';
+import { share } from './header.mjs';
 import { expect, open, state, test, until } from './page.mjs';
 
 const TEXT = 'title Mine\ntopic t FIFO 1 queue\ngroup g reads t orderly\nproducer p\nconsumer c in g\nat 1s p sends A1\n';
@@ -223,7 +224,7 @@ test('a link of two runs has what was done by hand in each of them', { tag: '@sl
   await textsOf(second, 'c0').first().click({ button: 'right', force: true });
   await page.getByRole('menuitem', { name: 'Crash c1 (kill -9)', exact: true }).click();
   await expect(page.getByTestId('done')).toContainText('c1 crashes');
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await share(page);
   const link = await page.evaluate(() => navigator.clipboard.readText());
   const text = decodeURIComponent(new URL(link).hash.split('&y=')[1] ?? '');
   expect(text).toContain('c1 crashes');

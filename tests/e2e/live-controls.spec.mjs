@@ -14,8 +14,9 @@ const notice = (page) => page.getByTestId('live-notice');
 const select = (page, node) => button(page.getByRole('list', { name: 'Nodes of the diagram' }), node).first().press('Enter');
 
 async function add(page, name) {
-  await button(page, /^(Add|Menu)$/).click();
-  await button(page.getByRole('group', { name: 'Add' }), name).click();
+  await expect(page.getByTestId('sentence')).toBeVisible();
+  await button(page, /^(Add|Menu)$/).first().click();
+  await button(page.getByRole('group', { name: 'Add' }).last(), name).click();
 }
 
 async function ask(page, name) {
@@ -37,9 +38,9 @@ test('a ready question plays, and Undo returns to the earlier run', { tag: '@jou
 test('a link opens a question, and its refused send offers the topic type', async ({ page }) => {
   await page.goto('./#what-if=wrong-topic-type');
   await expect(page.getByTestId('question')).toContainText('NORMAL topic');
-  await button(notice(page), 'Make the topic FIFO').click();
-  await expect(page.getByTestId('processed')).toHaveText('1');
-  await expect(notice(page)).toBeHidden();
+  await button(page, 'Fix it').click();
+  await button(page, 'Try it').click();
+  await expect(page.getByTestId('processed')).toHaveText('1 was 0');
 
   await page.goto('./#what-if=nothing');
   await expect(notice(page)).toContainText('There is no question “nothing”');

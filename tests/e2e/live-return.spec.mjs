@@ -1,6 +1,7 @@
 // The playground loses no work, and every way out of it has a way back.
 import { caption, openAt, settled } from './focus-view.mjs';
 import { fixFrameTime } from './frame-clock.mjs';
+import { fromMenu, share } from './header.mjs';
 import { expect, state, test, until } from './page.mjs';
 import { openTrack, present } from './teaching.mjs';
 
@@ -30,7 +31,7 @@ test('Undo survives a reload and the Back button', async ({ page }) => {
   await button(page, 'Undo').click();
   await expectNext(page, 'A2');
 
-  await button(page, 'Setup').click();
+  await fromMenu(page, 'Setup');
   await expect(page.getByTestId('setup')).toBeVisible();
   await page.goBack();
   await button(page, 'Undo').click();
@@ -39,7 +40,7 @@ test('Undo survives a reload and the Back button', async ({ page }) => {
 
 test('Results and Setup lead back, and a closed Share panel stays closed', async ({ page }) => {
   await sendTwo(page);
-  await button(page, 'Share').click();
+  await share(page);
   await page.locator('#share-card:popover-open').press('Escape');
   await expect(page.locator('#share-card')).toBeHidden();
 
@@ -49,8 +50,8 @@ test('Results and Setup lead back, and a closed Share panel stays closed', async
   await button(page, 'Diagram').click();
   await expectNext(page, 'A3');
 
-  await button(page, 'Setup').click();
-  await button(page, 'Back to the playground').click();
+  await fromMenu(page, 'Setup');
+  await button(page, 'Diagram').click();
   await expectNext(page, 'A3');
 });
 
@@ -67,7 +68,7 @@ test('the way back to a lesson survives a reload, Back and a closed tab', async 
   await openAt(page, 'core-02-message-groups', 'b=2');
   const text = await caption(page).textContent();
   const leave = async (tab) => {
-    await button(tab, 'Back to the lesson').click();
+    await tab.getByTestId('leave-playground').click();
     await expect(caption(tab)).toHaveText(text);
   };
 
@@ -102,7 +103,7 @@ test('the way back to a slide survives a reload', async ({ page }) => {
 
   await actInWhatIf(page);
   await page.reload();
-  await button(page, /^Back to slide \d+$/).click();
+  await button(page, /^Slide \d+$/).click();
   await expect(slide).toHaveAttribute('data-slide', name);
 });
 

@@ -3,6 +3,7 @@ import AxeBuilder from '@axe-core/playwright';
 
 import { caption, openAt, settled } from './focus-view.mjs';
 import { fixFrameTime } from './frame-clock.mjs';
+import { fromMenu, share, showView } from './header.mjs';
 import { arrived, expect, state, test, until } from './page.mjs';
 import { openTrack, present } from './teaching.mjs';
 
@@ -142,10 +143,10 @@ test('a link and the workbench show the same run, and Undo takes an action back'
   await other.goto(page.url());
   await until(other, (now) => now.time === time && now.event === event);
   await says(other, 'You crashed c1');
-  await page.getByTestId('screen').click();
+  await showView(page, 'Workbench');
   await expect(page.locator('.timeline-region')).toBeVisible();
   expect((await state(page)).hash).toBe(hash);
-  await page.getByTestId('screen').click();
+  await showView(page, 'Diagram');
   await button(page, 'Undo').click();
   await says(page, 'You sent A1');
 });
@@ -184,7 +185,7 @@ test('What if? continues a lesson step, and Back restores it', async ({ page }) 
   expect((await state(page)).hash).toBe(before.hash);
   await button(page, 'Crash c1').click();
   await says(page, 'You crashed');
-  await button(page, 'Back to the lesson').click();
+  await page.getByTestId('leave-playground').click();
   await expect(caption(page)).toHaveText(text);
   expect(await state(page)).toMatchObject({ hash: before.hash, scenario: before.scenario, playing: false });
 });
@@ -202,7 +203,7 @@ test('What if? continues a slide, and Back restores it', async ({ page }) => {
   await page.getByTestId('what-if').click();
   await page.locator('.live-send').first().click();
   await says(page, 'You sent');
-  await button(page, /^Back to slide \d+$/).click();
+  await button(page, /^Slide \d+$/).click();
   await expect(slide).toHaveAttribute('data-slide', name);
   await until(page, (now) => now.hash === before.hash);
 });
@@ -222,15 +223,16 @@ test('End moves the traffic slider instead of the clock', async ({ page }) => {
 test("the browser's Back button returns from Setup to the playground", async ({ page }) => {
   await page.goto('./#playground');
   await button(page, /^Send A1/).click();
-  await button(page, 'Setup').click();
+  await fromMenu(page, 'Setup');
   await expect(page.getByTestId('setup')).toBeVisible();
   await page.goBack();
   await says(page, 'You sent A1');
 });
 
-test('Import is one click away', async ({ page }) => {
+test('the menu opens Import', async ({ page }) => {
   await page.goto('./#playground');
-  await button(page, 'Import').click();
+  await expect(page.getByTestId('sentence')).toBeVisible();
+  await fromMenu(page, 'Import');
   await expect(page.getByRole('dialog', { name: /^Import/ })).toBeVisible();
 });
 
@@ -242,7 +244,7 @@ test("Share gives a link with the run's hash", async ({ page, context }) => {
   await says(page, 'You crashed c1');
   await page.getByTestId('play').click();
   await settled(page);
-  await button(page, 'Share').click();
+  await share(page);
   const copied = () => page.evaluate(() => navigator.clipboard.readText());
   await expect.poll(copied).toContain('view=playground');
   const [url, { hash }] = [await copied(), await state(page)];

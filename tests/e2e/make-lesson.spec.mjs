@@ -5,6 +5,7 @@ import AxeBuilder from '@axe-core/playwright';
 
 import { caption, skipToNext } from './focus-view.mjs';
 import { fixFrameTime } from './frame-clock.mjs';
+import { share } from './header.mjs';
 import { expect, openLesson, openText, test, until } from './page.mjs';
 import { button, MARKUP, openNotes, OWN_LESSON, present } from './teaching.mjs';
 
@@ -13,7 +14,7 @@ const TEMPLATE = readFileSync(new URL('../../src/i18n/new/en.scn', import.meta.u
 const step = (form, number) => form.getByRole('listitem', { name: `Step ${number}`, exact: true });
 
 async function openForm(page, name = 'Make a lesson') {
-  await button(page, name).click();
+  await (name === 'Make a lesson' ? share(page, name) : button(page, name).click());
   const form = page.getByRole('dialog', { name });
   await expect(form.getByLabel('Lesson title')).toBeFocused();
   return form;

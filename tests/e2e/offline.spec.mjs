@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 import { serviceWorker } from '../../xtask/src/site/service-worker.mjs';
+import { showView } from './header.mjs';
 import { expect, test as base, until } from './page.mjs';
 import { downloadSite, serve } from './site.mjs';
 
@@ -152,7 +153,7 @@ test('the single file plays and diagnoses from file:// and requests nothing', as
   page.context().on('request', (sent) => /^(blob|data):/.test(sent.url()) || requests.push(sent.url()));
   await page.goto(`${href}#s=${POISON}&t=1000`);
   await opened(page, POISON);
-  await page.getByRole('button', { name: 'Open workbench' }).click();
+  await showView(page, 'Workbench');
   await diagnose(page);
   await playUnvisitedLesson(page);
   expect(await page.evaluate(() => [...document.fonts].filter((font) => !font.family.includes('fallback')).map((font) => font.status))).toEqual(['loaded']);

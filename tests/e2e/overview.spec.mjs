@@ -51,7 +51,7 @@ test('the legend lists the states of the whole run and no others', async ({ page
 test('the header counts lost messages even if their retention was not guaranteed', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await openLesson(page, '08-5-old-messages-leave', 71_500);
-  await expect(page.locator('.verdict-chips').getByText('3 lost')).toBeVisible();
+  await expect(page.locator('.verdicts').getByText('3 lost')).toBeVisible();
 });
 
 test('small screens show producers, routing, the refused consumer and the lease', async ({ page }) => {

@@ -1,5 +1,6 @@
 // The import dialog, sizing, the sequence diagram, and the ways in which a user's work is kept.
 import AxeBuilder from '@axe-core/playwright';
+import { fromMenu, share } from './header.mjs';
 import { expect, openText, state, test, until } from './page.mjs';
 import { download } from './teaching.mjs';
 
@@ -15,7 +16,7 @@ run until 25s
 `;
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: true });
-const openSetup = (page) => button(page.locator('.header'), 'Setup').click();
+const openSetup = (page) => fromMenu(page, 'Setup');
 const expectAccessible = async (page, selector) => expect((await new AxeBuilder({ page }).include(selector).analyze()).violations).toEqual([]);
 
 test('the import dialog merges files, applies an answer and keeps its input when it is closed', async ({ page }) => {
@@ -84,7 +85,7 @@ test('a shared link has its title, tab and selection', async ({ page, context })
   await page.getByRole('tab', { name: 'Log' }).click();
   await button(page, 'Requests').click();
   await page.getByRole('combobox', { name: 'Queue or message' }).selectOption({ label: 'q1' });
-  await button(page, 'Share').click();
+  await share(page);
   await page.getByLabel('Title', { exact: true }).fill('Lag <b>grows</b> & 订单');
   await button(page, 'Copy link with this title').click();
   const copied = () => page.evaluate(() => navigator.clipboard.readText());

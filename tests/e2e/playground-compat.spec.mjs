@@ -1,5 +1,6 @@
 // Links, embeds and browser storage of the released versions open the same playground, challenge and form.
 import { expectRun, recorded, restoreTab } from './compat/recordings.mjs';
+import { fromMenu } from './header.mjs';
 import { expect, test } from './page.mjs';
 import { button } from './teaching.mjs';
 
@@ -68,7 +69,7 @@ test('the last run is offered with its actions and the way back to its lesson', 
   await button(page, 'Continue it').click();
   await expect.poll(() => sourceOf(page.url())).toBe(sourceOf(tabs.continuedLesson.fragment));
 
-  await button(page, 'Back to the lesson').click();
+  await page.getByTestId('leave-playground').click();
   await expectRun(page, tabs.continuedLesson.origin);
 });
 
@@ -97,7 +98,7 @@ test("Reset finds a teacher's challenge without the user's actions", async ({ pa
 
 test('the unapplied input of Setup is restored', async ({ page }) => {
   await restore(page, tabs.unappliedSetup);
-  await button(page.locator('.header'), 'Setup').click();
+  await fromMenu(page, 'Setup');
   await expect(page.getByTestId('setup').getByLabel('Queues', { exact: true })).toHaveValue('7');
   await expect(page.locator('#traffic-rate')).toHaveValue('9');
 });

@@ -1,11 +1,12 @@
 // The playground: the Setup form, traffic, the selected item's actions, undo and open-ended runs.
+import { fromMenu } from './header.mjs';
 import { expect, open, openLesson, openText, state, test, until } from './page.mjs';
 import { sample } from './sampling.mjs';
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: typeof name === 'string' });
 const setup = (page) => page.getByTestId('setup');
 const field = (page, label) => setup(page).getByLabel(label, { exact: true });
-const openSetup = (page) => button(page.locator('.header'), 'Setup').click();
+const openSetup = (page) => fromMenu(page, 'Setup');
 const queues = (page, text) => page.locator('.twin > ul > li').filter({ hasText: text });
 const source = (page) => page.evaluate(() => decodeURIComponent(/x=([^&]*)/.exec(location.hash)?.[1] ?? ''));
 

@@ -14,7 +14,7 @@ async function problems() {
     const box = (selector) => document.querySelector(selector).getBoundingClientRect();
     const title = document.querySelector('.present-bar .scenario-title');
     if (!isWhole(title) || title.scrollWidth > title.clientWidth) found.push('title');
-    if (!isWhole(document.querySelector('.verdict-chips > .chip'), box('.verdict-chips'))) found.push('verdict');
+    if (!isWhole(document.querySelector('.verdicts > .chip'), box('.verdicts'))) found.push('verdict');
     if (!isWhole(document.querySelector('.narration'), box('#stage'))) found.push('caption');
     if (!document.querySelector('.diagram-scroll')) found.push('no diagram');
     for (const area of document.querySelectorAll('.diagram-scroll, .overview')) {

@@ -1,5 +1,6 @@
 // The view for a room: only the stage, what is told, and the playback, larger; by one key, never remembered.
 import { PRODUCER, textsOf } from './diagram.mjs';
+import { fromMenu } from './header.mjs';
 import { expect, openLesson, test, until } from './page.mjs';
 import { sample } from './sampling.mjs';
 
@@ -92,7 +93,7 @@ test('two runs fill the room, one below the other or side by side', async ({ pag
 test('the presentation has a button in the header and one to leave it, in both languages, and survives a reload', async ({ page }) => {
   await openLesson(page, '05-1-poison-message', 4_900);
   await page.getByRole('button', { name: '中文' }).click();
-  await page.getByRole('button', { name: '演示', exact: true }).click();
+  await fromMenu(page, '演示');
   await expect(page.locator('#stage')).toBeFocused();
   await expect(page.getByTestId('leave-present')).toHaveAttribute('title', /退出演示/);
   await page.reload();

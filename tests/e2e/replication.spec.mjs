@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { scene } from './diagram.mjs';
 import { openAt } from './focus-view.mjs';
+import { fromMenu } from './header.mjs';
 import { expect, openText, state, test, until } from './page.mjs';
 
 const LESSON = '11-1-master-dies';
@@ -28,7 +29,7 @@ test('the workbench names a slave, and Setup lets it act as master', async ({ pa
   const master = await scene(page).locator('[data-machine=b0] > .zone').boundingBox();
   const slave = await scene(page).getByText('Slave s1').boundingBox();
   expect(Math.abs(slave.y - master.y - master.height)).toBeLessThan(slave.height);
-  await page.locator('.header').getByRole('button', { name: 'Setup', exact: true }).click();
+  await fromMenu(page, 'Setup');
   const setup = page.getByTestId('setup');
   await setup.getByRole('group', { name: 'Broker and run settings' }).getByText('More', { exact: true }).click();
   await expect(setup.getByLabel('Slaves per broker', { exact: true })).toHaveValue('1');

@@ -1,6 +1,7 @@
 // The Results view, its report, Apply fix and the summary of a comparison.
 import AxeBuilder from '@axe-core/playwright';
 import { chosenGroup } from './diagram.mjs';
+import { fromMenu, share } from './header.mjs';
 import { expect, openLesson, openText, state, test, until } from './page.mjs';
 import { displayVariants } from './sampling.mjs';
 import { download, MARKUP } from './teaching.mjs';
@@ -88,7 +89,7 @@ test('the code of a change can be copied, and a shared link opens the results', 
   await expect.poll(clipboard).toBe(await code.locator('pre').textContent());
   expect(await clipboard()).toContain('setMaxReconsumeTimes');
 
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await share(page);
   await expect.poll(clipboard).toContain('view=results');
   const reader = await context.newPage();
   await reader.goto(await clipboard());
@@ -112,7 +113,7 @@ test('each consumer group has its own figures, and one with a problem is shown f
 test('Setup opens beside the results, which follow its changes', async ({ page }) => {
   await openText(page, TWO_GROUPS, 0);
   await showResults(page);
-  await page.getByRole('button', { name: 'Setup', exact: true }).click();
+  await fromMenu(page, 'Setup');
   await page.getByRole('button', { name: 'Source', exact: true }).click();
   await page.getByTestId('editor').fill(TWO_GROUPS.replace('fails twice', 'fails once'));
   await page.getByTestId('run').click();
@@ -214,7 +215,7 @@ for (const { size, viewport, colorScheme, locale } of displayVariants(SIZES)) {
   });
 }
 
-test('the plan is under the verdict, and failed sends are in the header, the figures and the chart', async ({ page }) => {
+test('the plan is under the verdict, and failed sends are in the figures and the chart', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await openText(page, `topic orders 4 queues
 group billing reads orders concurrent, handles in 20ms..300ms
@@ -224,11 +225,22 @@ at 3s p1 sends 200 messages over 2 groups, 20 a second
 at 10s broker crashes
 run until 10m
 `, 60_000);
-  await expect(page.getByTestId('failed-sends')).toHaveText(/\d+ sends failed/);
   await showResults(page);
   const plan = page.getByTestId('plan');
   await expect(plan).toContainText(/hash of the sharding key[^]*MessageListenerOrderly[^]*out of order \d+ → 0/);
   await expect(plan.getByTestId('apply-fix')).toBeInViewport();
   await expect(figure(page, 'Failed to send').first()).not.toHaveText('0');
   await expect(page.getByTestId('lag')).toContainText('10 m');
+});
+
+test("the workbench's header counts the failed sends", async ({ page }) => {
+  await openText(page, `topic orders 1 queue
+group billing reads orders orderly
+producer p1
+consumer c1 in billing
+at 2s broker crashes
+at 3s p1 sends A1 B1
+run until 1m
+`, 50_000);
+  await expect(page.locator('.verdicts > .chip')).toHaveText('2 sends failed');
 });

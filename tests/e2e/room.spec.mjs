@@ -24,12 +24,12 @@ for (const locale of ['en-US', 'zh-CN']) {
           const beyond = [...document.querySelectorAll('.header button')]
             .filter(shown)
             .filter((button) => button.getBoundingClientRect().right > innerWidth || button.getBoundingClientRect().left < 0);
-          const row = document.querySelector('.verdict-chips').getBoundingClientRect();
-          const chips = [...document.querySelectorAll('.verdict-chips > .chip')].filter(shown).map((chip) => chip.getBoundingClientRect());
+          const row = document.querySelector('.verdicts').getBoundingClientRect();
+          const chips = [...document.querySelectorAll('.verdicts > .chip')].filter(shown).map((chip) => chip.getBoundingClientRect());
           return {
             beyond: beyond.map((button) => button.outerHTML.slice(0, 80)),
             cut: chips.filter((chip) => chip.right > row.right + 1 || chip.bottom > row.bottom + 1).length,
-            broken: [...document.querySelectorAll('.verdict-chips > .broken')].filter(shown).length > 0,
+            broken: [...document.querySelectorAll('.verdicts > .broken')].filter(shown).length > 0,
           };
         });
         expect(found, `${width}`).toEqual({ beyond: [], cut: 0, broken: true });
@@ -37,30 +37,6 @@ for (const locale of ['en-US', 'zh-CN']) {
     });
   });
 }
-
-test('a chip that does not fit takes no focus, and comes back when there is room', async ({ page }) => {
-  await page.setViewportSize({ width: 1440, height: 900 });
-  await openLesson(page, '06-3-gap-in-the-acks', 18_000);
-  const cut = page.locator('.verdict-chips > [data-cut]');
-  await expect(cut.first()).toBeHidden();
-  await cut.first().evaluate((chip) => chip.focus());
-  await expect(cut.first()).not.toBeFocused();
-  const before = await cut.count();
-  await page.setViewportSize({ width: 1900, height: 900 });
-  await expect.poll(() => cut.count()).toBeLessThan(before);
-});
-
-test('what is left out of the header leaves no gap, and nothing is left out that fits', async ({ page }) => {
-  await page.setViewportSize({ width: 1440, height: 900 });
-  for (const [lesson, ms, shown] of [['05-1-poison-message', 5000, 3], ['06-3-gap-in-the-acks', 18_000, 1]]) {
-    await openLesson(page, lesson, ms);
-    const chips = page.locator('.verdict-chips > .chip:visible');
-    await expect.poll(() => chips.count()).toBeGreaterThanOrEqual(shown);
-    const all = await page.locator('.verdicts-all').boundingBox();
-    const last = await chips.last().boundingBox();
-    expect(all.x - last.x - last.width, lesson).toBeLessThanOrEqual(8);
-  }
-});
 
 test('the focus on a mark outside the window moves the window, and rows and marks stay together', async ({ page }) => {
   await openLesson(page, '01-5-who-checks', 16_000);
@@ -127,7 +103,7 @@ for (const [width, height] of sample([[1440, 900], [1024, 768], [844, 600]], ([w
   });
 }
 
-test('a telephone has room for the clock beside the step, and the figure of a beat is whole or absent', async ({ page }) => {
+test('a telephone has room for the clock beside the step', async ({ page }) => {
   for (const width of [390, 360]) {
     await page.setViewportSize({ width, height: 640 });
     await openLesson(page, '05-1-poison-message', 9_900);
@@ -135,14 +111,5 @@ test('a telephone has room for the clock beside the step, and the figure of a be
     const [step, clock] = [await box('.step-select'), await box('.clock-box')];
     expect(step.x + step.width, `${width}`).toBeLessThanOrEqual(clock.x);
     expect(clock.x + clock.width, `${width}`).toBeLessThanOrEqual(width);
-    const beat = await page.evaluate(() => {
-      const line = document.querySelector('.verdict-beat');
-      const text = document.createRange();
-      text.selectNodeContents(line);
-      const [box, own] = [text.getBoundingClientRect(), line.getBoundingClientRect()];
-      const absent = box.top >= own.bottom;
-      return absent || box.right <= own.right + 0.5 && box.left >= own.left;
-    });
-    expect(beat, `${width}`).toBe(true);
   }
 });

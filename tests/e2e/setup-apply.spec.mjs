@@ -1,4 +1,5 @@
 // The Setup form has one Apply, which includes the traffic, and keeps edits until then.
+import { fromMenu, showView } from './header.mjs';
 import { expect, openText, test, until } from './page.mjs';
 import { button } from './teaching.mjs';
 
@@ -12,7 +13,7 @@ run until 10m
 `;
 
 const field = (page, label) => page.getByTestId('setup').getByLabel(label, { exact: true });
-const openSetup = (page) => button(page.locator('.header'), 'Setup').click();
+const openSetup = (page) => fromMenu(page, 'Setup');
 const source = (page) => page.evaluate(() => decodeURIComponent(/x=([^&]*)/.exec(location.hash)?.[1] ?? ''));
 
 async function openWithTraffic(page) {
@@ -43,7 +44,7 @@ test('edits outlive a change of screen and a reload, until they are discarded', 
   await openText(page, SOURCE, 5_000);
   await openSetup(page);
   await field(page, 'Queues').fill('7');
-  for (let change = 0; change < 2; change += 1) await page.getByTestId('screen').click();
+  for (const view of ['Diagram', 'Workbench']) await showView(page, view);
   await openSetup(page);
   await expect(field(page, 'Queues')).toHaveValue('7');
   for (const queues of ['7', '4']) {

@@ -1,4 +1,5 @@
 // Copying to the clipboard, with and without access to it, and the detection of truncated links.
+import { share } from './header.mjs';
 import { expect, openLesson, openText, state, test, until } from './page.mjs';
 
 const SOURCE = 'title 订单\ntopic t FIFO 1 queue\ngroup g reads t orderly\nproducer p\nconsumer c in g\nat 1s p sends A1\nat 2s p sends A2\n';
@@ -18,7 +19,7 @@ for (const [name, breakClipboard] of Object.entries(FAILURES)) {
   test(`text is shown in a selected field if the browser ${name}`, async ({ page }) => {
     await openLesson(page, '05-1-poison-message', 8_000);
     await page.evaluate(breakClipboard);
-    await button(page, 'Share').click();
+    await share(page);
     await expect(page.locator('.share-card').getByRole('alert')).toContainText('did not allow access to the clipboard');
     await expect.poll(() => selection(page)).toBe(page.url());
     await expect(page.getByText('Link copied')).toHaveCount(0);
@@ -39,7 +40,7 @@ test('the share card opens for every click and returns the focus on Escape', asy
   await openLesson(page, '05-1-poison-message', 8_000);
   await button(page, 'Share').focus();
   for (let round = 0; round < 2; round += 1) {
-    await page.keyboard.press('Enter');
+    for (const key of ['Enter', 'Tab', 'Enter']) await page.keyboard.press(key);
     await expect(page.locator('.share-card')).toBeFocused();
     await expect(page.locator('.share-card')).toContainText('Link copied');
     await page.keyboard.press('Escape');
@@ -54,7 +55,7 @@ test('a shared link that is cut anywhere in its sources is reported as invalid',
   const { hash } = await state(page);
   await page.goto(`./#x=${encodeURIComponent(SOURCE)}&t=1500&y=${encodeURIComponent(SOURCE.replace('orderly', 'concurrent'))}`);
   await expect(page.locator('.pair')).toBeVisible();
-  await button(page, 'Share').click();
+  await share(page);
   await expect(page.locator('.share-card')).toContainText('Link copied');
   const link = await page.evaluate(() => navigator.clipboard.readText());
   const notice = page.locator('.notice');

@@ -2,6 +2,7 @@
 // browser storage is full, blocked or unreadable.
 import AxeBuilder from '@axe-core/playwright';
 import { openAt } from './focus-view.mjs';
+import { showView } from './header.mjs';
 import { expect, openLesson, openText, test, until } from './page.mjs';
 import { button, download, openDialog, OWN_LESSON, upload } from './teaching.mjs';
 
@@ -216,7 +217,7 @@ test.describe('drafts', () => {
     expect(await saved(page, 'my-draft.scn')).toBe(`${DRAFT} 3`);
     await openLesson(page, LESSON, 0);
     // The choice of screen is a setting, which blocked storage forgets.
-    await button(page, 'Open workbench').click();
+    await showView(page, 'Workbench');
     await expect(await openEditor(page)).toHaveValue(`${DRAFT} 3`);
   });
 });

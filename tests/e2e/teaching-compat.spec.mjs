@@ -1,5 +1,6 @@
 // Tracks and progress of the released versions open whole: from files, links and browser storage.
 import { recorded, recordedText, restoreTab } from './compat/recordings.mjs';
+import { showView } from './header.mjs';
 import { expect, test } from './page.mjs';
 import { button, download, openDialog, openTrack, present, upload } from './teaching.mjs';
 
@@ -103,7 +104,7 @@ test.describe('browser storage', () => {
   test('a stored track of format 2 and the position in it are restored', async ({ page }) => {
     const { inTrack } = recorded('c08e6805/storage').tabs;
     await restoreTab(page, inTrack.local, inTrack);
-    await button(page, 'Open workbench').click();
+    await showView(page, 'Workbench');
     const dialog = await openDialog(page, 'Tracks');
     await dialog.getByRole('button', { name: /^Team talk/ }).click();
     await expect(dialog.locator('.picker-item[aria-current]')).toContainText('C7');

@@ -53,13 +53,12 @@ async function behind(page) {
 
 test('the chips tell what is kept, broken and not promised; the list behind them has all of it', async ({ page }) => {
   await behind(page);
-  const chips = page.locator('.verdict-chips > .chip');
-  await expect(page.locator('.verdict-chips > .broken')).toHaveText(['Order broken: A']);
-  await expect(chips.filter({ hasText: 'Multiple owners possible' })).toHaveClass(/open/);
-  await expect(chips.filter({ hasText: 'No message loss' })).toHaveClass(/holds/);
-  await page.getByRole('button', { name: 'All guarantees' }).click();
+  await expect(page.locator('.verdicts > .broken')).toHaveText(['Order broken: A']);
+  await page.locator('.verdicts > .chip').click();
   const list = page.getByRole('dialog', { name: 'Guarantees' });
   await expect(list.locator('.guarantee')).toHaveCount(10);
+  await expect(list.locator('[data-guarantee=OneOwner]')).toHaveClass(/open/);
+  await expect(list.locator('[data-guarantee=NothingLost]')).toHaveClass(/holds/);
   const handled = list.locator('[data-guarantee=OrderHandled]');
   await expect(handled).toContainText(/violated .+; in any case not guaranteed, because/);
   await expect(handled).toContainText('demo uses a concurrent listener instead of MessageListenerOrderly');
@@ -80,7 +79,8 @@ async function expectHighlighted(scope, label) {
 
 test('a violation is told as two chains of steps, each of which leads to its instant and lights up', async ({ page }) => {
   await behind(page);
-  await page.locator('.verdict-chips > .broken').click();
+  await page.locator('.verdicts > .broken').click();
+  await page.locator('[data-guarantee=OrderHandled] button').click();
   await until(page, (now) => now.time === STARTED);
   const story = page.getByTestId('broken');
   await expect(page.locator('#tab-why')).toHaveAttribute('aria-selected', 'true');
@@ -105,13 +105,14 @@ test('a violation is told as two chains of steps, each of which leads to its ins
 
 test('chips, list and steps work by keyboard', async ({ page }) => {
   await behind(page);
-  await page.getByRole('button', { name: 'All guarantees' }).focus();
+  await page.locator('.verdicts > .chip').focus();
   await page.keyboard.press('Enter');
   const list = page.getByRole('dialog', { name: 'Guarantees' });
   await expect(list).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(list).toBeHidden();
-  await page.locator('.verdict-chips > .broken').focus();
+  await page.locator('.verdicts > .broken').press('Enter');
+  await list.locator('[data-guarantee=OrderHandled] button').focus();
   await page.keyboard.press('Enter');
   const story = page.getByTestId('broken');
   await expect(story).toBeVisible();
@@ -131,7 +132,7 @@ test.describe('on a phone', () => {
 
   test('one chip stands for what holds and opens the list', async ({ page }) => {
     await behind(page);
-    await page.getByRole('button', { name: 'guarantees met' }).click();
+    await page.locator('.verdicts > .chip').click();
     const list = page.getByRole('dialog', { name: 'Guarantees' });
     await expect(list.locator('.guarantee').last()).toBeVisible();
     const box = await list.boundingBox();
@@ -212,7 +213,7 @@ run until 1m
 
 test('the order chip counts the dead letters that later messages have passed', async ({ page }) => {
   await openText(page, `${ORDERLY}at 0 A2 fails always\n`, 20_000);
-  await expect(page.locator('.verdict-chips > .chip').first()).toHaveText('In order, except 1 dead letter');
+  await expect(page.locator('.verdicts > .chip').first()).toHaveText('In order, except 1 dead letter');
 });
 
 test('a comparison does not tick a guarantee that the configuration lacks', async ({ page }) => {

@@ -139,6 +139,6 @@ test('WebKit diagnoses a run in the single file from file://', { tag: '@slow' },
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, await (await request.get('lockstep-offline.html')).body());
   await open(webkit, WORKBENCH, { page: pathToFileURL(file).href });
-  await click(webkit, '.view-switch [aria-label="Results"]');
+  await click(webkit, '#view-menu > :nth-child(2)');
   expect(await (await find(webkit, '[data-testid="finding"]')).getText()).toContain('A2');
 });

@@ -1,6 +1,7 @@
 // The first visit: one sentence, a scene that plays, and three ways to go on.
 import AxeBuilder from '@axe-core/playwright';
 
+import { fromMenu } from './header.mjs';
 import { expect, state, test, until } from './page.mjs';
 
 test.use({ pacing: null, welcomed: false, chosenScreen: null });
@@ -36,7 +37,7 @@ test('Playground opens the live playground, from which one click leads to Setup'
   await page.goto('./');
   await banner(page).getByRole('button', { name: /^Playground/ }).click();
   await expect(page.getByTestId('sentence')).toHaveAttribute('data-kind', 'invitation');
-  await page.getByRole('button', { name: 'Setup', exact: true }).click();
+  await fromMenu(page, 'Setup');
   await expect(page.getByTestId('setup')).toBeVisible();
   await expect(banner(page)).toHaveCount(0);
 });
@@ -49,7 +50,7 @@ test('Teach opens the tracks', async ({ page }) => {
 
 test('the header opens the course page, and Back returns', async ({ page }) => {
   await page.goto('./');
-  await page.getByRole('link', { name: 'All lessons' }).click();
+  await page.getByRole('link', { name: 'Course', exact: true }).click();
   await expect(page.getByRole('heading', { name: 'Core course' })).toBeVisible();
   await page.goBack();
   await expect(banner(page)).toBeVisible();

@@ -3,6 +3,7 @@ import AxeBuilder from '@axe-core/playwright';
 
 import { QUEUE, WORKBENCH, scene, token } from './diagram.mjs';
 import { openAt, settled } from './focus-view.mjs';
+import { share, showView } from './header.mjs';
 import { arrived, expect, openLesson, openText, state, test, until } from './page.mjs';
 import { WINDOWS, diagramFaults } from './sizes.mjs';
 
@@ -178,7 +179,7 @@ for (const { name, start, openNode } of ORIGINS) {
     expect(before.queues.length).toBeGreaterThan(0);
     expect(before.messages.length).toBeGreaterThan(2);
 
-    await button(page, 'Open workbench').click();
+    await showView(page, 'Workbench');
     await expect(page.locator(WORKBENCH)).toBeVisible();
     await expect.poll(() => contents(page)).toEqual(before);
     expect(await state(page)).toEqual(instant);
@@ -196,7 +197,7 @@ test('a link that is shared from the workbench opens the node there, also after 
   const { time, hash } = await state(page);
 
   const copied = () => page.evaluate(() => navigator.clipboard.readText());
-  await button(page, 'Share').click();
+  await share(page);
   await expect.poll(copied).toContain('&inside=c1');
 
   const link = await copied();
@@ -215,7 +216,7 @@ test('a new playground keeps its locks and its selected broker in the workbench'
   await page.goto('./#playground');
   await expect(page.locator('.live-send').first()).toBeVisible();
   await page.locator('.node-list').getByRole('button', { name: /^broker/ }).press('Enter');
-  await page.getByRole('button', { name: 'Open workbench' }).click();
+  await showView(page, 'Workbench');
 
   await expect(page.locator('.stage-body .details h2')).toHaveText('broker');
   await expect(page.locator('.stage-body [data-subject^="k"] > .dial')).toHaveCount(2);

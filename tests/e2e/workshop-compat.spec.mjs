@@ -1,8 +1,9 @@
 // Slide links and users' own lessons of commit 3ea264bd open whole.
 import { expectRun, recorded, recordedText, restoreTab } from './compat/recordings.mjs';
 import { caption, skipToNext } from './focus-view.mjs';
+import { share } from './header.mjs';
 import { expect, test } from './page.mjs';
-import { button, download, openTrack } from './teaching.mjs';
+import { download, openTrack } from './teaching.mjs';
 
 test.use({ viewport: { width: 1440, height: 900 }, pacing: null, chosenScreen: null, reducedMotion: 'reduce' });
 
@@ -21,7 +22,7 @@ test('a link to a slide opens the same slide', async ({ page }) => {
 
 test('the draft of a lesson is restored in its form', async ({ page }) => {
   await restoreTab(page, lessonDraft.local, lessonDraft);
-  await button(page, 'Make a lesson').click();
+  await share(page, 'Make a lesson');
 
   const form = page.getByRole('dialog');
   for (const [label, text] of Object.entries(lessonDraft.fields)) {

@@ -90,7 +90,7 @@ for (const { name, number, suffix, opener, control } of DETOURS) {
     await button(page, control).click();
     await expect(button(page, control)).toHaveAttribute('aria-pressed', 'true');
     await page.reload();
-    await expect(button(page.locator('.is-slide'), `Back to slide ${number}`)).toBeVisible();
+    await expect(button(page.locator('.is-slide'), `Slide ${number}`)).toBeVisible();
     await expect(button(page, control)).toHaveAttribute('aria-pressed', 'true');
     await expect(notes.locator('[data-part=notes]')).toHaveText(note);
 
@@ -126,7 +126,7 @@ test('a link opens its slide, and Back and Forward lead out of and into a challe
   await page.goBack();
   await atSlide(page, SLIDE.challenge);
   await page.goForward();
-  await button(page, `Back to slide ${SLIDE.challenge}`).click();
+  await button(page, `Slide ${SLIDE.challenge}`).click();
   await atSlide(page, SLIDE.challenge);
 
   await page.goto(`./#track=${TRACK}&slide=999`);

@@ -15,6 +15,7 @@ use crate::state::focus_view::{FocusView, Opened, Request, Screen, SelectedHost,
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::next_of;
 use crate::state::lesson::stops::Stop;
+use crate::state::playground::context as playground;
 use crate::state::setup::Setup;
 use crate::state::teaching::context::{self as teaching, Teaching};
 use crate::ui::lesson::FocusPage;
@@ -97,6 +98,10 @@ impl Root {
                 self.focus.host = host.map(|host| (host, Rc::clone(&self.play.scenario.id)));
             }
             Request::ShowChart(is_open) => self.focus.shows_charts = Some((is_open, self.play.run)),
+            Request::LeavePlayground => {
+                self.choose_screen(Screen::Focus);
+                self.send_to_chunk(RootMsg::Playground(playground::Request::Leave));
+            }
             Request::Course => self.go_to_course(false),
             Request::Resume => self.fetch_suggested(false),
             Request::Solve(_)

@@ -109,8 +109,9 @@ impl Root {
         if self.play.is_playground() {
             self.state.done = None;
         }
+        self.state.shows_results = false;
         if screen == Screen::Focus {
-            (self.state.picker_open, self.state.shows_results) = (false, false);
+            self.state.picker_open = false;
             self.dispatch(Msg::EndCompare);
         }
         self.set_screen(screen);
@@ -122,7 +123,6 @@ impl Root {
             self.play.seek_time(self.play.now());
         }
 
-        self.setup.returns_to_playground &= screen == Screen::Workbench;
         let has_playground = self.playground.is_some() || self.is_challenge();
         if has_playground && self.play.is_playground() != (screen == Screen::Focus) {
             self.play.set_playground(screen == Screen::Focus);

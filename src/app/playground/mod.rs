@@ -4,6 +4,7 @@
 mod challenge;
 mod entry;
 mod fix;
+mod place;
 mod runs;
 
 use std::rc::Rc;
@@ -71,11 +72,7 @@ impl PlaygroundState {
     fn new(start: Version, origin: Option<Origin>, send: &Callback<RootMsg>) -> Self {
         Self {
             experiment: Experiment::new(&start.text),
-            shared: Playground {
-                slide_number: origin.as_ref().and_then(|origin| origin.slide_number),
-                send: send.reform(RootMsg::Playground),
-                ..Playground::default()
-            },
+            shared: Playground { send: send.reform(RootMsg::Playground), ..Playground::default() },
             start,
             other_start: None,
             origin,
@@ -376,11 +373,9 @@ impl Root {
 
     pub(super) fn playground_page(&self, calm: &Rc<Frame>) -> Html {
         let Some(playground) = &self.playground else { return Html::default() };
-        let can_leave = playground.origin.is_some() || self.play.scenario.lesson_id().is_some();
         let notice = playground.notice.as_ref().filter(|(_, text)| *text == self.play.text());
         let has_steps = !self.play.scenario.program.beats.is_empty() && !self.is_challenge();
         let context = Playground {
-            can_leave,
             notice: notice.map(|(notice, _)| notice.clone()),
             lesson_stop: has_steps
                 .then(|| playground.origin.as_ref().map_or(Stop::Outcome, |origin| origin.stop)),

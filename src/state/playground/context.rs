@@ -61,10 +61,6 @@ pub(crate) struct Playground {
     /// The stop of the lesson that the run continues.
     pub lesson_stop: Option<Stop>,
     pub delay_level: u8,
-    /// Whether there is a lesson or slide to return to.
-    pub can_leave: bool,
-    /// The number of that slide.
-    pub slide_number: Option<usize>,
     pub send: Callback<Request>,
 }
 

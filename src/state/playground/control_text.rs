@@ -2,10 +2,9 @@
 
 use lockstep_scenario::SetupKey;
 use lockstep_sim::protocol::command::Label;
-use lockstep_sim::protocol::fact::SendFailure;
 
 use super::Tuning;
-use super::{Addition, Clients, Control, Difference};
+use super::{Addition, Clients, Difference};
 use crate::i18n::catalogue;
 use crate::i18n::setup::SetupText;
 
@@ -17,7 +16,6 @@ catalogue! {
             "Choose a question to play it. Undo returns to your run.",
             "选一个问题，立即运行。撤销即可回到当前实验。";
         add = "Add", "添加";
-        menu = "Menu", "菜单";
         replace_with = "Replace with…", "替换为…";
         simulation_only = "simulation only", "仅用于模拟";
         own_code = "your own code", "由应用代码实现";
@@ -35,7 +33,6 @@ catalogue! {
         has_last_run = "Your last run is saved.", "你上次的实验已保存。";
         continue_last_run = "Continue it", "继续上次的实验";
         not_carried_over = "Not everything carried over.", "部分内容无法沿用。";
-        back_to_playground = "Back to the playground", "返回实验";
     }
     with {
         unknown_question(id: &str) =
@@ -50,8 +47,8 @@ catalogue! {
             "Send {message} with the tag {tag}",
             "发送带 Tag {tag} 的 {message}";
         send_slowly(first: &Label, second: &Label) =
-            "Send {first} over a slow network, then {second}",
-            "经慢速网络发送 {first}，随即发送 {second}";
+            "Send {first} from a delayed thread, then {second}",
+            "由一个被延误的线程发送 {first}，随即发送 {second}";
         send_slowly_with(first: &Label, second: &Label, other: &str) =
             "Send {first} over a slow network, and {second} from {other}",
             "经慢速网络发送 {first}，并由 {other} 发送 {second}";

@@ -21,13 +21,13 @@ use crate::state::lesson::catalogue::core_course;
 use crate::state::msg::Msg;
 use crate::state::teaching::context::{self as teaching, use_teaching, Dialog};
 use crate::ui::focus;
-use crate::ui::icon::{logo, sized, Icon};
+use crate::ui::icon::{sized, Icon};
 use crate::ui::keys::is_typing;
 use crate::ui::lazy::{lazy, Part};
 use crate::ui::notice::notice;
+use crate::ui::page_header::{HeaderText, PageHeader};
 use crate::ui::storage::use_stored;
 use crate::ui::track::OrderSummaryText;
-use crate::ui::workbench::header::preferences;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -80,19 +80,18 @@ pub(crate) fn CoursePage(Props { frame, focuses_search, on }: &Props) -> Html {
     let query = if let Filter::Words(words) = &*filter { words.as_str() } else { "" };
     let found = Part::Search(SearchProps { query: query.to_owned(), lessons: lessons.clone() });
 
+    let tabs = html! {
+        <nav class="course-tabs">
+            <span class="course-tab" aria-current="page">{ HeaderText(locale).course() }</span>
+            <button class="course-tab" onclick={playground.clone()}>{ ways.playground() }</button>
+            <button class="course-tab" onclick={on.reform(|_| Msg::New)}>{ text.your_system() }</button>
+            <TeachButton class="course-tab">{ ways.teach() }</TeachButton>
+        </nav>
+    };
+
     html! {
         <div class="course" {onkeydown}>
-            <header class="focus-header course-header">
-                <span class="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span>
-                <span class="header-rule"></span>
-                <nav class="course-tabs">
-                    <span class="course-tab" aria-current="page">{ ways.learn() }</span>
-                    <button class="course-tab" onclick={playground.clone()}>{ ways.playground() }</button>
-                    <button class="course-tab" onclick={on.reform(|_| Msg::New)}>{ text.your_system() }</button>
-                    <TeachButton class="course-tab">{ ways.teach() }</TeachButton>
-                </nav>
-                <div class="header-actions">{ preferences(frame, on) }</div>
-            </header>
+            <PageHeader class="course-header" frame={frame.clone()} on={on.clone()} has_run=false beside_title={tabs} />
             <main class="course-main" id="stage" tabindex="-1" ref={main}>
                 { search(query, &onfilter.reform(Filter::Words), lazy(found, frame, on), locale) }
                 <div class="course-top">
@@ -119,6 +118,7 @@ pub(crate) fn CoursePage(Props { frame, focuses_search, on }: &Props) -> Html {
                 <Library {lessons} filter={(*filter).clone()} {onfilter} />
             </main>
             <div class="course-notice">{ notice(frame, on) }</div>
+            <>{ lazy(Part::Dialogs, frame, on) }</>
         </div>
     }
 }

@@ -9,7 +9,6 @@ mod takeaway;
 mod timeline;
 
 pub(crate) use exercise::Exercise;
-pub(crate) use header::ScreenButton;
 pub(crate) use navigation::replay_icon;
 pub(crate) use page::FocusPage;
 pub(crate) use takeaway::Takeaway;

@@ -14,8 +14,8 @@ use crate::ui::diagram::Diagram;
 use crate::ui::keys::Keys;
 use crate::ui::lazy::{lazy, Part};
 use crate::ui::notice::notice;
+use crate::ui::page_header::title;
 use crate::ui::welcome::welcome;
-use crate::ui::workbench::header::title;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

@@ -54,7 +54,7 @@ fn use_dismiss(root: &NodeRef, open: bool, on: &Callback<Msg>) {
             let Some(document) = web_sys::window().and_then(|w| w.document()) else {
                 return Vec::new();
             };
-            let (close, beside) = (on.clone(), root.clone());
+            let close = on.clone();
             // The parent includes the toggle button, which closes the picker itself.
             let outside = EventListener::new(&document, "pointerdown", move |event| {
                 let target = event.target().and_then(|t| t.dyn_into::<Node>().ok());
@@ -67,22 +67,13 @@ fn use_dismiss(root: &NodeRef, open: bool, on: &Callback<Msg>) {
                 let event = event.unchecked_ref::<web_sys::KeyboardEvent>();
                 if event.key() == "Escape" {
                     on.emit(Msg::TogglePicker);
-                    give_focus_back(&beside);
+                    focus::first_seen(&[".scenario-button", ".more-button"]);
                 }
             });
             vec![outside, escape]
         });
         move || drop(listeners)
     });
-}
-
-/// Focuses the toggle button, which is the first button in the picker's parent.
-fn give_focus_back(root: &NodeRef) {
-    let area = root.cast::<Element>().and_then(|e| e.parent_element());
-    let button = area.and_then(|area| area.query_selector("button").ok().flatten());
-    if let Some(button) = button {
-        focus::focus(&button);
-    }
 }
 
 #[derive(Clone, PartialEq, Properties)]

@@ -10,7 +10,6 @@ mod header;
 mod notice;
 mod questions;
 mod sending;
-mod system;
 mod task;
 mod timeline;
 
@@ -29,7 +28,7 @@ use crate::state::playground::Report;
 use crate::ui::keys::Keys;
 use crate::ui::lazy::{lazy, Part};
 use crate::ui::notice::notice;
-use crate::ui::workbench::header::title;
+use crate::ui::page_header::title;
 pub(crate) use card::CardActions;
 pub(crate) use controls::{Controls, Props as ControlsProps};
 

@@ -8,6 +8,7 @@ use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
 use crate::state::playground::context::{use_playground, Request};
 use crate::state::playground::{is_shop, ControlText, Question};
+use crate::ui::course::Challenges;
 use crate::ui::dialog::use_dialog;
 use crate::ui::icon::{icon, Icon};
 
@@ -45,7 +46,7 @@ pub(super) fn QuestionsButton() -> Html {
     // The page's shortcuts do not apply in the dialog.
     let onkeydown = |event: KeyboardEvent| event.stop_propagation();
     html! {<>
-        <button class="button live-ask" aria-haspopup="dialog" onclick={set_open.reform(|_| true)}>{ icon(Icon::Branch) }{ text.what_if() }</button>
+        <button class="button what-if" aria-haspopup="dialog" onclick={set_open.reform(|_| true)}>{ icon(Icon::Branch) }{ text.what_if() }</button>
         <dialog class="legend-dialog live-questions" ref={dialog} aria-label={text.what_if()} onclose={set_open.reform(|_| false)} {onkeydown}>
             if *is_open {
                 <div class="live-questions-title">
@@ -54,6 +55,7 @@ pub(super) fn QuestionsButton() -> Html {
                 </div>
                 <p>{ text.questions_hint() }</p>
                 <div class="live-subjects">{ for subjects.map(subject) }</div>
+                <div class="live-challenges"><Challenges {locale} onopen={set_open.reform(|()| false)} /></div>
             }
         </dialog>
     </>}

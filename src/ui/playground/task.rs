@@ -11,18 +11,20 @@ use crate::i18n::focus_view::FocusText;
 use crate::i18n::live::ChallengeText;
 use crate::i18n::presenter::PresenterText;
 use crate::i18n::Locale;
+use crate::platform::embed::is_embedded;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
 use crate::state::lesson::solved::SolvedExercises;
 use crate::state::msg::Msg;
 use crate::state::playground::context::use_playground;
 use crate::state::playground::{Challenge, GoalState, OutcomeText, Outlook, Report};
+use crate::state::setup::use_setup;
 use crate::state::teaching::challenge_number;
 use crate::state::teaching::context::{use_teaching, Request};
 use crate::ui::focus;
 use crate::ui::icon::{icon, sized, Icon};
 use crate::ui::keys::on_escape;
-use crate::ui::presenter::{Countdown, WorkshopText};
+use crate::ui::presenter::Countdown;
 
 /// The button that opens and closes the bar's card.
 const TOGGLE: &str = "#task [aria-expanded]";
@@ -83,17 +85,13 @@ pub(super) fn ChallengeBar(ChallengeProps { frame, challenge, on }: &ChallengePr
         };
         html! { <button class={classes!("button", "live-next", (!is_takeaway_next).then_some("primary"))} aria-label={text.next()} {onclick}><span>{ text.next() }</span>{ icon(Icon::Right) }</button> }
     });
-    let kind = match (number_in_track, challenge.number) {
-        (Some(number), _) => WorkshopText(frame.locale).challenge(number),
-        (None, Some(number)) => text.numbered(number, Challenge::COUNT),
-        (None, None) => text.challenge().to_owned(),
-    };
+    let kind = use_setup().place.and_then(|place| place.number);
     let watch =
         challenge.replay_ms.filter(|_| !is_reached).map(|from_ms| watch_button(frame, from_ms, on));
     let onkeydown = on_escape(closing(&is_open));
     html! {
         <section {onkeydown} class={classes!("live-task", is_reached.then_some("is-reached"))} id="task" tabindex="-1" aria-labelledby="task-title">
-            <h2 id="task-title"><span>{ kind }</span>{ " " }{ challenge.title.get(language) }</h2>
+            <h2 id="task-title" class={classes!((!is_embedded()).then_some("visually-hidden"))}><span>{ kind }</span>{ " " }{ challenge.title.get(language) }</h2>
             <p role="status" data-testid="goal">
                 <b>if is_reached { { sized(Icon::Check, 20) }{ text.reached() } } else { { text.goal() } }</b>
                 { " " }<span>{ say(&challenge.goal) }</span>{ " " }

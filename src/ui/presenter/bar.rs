@@ -11,7 +11,7 @@ use crate::state::msg::Msg;
 use crate::state::teaching::context::{use_teaching, Request};
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
-use crate::ui::lesson::ScreenButton;
+use crate::ui::page_header::ScreenButton;
 use crate::ui::picker::Picker;
 use crate::ui::workbench::verdicts::Verdicts;
 
@@ -53,7 +53,7 @@ pub fn PresenterBar(Props { frame, on, title }: &Props) -> Html {
             <div class="present-actions" key="actions">
                 <span class="small muted">{ position.and_then(|position| lesson_count(position, locale)) }</span>
                 <super::SlidePicker {locale} />
-                <ScreenButton is_compact=true />
+                <ScreenButton />
                 <button class="icon-button" onclick={open_notes} aria-label={text.notes()} title={text.open_notes()}>{ icon(Icon::External) }</button>
                 <button class="icon-button" onclick={teaching.on(Request::Previous)} aria-label={text.previous()} title={text.previous()}>{ icon(Icon::Left) }</button>
                 <button class="icon-button" onclick={teaching.on(Request::Next)} aria-label={text.next()} title={text.next()} aria-disabled={is_last.to_string()}>{ icon(Icon::Right) }</button>

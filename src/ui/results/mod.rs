@@ -4,14 +4,12 @@ mod chart;
 mod figures;
 mod finding;
 mod sizing;
-mod switch;
 mod view;
 mod whole_run;
 
 use std::rc::Rc;
 
 use lockstep_analysis::counterfactual::source_with_change;
-pub(crate) use switch::ViewSwitch;
 pub(crate) use view::ResultsView;
 pub(crate) use whole_run::WholeRun;
 use yew::prelude::*;

@@ -44,7 +44,8 @@ pub(crate) fn ResultsView(props: &Props) -> Html {
     }
     let (text, report) = (SummaryText(frame.locale), results.report.as_ref());
     let period = setup
-        .returns_to_playground
+        .place
+        .is_some()
         .then(|| ControlText(frame.locale).period(&clock(frame.now_ms), &clock(frame.until_ms)));
     let is_complete = report.is_some() && results.job.is_done();
     html! {
@@ -53,7 +54,7 @@ pub(crate) fn ResultsView(props: &Props) -> Html {
             <div key="page" class="results-page">
                 <header key="head" class="results-head">
                     <div>
-                        <p class="muted" hidden={!setup.returns_to_playground} data-testid="period">{ period }</p>
+                        <p class="muted" hidden={period.is_none()} data-testid="period">{ period }</p>
                         { match report {
                             Some(report) if frame.pair.is_some() => comparison_head(report, frame, on),
                             Some(report) => head(report),

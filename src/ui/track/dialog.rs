@@ -55,9 +55,9 @@ pub fn TeachingDialog(Props { dialog, frame }: &Props) -> Html {
 
     let is_lesson_form = matches!(dialog, Dialog::MakeLesson | Dialog::EditLesson);
     let opener = if is_lesson_form {
-        ".has-menu .live-menu-button, .lesson-button"
+        ".lesson-button, .share-button"
     } else {
-        ".scenario-button"
+        ".scenario-button, .share-button"
     };
     let close = send.reform(move |()| {
         focus::when_drawn(opener);

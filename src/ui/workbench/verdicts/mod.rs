@@ -1,5 +1,4 @@
-//! Guarantee status chips in the header: violations first, then the main guarantees, then stalled
-//! queues. The chips open a list of all guarantees.
+//! The button that lists the guarantees, and names the worst state among them.
 
 use std::rc::Rc;
 
@@ -10,15 +9,15 @@ use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::monitor::tracker::Breach;
 use yew::prelude::*;
 
+use crate::i18n::number;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::shell::Shell;
-use crate::i18n::{number, Locale};
+use crate::platform::embed::is_embedded;
 use crate::platform::paint::Timed;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::icon::{icon, Icon};
 
-mod fit;
 mod list;
 mod throttle;
 
@@ -36,81 +35,25 @@ pub struct Props {
     pub on: Callback<Msg>,
 }
 
-/// The guarantee chips in the header.
+/// The button and its list.
 #[component]
 pub fn Verdicts(props: &Props) -> Html {
     let Props { frame, on } = props;
     let text = Shell(frame.locale);
     let status = throttle::use_status(frame);
-    let verdicts = Rc::clone(&status.verdicts);
-    let holding = verdicts.iter().filter(|v| is_kept(v)).count();
-    let broken = broken(frame, &verdicts);
-    // Report out-of-order storage even when order was not guaranteed, because users look for it.
-    let stored = |v: &&Verdict| v.guarantee == Guarantee::OrderStored && v.breaches > 0;
-    let mixed = verdicts.iter().filter(stored).any(|v| v.promise != Promise::Given);
-    let kept = [
-        Guarantee::OrderHandled,
-        Guarantee::OneOwner,
-        Guarantee::NothingLost,
-        Guarantee::AtLeastOnce,
-    ]
-    .into_iter()
-    .filter(|guarantee| !is_among(&broken, *guarantee))
-    .map(|guarantee| {
-        let Chip { class, mark, words, title } = Chip::of(guarantee, &status, text);
-        html! { <button class={classes!("chip", class)} key={format!("{guarantee:?}")} popovertarget={LIST} {title}>{ icon(mark) }{ words }</button> }
-    });
-    let row = use_node_ref();
-    // No guarantee covers a message that was never stored.
-    let failed: u32 = frame.stage.producers.iter().map(|producer| producer.failed).sum();
-    fit::use_fit(
-        &row,
-        format!("{}{:?}", line(frame.locale, &broken, &status), failed.checked_ilog10()),
-    );
-    let lanes = frame.stage.lanes.iter().filter(|lane| lane.stands.is_some());
+    let Chip { class, mark, words, title } = Chip::worst(frame, &status);
+
+    // The player is too small for the diagram's own note of a stall.
+    let lanes = frame.stage.lanes.iter().filter(|lane| lane.stands.is_some() && is_embedded());
     let stalled: Vec<_> = lanes.map(|lane| (&*lane.name, lane.since_ms)).collect();
-    let class = classes!(
-        "verdicts",
-        (!broken.is_empty()).then_some("has-broken"),
-        (!stalled.is_empty()).then_some("has-stall")
-    );
+
     html! {
-        <div {class} key="verdicts" role="group" aria-label={text.guarantees()}>
-            <div class="verdict-chips" key="chips" ref={row}>
-                { for broken.iter().map(|(words, breach)| {
-                    let (on, breach) = (on.clone(), *breach);
-                    let onclick = Callback::from(move |_: MouseEvent| on.emit(Msg::Tell(breach)));
-                    html! { <button class="chip broken" key={format!("{:?}", breach.guarantee)} {onclick}>{ icon(Icon::Broken) }{ words }</button> }
-                }) }
-                if mixed {
-                    <button class="chip open" key="stored" popovertarget={LIST} title={text.open_told()}>{ icon(Icon::Minus) }{ text.stored_open() }</button>
-                }
-                if failed > 0 {
-                    <span class="chip open" key="failed" data-testid="failed-sends">{ icon(Icon::Broken) }{ text.failed_sends(&number(failed.into())) }</span>
-                }
-                { for kept }
-            </div>
-            <button class="chip verdicts-all" key="all" popovertarget={LIST} aria-label={text.all_guarantees()} title={text.all_guarantees()}>{ icon(Icon::More) }</button>
-            <button class="chip verdicts-short" key="short" popovertarget={LIST}>{ icon(Icon::Check) }<span>{ text.hold(holding) }</span>{ icon(Icon::Chevron) }</button>
-            <span class="verdict-waits" key="waits">{ waits(&stalled, text) }</span>
-            <span class="verdict-beat" key="beat">{ frame.beat.map(|beat| text.beat_of(beat + 1, frame.scenario.program.beats.len())) }</span>
-            <list::List key="list" {verdicts} core={frame.core.clone()} locale={frame.locale} on={on.clone()} />
+        <div class="verdicts" role="group" aria-label={text.guarantees()}>
+            <button class={classes!("chip", class)} popovertarget={LIST} {title}>{ icon(mark) }<span>{ words }</span>{ icon(Icon::Chevron) }</button>
+            <span class="verdict-waits">{ waits(&stalled, text) }</span>
+            <list::List verdicts={Rc::clone(&status.verdicts)} core={frame.core.clone()} locale={frame.locale} on={on.clone()} />
         </div>
     }
-}
-
-/// Returns a key that changes whenever the text of the chips does.
-fn line(locale: Locale, broken: &[(String, Breach)], status: &Status) -> String {
-    let mut line = format!("{locale:?}{}", status.dead_letters);
-    for (words, _) in broken {
-        line.push_str(words);
-    }
-    for verdict in status.verdicts.iter() {
-        let promised = verdict.promise == Promise::Given;
-        line.push_str(&format!(" {promised}{:?}", verdict.breaches.checked_ilog10()));
-        line.push_str(&verdict.duplicates.all().to_string());
-    }
-    line
 }
 
 /// Renders the compact status of one run in a comparison: only the order and single-owner
@@ -142,11 +85,6 @@ fn Checked(props: &Props) -> Html {
 
 fn is_among(broken: &[(String, Breach)], guarantee: Guarantee) -> bool {
     broken.iter().any(|(_, breach)| breach.guarantee == guarantee)
-}
-
-/// Whether a guarantee applies and was not violated.
-fn is_kept(verdict: &Verdict) -> bool {
-    verdict.promise == Promise::Given && verdict.breaches == 0
 }
 
 /// Whether a guarantee is one of the invariants that the simulation checks.
@@ -191,7 +129,7 @@ fn broken(frame: &Frame, verdicts: &[Verdict]) -> Vec<(String, Breach)> {
     found
 }
 
-/// The chip of a guarantee that is not violated, aggregated over all consumer groups.
+/// The chip of the order, of one owner or of a loss, aggregated over all consumer groups.
 struct Chip {
     class: &'static str,
     mark: Icon,
@@ -200,11 +138,42 @@ struct Chip {
 }
 
 impl Chip {
+    /// Returns a violation, or else harm that no guarantee covers, or else the state of the order.
+    fn worst(frame: &Frame, status: &Status) -> Self {
+        let text = Shell(frame.locale);
+        let is_breached = |guarantee| {
+            status.verdicts.iter().any(|one| one.guarantee == guarantee && one.breaches > 0)
+        };
+        let failed: u32 = frame.stage.producers.iter().map(|producer| producer.failed).sum();
+
+        if let Some((words, _)) = broken(frame, &status.verdicts).into_iter().next() {
+            Self { class: "broken", mark: Icon::Broken, words, title: None }
+        } else if is_breached(Guarantee::NothingLost) {
+            Self::of(Guarantee::NothingLost, status, text)
+        } else if is_breached(Guarantee::OrderStored) {
+            Self {
+                class: "open",
+                mark: Icon::Minus,
+                words: text.stored_open().to_owned(),
+                title: Some(text.open_told().to_owned()),
+            }
+        } else if failed > 0 {
+            Self {
+                class: "open",
+                mark: Icon::Broken,
+                words: text.failed_sends(&number(failed.into())),
+                title: None,
+            }
+        } else {
+            Self::of(Guarantee::OrderHandled, status, text)
+        }
+    }
+
     fn of(guarantee: Guarantee, status: &Status, text: Shell) -> Self {
-        let (mut promised, mut again, mut breaches) = (true, 0, 0);
+        let mut promised = true;
+        let mut breaches = 0;
         for verdict in status.verdicts.iter().filter(|v| v.guarantee == guarantee) {
             promised &= verdict.promise == Promise::Given;
-            again += verdict.duplicates.all();
             // Groups lose the same messages, so their counts are not added up.
             breaches = breaches.max(verdict.breaches);
         }
@@ -216,11 +185,7 @@ impl Chip {
             (Guarantee::OrderHandled, false) => text.order_open().to_owned(),
             (Guarantee::OneOwner, true) => text.one_owner().to_owned(),
             (Guarantee::OneOwner, false) => text.owner_open().to_owned(),
-            (Guarantee::NothingLost, true) => text.nothing_lost().to_owned(),
-            (Guarantee::NothingLost, false) if breaches > 0 => text.lost(breaches),
-            (Guarantee::NothingLost, false) => text.loss_open().to_owned(),
-            _ if again > 0 => text.once_again(again),
-            _ => text.at_least_once().to_owned(),
+            _ => text.lost(breaches),
         };
         let (class, mark) = match guarantee {
             _ if promised => ("holds", Icon::Check),

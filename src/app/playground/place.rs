@@ -1,0 +1,60 @@
+//! The playground's title and way back, which all views of its run show.
+
+use crate::app::Root;
+use crate::i18n::live::ChallengeText;
+use crate::i18n::welcome::WelcomeText;
+use crate::state::lesson::catalogue::LessonPosition;
+use crate::state::lesson::scenario::lang;
+use crate::state::playground::context::Task;
+use crate::state::playground::Challenge;
+use crate::state::setup::{Exit, Place};
+use crate::state::storage::title_of;
+use crate::state::teaching::challenge_number;
+use crate::ui::page_header::HeaderText;
+use crate::ui::presenter::WorkshopText;
+
+impl Root {
+    pub(in crate::app) fn playground_place(&self) -> Option<Place> {
+        let scenario = &self.play.scenario;
+        let locale = self.settings.locale;
+        let text = HeaderText(locale);
+
+        // The workbench may have replaced the scenario.
+        let playground = self
+            .playground
+            .as_ref()
+            .filter(|one| title_of(&one.start.text) == title_of(&scenario.text))?;
+        let origin = playground.origin.as_ref();
+        let exit = match (
+            origin.and_then(|origin| origin.slide_number),
+            LessonPosition::of_scenario(scenario),
+        ) {
+            (Some(number), _) => Exit::Origin(text.slide(number)),
+            (_, Some(lesson)) if lesson.is_core() => {
+                Exit::Origin(text.numbered_lesson(&lesson.nth.to_string()))
+            }
+            (_, Some(lesson)) => Exit::Origin(text.numbered_lesson(&lesson.number_text())),
+            _ if origin.is_some() => Exit::Origin(text.lesson().to_owned()),
+            _ if self.is_challenge() => Exit::Challenges,
+            _ => Exit::Course,
+        };
+
+        let Some(Task::Challenge(challenge)) = &playground.shared.task else {
+            return Some(Place {
+                exit,
+                number: None,
+                title: WelcomeText(locale).playground().to_owned(),
+            });
+        };
+        let number = match (challenge_number::load(challenge), challenge.number) {
+            (Some(number), _) => WorkshopText(locale).challenge(number),
+            (None, Some(number)) => ChallengeText(locale).numbered(number, Challenge::COUNT),
+            (None, None) => ChallengeText(locale).challenge().to_owned(),
+        };
+        Some(Place {
+            exit,
+            number: Some(number),
+            title: challenge.title.get(lang(locale)).to_owned(),
+        })
+    }
+}

@@ -1,0 +1,86 @@
+//! The header of every screen: the way back, the title, the screen's tools, the view, Share, the
+//! language and the rest.
+
+mod menus;
+mod text;
+mod title;
+mod views;
+
+use std::rc::Rc;
+
+pub(crate) use menus::Menu;
+pub(crate) use text::HeaderText;
+pub(crate) use title::title;
+pub(crate) use views::ScreenButton;
+use yew::prelude::*;
+
+use crate::i18n::shell::Shell;
+use crate::platform::embed::is_embedded;
+use crate::state::focus_view::use_focus_view;
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
+use crate::state::setup::use_setup;
+use crate::state::teaching::context::use_teaching;
+use crate::ui::icon::{icon, logo, Icon};
+use crate::ui::lazy::{lazy, Part};
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct Props {
+    pub class: &'static str,
+    pub frame: Rc<Frame>,
+    pub on: Callback<Msg>,
+    /// The course page has no run, and no way back.
+    #[prop_or(true)]
+    pub has_run: bool,
+    /// A slide's heading, in place of the scenario's title.
+    #[prop_or_default]
+    pub heading: Option<String>,
+    #[prop_or_default]
+    pub beside_title: Html,
+    /// The tools that a narrow window has in the last menu.
+    #[prop_or_default]
+    pub in_menu: Html,
+    /// The screen's tools.
+    #[prop_or_default]
+    pub children: Html,
+}
+
+#[component]
+pub(crate) fn PageHeader(props: &Props) -> Html {
+    let Props { class, frame, on, has_run, .. } = props;
+    let view = use_focus_view();
+    let setup = use_setup();
+    let teaching = use_teaching();
+
+    let is_slide = frame.presenting && setup.place.is_none();
+    let has_views = *has_run && !frame.presenting && !frame.is_welcome();
+    let content = if setup.shows_results { "#results" } else { "#stage" };
+    let title =
+        has_run.then(|| title::heading(frame, setup.place.as_ref(), props.heading.as_deref()));
+
+    html! {
+        <header class={classes!("page-header", *class)} hidden={is_embedded()}>
+            <>if *has_run && !view.is_shown { <a class="button skip-link" href={content}>{ Shell(frame.locale).skip() }</a> }</>
+            <span class="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span>
+            <>if *has_run && !is_slide { { title::way_back(frame.locale, setup.place.as_ref(), &view.send) } }</>
+            <div class="scenario-picker">
+                if *has_run && (is_slide || !view.is_shown) {
+                    <button class="scenario-button" onclick={on.reform(|_| Msg::TogglePicker)} aria-expanded={frame.picker_open.to_string()} aria-haspopup="dialog">{ title }if is_slide { { icon(Icon::Chevron) } }</button>
+                } else {
+                    <span class="header-title" hidden={!has_run || frame.is_welcome()}>{ title }</span>
+                }
+                <>{ lazy(Part::Picker, frame, on) }</>
+            </div>
+            <>{ props.beside_title.clone() }</>
+            <div class="header-tools">{ props.children.clone() }</div>
+            <>if has_views {
+                { views::switch(frame.locale, &view, &setup) }
+                { menus::share(frame, &teaching, on) }
+            }</>
+            <>if !is_slide {
+                { menus::language(frame.locale, "wide-only", on) }
+                { menus::more(props, has_views, &setup) }
+            }</>
+        </header>
+    }
+}

@@ -1,0 +1,74 @@
+//! The way back and the title.
+
+use yew::prelude::*;
+
+use super::HeaderText;
+use crate::i18n::course::CourseText;
+use crate::i18n::live::ChallengeText;
+use crate::i18n::panel::PanelText;
+use crate::i18n::Locale;
+use crate::state::focus_view::Request;
+use crate::state::frame::Frame;
+use crate::state::lesson::catalogue::LessonPosition;
+use crate::state::setup::{Exit, Place};
+use crate::ui::course::CourseLink;
+use crate::ui::focus;
+use crate::ui::icon::{icon, Icon};
+
+/// Returns the title of the open scenario, with its lesson number.
+pub(crate) fn title(frame: &Frame) -> String {
+    let number =
+        LessonPosition::of_scenario(&frame.scenario).map(|place| place.number_text() + " ");
+    number.unwrap_or_default() + &unnumbered_title(frame)
+}
+
+fn unnumbered_title(frame: &Frame) -> String {
+    let title = frame.scenario.title(frame.locale);
+    match frame.changed() {
+        Some(_) => PanelText(frame.locale).changed(title),
+        None if title.is_empty() => PanelText(frame.locale).own_text().to_owned(),
+        None => title.to_owned(),
+    }
+}
+
+pub(super) fn heading(frame: &Frame, place: Option<&Place>, other: Option<&str>) -> Html {
+    let core = LessonPosition::of_scenario(&frame.scenario).filter(LessonPosition::is_core);
+    let mut short = None;
+    let (number, name) = match (place, other, core) {
+        (Some(place), ..) => (place.number.clone(), place.title.clone()),
+        (_, Some(other), _) => (None, other.to_owned()),
+        (.., Some(LessonPosition { nth, count, .. })) if !frame.presenting => {
+            short = Some(HeaderText(frame.locale).numbered_lesson(&nth.to_string()));
+            (Some(CourseText(frame.locale).lesson_of(nth, count)), unnumbered_title(frame))
+        }
+        _ => (None, title(frame)),
+    };
+
+    html! {<>
+        if let Some(number) = number { <span class="focus-number wide-only">{ number }{ " " }</span> }
+        <span class={classes!("scenario-title", short.is_some().then_some("wide-only"))}>{ name }</span>
+        if let Some(short) = short { <span class="narrow-only">{ short }</span> }
+    </>}
+}
+
+pub(super) fn way_back(locale: Locale, place: Option<&Place>, send: &Callback<Request>) -> Html {
+    let (name, request, target) = match place.map(|place| &place.exit) {
+        Some(Exit::Origin(name)) => (
+            name.as_str(),
+            Request::LeavePlayground,
+            "[data-testid=what-if]:not([hidden]), [data-testid=open-challenge]",
+        ),
+        Some(Exit::Challenges) => {
+            (ChallengeText(locale).challenges(), Request::Course, ".course-later :is(a, button)")
+        }
+        _ => {
+            return html! { <CourseLink class="way-back">{ icon(Icon::Left) }{ HeaderText(locale).course() }</CourseLink> }
+        }
+    };
+
+    let onclick = send.reform(move |_: MouseEvent| {
+        focus::when_drawn(target);
+        request
+    });
+    html! { <button class="way-back" {onclick} data-testid="leave-playground">{ icon(Icon::Left) }{ name }</button> }
+}
