@@ -1,6 +1,6 @@
 // Measures the live playground: frames under traffic, the response to a click, a replay and memory.
 // `cargo xtask bench` starts this.
-import { readFileSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import { at, floor, frames, line, link, medianAndRange, ms, pageOf, stands, verdict } from './bench-frames.mjs';
 import { baseURL, launchOptions } from './browser.mjs';
@@ -17,6 +17,7 @@ const PLAYS = {
 
 const CLICK_TARGET_MS = 100;
 const REPLAY_TARGET_MS = 300;
+const FIX_TARGET_MS = 500;
 /** In multiples of the floor. A median above its limit fails the benchmark. */
 const MEDIAN_FRAME_LIMIT = 1.6;
 const SLOW_FRAME_TARGET = 1.5;
@@ -147,6 +148,25 @@ async function replays(browser, name, play) {
   report('replay of 10 minutes', `p50 ${ms(median)}, longest ${ms(at(times, 1))}; target ${REPLAY_TARGET_MS} ms ${verdict(median, REPLAY_TARGET_MS)} (${name})`);
 }
 
+/** Measures from Fix it to the first remedy, in each ready question that offers it, while the run plays. */
+async function fixes(browser) {
+  const times = [];
+  for (const file of readdirSync(new URL('../../www/questions', import.meta.url))) {
+    const page = await open(browser, `./#what-if=${file.replace('.txt', '')}`);
+    await page.locator('.live-timeline input[type=range]').press('End');
+    await stands(page);
+    await page.getByTestId('play').click();
+    await page.waitForTimeout(500);
+
+    const button = page.getByTestId('fix-it');
+    if (await button.isVisible()) times.push(await button.evaluate((element) => window.timeClick(element, () => document.querySelector('.fix'))));
+    await page.close();
+  }
+
+  const longest = at(times, 1);
+  report('Fix it', `p50 ${ms(at(times, 0.5))}, longest ${ms(longest)}; target ${FIX_TARGET_MS} ms ${verdict(longest, FIX_TARGET_MS)} (${times.length} questions)`);
+}
+
 async function memory(browser, name, play) {
   const page = await openAfter(browser, play, 3_600);
   await replay(page);
@@ -162,6 +182,7 @@ const browser = await chromium.launch(launchOptions);
 try {
   for (const frameCase of FRAME_CASES) await frameRatios(browser, frameCase);
   await clickToMotion(browser);
+  await fixes(browser);
   for (const [name, play] of Object.entries(PLAYS)) {
     await replays(browser, name, play);
     await memory(browser, name, play);
