@@ -42,3 +42,12 @@ fn a_kill_gets_a_graceful_stop_and_a_shorter_lease_only_as_a_trade_off() {
     assert_prints(&report, "shorter-lease");
     assert!(report.contains("not a recommendation: Shorten the lease"), "{report}");
 }
+
+#[test]
+fn a_graceful_stop_has_its_wait_although_no_call_was_running() {
+    let (_, report) = diagnosed(
+        "topic t 1 queue\ngroup g reads t orderly, handles in 2s\nproducer p selects by hash\n\
+         consumer c1 in g\nconsumer c2 in g\nat 4s c1 crashes\nat 5s p sends A1\nrun until 3m\n",
+    );
+    assert_prints(&report, "graceful-shutdown");
+}

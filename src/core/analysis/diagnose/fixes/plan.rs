@@ -57,6 +57,12 @@ impl Verifier<'_> {
     /// Adds the plan to a diagnosis whose issues have these options.
     pub(in crate::diagnose) fn plan(&mut self, diagnosis: &mut Diagnosis, options: Vec<Options>) {
         let (mut steps, mut outcome) = (Vec::<Remedy>::new(), Rc::clone(&self.before));
+        let parts = options.iter().flat_map(|options| &options.parts);
+        let wait = parts
+            .filter(|part| part.kind == RemedyKind::AwaitTermination)
+            .min_by_key(|part| part.value)
+            .cloned();
+
         for options in options {
             // The steps for a worse issue may have removed this one too.
             if outcome.issue(options.key).is_none() {
@@ -82,9 +88,13 @@ impl Verifier<'_> {
 
         // Faster consumers can hide that a message group is spread over queues, but only by chance.
         let remedies = diagnosis.issues.iter().flat_map(|issue| &issue.remedies);
-        for selector in remedies.filter(|remedy| remedy.kind == RemedyKind::HashSelector) {
-            let longer = [&steps[..], std::slice::from_ref(selector)].concat();
-            let is_missing = steps.iter().all(|step| step.kind != selector.kind);
+        let selectors = remedies.filter(|remedy| remedy.kind == RemedyKind::HashSelector);
+        // It is chance too if a graceful shutdown meets no running call.
+        let wait =
+            wait.filter(|_| steps.iter().any(|step| step.kind == RemedyKind::GracefulShutdown));
+        for needed in selectors.chain(&wait) {
+            let longer = [&steps[..], std::slice::from_ref(needed)].concat();
+            let is_missing = steps.iter().all(|step| step.kind != needed.kind);
             if is_missing && self.replay_steps(&longer).is_some_and(|after| is_as_good(&after)) {
                 steps = longer;
             }
