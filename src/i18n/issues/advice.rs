@@ -68,7 +68,9 @@ impl Speaker<'_> {
 
         Some(match remedy.kind {
             Kind::GracefulShutdown if is_classic && !has_wait => text.needs_wait(),
-            Kind::DeadLetterHandling if self.world.shared.model.version < Version(5, 0, 0) => {
+            Kind::DeadLetterHandling | Kind::RetryLimit
+                if self.world.shared.model.version < Version(5, 0, 0) =>
+            {
                 text.late_dead_letter()
             }
             Kind::MoreQueues | Kind::MoreConsumers => text.from_the_start(),

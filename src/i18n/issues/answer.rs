@@ -115,14 +115,13 @@ impl Speaker<'_> {
                 .any(|one| plan.effects.iter().any(|effect| effect.kind == one.kind));
             let has_step = issue.remedies.iter().any(|one| one.is_recommended);
             let best = issue.remedies.iter().min_by_key(|one| one.is_harmful);
-            let last_advice = issue.remedies.iter().rfind(|one| one.change.is_none());
 
             for remedy in &issue.remedies {
                 let is_advice = remedy.change.is_none();
                 let is_chosen = if is_worst {
                     is_advice && !has_step || Some(remedy) == best && !is_planned
                 } else {
-                    Some(remedy) == last_advice && !is_reduced
+                    is_advice && !is_reduced
                 };
                 if !is_chosen {
                     continue;

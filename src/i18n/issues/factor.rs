@@ -4,6 +4,7 @@ use lockstep_analysis::diagnose::{BadConsumer, Cause, Held, RootFactor, SecondCa
 use lockstep_analysis::diagnose::{Issue, Problem};
 use lockstep_analysis::sweep::Bottleneck;
 use lockstep_sim::base::ids::Party;
+use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::pop::{GrpcKind, SimpleMode};
 
 use super::IssueText;
@@ -18,7 +19,18 @@ impl Speaker<'_> {
         let text = IssueText(self.locale);
         let Cause::Problem { problem, .. } = issue.cause else { return None };
 
+        let is_push = |one: &Process| one.grpc().is_some_and(|one| one.kind == GrpcKind::Push);
+        let is_not_renewed = |group| {
+            !self.world.shared.model.proxy_renews()
+                && self.world.clients.iter().any(|one| one.group() == group && is_push(one))
+        };
+
         match problem {
+            Problem::Poison { group, failures, limit: Some(limit), .. }
+                if failures > limit && is_not_renewed(group) =>
+            {
+                Some(text.not_renewed().to_owned())
+            }
             Problem::Poison { .. } | Problem::GivenUp { with: 0, .. }
                 if issue.bad_consumer.is_none() =>
             {

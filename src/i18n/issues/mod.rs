@@ -275,6 +275,13 @@ impl Speaker<'_> {
                 text.higher_peak(&number(before.peak_lag.into()), &number(after.peak_lag.into())),
             );
         }
+        // A slow call below the threshold is no stall, but messages wait behind it.
+        let latency_ms = after.latency.map_or(0, |latency| latency.max_ms);
+        if after.longest_stall_ms < before.longest_stall_ms
+            && latency_ms - after.longest_stall_ms >= UNEXPLAINED_MS
+        {
+            lines.push(text.still_takes(&left(latency_ms)));
+        }
         if after.lost > 0 || after.waiting > 0 {
             lines.push(crate::summary::planned_verdict(summary, plan.steps.len(), self.locale));
         }

@@ -46,7 +46,8 @@ impl Speaker<'_> {
         };
         let largest =
             diagnosis.backlogs.iter().filter(is_unreported).max_by_key(|one| one.peak_lag);
-        notes.extend(largest.map(|backlog| self.backlog(backlog)));
+        notes
+            .extend(largest.map(|backlog| self.backlog(backlog, diagnosis.summary.held_sends > 0)));
 
         // If no message was stored late, the two are in different queues.
         if !has(SymptomKind::Reordered) {
@@ -93,16 +94,17 @@ impl Speaker<'_> {
         parts.join(self.comma())
     }
 
-    fn backlog(&self, backlog: &Backlog) -> String {
+    fn backlog(&self, backlog: &Backlog, has_held_sends: bool) -> String {
         let note = IssueText(self.locale).backlog(
             &number(backlog.peak_lag.into()),
             self.group(backlog.group),
             &left(backlog.longest_wait_ms),
             &self.parts(backlog.waits),
         );
-        match &backlog.limit {
-            Some(limit) => self.two(note, self.root_factor(&RootFactor::Limit(limit.clone()))),
-            None => note,
-        }
+
+        // The burst with which a producer catches up says nothing about the traffic.
+        let Some(limit) = backlog.limit.clone().filter(|_| !has_held_sends) else { return note };
+        let note = self.two(note, self.root_factor(&RootFactor::Limit(limit)));
+        self.two(note, IssueText(self.locale).try_sizing().to_owned())
     }
 }

@@ -24,9 +24,11 @@ crate::catalogue! {
         nothing_to_try = "Lockstep knows no setting to try for this cause.", "针对这一原因，Lockstep 没有可尝试的配置。";
         at_least_once = "RocketMQ delivers at least once, so the listener has to tolerate duplicates.", "RocketMQ 保证至少投递一次，因此监听器必须能容忍重复消息。";
         needs_wait = "A 4.x consumer waits for running calls only with `awaitTerminationMillisWhenShutdown`.", "4.x 消费者只有设置了 `awaitTerminationMillisWhenShutdown` 才会等待正在执行的调用。";
-        late_dead_letter = "On this release, a dead letter can wait in a delay level before it appears there.", "在该版本中，死信可能先在延迟级别中等待，之后才出现在死信队列里。";
+        late_dead_letter = "On this release, a dead letter can first wait in a delay level, by default for up to 2 h.", "在该版本中，死信可能先在延迟级别中等待，默认最长 2 小时。";
         from_the_start = "The replay has these queues from its start.", "重放从一开始就使用这些队列。";
-        unlock_delay = "This release delays the unlock when a rebalance, such as after a join, moves a queue with cached messages. The pause ends by itself.", "重平衡（例如有消费者加入）移走仍有缓存消息的队列时，该版本会延迟解锁。停顿会自行结束。";
+        unlock_delay = "This client version delays the unlock when a rebalance, such as after a join, moves a queue with cached messages. The pause ends by itself.", "重平衡（例如有消费者加入）移走仍有缓存消息的队列时，该版本会延迟解锁。停顿会自行结束。";
+        not_renewed = "This proxy does not renew the invisible time during the retries.", "该版本的 Proxy 不会在重试期间续期不可见时间。";
+        try_sizing = "If such waits matter, use Sizing (`lockstep sweep`) to find the queues or threads for this traffic.", "如果不能接受这样的等待，可用容量规划（`lockstep sweep`）确定这种流量需要的队列数或线程数。";
         needs_slave = "With `inSyncReplicas=2`, sends can fail while no slave is in sync.", "设置 `inSyncReplicas=2` 后，没有保持同步的从节点时，发送可能失败。";
         second_cause_unknown = "That cause was not identified.", "该原因未能确定。";
         needed_by_plan = "The other changes alone give a worse run.", "只做其他更改时，运行结果更差。";
@@ -76,7 +78,7 @@ crate::catalogue! {
         confirms(change: &str) = "Check: {change}, and this finding shrinks by half or more. That shows what brings it about here, but is not a fix.", "验证：{change}后，该问题减少一半以上。这说明了它在本次运行中由什么引发，但不是修复方案。";
         more_groups(names: &str, count: &str) = "{names} and {count} more", "{names} 及另外 {count} 个消费组";
         in_groups(count: &str) = "in {count} consumer ‹group|groups›", "涉及 {count} 个消费组";
-        split(earlier: &str, later: &str) = "{earlier} and {later} share a message group but were stored in different queues, so their order was not guaranteed. They were not processed out of order in this run.", "{earlier} 和 {later} 属于同一消息组，却存储在不同的队列中，顺序因此没有保证。本次运行中它们没有乱序消费。";
+        split(earlier: &str, later: &str) = "{earlier} and {later} share a message group but were stored in different queues, so their order was not guaranteed. They were not processed out of order in this run. A key moves if the selector, the queue count or the brokers in the route change.", "{earlier} 和 {later} 属于同一消息组，却存储在不同的队列中，顺序因此没有保证。本次运行中它们没有乱序消费。选择器、队列数或路由中的 Broker 变化时，分区键会映射到其他队列。";
         with_peak_lags(totals: &str, before: &str, after: &str) = "{totals} (peak lag {before} → {after})", "{totals}（堆积峰值 {before} → {after}）";
         higher_peak(before: &str, after: &str) = "The peak lag rises from {before} to {after}.", "堆积峰值从 {before} 升至 {after}。";
         backlog(peak: &str, group: &str, time: &str, parts: &str) = "The lag reached {peak} in {group}, and messages waited up to {time}: {parts}.", "{group} 的堆积最多达到 {peak} 条，消息最长等待 {time}：{parts}。";
@@ -84,6 +86,7 @@ crate::catalogue! {
         several_failed(count: usize) = "This affected {count} different ‹message|messages›, so check what their calls share, such as a dependency.", "共有 {count} 条不同的消息受到影响，请检查这些调用的共同点，例如所依赖的服务。";
         invisible_for(time: &str) = "Its batch took longer than the invisible duration of {time}.", "它所在批次的处理时间超过了 {time} 的不可见时间。";
         rebalance_period(time: &str) = "That is normal when consumers join or leave: a missed queue waits up to {time} for the next rebalance, unless you lower `rocketmq.client.rebalance.waitInterval`.", "消费者加入或退出时这很常见：没有拿到的队列最长要等 {time} 才会再次重平衡，除非调低 `rocketmq.client.rebalance.waitInterval`。";
+        still_takes(time: &str) = "A message still takes up to {time} from its storing to its result.", "消息从写入到处理完成，最长仍需 {time}。";
         behind_work(percent: u32) = "{percent}% behind successful or running calls", "{percent}% 的时间在等待成功的或尚未结束的调用";
         behind_failures(percent: u32) = "{percent}% behind failures and retries", "{percent}% 的时间在等待失败的调用和重试";
         unavailable(percent: u32) = "{percent}% while the queue was unreachable", "{percent}% 的时间队列无法访问";

@@ -22,7 +22,8 @@ pub struct Remedy {
     pub change: Option<Change>,
     /// The symptoms of the issue that the replay reduced, with the totals of the whole run.
     pub effects: Vec<RemedyEffect>,
-    /// The symptoms that the replay made worse.
+    /// The symptoms that the replay made worse. If there are none, a retry limit that needs a longer
+    /// run has the duplicates that it adds there.
     pub side_effects: Vec<RemedyEffect>,
     /// Whether the issue is gone in the replay, rather than reduced.
     pub is_complete: bool,

@@ -26,10 +26,12 @@ use crate::diagnose::cause::Key;
 use crate::diagnose::grouping::{self, Bucket};
 use crate::diagnose::replay::{ChangedRun, Matcher};
 use crate::diagnose::rules::LATE_CAUSE_MS;
+use crate::diagnose::RemedyEffect;
 use crate::diagnose::{Cause, Issue, Remedy, RemedyKind, RootFactor, SymptomKind};
 use crate::explain::{why, About};
 use crate::guarantee::Missing;
 use crate::measure::{Detail, Measurement, Proof, Throughput};
+use crate::processed::{Mark, Tally};
 use crate::summary::Summary;
 
 /// The part of a finding's stalls that may remain without the consumer that it names, in percent.
@@ -352,7 +354,8 @@ impl<'a> Verifier<'a> {
         let until_ms = scope.observer.until_ms;
         let calls_ms = Ms::from(limit.retries + 1) * scope.longest_call_ms();
         let mut longer = with_change(self.measurement.session, change, until_ms);
-        longer.run_until(until_ms + limit.outage_ms + calls_ms + AFTERMATH_MS);
+        let end_ms = until_ms + limit.outage_ms + calls_ms + AFTERMATH_MS;
+        longer.run_until(end_ms);
 
         let label = scope.run.world.shared.label(failing.msg);
         let given_up = longer.facts().iter().find(|record| match record.fact {
@@ -363,13 +366,45 @@ impl<'a> Verifier<'a> {
             _ => false,
         })?;
 
-        let side_effects = self.before.side_effects(&after, false);
+        let mut side_effects = self.before.side_effects(&after, false);
+        if side_effects.is_empty() {
+            side_effects.extend(self.added_duplicates(&longer, end_ms));
+        }
+
         let poison = PoisonMessages::of(longer.world());
-        let loses_good_message = longer.facts().iter().any(|record| {
-    record.at_ms > until_ms && matches!(record.fact, Fact::DeadLettered { group, msg, .. } if !poison.contains(msg, group))
-});
+        let mut later = longer.facts().iter().filter(|record| record.at_ms > until_ms);
+        let loses_good_message = later.any(|record| match record.fact {
+            Fact::DeadLettered { group, msg, .. } => !poison.contains(msg, group),
+            _ => false,
+        });
         let is_harmful = loses_good_message || self.before.is_harmed(&after, false);
         Some(Remedy { resumes_at_ms: Some(given_up.at_ms), side_effects, is_harmful, ..remedy })
+    }
+
+    /// Compares the duplicates of a longer replay with those of the run, continued for as long.
+    fn added_duplicates(&self, longer: &Session, end_ms: Ms) -> Option<RemedyEffect> {
+        let count = |session: &Session| {
+            Tally::all(session)
+                .iter()
+                .map(|tally| tally.marked(Mark::Repeated).count() as i64)
+                .sum::<i64>()
+        };
+        let after = count(longer);
+        if after == 0 {
+            return None;
+        }
+
+        let mut unchanged =
+            with_change(self.measurement.session, &Change::Without(Vec::new()), end_ms);
+        unchanged.run_until(end_ms);
+        let before = count(&unchanged);
+        (after > before).then_some(RemedyEffect {
+            kind: SymptomKind::Duplicated,
+            before,
+            after,
+            peak_lags: None,
+            disorder: None,
+        })
     }
 
     /// Returns the immediate actions that let a message which is still waiting go on.
