@@ -46,7 +46,7 @@ crate::catalogue! {
         round = "Next rebalance", "下一轮重平衡";
     }
     with {
-        title_moves(name: &str) = "{name} is making progress", "{name} 消费中";
+        title_moves(name: &str) = "{name} is active", "{name} 消费中";
         title_waits(name: &str) = "{name} is waiting", "{name} 等待中";
         title_empty(name: &str) = "{name} has no pending messages", "{name} 没有待处理消息";
         title_lock(queue: &str) = "Lock on {queue}", "{queue} 的锁";

@@ -149,7 +149,7 @@ fn hung_call_holds_back_the_consumer_offset() {
     let explanation = explained(&text, 600_000, "q0");
     assert_mentions(&explanation, "q0 is blocked by A2");
     assert_mentions(&explanation, "ProcessQueue.removeMessage");
-    assert_mentions(&explained(&text, 7_000, "q0"), "q0 is making progress");
+    assert_mentions(&explained(&text, 7_000, "q0"), "q0 is active");
 }
 
 #[test]
