@@ -30,7 +30,8 @@ test('fixes replace each other, and Undo restores the run with its hash', { tag:
   await expect(page.getByTestId('fix-code')).toContainText('lockMaxLiveTime=15000');
   await button(page, 'Other fixes').click();
   await button(page, 'Try it').first().click();
-  await expect(page.getByTestId('sentence')).toContainText(/longest stall .* → 0.*real crash/);
+  await expect(page.getByTestId('sentence')).toContainText(/longest stall .* → 0/);
+  await expect(page.getByTestId('fix-code')).toContainText('real crash');
   await expect(page.getByTestId('processed')).toHaveText('1 was 0');
 
   await pause(page);

@@ -2,6 +2,7 @@
 
 use lockstep_analysis::diagnose::{Cause, Issue, Problem, Remedy, RemedyKind as Kind, SymptomKind};
 use lockstep_analysis::explain::Reason;
+use lockstep_analysis::violation::RootCause;
 use lockstep_sim::model::Version;
 
 use super::remedy_table::SLAVE_FAULTS;
@@ -15,9 +16,10 @@ crate::catalogue! {
         hang = "Find out why the consumer hung, for example in garbage collection. Killing it shortens only a hang that outlasts its locks or invisible times.", "查明消费者为何假死（例如垃圾回收）。只有假死的时间超过锁或不可见时间，终止进程才能缩短等待。";
         stuck_call = "Take a thread dump of the consumer to see what the call waits for, and give that a timeout.", "抓取消费者的线程转储，查看该调用在等待什么，并为其设置超时。";
         reset = "Check the target of an offset reset before you run it. Skipped messages come back only with a reset to before them, which repeats the later ones too.", "重置位点之前先确认目标位置。被跳过的消息只有把位点重置到它们之前才会重新投递，其后的消息也会重复。";
-        disorder = "Give each message a sequence number, and let the listener store an early one until its predecessors have arrived.", "为每条消息加上序号，监听器先保存提前到达的消息，等前面的消息到齐后再处理。";
+        disorder = "Give each message a sequence number, and let the listener store an early one until its predecessors have arrived or a time limit has passed.", "为每条消息加上序号，监听器先保存提前到达的消息，等前面的消息到齐或超时后再处理。";
         loss = "Keep each message in the producer's database until it is known to be processed, and send the missing ones again.", "在生产者的数据库中保留每条消息，直到确认已被处理，并重新发送缺失的消息。";
         repeat = "RocketMQ delivers at least once, so the listener must tolerate a second call for a message, also a simultaneous one.", "RocketMQ 保证至少投递一次，监听器必须能容忍同一消息被再次甚至同时处理。";
+        overload = "The backlog grows for as long as the traffic exceeds the capacity. Send less, or process faster.", "只要流量超过处理能力，堆积就会持续增长。请减少发送，或加快处理。";
         wait = "The application must tolerate such a wait. Alert on the lag of each queue (`mqadmin consumerProgress`) to notice one that does not end.", "应用必须能容忍这样的等待。请对每个队列的堆积（`mqadmin consumerProgress`）设置告警，以便发现持续的停滞。";
     }
     with {}
@@ -35,7 +37,8 @@ impl Speaker<'_> {
             SymptomKind::Duplicated | SymptomKind::TwoOwners | SymptomKind::Redelivered => {
                 Some(text.repeat())
             }
-            SymptomKind::Stalled | SymptomKind::GrowingLag => Some(text.wait()),
+            SymptomKind::Stalled => Some(text.wait()),
+            SymptomKind::GrowingLag => Some(text.overload()),
             _ => None,
         })
     }
@@ -48,6 +51,7 @@ impl Speaker<'_> {
                 Problem::Hung { .. }
                 | Problem::Returned { .. }
                 | Problem::Stands { reason: Reason::Hangs { .. }, .. } => Some(text.hang()),
+                Problem::Broken { guilt: RootCause::Reset { .. }, .. } => Some(text.reset()),
                 Problem::Slow { runs: true, .. } => Some(text.stuck_call()),
                 _ => None,
             },
@@ -73,7 +77,7 @@ impl Speaker<'_> {
             {
                 text.late_dead_letter()
             }
-            Kind::MoreQueues | Kind::MoreConsumers => text.from_the_start(),
+            Kind::MoreQueues | Kind::MoreConsumers => text.initial_queues(),
             Kind::SyncMaster if remedy.value > 0 => text.needs_slave(),
             Kind::SlaveReads | Kind::ActingMaster | Kind::StrictLocks | Kind::AutomaticFailover => {
                 self.either(SLAVE_FAULTS)

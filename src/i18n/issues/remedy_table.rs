@@ -130,7 +130,7 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("Each sending thread waits for a round trip per message.", "每个发送线程每发一条消息都要等待一次网络往返。")),
         Kind::OneSender => (
             ("Send each message group in order, from one thread of one producer.", "由一个生产者的一个线程按顺序发送同一消息组的消息。"),
-            APPLICATION),
+            ("The application must pass each message group to one sender, whose sends wait for each other.", "应用须把同一消息组交给同一个发送方，各次发送须依次等待。")),
         Kind::SingleMessageSends => (
             ("Send one message per request.", "每个请求只发送一条消息。"),
             ("The producer makes more requests.", "生产者会发出更多请求。")),

@@ -25,7 +25,7 @@ crate::catalogue! {
         at_least_once = "RocketMQ delivers at least once, so the listener has to tolerate duplicates.", "RocketMQ 保证至少投递一次，因此监听器必须能容忍重复消息。";
         needs_wait = "A 4.x consumer waits for running calls only with `awaitTerminationMillisWhenShutdown`.", "4.x 消费者只有设置了 `awaitTerminationMillisWhenShutdown` 才会等待正在执行的调用。";
         late_dead_letter = "On this release, a dead letter can first wait in a delay level, by default for up to 2 h.", "在该版本中，死信可能先在延迟级别中等待，默认最长 2 小时。";
-        from_the_start = "The replay has these queues from its start.", "重放从一开始就使用这些队列。";
+        initial_queues = "The replay has these queues from its start.", "重放从一开始就使用这些队列。";
         unlock_delay = "This client version delays the unlock when a rebalance, such as after a join, moves a queue with cached messages. The pause ends by itself.", "重平衡（例如有消费者加入）移走仍有缓存消息的队列时，该版本会延迟解锁。停顿会自行结束。";
         not_renewed = "This proxy does not renew the invisible time during the retries.", "该版本的 Proxy 不会在重试期间续期不可见时间。";
         try_sizing = "If such waits matter, use Sizing (`lockstep sweep`) to find the queues or threads for this traffic.", "如果不能接受这样的等待，可用容量规划（`lockstep sweep`）确定这种流量需要的队列数或线程数。";
@@ -72,7 +72,7 @@ crate::catalogue! {
         overtaking_calls(count: &str) = "In the replay, {count} more listener calls start before an earlier message of their message group has finished.", "重放中，在同组更早的消息处理完成之前就开始的监听器调用增加了 {count} 次。";
         hindered_sends(count: &str) = "In the replay, {count} more ‹send fails or waits|sends fail or wait› in the producer.", "重放中，失败或积压在生产者中的发送增加了 {count} 次。";
         with_limit(retries: u32) = "Also set the retry limit to {retries}.", "同时把重试上限设为 {retries}。";
-        outlasts(time: &str) = "This limit outlasts an outage of about {time}; a longer one dead-letters good messages.", "该上限可以撑过约 {time} 的故障；故障持续更久时，正常的消息也会进入死信队列。";
+        outlasts(time: &str) = "This limit outlasts an outage of about {time}, plus the time of its calls; a longer one dead-letters good messages.", "该上限可以撑过约 {time}（另加各次调用的耗时）的故障；故障持续更久时，正常的消息也会进入死信队列。";
         given_up(at: &str) = "In a longer run, the failing message is given up at {at}.", "延长运行后，持续失败的消息在 {at} 被放弃。";
         resumes(at: &str) = "The waiting message goes on at {at}.", "等待中的消息将在 {at} 继续处理。";
         confirms(change: &str) = "Check: {change}, and this finding shrinks by half or more. That shows what brings it about here, but is not a fix.", "验证：{change}后，该问题减少一半以上。这说明了它在本次运行中由什么引发，但不是修复方案。";

@@ -2,7 +2,7 @@
 
 pub(super) mod cause;
 
-use lockstep_analysis::diagnose::Issue;
+use lockstep_analysis::diagnose::{Cause, Issue};
 use lockstep_analysis::explain::{why, About, Bound, Reason, Rule};
 use lockstep_analysis::processed::Mark;
 use lockstep_sim::base::ids::{GroupId, MsgId};
@@ -11,6 +11,7 @@ use lockstep_sim::protocol::command::Command;
 
 use super::consequence::Consequence;
 use super::Observed;
+use super::OutcomeText;
 use crate::i18n::live::ConsequenceText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::Locale;
@@ -62,7 +63,9 @@ impl Why {
         let explainer = Explainer { run, group, speaker: Speaker { world: &run.world, locale } };
         let message = |msg| explainer.state(About::Message { msg, group: Some(group) });
         let lock = |queue| explainer.state(About::Lock { queue, group });
-        let diagnosed = issue.map(|issue| explainer.speaker.issue_cause(issue));
+        let diagnosed = issue
+            .filter(|issue| issue.cause != Cause::Unknown)
+            .map(|issue| explainer.speaker.issue_cause(issue));
         let (cause, lesson) = match *consequence {
             Consequence::Anomaly(entry) => match entry.mark {
                 Mark::OutOfOrder { before } => {
@@ -92,9 +95,10 @@ impl Why {
                 };
                 (message(messages[0]), lesson)
             }
-            Consequence::TakenOver { queue, .. } | Consequence::LockHeld { queue, .. } => {
-                (lock(queue), Some(CRASH))
+            Consequence::TakenOver { from, .. } => {
+                (Some(OutcomeText(locale).lease_ran_out(run.client_name(from))), Some(CRASH))
             }
+            Consequence::LockHeld { queue, .. } => (lock(queue), Some(CRASH)),
             Consequence::InProgress { msg, .. } => (message(msg), None),
             Consequence::Assigned { .. } | Consequence::Idle { .. } => {
                 (Some(explainer.rule(Rule::Allocation)), Some(OWNERSHIP))

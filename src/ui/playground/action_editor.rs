@@ -9,6 +9,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
+use super::action_label::with_labels;
 use crate::state::frame::Frame;
 use crate::state::playground::context::{use_playground, Request};
 use crate::state::playground::{replacements, Control, ControlText, Mark, Revision};
@@ -24,7 +25,8 @@ pub(super) struct Props {
 }
 
 pub(super) fn describe(frame: &Frame, command: &Command) -> String {
-    Speaker { world: frame.core.read().session.world(), locale: frame.locale }.command(command)
+    Speaker { world: frame.core.read().session.world(), locale: frame.locale }
+        .command(&with_labels(frame, command))
 }
 
 #[component]

@@ -41,14 +41,7 @@ fn command_label(frame: &Frame, command: &Command) -> String {
     let broker =
         |name: Option<String>| name.unwrap_or_else(|| world.shared.names.brokers[0].clone());
 
-    let mut command = command.clone();
-    for name in node_names(&mut command) {
-        if let Some(label) = frame.scenario.presentation().label(name) {
-            label.get(lang(frame.locale)).clone_into(name);
-        }
-    }
-
-    let (verb, name) = match command {
+    let (verb, name) = match with_labels(frame, command) {
         Command::StopConsumer { name, how: StopKind::Crash } => (text.crash(), name),
         Command::StopBroker { broker: name, how: BrokerStop::Crash } => {
             (text.crash(), broker(name))
@@ -75,6 +68,17 @@ fn command_label(frame: &Frame, command: &Command) -> String {
     format!("{verb} {name}")
 }
 
+/// Returns a command with the diagram's names for its nodes.
+pub(super) fn with_labels(frame: &Frame, command: &Command) -> Command {
+    let mut command = command.clone();
+    for name in node_names(&mut command) {
+        if let Some(label) = frame.scenario.presentation().label(name) {
+            label.get(lang(frame.locale)).clone_into(name);
+        }
+    }
+    command
+}
+
 /// Returns the names in a command for which a scenario can declare labels.
 fn node_names(command: &mut Command) -> Vec<&mut String> {
     match command {
@@ -85,6 +89,8 @@ fn node_names(command: &mut Command) -> Vec<&mut String> {
         | Command::StopConsumer { name, .. }
         | Command::ResumeConsumer { name }
         | Command::Subscribe { consumer: name, .. }
+        | Command::Send { producer: name, .. }
+        | Command::SendLoad { producer: name, .. }
         | Command::SetClock { party: name, .. }
         | Command::SetGroup { group: name, .. }
         | Command::ResetOffset { group: name, .. }

@@ -8,6 +8,7 @@ use crate::i18n::tools::ToolsText;
 use yew::prelude::*;
 
 use super::super::prose::with_code;
+use crate::i18n::left;
 use crate::state::frame::Frame;
 use crate::state::job::{Job, Task};
 use crate::state::playground::context::{Playground, Request};
@@ -145,20 +146,27 @@ fn card(frame: &Frame, playground: &Playground, fix: &Rc<Fix>, is_shown: bool) -
             <p class="fix-setting">{ with_code(frame, &fix.setting, false) }</p>
             if fix.rating != Rating::Advice {
                 <div class="fix-effect">
-                    <dl>{ for figures }</dl>
+                    <dl>
+                        { for figures }
+                        if fix.until_ms > frame.until_ms { <div><dt>{ text.longer_run() }</dt><dd>{ left(fix.until_ms) }</dd></div> }
+                    </dl>
                     <button class={classes!("button", (fix.rating == Rating::Recommended).then_some("primary"))} {onclick}>{ text.try_it() }</button>
                 </div>
             }
-            <p class="fix-cost" hidden={fix.cost.is_empty()}><b>{ text.cost() }</b>{ " " }{ with_code(frame, &fix.cost, false) }</p>
+            <p class="fix-cost" hidden={fix.cost.is_empty()}>{ cost(frame, fix) }</p>
         </article>
     }
+}
+
+fn cost(frame: &Frame, fix: &Fix) -> Html {
+    html! { <><b>{ FixText(frame.locale).cost() }</b>{ " " }{ with_code(frame, &fix.cost, false) }</> }
 }
 
 fn instructions(frame: &Frame, fix: &Fix) -> Html {
     let text = SummaryText(frame.locale);
     html! {
         <div class="fix-code" data-testid="fix-code">
-            <p>{ with_code(frame, &fix.instructions, false) }</p>
+            <p>{ with_code(frame, &fix.instructions, false) }{ " " }{ cost(frame, fix) }</p>
             if !fix.code.is_empty() {
                 <div>
                     <pre tabindex="0">{ &fix.code }</pre>
@@ -171,10 +179,6 @@ fn instructions(frame: &Frame, fix: &Fix) -> Html {
 
 /// Returns the lead, the sentence and the note for a fix that is being tried.
 pub(super) fn account(fix: &Fix, text: FixText) -> [String; 3] {
-    let rest = text.figures(fix, false).map(|rest| format!("{} {rest} ", text.not_covered()));
-    [
-        text.replayed(&fix.title),
-        text.improvements(fix),
-        format!("{}{} {}", rest.unwrap_or_default(), text.cost(), fix.cost),
-    ]
+    let rest = text.figures(fix, false).map(|rest| format!("{} {rest}", text.not_covered()));
+    [text.replayed(&fix.title), text.improvements(fix), rest.unwrap_or_default()]
 }

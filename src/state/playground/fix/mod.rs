@@ -12,7 +12,7 @@ use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
 use lockstep_scenario::{extend_run, load, play};
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 use serde::{Deserialize, Serialize};
@@ -33,7 +33,7 @@ pub(crate) struct Fix {
     pub rating: Rating,
     /// RocketMQ's settings, or else what to do.
     pub setting: String,
-    /// What to do, in full.
+    /// What to do, as far as no Java code says it.
     pub instructions: String,
     pub cost: String,
     pub code: String,
@@ -74,29 +74,29 @@ pub(crate) fn find(source: &str, concern: Concern, now_ms: Ms, locale: Locale) -
     let text = FixText(locale);
     let finder = Finder { source, session: &session, diagnosis: &diagnosis, speaker, text, now_ms };
 
-    let issues = issues_of(&diagnosis, concern);
+    let [issues, related] = issues_of(&diagnosis, concern);
     let mut fixes = Vec::from_iter(finder.plan(&issues));
-    let has_plan = !fixes.is_empty();
-    let mut seen: Vec<&Remedy> = Vec::new();
-    for remedy in issues.iter().flat_map(|issue| &issue.remedies) {
-        let is_known =
-            seen.iter().any(|known| (known.kind, &known.change) == (remedy.kind, &remedy.change));
-        if !(is_known || has_plan && remedy.is_recommended) {
-            fixes.extend(finder.single(remedy));
-        }
-        seen.push(remedy);
-    }
+    let mut seen: Vec<&Remedy> =
+        diagnosis.plan.steps.iter().filter(|_| !fixes.is_empty()).collect();
+    fixes.extend(finder.singles(&issues, &mut seen));
+    fixes.extend(finder.singles(&related, &mut seen));
 
-    let is_helped = fixes
-        .iter()
-        .any(|fix| fix.rating == Rating::Advice || !fix.figures.iter().any(Figure::remains));
+    let is_helped = fixes.iter().any(|fix| {
+        matches!(fix.rating, Rating::Recommended | Rating::Advice)
+            || !fix.figures.iter().any(Figure::remains)
+    });
     if !is_helped {
         let advice = issues.first().and_then(|issue| finder.speaker.general_advice(issue));
-        let setting = advice.unwrap_or(text.without_issue(concern)).to_owned();
-        fixes.push(Fix { title: text.in_application().to_owned(), setting, ..Fix::default() });
+        let [setting, cost] =
+            advice.map_or(text.without_issue(concern), |advice| [advice, ""]).map(str::to_owned);
+        fixes.push(Fix {
+            title: text.in_application().to_owned(),
+            setting,
+            cost,
+            ..Fix::default()
+        });
     }
 
-    fixes.order_by_key(|fix| fix.rating);
     fixes.truncate(MAX_FIXES);
     Some(fixes)
 }
@@ -108,21 +108,32 @@ fn played(source: &str) -> Option<(Session, Ms)> {
     (!session.is_cut_short(program.until_ms)).then_some((session, program.until_ms))
 }
 
-/// Returns the issues with the symptoms of a concern, and then those that cite one of their facts. A
-/// state that has none of its own symptoms may lead to any other.
-fn issues_of(diagnosis: &Diagnosis, concern: Concern) -> Vec<&Issue> {
+/// Returns the issues with the symptoms of a concern, and those that cite one of their facts. A wait
+/// that has none of its own symptoms may lead to any other.
+fn issues_of(diagnosis: &Diagnosis, concern: Concern) -> [Vec<&Issue>; 2] {
     let is_own =
         |issue: &&Issue| issue.symptoms.iter().any(|one| concern.symptoms().contains(&one.kind));
     let (own, mut others): (Vec<&Issue>, Vec<&Issue>) = diagnosis.issues.iter().partition(is_own);
+    if own.is_empty() && matches!(concern, Concern::Stall | Concern::Backlog | Concern::Failures) {
+        return [others, Vec::new()];
+    }
 
     let is_cited = |fact: &u32| own.iter().any(|issue| issue.evidence.contains(fact));
-    others.retain(|other| own.is_empty() || other.evidence.iter().any(is_cited));
-    [own, others].concat()
+    others.retain(|other| other.evidence.iter().any(is_cited));
+    [own, others]
 }
 
 impl Finder<'_> {
     /// Returns the diagnosis's plan, if it reduces a symptom of the issues.
     fn plan(&self, issues: &[&Issue]) -> Option<Fix> {
+        // A plan can escape by its timing what only the application can prevent.
+        let remedies = &issues.first()?.remedies;
+        if remedies.iter().any(|one| one.change.is_none())
+            && !remedies.iter().any(|one| one.is_recommended)
+        {
+            return None;
+        }
+
         let plan = &self.diagnosis.plan;
         let mut symptoms = issues.iter().flat_map(|issue| &issue.symptoms);
         symptoms.find(|symptom| plan.effects.iter().any(|effect| effect.kind == symptom.kind))?;
@@ -131,6 +142,20 @@ impl Finder<'_> {
             self.measure(self.describe(&plan.steps), self.diagnosis.planned_source(self.source)?)?;
         let is_partial = fix.figures.iter().any(|one| one.before == one.after);
         Some(Fix { rating: if is_partial { Rating::Partial } else { Rating::Recommended }, ..fix })
+    }
+
+    /// Returns the remedies of some issues that have not been `seen`, best first.
+    fn singles<'r>(&self, issues: &[&'r Issue], seen: &mut Vec<&'r Remedy>) -> Vec<Fix> {
+        let mut fixes = Vec::new();
+        for remedy in issues.iter().flat_map(|issue| &issue.remedies) {
+            if seen.iter().all(|known| (known.kind, &known.change) != (remedy.kind, &remedy.change))
+            {
+                fixes.extend(self.single(remedy));
+                seen.push(remedy);
+            }
+        }
+        fixes.order_by_key(|fix| fix.rating);
+        fixes
     }
 
     fn single(&self, remedy: &Remedy) -> Option<Fix> {
@@ -177,7 +202,9 @@ impl Finder<'_> {
                 step.change.as_ref().is_some_and(|change| !matches!(change, Change::Now(_)));
             let name = self.text.setting(step, words.code_label).filter(|_| is_setting);
             settings.push(name.unwrap_or_else(|| words.setting.clone()));
-            instructions.push(words.setting);
+            if words.code_label != "Java" {
+                instructions.push(words.setting);
+            }
             costs.extend(words.trade_off);
             code.extend(words.code);
         }
@@ -210,12 +237,8 @@ impl Finder<'_> {
         }
 
         // An idempotent listener gets the same calls, so it differs only in its first duplicate.
-        let first_repeat = || {
-            self.diagnosis.symptoms().find_map(|symptom| {
-            let mut starts = visible(before).filter(|one| matches!(one.fact, Fact::HandlingStarted { msg, .. } if msg == symptom.example));
-            Some(starts.nth(1)?.at_ms)
-        })
-        };
+        let first_repeat =
+            || self.diagnosis.symptoms().find_map(|one| second_call_ms(before, one.example));
         let at_ms =
             first_difference_ms(before, &after).or_else(first_repeat).unwrap_or(self.now_ms);
         Some(Fix { source, figures, from_ms: (at_ms - LEAD_IN_MS).max(0), until_ms, ..fix })
@@ -242,4 +265,12 @@ fn first_difference_ms(before: &Session, after: &Session) -> Option<Ms> {
     let pairs = visible(before).zip(visible(after));
     let shared = pairs.take_while(|(a, b)| (a.at_ms, a.fact) == (b.at_ms, b.fact)).count();
     [before, after].into_iter().filter_map(|run| Some(visible(run).nth(shared)?.at_ms)).min()
+}
+
+fn second_call_ms(session: &Session, message: MsgId) -> Option<Ms> {
+    let mut calls = session
+        .facts()
+        .iter()
+        .filter(|one| matches!(one.fact, Fact::HandlingStarted { msg, .. } if msg == message));
+    Some(calls.nth(1)?.at_ms)
 }

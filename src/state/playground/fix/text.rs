@@ -1,7 +1,7 @@
 //! The texts of "Fix it". The remedies themselves are worded by the diagnosis.
 
 use lockstep_analysis::diagnose::{Remedy, RemedyKind as Kind};
-use lockstep_i18n::{clock, span};
+use lockstep_i18n::span;
 
 use super::{Concern, Figure, Fix, Rating};
 use crate::i18n::catalogue;
@@ -31,15 +31,21 @@ catalogue! {
         longest_stall = "Longest stall", "最长停滞";
         duplicates = "Duplicates", "重复";
         peak_lag = "Peak lag", "堆积峰值";
-        unfinished = "Unfinished", "未完成";
+        unfinished = "Still in a queue", "仍在队列中";
+        longer_run = "In a longer run", "延长运行到";
         same_queue = "This run stays in order only by its timing. Send each order to one queue, and drain the topic before its queues change.", "本次运行没有乱序只是因为时机巧合。请把同一订单发往同一队列，并在队列变化之前消费完存量消息。";
-        ordinary_wait = "The diagnosis finds nothing to change: in ordered consumption, a slow or failing message holds up its queue. More queues separate different orders. Within one order, only faster calls or a finer key help.", "诊断没有发现需要修改的地方：顺序消费时，缓慢或失败的消息会挡住所在队列。增加队列可以分开不同的订单；同一订单内，只能加快处理或使用更细的分区键。";
+        same_queue_cost = "Sending pauses while the topic drains.", "消费存量消息期间须暂停发送。";
+        resend = "If the message is still needed, send it again, or reset the offset to it while it is stored.", "如果仍然需要该消息，请重新发送；消息尚未被删除时，也可以把位点重置到它。";
+        resend_cost = "It comes after later messages, and a reset repeats those.", "它会晚于后续消息到达，重置位点还会使后续消息重复。";
+        short_stall = "The diagnosis finds no stall to fix in this run. Allow for such a pause, and alert on a lag that does not end.", "诊断没有在本次运行中发现需要修复的停滞。请容忍这样的停顿，并对持续的堆积设置告警。";
+        ordinary_wait_cost = "A new queue count moves keys, so drain the topic first. With a finer key, order holds only within each part.", "改变队列数会使分区键映射到其他队列，须先消费完存量消息。使用更细的分区键后，只能保证各部分内部有序。";
+        ordinary_wait = "In ordered consumption, a slow or failing message holds up its queue. More queues separate different orders. Within one order, only faster calls or a finer key help.", "顺序消费时，缓慢或失败的消息会挡住所在队列。增加队列可以分开不同的订单；同一订单内，只能加快处理或使用更细的分区键。";
     }
     with {
         still(value: &str) = "still {value}", "仍为 {value}";
         was(value: usize) = "was {value}", "原为 {value}";
         replayed(title: &str) = "Same actions, replayed with “{title}”.", "同样的操作，按“{title}”重放。";
-        by(time: &str, figures: &str) = "By {time}: {figures}", "到 {time} 为止：{figures}";
+        by(time: &str, figures: &str) = "In a run of {time}: {figures}", "运行 {time} 后：{figures}";
         lease(time: &str) = "`lockMaxLiveTime` {time}, and two client settings", "`lockMaxLiveTime` {time}，以及两项客户端配置";
     }
 }
@@ -118,16 +124,21 @@ impl FixText {
         })
     }
 
-    pub(super) fn without_issue(self, concern: Concern) -> &'static str {
-        if concern == Concern::Disorder {
-            self.same_queue()
-        } else {
-            self.ordinary_wait()
+    /// Returns advice and its cost, for a problem of which nothing is left at the end of the run.
+    pub(super) fn without_issue(self, concern: Concern) -> [&'static str; 2] {
+        match concern {
+            Concern::Disorder => [self.same_queue(), self.same_queue_cost()],
+            Concern::Loss | Concern::FailedSend => [self.resend(), self.resend_cost()],
+            Concern::Duplicate => [self.idempotent(), ""],
+            Concern::Stall => [self.short_stall(), ""],
+            Concern::Failures | Concern::Backlog => {
+                [self.ordinary_wait(), self.ordinary_wait_cost()]
+            }
         }
     }
 
     pub(crate) fn improvements(self, fix: &Fix) -> String {
-        self.by(&clock(fix.until_ms), &self.figures(fix, true).unwrap_or_default())
+        self.by(&span(fix.until_ms), &self.figures(fix, true).unwrap_or_default())
     }
 
     /// Lists the figures that a fix improves, or else the others.

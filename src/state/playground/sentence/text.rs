@@ -56,6 +56,7 @@ catalogue! {
         behind_invisible(labels: &str, head: &str) = "{labels} must wait until {head} is acknowledged, because the consumer group is ordered.", "消费组按顺序消费，{labels} 必须等到 {head} 被确认。";
         behind_call(labels: &str, client: &str, head: &str) = "{labels} must wait until {client} has finished {head}, which is ahead in line.", "{head} 排在前面，{labels} 必须等 {client} 处理完它。";
         outlasts(client: &str, labels: &str) = "{client} needs longer for {labels} than the invisible time, after which the broker can deliver it again.", "{client} 处理 {labels} 的时间超过了不可见时间，到期后 Broker 可以再次投递它。";
+        lease_ran_out(owner: &str) = "{owner} neither released nor renewed its lock, so the broker kept it until the lease (`lockMaxLiveTime`) had run out.", "{owner} 既没有释放也没有续期它的锁，Broker 因此一直保留到租期（`lockMaxLiveTime`）结束。";
         stays_member() = "A hung consumer stays in its consumer group until its heartbeat times out.", "假死的消费者在心跳超时之前仍是消费组的成员。";
         not_fetched(client: &str, labels: &str) = "{client} has not fetched {labels} yet.", "{client} 还没有拉取到 {labels}。";
         is_next(client: &str, labels: &str) = "{client} has {labels} next in line.", "{client} 接下来处理 {labels}。";
