@@ -137,7 +137,7 @@ test('a challenge plays the run that led to it', async ({ page }) => {
 test('a lost attempt is announced at once', async ({ page }) => {
   await page.goto('./#challenge=9');
   await page.locator('.live-send').click();
-  await expect(goal(page)).toContainText('This attempt will miss it');
+  await expect(goal(page)).toContainText('As it stands, this will miss it');
 });
 
 test('an edited copy of a challenge keeps its own goal', async ({ page }) => {

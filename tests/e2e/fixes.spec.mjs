@@ -49,9 +49,10 @@ test('the diagram plays while the remedies are open', async ({ page }) => {
 });
 
 test('a challenge has no Fix it', async ({ page }) => {
-  await page.goto('./#challenge=8');
-  await page.locator('.live-timeline input[type=range]').fill('20000');
-  await expect(button(page, 'Why?')).toBeVisible();
+  await fixFrameTime(page, 500);
+  await page.goto('./#challenge=11');
+  await button(page, 'Watch the run').click();
+  await expect(page.locator('.live-counters > .is-alert').first()).toBeVisible();
   await expect(button(page, 'Fix it')).toBeHidden();
 });
 

@@ -211,11 +211,7 @@ impl Card {
                 // The switch above the consumers sets the first two, and the group has the third.
                 (_, SetupKey::Listener | SetupKey::ConsumeOrderly)
                 | (SetupItem::Consumer(_), SetupKey::Client) => continue,
-                (_, key)
-                    if let Some(concern) = board.concern.filter(|_| board.allowed.is_all()) =>
-                {
-                    concern.settings().contains(&key)
-                }
+                (_, key) if let Some(concern) = board.concern => concern.settings().contains(&key),
                 (SetupItem::Group(_), key) => control.is_some() || key == SetupKey::HandlingTime,
                 (_, SetupKey::BrokerRole | SetupKey::FlushDiskType) => true,
                 (SetupItem::Run, _) => false,

@@ -49,7 +49,7 @@ impl Fixes {
         let text = FixText(frame.locale);
         // While a fix is tried, the others are those of the run without it.
         let earlier = self.job.state.job.clone().filter(|_| report.fix.is_some());
-        let concern = report.board.concern.filter(|_| report.goal.is_none());
+        let concern = report.board.concern;
         let is_offered = self.is_open || earlier.is_some() || concern.is_some();
         let name = if earlier.is_some() { text.other_fixes() } else { text.fix_it() };
 

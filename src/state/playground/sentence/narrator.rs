@@ -369,7 +369,11 @@ impl Narrator {
             .into_iter()
             .chain(&statement.other)
             .find_map(|claim| Concern::of(&claim.consequence));
-        report.board.concern = stated.or_else(|| writer.has_backlog().then_some(Concern::Backlog));
+        // A challenge must not point to its solution.
+        if report.goal.is_none() {
+            report.board.concern =
+                stated.or_else(|| writer.has_backlog().then_some(Concern::Backlog));
+        }
         report.has_why = why::is_explained(&main.consequence);
         report.distant_message = main.consequence.distant_message();
         report.held_lock = writer.held_lock(&main.consequence);

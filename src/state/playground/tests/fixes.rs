@@ -97,7 +97,7 @@ fn in_seeded_runs_a_fix_has_the_figures_of_its_card_and_can_be_undone() {
         let mut tried = None;
         play_randomly(*seed, |player| {
             let report = player.report();
-            if tried.is_none() && report.goal.is_none() && report.board.concern.is_some() {
+            if tried.is_none() && report.board.concern.is_some() {
                 tried = Some(player.try_each_fix());
             }
         });
