@@ -2,6 +2,7 @@
 import AxeBuilder from '@axe-core/playwright';
 
 import { fixFrameTime } from './frame-clock.mjs';
+import { fromMenu } from './header.mjs';
 import { expect, pause, state, test, until } from './page.mjs';
 
 test.use({ pacing: null, chosenScreen: null, viewport: { width: 1440, height: 900 } });
@@ -74,4 +75,14 @@ test('an action is replaced, moved and removed on the timeline', async ({ page }
   await mark.click();
   await button(form, 'Remove').click();
   await expect(mark).toHaveCount(0);
+});
+
+test("on a phone, the header's menu edits the actions", async ({ page }) => {
+  await crashDuringCall(page);
+  await page.setViewportSize({ width: 390, height: 844 });
+
+  await fromMenu(page, 'Edit actions');
+  await expect(page.getByRole('form')).toHaveCount(2);
+  await button(page.getByRole('form', { name: /^c1/ }), 'Remove').click();
+  await expect(page).not.toHaveURL(/crashes/);
 });

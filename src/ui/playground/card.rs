@@ -12,7 +12,6 @@ use yew::prelude::*;
 use super::super::prose::producer_name;
 use super::action_label::action_label;
 use super::controls::power_button;
-use crate::diagram::layout::is_vertical;
 use crate::i18n::live::LiveText;
 use crate::i18n::setup::SetupText;
 use crate::state::actions::{ActionMenu, MenuKind};
@@ -130,8 +129,7 @@ fn challenge_power_button(frame: &Frame, playground: &Playground, id: ClientId) 
         _ => (Control::Crash(id), PlaygroundControl::Crash),
     };
 
-    let is_phone = is_vertical((frame.size.0.into(), frame.size.1.into()));
-    if !is_phone || allowed.is_all() || !allowed.has(permission) {
+    if !super::is_phone(frame) || allowed.is_all() || !allowed.has(permission) {
         return None;
     }
     Some(power_button(frame, playground, &world.shared.names.clients[id.index()], control))

@@ -2,8 +2,9 @@
 
 use yew::prelude::*;
 
+use super::action_editor::EDITOR;
 use super::questions::QuestionsButton;
-use super::Props;
+use super::{is_phone, Props};
 use crate::i18n::live::LiveText;
 use crate::i18n::Locale;
 use crate::state::playground::context::{use_playground, Playground, Request};
@@ -14,13 +15,19 @@ use crate::ui::page_header::{Menu, PageHeader, ScreenButton};
 #[component]
 pub(super) fn Header(Props { frame, on }: &Props) -> Html {
     let playground = use_playground().unwrap_or_default();
-    let name = ControlText(frame.locale).add();
+    let text = ControlText(frame.locale);
+    let name = text.add();
     let is_free = frame.scenario.presentation().allowed_controls().is_none();
 
     let switch = is_free.then(|| client_switch(&playground, frame.locale));
     let additions =
         playground.report.board.allowed.is_all().then(|| additions(&playground, frame.locale));
-    let in_menu = html! { <>{ additions.clone() }{ switch.clone() }</> };
+    let has_actions = playground.report.marks.iter().any(|mark| !mark.is_scripted);
+    let in_menu = html! {<>
+        <button class="menu-item" hidden={!has_actions || !is_phone(frame)} popovertarget={EDITOR}>{ text.edit_actions() }</button>
+        { additions.clone() }
+        { switch.clone() }
+    </>};
     let beside_title = html! { <div class="wide-only">{ switch }</div> };
 
     html! {

@@ -65,7 +65,7 @@ pub(crate) fn PlaygroundPage(PageProps { frame, calm, on }: &PageProps) -> Html 
         },
         Task::Experiment(twist) => html! { <task::ExperimentBar {twist} frame={calm.clone()} on={on.clone()} /> },
     });
-    let is_phone = is_vertical((f64::from(frame.size.0), f64::from(frame.size.1)));
+    let is_phone = is_phone(frame);
     let class = classes!("focus-view", "live", calm.presenting.then_some("is-slide"));
     html! {
         <div {class}>
@@ -91,4 +91,8 @@ impl PlaygroundPage {
     pub(crate) fn has_same_diagram(first: &Report, second: &Report) -> bool {
         PlaygroundCue::of(first) == PlaygroundCue::of(second)
     }
+}
+
+fn is_phone(frame: &Frame) -> bool {
+    is_vertical((frame.size.0.into(), frame.size.1.into()))
 }

@@ -9,7 +9,6 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::super::prose::producer_name;
-use crate::diagram::layout::is_vertical;
 use crate::i18n::actions::DeedText;
 use crate::i18n::live::LiveText;
 use crate::state::frame::Frame;
@@ -60,7 +59,7 @@ pub(super) fn order_button(frame: &Frame, playground: &Playground, order: &Order
         name = format!("{}, {sender}", name.trim_end());
 
         // A phone has the buttons of all producers in one row.
-        if is_vertical((frame.size.0.into(), frame.size.1.into())) {
+        if super::is_phone(frame) {
             title = sender;
             message = label;
         }

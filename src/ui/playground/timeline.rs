@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::super::prose::chip;
 use super::action_editor::{describe, ActionEditor, EDITOR};
-use super::Props;
+use super::{is_phone, Props};
 use crate::i18n::live::LiveText;
 use crate::i18n::span;
 use crate::state::frame::Frame;
@@ -46,8 +46,7 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
     while let Some(last) = rest.last() {
         let apart = rest.partition_point(|mark| mark.at_ms < last.at_ms - mark_ms);
         let count = rest.len() - apart;
-        let own: Vec<Mark> =
-            rest[apart..].iter().filter(|mark| !mark.is_scripted).cloned().collect();
+        let own = own_actions(&rest[apart..]);
         rest = &rest[..apart];
 
         let class = classes!(
@@ -57,6 +56,7 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
         let style = format!("--at:{}", last.at_ms * 1_000 / length_ms);
         let name = own
             .last()
+            .filter(|_| !is_phone(frame))
             .map(|mark| ControlText(frame.locale).edit_action(&describe(frame, &mark.command)));
         let edit = edited.setter();
         let onclick = on.reform(move |_: MouseEvent| {
@@ -83,14 +83,22 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
             marks.push(html! { <i class="live-skipped" {style}>{ LiveText(frame.locale).skipped(&time) }</i> });
         }
     }
+
+    // The marks are too small for a finger, so the header's menu opens all of them.
+    let actions = if is_phone(frame) { own_actions(&report.marks) } else { (*edited).clone() };
+
     html! {
         <div class="live-timeline">
             <input ref={slider} class="transport-slider" type="range" min="0" max={length_ms.to_string()} step="100"
                 aria-label={LiveText(frame.locale).timeline()} {oninput} />
             <div>{ for marks }</div>
-            <ActionEditor frame={frame.clone()} actions={(*edited).clone()} />
+            <ActionEditor frame={frame.clone()} {actions} />
         </div>
     }
+}
+
+fn own_actions(marks: &[Mark]) -> Vec<Mark> {
+    marks.iter().filter(|mark| !mark.is_scripted).cloned().collect()
 }
 
 fn sign(frame: &Frame, mark: &Mark) -> Html {
