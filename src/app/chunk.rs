@@ -38,6 +38,10 @@ pub(super) struct Code {
 
 /// The styles of views that only the chunk has.
 const STYLES: &str = concat!(
+    include_str!("../../www/styles/lifecycle.css"),
+    include_str!("../../www/styles/lookup.css"),
+    include_str!("../../www/styles/tools.css"),
+    include_str!("../../www/styles/playground.css"),
     include_str!("../../www/styles/notes.css"),
     include_str!("../../www/styles/workshop.css"),
     include_str!("../../www/styles/import.css"),
@@ -46,6 +50,8 @@ const STYLES: &str = concat!(
     include_str!("../../www/styles/plot.css"),
     include_str!("../../www/styles/views.css"),
     include_str!("../../www/styles/overview.css"),
+    include_str!("../../www/styles/tracks.css"),
+    include_str!("../../www/styles/handout.css"),
 );
 
 /// Fills the element that keeps their place in the cascade.
