@@ -40,7 +40,7 @@ crate::catalogue! {
         based_on = "Based on", "参考资料";
         practice = "In practice", "实际应用";
         by_group = "Status by consumer group", "各消费组中的状态";
-        twist = "What if", "拓展思考";
+        twist = "Going further", "拓展思考";
         twist_answer = "Show answer", "查看答案";
         repaired = "Open the fixed version", "打开修复后的版本";
         back_to_broken = "Open the original version", "打开修复前的版本";
