@@ -93,6 +93,25 @@ fn a_hot_key_is_named_although_consumers_join() {
 }
 
 #[test]
+fn sharing_a_queue_with_a_poison_message_gets_no_resize() {
+    let (diagnosis, report) = diagnosed(
+        "topic orders FIFO 1 queue
+group billing reads orders orderly
+producer p1
+consumer c1 in billing
+at 3s A1 fails always
+at 4s p1 sends A1 A2 B1
+run until 10m",
+    );
+
+    assert!(diagnosis.issues.iter().any(|issue| issue.code() == "one-queue-used"), "{report}");
+    assert!(
+        !diagnosis.issues.iter().flat_map(kinds).any(|kind| kind == RemedyKind::MoreQueues),
+        "{report}"
+    );
+}
+
+#[test]
 fn failures_at_a_low_load_get_no_resize() {
     let poison =
         ["2m", "5m", "15m", "30m", "2h"].map(|end| case("poison-capacity").replace("30m", end));

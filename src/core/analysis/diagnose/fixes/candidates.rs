@@ -420,11 +420,14 @@ impl Scope<'_> {
                     run,
                     |c| matches!(c, Command::SetOrderConf { topic, .. } if Some(&**topic) == self.topic_name()),
                 );
-                vec![
-                    Kind::UnpinnedQueues.by([conf]),
-                    self.more_queues(counts),
-                    self.keyed_selector(),
-                ]
+
+                let mut all = vec![Kind::UnpinnedQueues.by([conf])];
+                // A resize needs a drained topic, and frees nothing that waits behind a poison message.
+                if self.example.is_some() || !self.has_poison_message() {
+                    all.push(self.more_queues(counts));
+                }
+                all.push(self.keyed_selector());
+                all
             }
             Problem::FallsBehind { came, handled, .. } => self.for_lag(came, handled),
             Problem::Subscriptions { .. } => vec![
@@ -488,6 +491,18 @@ impl Scope<'_> {
             RootCause::Application { .. } => vec![Kind::Acknowledge.as_advice()],
             _ => Vec::new(),
         }
+    }
+
+    fn has_poison_message(&self) -> bool {
+        let Some(topic) = self.topic else { return false };
+        let world = self.run.world;
+        let poison = PoisonMessages::of(world);
+        let readers = ownership::readers(world, topic);
+
+        (0..world.shared.messages.len() as u32)
+            .map(MsgId)
+            .filter(|msg| world.shared.message(*msg).topic == topic)
+            .any(|msg| readers.iter().any(|group| poison.contains(msg, *group)))
     }
 
     fn for_stall(&self, by: Held) -> Vec<Candidate> {
