@@ -179,6 +179,5 @@ fn instructions(frame: &Frame, fix: &Fix) -> Html {
 
 /// Returns the lead, the sentence and the note for a fix that is being tried.
 pub(super) fn account(fix: &Fix, text: FixText) -> [String; 3] {
-    let rest = text.figures(fix, false).map(|rest| format!("{} {rest}", text.not_covered()));
-    [text.replayed(&fix.title), text.improvements(fix), rest.unwrap_or_default()]
+    [text.replayed(&fix.title), text.improvements(fix), text.shortcomings(fix)]
 }

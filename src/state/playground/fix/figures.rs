@@ -21,6 +21,8 @@ pub(crate) struct Figure {
     pub before: i64,
     pub after: i64,
     is_time: bool,
+    /// Whether a stall outlasts each run, so that its length depends only on that of the run.
+    is_ongoing: [bool; 2],
     /// The least amount that matters.
     tolerance: i64,
 }
@@ -35,6 +37,7 @@ impl Figure {
             before: of(&before),
             after: of(&after),
             is_time: false,
+            is_ongoing: [false; 2],
             tolerance: 1,
         };
 
@@ -46,6 +49,7 @@ impl Figure {
             count(text.dead_letters(), |run| run.total().dead_letters.into()),
             Self {
                 is_time: true,
+                is_ongoing: [&before, &after].map(|run| run.total().is_blocked),
                 tolerance: MIN_STALL_MS,
                 ..count(text.longest_stall(), |run| run.total().longest_stall_ms)
             },
@@ -61,7 +65,7 @@ impl Figure {
     }
 
     pub(crate) fn is_improved(&self) -> bool {
-        self.before - self.after >= self.tolerance
+        self.before - self.after >= self.tolerance && !self.is_ongoing[1]
     }
 
     pub(crate) fn is_worse(&self) -> bool {
@@ -74,8 +78,18 @@ impl Figure {
 
     /// Formats both values.
     pub(crate) fn change(&self, text: FixText) -> String {
-        let [before, after] =
-            [self.before, self.after].map(if self.is_time { left } else { number });
+        let format = |value, is_ongoing| {
+            if is_ongoing {
+                text.ongoing().to_owned()
+            } else if self.is_time {
+                left(value)
+            } else {
+                number(value)
+            }
+        };
+        let before = format(self.before, self.is_ongoing[0]);
+        let after = format(self.after, self.is_ongoing[1]);
+
         if before == after {
             text.still(&after)
         } else {

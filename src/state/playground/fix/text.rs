@@ -20,9 +20,11 @@ catalogue! {
         next = "Next remedy", "下一个方案";
         cost = "Cost:", "代价：";
         not_covered = "Not covered:", "未解决：";
+        side_effects = "Side effects:", "副作用：";
+        ongoing = "ongoing", "持续中";
         in_application = "What the application must do", "应用需要做什么";
         idempotent = "No RocketMQ setting: make the listener idempotent", "不是 RocketMQ 配置：让监听器幂等";
-        in_hook = "A shutdown hook", "关闭钩子";
+        in_hook = "For planned stops, a shutdown hook", "计划内停机时使用关闭钩子";
         lost = "Lost", "丢失";
         out_of_order = "Out of order", "乱序";
         overlapped = "Overlapped", "处理重叠";
@@ -115,7 +117,9 @@ impl FixText {
             }
             Kind::RetryLimit if code_label == "Java" => format!("`maxReconsumeTimes` {value}"),
             Kind::RetryLimit => format!("`retryMaxTimes` {value}"),
-            Kind::InvisibleDuration => format!("`invisibleDuration` {}", span(value)),
+            Kind::InvisibleDuration => {
+                format!("`SimpleConsumer`: `invisibleDuration` {}", span(value))
+            }
             Kind::MoreQueues => format!("`readQueueNums`, `writeQueueNums` {value}"),
             Kind::ReadQueues => format!("`readQueueNums` {value}"),
             Kind::HashSelector => "`SelectMessageQueueByHash`".to_owned(),
@@ -138,18 +142,24 @@ impl FixText {
     }
 
     pub(crate) fn improvements(self, fix: &Fix) -> String {
-        self.by(&span(fix.until_ms), &self.figures(fix, true).unwrap_or_default())
+        self.by(&span(fix.until_ms), &self.figures(fix, Figure::is_improved).unwrap_or_default())
     }
 
-    /// Lists the figures that a fix improves, or else the others.
-    pub(crate) fn figures(self, fix: &Fix, are_improved: bool) -> Option<String> {
+    /// Lists the figures that a fix makes worse, and those that it leaves.
+    pub(crate) fn shortcomings(self, fix: &Fix) -> String {
+        let worse = self.figures(fix, Figure::is_worse);
+        let same = self.figures(fix, |one| !one.is_worse() && !one.is_improved());
+
+        let mut parts = Vec::new();
+        parts.extend(worse.map(|list| format!("{} {list}", self.side_effects())));
+        parts.extend(same.map(|list| format!("{} {list}", self.not_covered())));
+        parts.join(" ")
+    }
+
+    fn figures(self, fix: &Fix, is_listed: fn(&Figure) -> bool) -> Option<String> {
         let describe = |one: &Figure| format!("{} {}", one.name.to_lowercase(), one.change(self));
-        let all: Vec<String> = fix
-            .figures
-            .iter()
-            .filter(|one| one.is_improved() == are_improved)
-            .map(describe)
-            .collect();
+        let all: Vec<String> =
+            fix.figures.iter().filter(|one| is_listed(one)).map(describe).collect();
         (!all.is_empty()).then(|| all.join(self.0.pick("; ", "；")) + self.0.pick(".", "。"))
     }
 }

@@ -69,6 +69,17 @@ fn a_crash_gets_a_graceful_stop_a_shorter_lease_and_idempotence() {
 }
 
 #[test]
+fn a_stall_that_outlasts_the_run_has_no_length() {
+    let mut player = asked(Question::with_id("poison-message").unwrap(), Clients::Remoting);
+    player.wait(WATCHED_MS);
+
+    let text = FixText(player.locale);
+    let limit = &player.fixes()[0];
+    assert!(text.improvements(limit).contains("longest stall ongoing → "), "{limit:?}");
+    assert_eq!(text.shortcomings(limit), "Side effects: dead letters 0 → 1.");
+}
+
+#[test]
 fn every_question_that_ends_in_harm_has_a_fix_or_advice() {
     for question in Question::all() {
         for clients in [Clients::Remoting, Clients::Grpc] {
