@@ -49,7 +49,7 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("The thread is occupied between attempts, and a message that fails them all is still dropped.", "两次尝试之间线程仍被占用；所有尝试都失败的消息仍会被丢弃。")),
         Kind::DeadLetterHandling => (
             ("Monitor the dead-letter queue of {group}. Fix the message or the listener, then send the message again.", "监控 {group} 的死信队列。修正消息或监听器后，重新发送该消息。"),
-            ("The message then arrives after later ones of its message group.", "重新发送的消息会晚于同一消息组的后续消息到达。")),
+            ("The message is then processed after later ones of its message group, unless the listener holds those back.", "除非监听器暂存同一消息组的后续消息，否则重新发送的消息会晚于它们处理。")),
         Kind::SingleMessageBatches => (
             ("Set `consumeMessageBatchMaxSize` to 1 in {group}.", "把 {group} 的 `consumeMessageBatchMaxSize` 设为 1。"),
             ("Each message needs its own listener call.", "每条消息都需要单独调用一次监听器。")),
@@ -84,8 +84,8 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("Process received messages one at a time, and acknowledge each after its work is done.", "逐条处理收到的消息，处理完成后再确认。"),
             APPLICATION),
         Kind::HandoverDelays => (
-            ("Shorten the handover delays of the consumers.", "缩短消费者移交队列时的等待时间。"),
-            ("These properties apply to every consumer in the JVM. Frequent rebalances add requests, and an early unlock risks two owners.", "这些属性作用于 JVM 中的所有消费者。频繁重平衡会增加请求量，提前解锁则可能导致两个消费者同时消费。")),
+            ("Shorten the handover of queues with the consumers' `rocketmq.client` system properties.", "通过消费者的 `rocketmq.client` 系统属性缩短移交队列的等待时间。"),
+            ("This applies to every consumer in the JVM. A shorter `waitInterval` adds requests; lowering `unlockDelayTimeMills` risks two owners.", "这会作用于 JVM 中的所有消费者。缩短 `waitInterval` 会增加请求量；调低 `unlockDelayTimeMills` 则可能导致两个消费者同时消费。")),
         Kind::ShorterLease => (
             ("Shorten the lease of queue locks (`lockMaxLiveTime`) to {time}. Change every orderly consumer of the brokers first, and then the brokers.", "把队列锁的租期（`lockMaxLiveTime`）缩短为 {time}。先修改这些 Broker 的所有顺序消费者，再修改 Broker。"),
             ("A consumer that pauses for about {time} loses its locks, so a queue can have two owners.", "消费者停顿约 {time} 就会失去锁，同一队列可能被两个消费者同时消费。")),
@@ -214,7 +214,7 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("Each send waits for a slave, and a message whose send is still waiting can be lost.", "每次发送都要等待从节点，而仍在等待确认的消息依然可能丢失。")),
         Kind::AutomaticFailover => (
             ("Let a slave become master automatically, with the controller (5.x) or DLedger.", "使用 Controller（5.x）或 DLedger，让从节点自动切换为主节点。"),
-            ("Sends still fail during the switch, and it needs more nodes. Lockstep does not simulate it.", "切换期间发送仍会失败，而且需要更多节点。Lockstep 不模拟这一功能。")),
+            ("Sends still fail during the switch, and it needs more nodes. Without synchronous replication, acknowledged messages can be lost. Lockstep does not simulate it.", "切换期间发送仍会失败，而且需要更多节点。如果不使用同步复制，已确认的消息可能丢失。Lockstep 不模拟这一功能。")),
         Kind::Upgrade => (
             ("Upgrade to RocketMQ {value}.", "升级到 RocketMQ {value}。"),
             ("Other defaults change between releases too.", "不同版本之间，其他默认值也有变化。")),
