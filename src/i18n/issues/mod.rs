@@ -409,6 +409,9 @@ impl Speaker<'_> {
         if !remedy.side_effects.is_empty() {
             trade_off = self.two(trade_off, text.side_effects(&self.effects(&remedy.side_effects)));
         }
+        if let Some(count) = remedy.later_duplicates {
+            trade_off = self.two(trade_off, text.later_duplicates(&number(count.into())));
+        }
         if let Some(count) = remedy.overtaking_calls {
             trade_off = self.two(trade_off, text.overtaking_calls(&number(count.into())));
         }

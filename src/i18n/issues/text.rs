@@ -69,6 +69,7 @@ crate::catalogue! {
         send_timeout(timeout: &str, wait: &str) = "The producer gives up after {timeout}, before the master answers: it waits for up to {wait} after it has stored the message.", "生产者等待 {timeout} 后即放弃，此时主节点尚未响应：它写入消息后最长会等待 {wait}。";
         with_end(change: &str, time: &str) = "{change}, with `run until {time}`", "{change}，并改为 `run until {time}`";
         side_effects(effects: &str) = "In this run: {effects}.", "本次运行中：{effects}。";
+        later_duplicates(count: &str) = "A longer replay has more duplicates: at least {count}.", "更长的重放中，重复消费至少增加 {count} 次。";
         overtaking_calls(count: &str) = "In the replay, {count} more listener calls start before an earlier message of their message group has finished.", "重放中，在同组更早的消息处理完成之前就开始的监听器调用增加了 {count} 次。";
         hindered_sends(count: &str) = "In the replay, {count} more ‹send fails or waits|sends fail or wait› in the producer.", "重放中，失败或积压在生产者中的发送增加了 {count} 次。";
         with_limit(retries: u32) = "Also set the retry limit to {retries}.", "同时把重试上限设为 {retries}。";

@@ -59,23 +59,12 @@ fn check_fixes(text: &str, diagnosis: &Diagnosis) -> usize {
     let replayed = remedies.filter_map(|remedy| Some((remedy, remedy.change.as_ref()?)));
     let check = |(remedy, change): (&Remedy, &Change)| {
         let source = source_with_change(text, change, diagnosis.summary.until_ms);
-        let source = source.unwrap_or_else(|| panic!("{text}{change:?} does not load"));
-        let after = without_fixes(&source);
-        let adds_duplicates =
-            after.summary.total().duplicates > diagnosis.summary.total().duplicates;
-        let limit_reached_ms = remedy.resumes_at_ms.filter(|_| !change.is_now());
-
+        let after =
+            without_fixes(&source.unwrap_or_else(|| panic!("{text}{change:?} does not load")));
         for effect in remedy.effects.iter().chain(&remedy.side_effects) {
             let amount = match effect.kind {
                 SymptomKind::Stalled => after.summary.total().longest_stall_ms,
                 SymptomKind::Reordered => after.summary.total().out_of_order.into(),
-                SymptomKind::Duplicated
-                    if let Some(at_ms) = limit_reached_ms
-                        && !adds_duplicates =>
-                {
-                    let longer = lockstep_scenario::extend_run(&source, at_ms + 60_000).unwrap();
-                    without_fixes(&longer).summary.total().duplicates.into()
-                }
                 kind => after
                     .symptoms()
                     .filter(|one| one.kind == kind)

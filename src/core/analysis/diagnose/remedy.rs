@@ -22,8 +22,7 @@ pub struct Remedy {
     pub change: Option<Change>,
     /// The symptoms of the issue that the replay reduced, with the totals of the whole run.
     pub effects: Vec<RemedyEffect>,
-    /// The symptoms that the replay made worse. If there are none, a retry limit that needs a longer
-    /// run has the duplicates that it adds there.
+    /// The symptoms that the replay made worse.
     pub side_effects: Vec<RemedyEffect>,
     /// Whether the issue is gone in the replay, rather than reduced.
     pub is_complete: bool,
@@ -44,6 +43,8 @@ pub struct Remedy {
     /// How many more listener calls overtake an earlier message, although no more messages are out of
     /// order.
     pub overtaking_calls: Option<u32>,
+    /// The duplicates that a retry limit adds in the longer run that verifies it. More may follow.
+    pub later_duplicates: Option<u32>,
 }
 
 /// A retry limit, with the outage of the listener that it outlasts.

@@ -26,7 +26,6 @@ use crate::diagnose::cause::Key;
 use crate::diagnose::grouping::{self, Bucket};
 use crate::diagnose::replay::{ChangedRun, Matcher};
 use crate::diagnose::rules::LATE_CAUSE_MS;
-use crate::diagnose::RemedyEffect;
 use crate::diagnose::{Cause, Issue, Remedy, RemedyKind, RootFactor, SymptomKind};
 use crate::explain::{why, About};
 use crate::guarantee::Missing;
@@ -366,10 +365,8 @@ impl<'a> Verifier<'a> {
             _ => false,
         })?;
 
-        let mut side_effects = self.before.side_effects(&after, false);
-        if side_effects.is_empty() {
-            side_effects.extend(self.added_duplicates(&longer, end_ms));
-        }
+        let side_effects = self.before.side_effects(&after, false);
+        let later_duplicates = self.added_duplicates(&longer, end_ms);
 
         let poison = PoisonMessages::of(longer.world());
         let mut later = longer.facts().iter().filter(|record| record.at_ms > until_ms);
@@ -378,16 +375,22 @@ impl<'a> Verifier<'a> {
             _ => false,
         });
         let is_harmful = loses_good_message || self.before.is_harmed(&after, false);
-        Some(Remedy { resumes_at_ms: Some(given_up.at_ms), side_effects, is_harmful, ..remedy })
+        Some(Remedy {
+            resumes_at_ms: Some(given_up.at_ms),
+            side_effects,
+            later_duplicates,
+            is_harmful,
+            ..remedy
+        })
     }
 
     /// Compares the duplicates of a longer replay with those of the run, continued for as long.
-    fn added_duplicates(&self, longer: &Session, end_ms: Ms) -> Option<RemedyEffect> {
+    fn added_duplicates(&self, longer: &Session, end_ms: Ms) -> Option<u32> {
         let count = |session: &Session| {
             Tally::all(session)
                 .iter()
-                .map(|tally| tally.marked(Mark::Repeated).count() as i64)
-                .sum::<i64>()
+                .map(|tally| tally.marked(Mark::Repeated).count() as u32)
+                .sum::<u32>()
         };
         let after = count(longer);
         if after == 0 {
@@ -398,13 +401,7 @@ impl<'a> Verifier<'a> {
             with_change(self.measurement.session, &Change::Without(Vec::new()), end_ms);
         unchanged.run_until(end_ms);
         let before = count(&unchanged);
-        (after > before).then_some(RemedyEffect {
-            kind: SymptomKind::Duplicated,
-            before,
-            after,
-            peak_lags: None,
-            disorder: None,
-        })
+        (after > before).then(|| after - before)
     }
 
     /// Returns the immediate actions that let a message which is still waiting go on.
@@ -509,6 +506,7 @@ impl Scope<'_> {
             is_harmful: false,
             hindered_sends: None,
             overtaking_calls: None,
+            later_duplicates: None,
         }
     }
 }
