@@ -49,9 +49,17 @@ pub(crate) fn is_recovery(journal: &[(Ms, Command)], index: usize) -> bool {
     }
 }
 
-/// What one replay has shown about harm, each time with the event of the run at which it did.
+/// What one replay has shown about harm.
 #[derive(Default)]
-pub(crate) struct Recurrences(Vec<(Harm, u32, Recurrence)>);
+pub(crate) struct Recurrences(Vec<Measured>);
+
+struct Measured {
+    harm: Harm,
+    /// The event of the run at which the replay was measured.
+    event: u32,
+    is_unfinished: bool,
+    recurrence: Recurrence,
+}
 
 impl Recurrences {
     /// Looks for a problem of `run` in `replay`, which differs from `since_ms` on.
@@ -73,24 +81,40 @@ impl Recurrences {
 
         // Measuring holds up a frame, so a long run is measured again only when it has doubled.
         let event = run.session.event().min(MAX_REQUESTED_EVENTS);
-        self.0.retain(|(_, measured, _)| {
-            event > SHORT_RUN_EVENTS && (*measured..2 * measured).contains(&event)
+        self.0.retain(|known| {
+            event > SHORT_RUN_EVENTS && (known.event..2 * known.event).contains(&event)
         });
-        if let Some((.., known)) = self.0.iter().find(|(known, ..)| *known == harm) {
-            return *known;
+
+        let is_unfinished = is_unfinished(claim, run, replay);
+        let mut measured = self.0.iter();
+        if let Some(known) =
+            measured.find(|known| known.harm == harm && known.is_unfinished == is_unfinished)
+        {
+            return known.recurrence;
         }
         if event == MAX_REQUESTED_EVENTS {
             return Recurrence::CutShort;
         }
 
-        let found = harm.recurrence(
+        let recurrence = harm.recurrence(
             (run.session, run.index),
             (replay.session, replay.index),
             since_ms..=run.now_ms(),
         );
-        self.0.push((harm, event, found));
-        found
+        self.0.push(Measured { harm, event, is_unfinished, recurrence });
+        recurrence
     }
+}
+
+/// Whether the message of a claim is unfinished in the replay, where the harm may only come later.
+fn is_unfinished(claim: &Claim, run: &Observed<'_>, replay: &Observed<'_>) -> bool {
+    let msg = match claim.consequence {
+        Consequence::Anomaly(entry) => entry.msg,
+        Consequence::SendFailed { msg, .. } => msg,
+        _ => return false,
+    };
+    let Some(msg) = replay.same_message(run, msg) else { return false };
+    replay.groups().any(|group| !replay.state(msg, group).is_over())
 }
 
 /// Compares a state that is not yet a symptom. Returns `None` if the replay lacks its message.
@@ -104,27 +128,30 @@ fn has_same_state(
     let group = replay.groups().find(|group| Some(*group) == claim.group);
     Some(match claim.consequence {
         Consequence::Anomaly(ignored) => {
-            replay.results(same(ignored.msg)?, group?).count() >= run.results(ignored.msg, group?).count()
+            replay.results(same(ignored.msg)?, group?).count()
+                >= run.results(ignored.msg, group?).count()
         }
         Consequence::Failing { msg, .. } => {
             // A message that has had no call yet says nothing about its failures.
             let msg = same(msg)?;
-            replay.failures(msg, group?) > 0
-                || !replay.state(msg, group?).is_over()
+            replay.failures(msg, group?) > 0 || !replay.state(msg, group?).is_over()
         }
         Consequence::Stalled { ref messages, reason } => {
             let state = replay.state(same(messages[0])?, group?);
             let head = waits::head_of(&reason).and_then(same);
-let has_same_head = head.is_some() && head == waits::head_of(&state);
-(has_same_head || discriminant(&state) == discriminant(&reason))
+            let has_same_head = head.is_some() && head == waits::head_of(&state);
+            (has_same_head || discriminant(&state) == discriminant(&reason))
                 && !waits::is_ordinary(replay, group?, &state)
         }
         Consequence::Rerouted { msg, previous, .. } => {
             replay.queue_of(same(msg)?)? != replay.queue_of(same(previous)?)?
         }
-Consequence::TakenOver { queue: taken, .. } => replay.facts_since(since_ms).iter().any(|record| {
-matches!(record.fact, Fact::LockGranted { queue, how: GrantKind::Expired { .. }, .. } if queue == taken)
-}),
+        Consequence::TakenOver { queue: taken, .. } => {
+            replay.facts_since(since_ms).iter().any(|record| match record.fact {
+                Fact::LockGranted { queue, how: GrantKind::Expired { .. }, .. } => queue == taken,
+                _ => false,
+            })
+        }
         _ => return None,
     })
 }

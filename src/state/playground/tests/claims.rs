@@ -46,6 +46,13 @@ impl Facts<'_> {
         calls.collect()
     }
 
+    fn dead_letter(&self, wanted: MsgId) -> Option<usize> {
+        self.position(|fact| match *fact {
+            Fact::DeadLettered { msg, group, .. } => msg == wanted && Some(group) == self.group,
+            _ => false,
+        })
+    }
+
     fn successes(&self, msg: MsgId) -> Vec<(usize, ClientId)> {
         self.calls(msg, false)
     }
@@ -143,7 +150,7 @@ pub(super) fn holds(
                 overtook && facts.is_same_series(before, entry.msg)
             }
             Mark::Repeated | Mark::Deduplicated => facts.successes(entry.msg).len() > 1,
-            Mark::DeadLettered => facts.has(|fact| matches!(*fact, Fact::DeadLettered { msg, .. } if msg == entry.msg)),
+            Mark::DeadLettered => facts.dead_letter(entry.msg).is_some(),
             _ => first_success(entry.msg).is_none(),
         },
         Consequence::Overlap { earlier, later, .. } => {
@@ -151,6 +158,7 @@ pub(super) fn holds(
             let ack = facts.position(|fact| matches!(*fact, Fact::MessageAcknowledged { msg, client, .. } if msg == earlier && facts.is_member(client)));
             let was_discarded = facts.has(|fact| matches!(*fact, Fact::ResultDiscarded { msg, .. } if msg == earlier));
             let end = if was_discarded { ack } else { first_success(earlier) };
+            let end = end.or(facts.dead_letter(earlier));
             start.is_some() && end.is_none_or(|end| Some(end) > start)
         }
         Consequence::SendFailed { msg: unsent, failure, .. } => {

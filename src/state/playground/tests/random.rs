@@ -113,8 +113,12 @@ fn check_report(player: &mut Player, kinds: &mut BTreeSet<&'static str>) -> Vec<
     let mut require = |holds: bool, fault: &str| {
         if !holds {
             faults.push(format!(
-                "{fault} at {} ms: {} {:?} {}",
-                player.now_ms, report.lead, report.sentence, report.note
+                "{fault} at {} ms: {} {:?} {}\n{}",
+                player.now_ms,
+                report.lead,
+                report.sentence,
+                report.note,
+                player.text()
             ));
         }
     };
