@@ -52,9 +52,9 @@ fn a_setting_an_exception_or_a_log_line_finds_its_lesson() {
         ("max-reconsume-times: 3", "5.2"),
         ("ＤＬＱ", "5.2 C9"),
         ("40013", "6.2"),
-("Message listener raised an exception while consuming messages", "6.4"),
-("sendKernelImpl exception, resend at once", "2.3"),
-("lockBatchMQ exception", "4.3"),
+        ("Message listener raised an exception while consuming messages", "6.4"),
+        ("sendKernelImpl exception, resend at once", "2.3"),
+        ("lockBatchMQ exception", "4.3"),
         ("java.lang.IndexOutOfBoundsException: Index -3 out of bounds for length 8", "2.5"),
         (
             "2026-01-05 10:15:01,113 WARN RocketmqClient - doRebalance, ledger_cg, add a new mq failed, \

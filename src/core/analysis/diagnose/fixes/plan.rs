@@ -199,11 +199,17 @@ impl Verifier<'_> {
         let removes = |after: &Outcome| {
             let is_ordered = out_of_order(after).after <= out_of_order(&all).after
                 && 2 * out_of_order(after).after <= out_of_order(after).before;
-            !after.has_new_violation
+            // Only order is worth a stall or a duplicate.
+            let is_worthwhile = if options.is_about_order {
+                is_ordered
+            } else {
+                before.side_effects(after, false).is_empty()
+            };
+
+            is_worthwhile
+                && !after.has_new_violation
                 && after.issue(options.key).is_none()
                 && before.remaining(options.key, after, false).is_some()
-                // Only order is worth a stall or a duplicate.
-&& if options.is_about_order { is_ordered } else { before.side_effects(after, false).is_empty() }
         };
         removes(&all).then(|| self.smallest(parts, removes))
     }
