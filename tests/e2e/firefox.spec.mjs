@@ -34,8 +34,8 @@ const pausedIn = (page, scenario) => expect.poll(() => state(page), { timeout: 3
 async function diagnoseAndPlayAnotherLesson(page) {
   await pausedIn(page, POISON);
   expect(await page.$eval('.diagram', (element) => element.textContent)).toContain('Processed');
-  await page.locator('[data-testid="screen"]').click();
-  await page.locator('#view-menu > :nth-child(2)').click();
+  await page.locator('#view-menu ::-p-text(Workbench)').click();
+  await page.locator('#view-menu ::-p-text(Results)').click();
   const finding = await page.waitForSelector('[data-testid="finding"]');
   expect(await finding.evaluate((element) => element.textContent)).toContain('A2');
   await page.evaluate((id) => (location.hash = `s=${id}&t=0`), UNVISITED);

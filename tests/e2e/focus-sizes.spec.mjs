@@ -34,7 +34,8 @@ function captionFaults(wanted) {
   const [whole, body] = ['.caption', '.caption-body'].map((selector) => document.querySelector(selector));
   if (box(whole).height !== wanted.captionArea) found.push(`the caption area is ${box(whole).height} px high`);
   if (body.scrollHeight > body.clientHeight + 1 || body.scrollWidth > body.clientWidth + 1) found.push('the caption does not fit');
-  const controls = all('button, a[href], input, select').filter((control) => !control.closest('.diagram'));
+  // The view switch counts as one.
+  const controls = all('button, a[href], input, select').filter((control) => !control.closest('.diagram, #view-menu > [aria-pressed=false]'));
   if (controls.length > 15) found.push(`${controls.length} controls`);
   return found;
 }

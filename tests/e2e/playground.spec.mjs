@@ -116,8 +116,10 @@ for (const [name, options, input] of sample(WAYS, ([name]) => name === 'with the
       await act('press', page.getByTestId('play'));
       await until(page, (now) => !now.playing);
       const played = await state(page);
-      await act('press', page.locator('.share-button'));
-      await expect(page.locator('.share-button')).toContainText('copied');
+      if (options.hasTouch) await act('press', page.locator('.more-button'));
+      await act('press', page.locator('[popovertarget=share-menu]:visible'));
+      await act('press', button(page, 'Copy link'));
+      await expect(page.locator('#share-card')).toContainText('copied');
       expect(actions).toBeLessThanOrEqual(20);
 
       const shared = await state(page);

@@ -103,6 +103,7 @@ test('the presentation has a button in the header and one to leave it, in both l
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog', { name: '快捷键' })).toContainText('进入演示模式');
   await page.keyboard.press('Escape');
+  await page.locator('.more-button').press('Enter');
   await page.getByRole('button', { name: '演示', exact: true }).focus();
   await page.keyboard.press('Enter');
   await page.getByTestId('leave-present').click();

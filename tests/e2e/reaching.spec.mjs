@@ -1,4 +1,5 @@
 // Ways to reach everything: the list of scenarios, the keyboard, the languages, the themes.
+import { fromMenu } from './header.mjs';
 import { expect, open, pause, state, stopAfter, test, until } from './page.mjs';
 import { sample } from './sampling.mjs';
 
@@ -95,7 +96,7 @@ test('language and theme change everywhere and are remembered', { tag: '@slow' }
   await expect(page.getByRole('tab', { name: '课程' })).toBeVisible();
   await expect(page.locator('.transport')).toContainText('步长');
   await pause(page);
-  await page.getByRole('button', { name: '深色主题' }).click();
+  await fromMenu(page, '深色主题');
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   await page.reload();
   await until(page, (now) => now.event > 0);
