@@ -67,6 +67,7 @@ catalogue! {
         blocks_by_group = "per message group", "按消息组阻塞";
         only_acknowledged = "ack only", "仅确认";
         acked = "acked", "已确认";
+        waits = "waits", "等待";
         retry = "retry", "待重试";
         dlq = "DLQ", "死信";
     }

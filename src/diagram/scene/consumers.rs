@@ -394,7 +394,7 @@ impl Builder<'_> {
                 let series = self.source.world.shared.label(failed.msg).series;
                 let paused = if self.source.blocks_queue() { name } else { &series };
                 (task.title, task.link) = (text.paused(paused), Link::Stopped);
-                task.short_titles = [stage.suspended(), self.source.diagram_text().retry()]
+                task.short_titles = [stage.suspended(), self.source.diagram_text().waits()]
                     .map(String::from)
                     .into();
                 let failures = self.source.past.attempts(failed.msg).find(|one| one.client == id);
