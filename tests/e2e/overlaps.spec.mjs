@@ -44,13 +44,13 @@ for (const [position, locale] of ['en-US', 'zh-CN'].entries()) {
             for (const [width, height] of some ? [...ALWAYS, ...SOMETIMES] : ALWAYS) {
               await page.setViewportSize({ width, height });
               await frames(page);
-              await expect.poll(() => overlaps(page), `${id}, beat ${beat}, ${width} wide`).toEqual([]);
+              await expect.configure({ soft: true }).poll(() => overlaps(page), `${id}, beat ${beat}, ${width} wide`).toEqual([]);
               const stage = await page.locator('.diagram-scroll').evaluate((scroll) => scroll.clientHeight);
               // Where the panel is closed, a question that waits brings a button of its own.
               if (width !== 1024) (heights[width] ??= new Set()).add(stage);
             }
           }
-          for (const [width, all] of Object.entries(heights)) expect([...all], `${id}, ${width} wide`).toHaveLength(1);
+          for (const [width, all] of Object.entries(heights)) expect.soft([...all], `${id}, ${width} wide`).toHaveLength(1);
         }
       });
     });

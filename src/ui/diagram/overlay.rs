@@ -91,10 +91,11 @@ impl Overlay<'_> {
     }
 
     /// Adds the lifecycle strip to the card of the selection, if a node is open or the step shows it.
+    /// The workbench draws the lifecycle in its panel.
     fn with_lifecycle(&self, frame: &Rc<Frame>, card: Option<Html>, on: &Callback<Msg>) -> Html {
         let is_message = matches!(self.selection, Some(ActionTarget::Subject(Subject::Message(_))));
         let is_wanted = self.cue.parts.lifecycle || is_message && self.scene.inside.is_some();
-        let Some(msg) = self.cue.followed().next().filter(|_| is_wanted) else {
+        let Some(msg) = self.cue.followed().next().filter(|_| is_wanted && !self.has_panel) else {
             return card.unwrap_or_default();
         };
 

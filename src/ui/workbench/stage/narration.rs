@@ -163,11 +163,18 @@ fn room(frame: &Frame, waiting: Option<&str>, text: Shell) -> Html {
     words.enumerate().map(|(index, (turned, words))| spacer(index, turned, &words)).collect()
 }
 
-/// Renders one invisible spacer. The bold prefix is separate because it is wider.
+/// Renders one invisible spacer. The bold prefix and code are separate because they are wider.
 fn spacer(index: usize, bold: &str, words: &str) -> Html {
-    let words = words.replace('`', "");
+    let pieces = words.split('`').enumerate().map(|(position, piece)| {
+        if position % 2 == 1 {
+            html! { <code data-words={piece.to_owned()} /> }
+        } else {
+            html! { <span data-words={piece.to_owned()} /> }
+        }
+    });
+
     html! {
-        <i key={index} class="narration-room" aria-hidden="true"><b data-words={bold.to_owned()}></b><span data-words={words}></span></i>
+        <i key={index} class="narration-room" aria-hidden="true"><b data-words={bold.to_owned()}></b>{ for pieces }</i>
     }
 }
 
