@@ -357,6 +357,9 @@ test('two stages that do not fit are scrolled together', { tag: '@slow' }, async
   await until(page, (now) => now.time === 6_500);
   await expect(run(page, 2).locator(QUEUE)).toHaveCount(4);
   await expect(page.getByTestId('to-divergence')).toBeVisible();
+  // The figures of the whole run resize the stages when they arrive, which scrolls them.
+  await expect(page.getByTestId('whole-run').locator('dl')).toBeAttached();
+  await frames(page, 2);
   const end = await page.locator('.diagram-scroll').first().evaluate((host) => {
     host.scrollTop = host.scrollHeight;
     return host.scrollTop;
