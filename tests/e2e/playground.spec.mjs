@@ -116,8 +116,7 @@ for (const [name, options, input] of sample(WAYS, ([name]) => name === 'with the
       await act('press', page.getByTestId('play'));
       await until(page, (now) => !now.playing);
       const played = await state(page);
-      if (options.hasTouch) await act('press', page.locator('.more-button'));
-      await act('press', page.locator('[popovertarget=share-menu]:visible'));
+      await act('press', page.locator(options.hasTouch ? '.more-button' : '.share-button'));
       await act('press', button(page, 'Copy link'));
       await expect(page.locator('#share-card')).toContainText('copied');
       expect(actions).toBeLessThanOrEqual(20);

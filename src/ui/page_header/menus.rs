@@ -110,6 +110,7 @@ pub(super) fn more(
         <Menu id="more-menu" name={text.menu()} class="quiet more-button" face={icon(Icon::More)}>
             <div class="narrow-only">
                 <button class="menu-item" hidden={!has_views} popovertarget="share-menu">{ Shell(frame.locale).share() }</button>
+                <>if has_views { { item(text.copy_link(), text.copy_link_hint(), on.reform(|_| Msg::Share)) } }</>
                 { language(frame.locale, "menu-item", on) }
                 { in_menu.clone() }
                 <hr />
