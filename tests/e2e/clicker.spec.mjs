@@ -20,6 +20,11 @@ for (const track of sample(['20-minutes', '90-minute-workshop'], (id) => id === 
       await expect(notes.locator('.notes')).toHaveAttribute('data-slide', slide.name);
       if (slide.note) await expect(notes.locator('[data-part=notes]')).toContainText(slide.note);
       if (slide.name === 'intro') await until(page, (now) => now.scenario === slide.lesson);
+      if (slide.solved) {
+        // A press during the fixed run only finishes it. The check and the press are one task, so it cannot end in between.
+        await button(page, 'Next slide').evaluate((next) => document.body.dataset.playing === 'true' && next.click());
+        await until(page, (now) => !now.playing);
+      }
       if (slide.answer) {
         await expect(notes.locator('[data-part=answer] p')).toHaveText(slide.answer);
         await expect(page.locator('.option.is-chosen .option-text')).toHaveText(slide.name.startsWith('answer') ? [slide.answer] : []);
