@@ -34,7 +34,7 @@ pub(crate) struct Place {
     pub title: String,
 }
 
-/// The target of the way back.
+/// The target of the header's back button.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Exit {
     Course,

@@ -1,4 +1,4 @@
-//! The playground's title and way back, which all views of its run show.
+//! The playground's title and back button, which all views of its run show.
 
 use crate::app::Root;
 use crate::i18n::live::ChallengeText;

@@ -1,5 +1,5 @@
-//! The header of every screen: the way back, the title, the screen's tools, the view, Share, the
-//! language and the rest.
+//! The header of every screen: the back button, the title, the screen's tools, the view, Share, the
+//! language and the overflow menu.
 
 mod menus;
 mod text;
@@ -29,7 +29,7 @@ pub(crate) struct Props {
     pub class: &'static str,
     pub frame: Rc<Frame>,
     pub on: Callback<Msg>,
-    /// The course page has no run, and no way back.
+    /// The course page has no run, and no back button.
     #[prop_or(true)]
     pub has_run: bool,
     /// A slide's heading, in place of the scenario's title.

@@ -1,4 +1,4 @@
-//! The way back and the title.
+//! The back button and the title.
 
 use yew::prelude::*;
 

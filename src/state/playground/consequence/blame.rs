@@ -49,7 +49,7 @@ pub(crate) fn is_recovery(journal: &[(Ms, Command)], index: usize) -> bool {
     }
 }
 
-/// What one replay has shown about harm.
+/// Caches whether each symptom recurs in one replay.
 #[derive(Default)]
 pub(crate) struct Recurrences(Vec<Measured>);
 

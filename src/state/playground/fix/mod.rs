@@ -33,7 +33,7 @@ pub(crate) struct Fix {
     pub rating: Rating,
     /// RocketMQ's settings, or else what to do.
     pub setting: String,
-    /// What to do, as far as no Java code says it.
+    /// The steps that have no Java snippet.
     pub instructions: String,
     pub cost: String,
     pub code: String,
