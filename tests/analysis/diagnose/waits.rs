@@ -160,3 +160,15 @@ fn a_backlog_behind_one_long_call_is_no_overload() {
         assert!(total.has_backlog && total.is_stalled && !total.is_lag_growing, "{total:?}");
     }
 }
+
+#[test]
+fn the_retries_during_one_outage_do_not_count_against_the_capacity() {
+    let (_, report) = diagnosed(&case("short-listener-outage"));
+    assert!(report.contains("caught up") && !report.contains("would fall behind"), "{report}");
+}
+
+#[test]
+fn receives_that_fail_for_a_stopped_broker_are_part_of_its_outage() {
+    let (_, report) = diagnosed(&case("receives-during-a-broker-crash"));
+    assert!(report.contains("stuck at D3") && !report.contains("rejects receives"), "{report}");
+}

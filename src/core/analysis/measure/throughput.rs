@@ -181,10 +181,10 @@ impl Throughput {
             return None;
         }
 
-        // The few messages that recover at the end of an outage are part of that outage.
+        // One message in each queue recovers at the end of an outage, and is part of that outage.
         let mut retried = sample;
         retried.retain(|msg| scan.irregular.contains(&(*msg, group)));
-        if retried.len() <= stalled.len() {
+        if retried.len() <= stalled.len().max(queues.len()) {
             retried.clear();
         }
         let (waits_ms, back_off_ms) = pauses_ms(measurement, group, |client, msg| {

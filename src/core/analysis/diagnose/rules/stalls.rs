@@ -328,14 +328,23 @@ fn rejected_receives(stalled: &Stalled<'_>) -> Option<Attribution> {
         _ => None,
     });
     let ((first, code), (last, _)) = (rejected.next()?, rejected.next_back()?);
-    let is_limit = code == GrpcCode::TooManyRequests && rejected_polls(stalled).is_some();
+    let observer = stalled.observer;
+    let has_other_cause = match code {
+        GrpcCode::TooManyRequests => rejected_polls(stalled).is_some(),
+        GrpcCode::InternalServerError | GrpcCode::TopicNotFound => {
+            !outages_at(stalled.case, observer.at_ms(first)).is_empty()
+        }
+        _ => false,
+    };
+    if has_other_cause {
+        return None;
+    }
 
     // While a message is invisible, no receive request could have got anything from its queue.
-    let observer = stalled.observer;
     let visible_ms = stalled.in_flight().and_then(|(popped, _)| visible_ms(observer, popped));
     let from_ms = observer.at_ms(first).max(visible_ms.unwrap_or(0));
     let waited_ms = observer.at_ms(last) - from_ms;
-    (!is_limit).then(|| stalled.held(Held::Refused { code }, waited_ms, [first, last]))
+    Some(stalled.held(Held::Refused { code }, waited_ms, [first, last]))
 }
 
 fn rejected_polls(stalled: &Stalled<'_>) -> Option<Attribution> {
