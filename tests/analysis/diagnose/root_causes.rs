@@ -1,7 +1,9 @@
 //! Findings name what is behind a symptom, also when two things are going on.
 
 use lockstep_analysis::diagnose::RemedyKind::*;
-use lockstep_analysis::diagnose::{Cause, Diagnosis, Held, Issue, Problem, RootFactor};
+use lockstep_analysis::diagnose::{
+    Cause, Diagnosis, Held, Issue, Problem, RootFactor, SymptomKind,
+};
 use lockstep_analysis::sweep::{Bottleneck, Throughput};
 use lockstep_sim::base::ids::ClientId;
 
@@ -257,4 +259,18 @@ fn a_call_that_holds_up_its_queue_is_a_stall_after_the_same_time_as_an_idle_queu
     };
     assert_eq!(issues("40s"), ["slow-listener"]);
     assert!(issues("20s").is_empty());
+}
+
+#[test]
+fn two_pop_consumers_on_one_queue_are_explained_by_what_released_it() {
+    let names = ["overlapping-retries", "overlap-after-a-reset", "overlap-with-an-expired-batch"];
+    let codes = names.map(|name| {
+        let mut issues = diagnosed(&case(name)).0.issues;
+        issues.retain(|issue| issue.symptoms.iter().any(|one| one.kind == SymptomKind::TwoOwners));
+        issues.iter().map(|issue| issue.code()).collect::<Vec<_>>()
+    });
+    assert_eq!(
+        codes,
+        [["invisible-time-not-renewed"], ["offset-rewound"], ["invisible-time-too-short"]]
+    );
 }

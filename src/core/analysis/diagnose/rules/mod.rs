@@ -146,10 +146,14 @@ impl<'a> Case<'a> {
             || (self.one.from_ms..=self.one.until_ms).contains(&self.observer.at_ms(fact))
     }
 
-    /// Returns the histories that may explain the occurrence: that of its message and, for an idle
-    /// queue, that of the message before it.
+    /// Returns the histories that may explain the occurrence: that of its message, and that of the
+    /// other call of an overlap or of the previous message in an idle queue.
     fn histories(&self) -> Vec<Rc<History>> {
-        let previous = || {
+        let other = || {
+            if let Detail::Overlap { second, .. } = self.one.detail {
+                return Some(self.observer.history(second.msg, self.one.group));
+            }
+
             let (Detail::Idle(stall), (_, queue, offset)) =
                 (&self.one.detail, self.history.first_copy()?)
             else {
@@ -161,7 +165,7 @@ impl<'a> Case<'a> {
                     .history(store.at(queue, i64::from(offset) - 1)?.msg, Some(stall.group)),
             )
         };
-        [Rc::clone(&self.history)].into_iter().chain(previous()).collect()
+        [Rc::clone(&self.history)].into_iter().chain(other()).collect()
     }
 }
 
@@ -215,6 +219,7 @@ const RULES: &[Rule] = &[
     takeover::queue_reassigned,
     takeover::lock_expired,
     receipts::ack_missed,
+    takeover::overlap_after_reset,
     order::in_store,
     order::in_listener,
     handover::unlock_lost,

@@ -135,7 +135,7 @@ impl Case<'_> {
             }
             _ => false,
         };
-        self.duplicate().is_some() && history.facts.iter().any(is_pause)
+        self.calls.is_some() && history.facts.iter().any(is_pause)
     }
 
     /// Whether a consumer was working towards a message at `at_ms`: on it, on an earlier one that it

@@ -99,11 +99,26 @@ pub(super) fn committed_twice(case: &Case<'_>) -> Option<Attribution> {
 
 /// A reset moved the offset to the message or before it.
 pub(super) fn offset_rewound(case: &Case<'_>) -> Option<Attribution> {
-    let ((_, second), group) = (case.duplicate()?, case.one.group?);
+    let (_, second) = case.duplicate()?;
+    repeat_after_reset(case, second)
+}
+
+/// A reset lets POP deliver from a queue whose previous batch is still being processed.
+pub(super) fn overlap_after_reset(case: &Case<'_>) -> Option<Attribution> {
+    let Detail::Overlap { first, second } = case.one.detail else { return None };
+    case.observer.process(first.client).grpc()?;
+    repeat_after_reset(case, first).or_else(|| repeat_after_reset(case, second))
+}
+
+/// Names the reset, if any, because of which a call repeats its message.
+fn repeat_after_reset(case: &Case<'_>, second: Call) -> Option<Attribution> {
     let observer = case.observer;
+    let group = case.one.group?;
+    let history = observer.history(second.msg, Some(group));
+    let first = history.calls[0];
+
     // A client applies a legacy reset only after a pause, in which it may go on processing.
-    let first = case.history.calls[0];
-    let first_call = case.history.received(&first).unwrap_or(first.start);
+    let first_call = history.received(&first).unwrap_or(first.start);
     let pause_ms = observer.run.world.shared.model.reset_offset_pause_ms;
     let since = observer.first_at(observer.at_ms(first_call) - pause_ms);
     let (reset, _) = observer.incidents(since, second.start).rfind(|(index, fact)| {
