@@ -7,7 +7,7 @@ mod trace_count;
 
 use faults::{Client, Fault, Setup, FAULTS};
 use lockstep_analysis::counterfactual::{source_with_change, Change};
-use lockstep_analysis::diagnose::{Cause, Diagnosis, Issue, Remedy, SymptomKind};
+use lockstep_analysis::diagnose::{Cause, Diagnosis, Held, Issue, Problem, Remedy, SymptomKind};
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::rng::{Stream, Streams};
@@ -43,11 +43,24 @@ pub(super) fn without_fixes(text: &str) -> Diagnosis {
 
 /// Whether an issue names the fault: in its cause or, for a mechanism that many faults set off, in
 /// the check that removes the fault.
-fn names(fault: &Fault, issue: &Issue) -> bool {
+fn names(fault: &Fault, setup: &Setup, issue: &Issue) -> bool {
+    let problem = match issue.cause {
+        Cause::Problem { problem, .. } => Some(problem),
+        _ => None,
+    };
+    let is_capacity = matches!(problem, Some(Problem::FallsBehind { .. }))
+        || matches!(issue.cause, Cause::ConsumersBusy { .. });
+    if is_capacity && setup.is_overloaded_by(fault) {
+        return true;
+    }
+
     let is_mechanism = matches!(
         issue.cause,
         Cause::QueueReassigned { .. } | Cause::Status { .. } | Cause::AckMissed { .. }
-    ) || issue.code() == "two-owners";
+    ) || matches!(
+        problem,
+        Some(Problem::TwoOwners { .. } | Problem::Held { by: Held::Lost { .. }, .. })
+    );
     let cause = format!("{:?}", issue.cause);
     fault.causes.iter().any(|name| cause.contains(&format!("{name} ")))
         || is_mechanism && matches!(issue.checks[..], [Change::Without(_)])
@@ -121,7 +134,7 @@ fn diagnosis_names_the_injected_fault() {
             assert_eq!(account::check(&session, &diagnosis.summary), Ok(()), "{text}");
             fixes += check_fixes(&text, &diagnosis);
             let mut others =
-                diagnosis.issues.iter().filter(|issue| !names(fault, issue)).peekable();
+                diagnosis.issues.iter().filter(|issue| !names(fault, &setup, issue)).peekable();
             with_symptoms += usize::from(!diagnosis.issues.is_empty());
             named += usize::from(!diagnosis.issues.is_empty() && others.peek().is_none());
             let guesses = others
