@@ -94,12 +94,14 @@ fn point(
     };
 
     let off_wires = clear_room(true, &picture.wires);
+    let off_arrows = clear_room(true, &[]);
     let is_near = |rect: Rect| f64::from(room.distance(rect)) <= NEAR_EM * metrics.px;
     let placed = point_within(&off_wires, NEAR_STEPS)
         .or_else(|| detached(&off_wires).filter(|(rect, ..)| is_near(*rect)))
-        .or_else(|| point_within(&clear_room(true, &[]), NEAR_STEPS))
+        .or_else(|| point_within(&off_arrows, NEAR_STEPS))
         .or_else(|| point_within(&clear_room(false, &[]), NEAR_STEPS))
         .or_else(|| point_within(&room, MAX_STEPS))
+        .or_else(|| detached(&off_arrows))
         .or_else(|| detached(&room));
 
     // A picture that scrolls can grow instead.
