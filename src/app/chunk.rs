@@ -38,6 +38,7 @@ pub(super) struct Code {
 
 /// The styles of views that only the chunk has.
 const STYLES: &str = concat!(
+    include_str!("../../www/styles/timeline.css"),
     include_str!("../../www/styles/lifecycle.css"),
     include_str!("../../www/styles/lookup.css"),
     include_str!("../../www/styles/tools.css"),
