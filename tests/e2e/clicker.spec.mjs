@@ -1,7 +1,7 @@
 // Presenting with Page Down and Page Up, and the notes window.
 import { expect, openLesson, test, until } from './page.mjs';
 import { sample } from './sampling.mjs';
-import { button, openDialog, openNotes, openTrack, present, slidesOf } from './teaching.mjs';
+import { button, finishPassage, openDialog, openNotes, openTrack, present, slidesOf } from './teaching.mjs';
 
 const atSlide = (page, name) => expect(page.locator('.shell')).toHaveAttribute('data-slide', name);
 
@@ -21,8 +21,7 @@ for (const track of sample(['20-minutes', '90-minute-workshop'], (id) => id === 
       if (slide.note) await expect(notes.locator('[data-part=notes]')).toContainText(slide.note);
       if (slide.name === 'intro') await until(page, (now) => now.scenario === slide.lesson);
       if (slide.solved) {
-        // A press during the fixed run only finishes it. The check and the press are one task, so it cannot end in between.
-        await button(page, 'Next slide').evaluate((next) => document.body.dataset.playing === 'true' && next.click());
+        await finishPassage(button(page, 'Next slide'));
         await until(page, (now) => !now.playing);
       }
       if (slide.answer) {

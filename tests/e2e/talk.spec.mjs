@@ -1,17 +1,13 @@
 // The 20-minute talk on a projector, and the slides that a track adds to its lessons.
 import { settled } from './focus-view.mjs';
 import { expect, state, test } from './page.mjs';
-import { ADDRESS, openNotes, openTrack, present, slidesOf, upload } from './teaching.mjs';
+import { ADDRESS, finishPassage, openNotes, openTrack, present, slidesOf, upload } from './teaching.mjs';
 
 const TALK = '20-minute-talk';
 
 test.use({ viewport: { width: 1280, height: 720 }, chosenScreen: null, pacing: null });
 
 const atSlide = (page, name) => expect(page.locator('.focus-shell')).toHaveAttribute('data-slide', name);
-
-/** Presses Next if a passage is playing. The check and the press are one task, so it cannot end in between. */
-const finishPassage = (page) =>
-  page.getByTestId('next').evaluate((button) => document.body.dataset.playing === 'true' && button.click());
 
 /** Returns a sentence for each text of the slide that is too small or cut off. Runs in the page. */
 function faults() {
@@ -44,7 +40,7 @@ for (const locale of ['en-US', 'zh-CN']) {
         await page.keyboard.press('ArrowRight');
         await atSlide(page, slide.name);
         if (slide.solved) await page.keyboard.press('ArrowRight');
-        await finishPassage(page);
+        await finishPassage(page.getByTestId('next'));
       }
       const found = [];
       // Going backwards shows each slide's final state without the animation.
@@ -74,7 +70,7 @@ test('the notes window has the note of each slide and a picture of the next', { 
       await expect(preview).toContainText(slide.solved);
       await page.keyboard.press('ArrowRight');
     }
-    await finishPassage(page);
+    await finishPassage(page.getByTestId('next'));
     const next = slides[index + 1];
     if (!next) break;
     const isCard = ['text', 'intro', 'takeaway'].includes(next.name);

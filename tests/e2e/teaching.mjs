@@ -28,6 +28,9 @@ ${OWN_LESSON.replace(/^(?=.)/gm, '| ')}note 1 Track note ${MARKUP}
 
 export const button = (within, name) => within.getByRole('button', { name, exact: true });
 
+/** Presses a Next button if a passage is playing. The check and the press are one task, so it cannot end in between. */
+export const finishPassage = (next) => next.evaluate((element) => document.body.dataset.playing === 'true' && element.click());
+
 /** Opens a dialog through the picker. */
 export async function openDialog(page, name) {
   await page.locator('.scenario-button').click();
