@@ -9,6 +9,7 @@ use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement};
+use yew::Callback;
 
 #[doc(hidden)]
 pub use crate::compat::ui::focus::*;
@@ -53,6 +54,18 @@ pub fn focus(element: &Element) -> bool {
         let _ = element.focus();
     }
     document().and_then(|document| document.active_element()).as_ref() == Some(element)
+}
+
+/// Returns a handler that sends a request, and then moves the focus to an element that it shows.
+pub(crate) fn after_sending<E: 'static, T: Clone + 'static>(
+    selector: &'static str,
+    send: &Callback<T>,
+    request: T,
+) -> Callback<E> {
+    send.reform(move |_| {
+        when_drawn(selector);
+        request.clone()
+    })
 }
 
 /// Focuses an element after the next render, even if it is scrolled out of view.

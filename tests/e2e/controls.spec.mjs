@@ -290,7 +290,7 @@ test('the group whose states the queues show is chosen by its tab and by its key
 // Below: every control that the page has in its main states, by what finds it. One that is new has
 // to be driven above, or in the spec that is named, before it can be added.
 const DRIVEN = [
-  '.skip-link', '.scenario-button', '.chip', '.compare-button', '.share-button', '.locale-button', '.header-tools .icon-button', '.more-button', '.way-back',
+  '.skip-link', '.scenario-button', '.chip', '.compare-button', '.share-button', '.locale-button', '.header-tools .icon-button', '.more-button', '.back-button',
   '.diagram-scroll', '.twin button', '.diagram-tabs button', '.narration button', '.transport button', '.transport select',
   '.tl-zoom button', '.tl-name', '.tl-tracks', '.tl-mark-now', '.tl-beat', '.tl-bookmark', '.tl-rows-select select', '.splitter',
   '[role=tab]', '.beat > button', '.option', '.question .tick-link', '.question-foot button', '.hint-button', '[data-testid=change-text]',

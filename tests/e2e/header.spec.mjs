@@ -6,7 +6,7 @@ import { expect, state, test } from './page.mjs';
 test.use({ pacing: null, chosenScreen: null });
 
 for (const width of [390, 860, 1140]) {
-  test(`at ${width} px, every view keeps the run, the title and the way back`, async ({ page }) => {
+  test(`at ${width} px, every view keeps the run, the title and the back button`, async ({ page }) => {
     await page.setViewportSize({ width, height: 800 });
     await openAt(page, 'core-07-consumer-crash', 'b=3');
     await page.getByTestId('what-if').click();

@@ -38,10 +38,11 @@ pub(crate) fn Header(Props { frame, on }: &Props) -> Html {
         focus::first_seen(&["#stage"]);
         Msg::Present(false)
     });
-    let what_if = use_focus_view().send.reform(|_: MouseEvent| {
-        focus::when_drawn("[data-testid=leave-playground]");
-        Request::WhatIf
-    });
+    let what_if = focus::after_sending(
+        "[data-testid=leave-playground]",
+        &use_focus_view().send,
+        Request::WhatIf,
+    );
     let playground_text = LiveText(locale);
     // Before the first step, a lesson's consumers may not have started.
     let is_interlude = position.is_some_and(|at| at.interlude().is_some());

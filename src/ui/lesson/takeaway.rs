@@ -29,10 +29,7 @@ pub(crate) fn Takeaway(Props { frame }: &Props) -> Html {
     let (text, program, language) =
         (PanelText(frame.locale), &frame.scenario.program, lang(frame.locale));
     let view = use_focus_view();
-    let open = view.send.reform(|_: MouseEvent| {
-        focus::when_drawn("#task");
-        Request::Experiment
-    });
+    let open = focus::after_sending("#task", &view.send, Request::Experiment);
     // The library's experiments are edits of the source.
     let is_core = LessonPosition::of_scenario(&frame.scenario).is_some_and(|place| place.is_core());
     let experiment = program.framing.twists.first().filter(|_| is_core).map(|twist| {
@@ -65,10 +62,8 @@ fn skipped_question(frame: &Frame, view: &FocusView) -> Option<Html> {
     }
 
     let text = WorkshopText(frame.locale);
-    let onclick = view.send.reform(move |_: MouseEvent| {
-        focus::when_drawn(".caption .option");
-        Request::GoTo(Stop::Question(ask))
-    });
+    let onclick =
+        focus::after_sending(".caption .option", &view.send, Request::GoTo(Stop::Question(ask)));
     Some(html! {
         <div class="advice-skipped">
             <p>{ text.question_skipped() }</p>

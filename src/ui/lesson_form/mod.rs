@@ -30,10 +30,11 @@ pub(crate) fn LessonButton(ButtonProps { locale, edits, class }: &ButtonProps) -
     let text = FormText(*locale);
     let (dialog, name) =
         if *edits { (Dialog::EditLesson, text.edit()) } else { (Dialog::MakeLesson, text.make()) };
-    let onclick = use_teaching().send.reform(move |_: MouseEvent| {
-        focus::when_drawn(".lesson-form input");
-        Request::Show(Some(dialog.clone()))
-    });
+    let onclick = focus::after_sending(
+        ".lesson-form input",
+        &use_teaching().send,
+        Request::Show(Some(dialog.clone())),
+    );
 
     html! {
         <button class={classes!("button", "lesson-button", class.clone())} aria-haspopup="dialog" aria-label={name} title={name} {onclick}>

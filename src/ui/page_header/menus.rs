@@ -10,11 +10,8 @@ use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, Theme};
-use crate::state::setup::Setup;
-use crate::state::setup::{self};
-use crate::state::teaching::context::Dialog;
-use crate::state::teaching::context::Teaching;
-use crate::state::teaching::context::{self as teaching};
+use crate::state::setup::{self, Setup};
+use crate::state::teaching::context::{self as teaching, Dialog, Teaching};
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
 
@@ -49,16 +46,9 @@ fn item(name: &'static str, hint: &'static str, onclick: Callback<MouseEvent>) -
     html! { <button class="menu-item" {onclick}>{ name }<small aria-hidden="true">{ hint }</small></button> }
 }
 
-/// Returns a handler that sends a request, and then moves the focus to an element that it shows.
-fn leading_to<T: Clone + 'static>(
-    selector: &'static str,
-    send: &Callback<T>,
-    request: T,
-) -> Callback<MouseEvent> {
-    send.reform(move |_| {
-        focus::when_drawn(selector);
-        request.clone()
-    })
+fn copy_link(locale: Locale, on: &Callback<Msg>) -> Html {
+    let text = HeaderText(locale);
+    item(text.copy_link(), text.copy_link_hint(), on.reform(|_| Msg::Share))
 }
 
 pub(super) fn share(frame: &Frame, teaching: &Teaching, on: &Callback<Msg>) -> Html {
@@ -68,13 +58,13 @@ pub(super) fn share(frame: &Frame, teaching: &Teaching, on: &Callback<Msg>) -> H
 
     html! {
         <Menu id="share-menu" {name} class="quiet wide-only share-button" face={Html::from(name)}>
-            { item(text.copy_link(), text.copy_link_hint(), on.reform(|_| Msg::Share)) }
+            { copy_link(frame.locale, on) }
             { item(text.save_picture(), text.save_picture_hint(), teaching.on(show(Dialog::Export))) }
             { item(text.save_clip(), text.save_clip_hint(), teaching.on(show(Dialog::Clip))) }
-            { item(text.embed(), text.embed_hint(), leading_to("#share-card > .button", on, Msg::Share)) }
+            { item(text.embed(), text.embed_hint(), focus::after_sending("#share-card > .button", on, Msg::Share)) }
             if frame.scenario.presentation().allowed_controls().is_none() && frame.pair.is_none() {
                 <hr />
-                { item(text.make_lesson(), text.make_lesson_hint(), leading_to(".lesson-form input", &teaching.send, show(Dialog::MakeLesson))) }
+                { item(text.make_lesson(), text.make_lesson_hint(), focus::after_sending(".lesson-form input", &teaching.send, show(Dialog::MakeLesson))) }
             }
         </Menu>
     }
@@ -97,7 +87,7 @@ pub(super) fn more(
     let (theme, theme_name) =
         if frame.dark { (Theme::Light, text.light()) } else { (Theme::Dark, text.dark()) };
     let show_setup = if has_views {
-        leading_to("#panel-body", &setup.send, setup::Request::ShowSetup)
+        focus::after_sending("#panel-body", &setup.send, setup::Request::ShowSetup)
     } else {
         on.reform(|_| Msg::New)
     };
@@ -110,7 +100,7 @@ pub(super) fn more(
         <Menu id="more-menu" name={text.menu()} class="quiet more-button" face={icon(Icon::More)}>
             <div class="narrow-only">
                 <button class="menu-item" hidden={!has_views} popovertarget="share-menu">{ Shell(frame.locale).share() }</button>
-                <>if has_views { { item(text.copy_link(), text.copy_link_hint(), on.reform(|_| Msg::Share)) } }</>
+                <>if has_views { { copy_link(frame.locale, on) } }</>
                 { language(frame.locale, "menu-item", on) }
                 { in_menu.clone() }
                 <hr />
@@ -120,7 +110,7 @@ pub(super) fn more(
                 { item(text.import(), text.import_hint(), import) }
                 <>if *has_run { { item(text.open(), text.open_hint(), on.reform(|_| Msg::TogglePicker)) } }</>
                 <hr />
-                <>if has_views { { item(text.present(), text.present_hint(), leading_to("#stage", on, Msg::Present(true))) } }</>
+                <>if has_views { { item(text.present(), text.present_hint(), focus::after_sending("#stage", on, Msg::Present(true))) } }</>
             </div>
             { item(theme_name, "", on.reform(move |_| Msg::SetTheme(theme))) }
             { item(text.help(), text.help_hint(), on.reform(|_| Msg::ToggleHelp)) }

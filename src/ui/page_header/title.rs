@@ -51,7 +51,7 @@ pub(super) fn heading(frame: &Frame, place: Option<&Place>, other: Option<&str>)
     </>}
 }
 
-pub(super) fn way_back(locale: Locale, place: Option<&Place>, send: &Callback<Request>) -> Html {
+pub(super) fn back_button(locale: Locale, place: Option<&Place>, send: &Callback<Request>) -> Html {
     let (name, request, target) = match place.map(|place| &place.exit) {
         Some(Exit::Origin(name)) => (
             name.as_str(),
@@ -62,13 +62,10 @@ pub(super) fn way_back(locale: Locale, place: Option<&Place>, send: &Callback<Re
             (ChallengeText(locale).challenges(), Request::Course, ".course-later :is(a, button)")
         }
         _ => {
-            return html! { <CourseLink class="way-back">{ icon(Icon::Left) }{ HeaderText(locale).course() }</CourseLink> }
+            return html! { <CourseLink class="back-button">{ icon(Icon::Left) }{ HeaderText(locale).course() }</CourseLink> }
         }
     };
 
-    let onclick = send.reform(move |_: MouseEvent| {
-        focus::when_drawn(target);
-        request
-    });
-    html! { <button class="way-back" {onclick} data-testid="leave-playground">{ icon(Icon::Left) }{ name }</button> }
+    let onclick = focus::after_sending(target, send, request);
+    html! { <button class="back-button" {onclick} data-testid="leave-playground">{ icon(Icon::Left) }{ name }</button> }
 }

@@ -150,10 +150,7 @@ pub(super) fn NodeButtons(super::Props { frame, on }: &super::Props) -> Html {
     let group =
         member.map(|one| (Subject::Client(one.id()), world.shared.group(one.group()).name.clone()));
     let button = |(subject, name): (Subject, String)| {
-        let onclick = on.reform(move |_: MouseEvent| {
-            focus::when_drawn(".live-card select");
-            Msg::Select(Some(subject))
-        });
+        let onclick = focus::after_sending(".live-card select", on, Msg::Select(Some(subject)));
         html! { <button class="button skip-link" {onclick}>{ LiveText(frame.locale).settings_of(&name) }</button> }
     };
     html! { <div class="live-nodes">{ for producer.into_iter().chain(group).map(button) }</div> }

@@ -29,10 +29,7 @@ pub(crate) fn AddressDialog(Props { locale }: &Props) -> Html {
     } else {
         "#stage"
     };
-    let close = teaching.send.reform(move |()| {
-        focus::when_drawn(opener);
-        Request::AskAddress(false)
-    });
+    let close = focus::after_sending(opener, &teaching.send, Request::AskAddress(false));
     let answer = |address: &'static str| close.reform(move |_: MouseEvent| choose(address));
 
     let oninput = {

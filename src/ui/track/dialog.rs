@@ -59,10 +59,7 @@ pub fn TeachingDialog(Props { dialog, frame }: &Props) -> Html {
     } else {
         ".scenario-button, .share-button"
     };
-    let close = send.reform(move |()| {
-        focus::when_drawn(opener);
-        Request::Show(None)
-    });
+    let close = focus::after_sending(opener, &send, Request::Show(None));
     // A file input also fires `cancel`, when its chooser is dismissed; only `close` is the dialog's.
     let onclose = close.reform(|_: Event| ());
     let class = classes!(
