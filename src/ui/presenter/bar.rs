@@ -51,7 +51,7 @@ pub fn PresenterBar(Props { frame, on, title }: &Props) -> Html {
             </div>
             <key="verdicts">if frame.pair.is_none() && between.is_none() { <Verdicts frame={frame.clone()} on={on.clone()} /> }</>
             <div class="present-actions" key="actions">
-                <span class="small muted">{ position.and_then(|position| lesson_count(position, locale)) }</span>
+                <span class="lesson-count small muted">{ position.and_then(|position| lesson_count(position, locale)) }</span>
                 <super::SlidePicker {locale} />
                 <ScreenButton />
                 <button class="icon-button" onclick={open_notes} aria-label={text.notes()} title={text.open_notes()}>{ icon(Icon::External) }</button>
