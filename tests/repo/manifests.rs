@@ -133,6 +133,20 @@ fn library_crates_and_the_command_line_meet_the_requirements_of_cargo_package() 
 }
 
 #[test]
+fn the_documented_packaging_command_excludes_every_other_member() {
+    let guide = read(&root("docs/development.md"));
+    let command = guide.lines().find(|line| line.starts_with("cargo package")).unwrap();
+    let excluded: Vec<&str> = command.split(" --exclude ").skip(1).collect();
+
+    for (package, _) in PACKAGES.iter().filter(|(package, _)| !package.starts_with("src/")) {
+        let manifest = read(&root(package).join("Cargo.toml"));
+        let name = manifest.lines().find_map(|line| line.strip_prefix("name = ")).unwrap();
+        let is_member = package.is_empty() || !manifest.contains("[workspace]");
+        assert_eq!(excluded.contains(&name.trim_matches('"')), is_member, "{name}");
+    }
+}
+
+#[test]
 fn every_npm_package_is_exact_and_has_a_reason() {
     let reasons = read(&root(REASONS));
     let manifest: serde_json::Value =
