@@ -22,6 +22,17 @@ fn why_not_reports_that_the_event_did_happen() {
     assert_eq!(why_not(&run, queue, Wanted::Owner(c1)), Some(WhyNot::ItIs));
 }
 
+#[test]
+fn a_suggested_message_group_resolves_by_its_name_alone() {
+    let (session, fact_index) = run_to(POISON, 3_100);
+    let run = Run::of(&session, &fact_index);
+    let resolve = |query| resolve_subject(&run, &[query], None);
+
+    let unknown = ResolveError::Nothing { word: "A9".to_owned(), nearest: Some("A".to_owned()) };
+    assert_eq!(resolve("A9"), Err(unknown));
+    assert_eq!(resolve("A").unwrap(), resolve("message-group A").unwrap());
+}
+
 const TWO_BROKERS: &str = "\
 group    billing reads orders orderly, handles in 100ms
 consumer c1 in billing
@@ -81,7 +92,7 @@ fn suggested_name_is_never_the_input_itself() {
     let run = Run::of(&session, &fact_index);
     let word = "A".to_owned();
     assert_eq!(
-        resolve_subject(&run, &["A"], None),
+        resolve_subject(&run, &["lock", "A"], None),
         Err(ResolveError::Nothing { word, nearest: None })
     );
     assert!(matches!(reason_at(ALL_LEAVE, 25_000, "A2"), Reason::NoConsumer { .. }));

@@ -76,9 +76,9 @@ pub enum Counted {
 }
 
 /// Resolves a query to subjects: a message `A2`, a queue `q1`, `orders q1` or `q1 on b2`, all
-/// queues of a topic `orders`, `lock q1`, a consumer `c1`, `thread 2 of c1`, `message-group A`, a
-/// consumer group `billing` or `group billing`, `level 3`, or `command 4`. `group` selects one
-/// consumer group; `None` selects all relevant ones.
+/// queues of a topic `orders`, `lock q1`, a consumer `c1`, `thread 2 of c1`, `A` or
+/// `message-group A`, a consumer group `billing` or `group billing`, `level 3`, or `command 4`.
+/// `group` selects one consumer group; `None` selects all relevant ones.
 ///
 /// # Errors
 /// Returns a [`ResolveError`] if the query matches no subject.
@@ -147,6 +147,9 @@ pub fn resolve_subject(
         }
         [one] if names.topic(one).is_some() => {
             queues_of(run, one, groups)?.into_iter().map(about_queue).collect()
+        }
+        [one] if names.series(one).is_some() => {
+            resolve_subject(run, &["message-group", one], group)?
         }
         [_] | [_, _] | [_, "on", _] | [_, _, "on", _] => {
             queue(run, words, groups)?.into_iter().map(about_queue).collect()
