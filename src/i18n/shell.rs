@@ -57,7 +57,7 @@ crate::catalogue! {
         failed_sends(count: &str) = "{count} ‹send|sends› failed", "{count} 次发送失败";
         question_waits(question: &str) = "Question: {question}", "请回答：{question}";
         group_turns(group: &str) = "Showing consumer group “{group}”.", "当前显示消费组 {group}。";
-        no_lesson(id: &str) = "Lesson {id} was not found. Click the title in the header to choose a lesson.", "未找到课程 {id}。请点击页面顶部的标题选择课程。";
+        no_lesson(id: &str) = "Lesson {id} was not found. Choose Course in the header to see all lessons.", "未找到课程 {id}。请点击页面顶部的“课程”查看全部课程。";
         cut_short(events: &str) = "The run stopped at the limit of {events} ‹event|events›. To simulate a longer period, send fewer messages.", "事件数已达到上限（{events} 个），运行终止。如需模拟更长时间，请减少发送的消息数。";
         file_too_large(kilobytes: u32) = "Cannot open this file: scenario files are limited to {kilobytes} kB.", "无法打开文件：场景文件不能超过 {kilobytes} kB。";
         hold(count: usize) = "{count} ‹guarantee|guarantees› met", "满足 {count} 项保证";
