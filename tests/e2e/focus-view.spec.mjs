@@ -45,7 +45,7 @@ test("the workbench has a lesson's names and parts, and the course page returns 
 test('an answer plays the result and then explains it', async ({ page }) => {
   await openAt(page, POISON, 'b=4');
   await next(page).click();
-  await expect(next(page)).toHaveText('Show answer');
+  await expect(next(page)).toHaveText('Skip');
   await settled(page);
   await page.keyboard.press(await page.locator('[data-option="2"]').getAttribute('data-keys'));
   await expect(page.getByTestId('feedback')).toHaveText('Not “B2”. The answer is “A2”.');

@@ -125,7 +125,11 @@ fn onward(frame: &Frame, view: &FocusView) -> &'static str {
     let is_core = || LessonPosition::of_scenario(&frame.scenario).is_some_and(|p| p.is_core());
     match (view.stop, view.next_stop()) {
         (Stop::Question(ask), _) if frame.given.answer(ask).is_none() && !view.is_moving => {
-            text.show_answer()
+            if frame.presenting {
+                text.show_answer()
+            } else {
+                WorkshopText(frame.locale).skip()
+            }
         }
         _ if view.is_moving || frame.presenting => next,
         (Stop::Exercise | Stop::Outcome, _) if is_unfinished => TransportText(frame.locale).play(),

@@ -28,6 +28,7 @@ catalogue! {
         notes_disconnected =
             "The notes return when the presentation has reloaded. If you have left it, close this window.",
             "演示页面重新加载后，备注会自动恢复。如果已离开演示，请关闭此窗口。";
+        skip = "Skip", "跳过";
         question_skipped =
             "You skipped a question, so this lesson is not completed yet.",
             "你跳过了一个问题，本课尚未完成。";
