@@ -81,8 +81,8 @@ crate::catalogue! {
         ahead(at: &str, what: &str) = "Scheduled for {at}: {what}.", "将于 {at} 执行：{what}。";
         refused(what: &str, why: &str) = "Rejected: {what}. Reason: {why}.", "被拒绝：{what}。原因：{why}。";
         title_command(number: u32) = "Command {number}", "命令 {number}";
-        collateral(head: &str, same: u32, others: u32, groups: u32) = "Also blocked by {head}: {same} ‹message|messages› in the same message group and {others} unrelated ‹message|messages› (in {groups} other message ‹group|groups›).", "{head} 还阻塞了同一消息组的 {same} 条消息，以及 {others} 条无关消息（涉及另外 {groups} 个消息组）。";
-        collateral_own(head: &str, same: u32) = "Also blocked by {head}: {same} ‹message|messages› in the same message group.", "同一消息组中还有 {same} 条消息被 {head} 阻塞。";
+        collateral(head: &str, same: u32, others: u32, groups: u32) = "{head} also blocks {same} ‹message|messages› in the same message group and {others} unrelated ‹message|messages› (in {groups} other message ‹group|groups›).", "{head} 还阻塞了同一消息组的 {same} 条消息，以及 {others} 条无关消息（涉及另外 {groups} 个消息组）。";
+        collateral_own(head: &str, same: u32) = "{head} also blocks {same} ‹message|messages› in the same message group.", "同一消息组中还有 {same} 条消息被 {head} 阻塞。";
         collateral_more(text: &str) = "{text} Messages further back in the queue were not counted.", "{text}以上统计不含队列中更靠后的消息。";
     }
 }
