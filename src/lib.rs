@@ -22,7 +22,7 @@ pub use lockstep_i18n as i18n;
 #[cfg(fuzzing)]
 pub use state::teaching::fuzz;
 
-/// Runs the Rust examples of the embedding guide as doctests.
+/// Runs the Rust example of the crates' README as a doctest.
 #[cfg(doctest)]
-#[doc = include_str!("../docs/embedding.md")]
-struct EmbeddingGuide;
+#[doc = include_str!("README.md")]
+struct CratesReadme;
