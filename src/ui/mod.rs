@@ -18,6 +18,8 @@ mod download;
 #[cfg(target_arch = "wasm32")]
 pub mod draw;
 #[cfg(target_arch = "wasm32")]
+mod element_width;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod embed;
 #[cfg(any(target_arch = "wasm32", test))]
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]

@@ -10,7 +10,7 @@ use lockstep_view::stage::LockView;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use super::throttle::{use_throttled_frame, use_width};
+use super::throttle::use_throttled_frame;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::sequence::{Diagram, SequenceText};
 use crate::i18n::Locale;
@@ -19,6 +19,7 @@ use crate::state::msg::Msg;
 use crate::state::setup::{use_setup, Request};
 use crate::ui::copy::CopyButton;
 use crate::ui::download::save;
+use crate::ui::element_width::use_width;
 use crate::ui::export::{file_stem, sequence};
 use crate::ui::select::{Choice, Select};
 

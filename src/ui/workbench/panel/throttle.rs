@@ -1,11 +1,8 @@
-//! Hooks for expensive views: render throttling during playback, and width measurement.
+//! Throttles the renders of expensive views during playback.
 
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use wasm_bindgen::prelude::Closure;
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, ResizeObserver};
 use yew::prelude::*;
 
 use crate::platform::animation_frame::in_frame;
@@ -57,35 +54,4 @@ pub fn use_throttled_frame(frame: &Rc<Frame>) -> Rc<Frame> {
     *pending.borrow_mut() = None;
     *last = Some(Last { frame: frame.clone(), at_ms: now_ms });
     frame.clone()
-}
-
-/// Tracks an element's width in CSS pixels. Returns 0 until it is measured.
-#[hook]
-pub fn use_width(node: &NodeRef) -> u32 {
-    let width = use_state(|| 0_u32);
-    {
-        let (node, width) = (node.clone(), width.clone());
-        use_effect_with((), move |()| {
-            let element = node.cast::<HtmlElement>();
-            let measured = element.clone();
-            let measure = move || {
-                if let Some(element) = &measured {
-                    width.set(u32::try_from(element.client_width()).unwrap_or(0));
-                }
-            };
-            measure();
-            let changed = Closure::<dyn Fn()>::new(measure);
-            let observer = ResizeObserver::new(changed.as_ref().unchecked_ref()).ok();
-            if let (Some(observer), Some(element)) = (&observer, &element) {
-                observer.observe(element);
-            }
-            move || {
-                if let Some(observer) = observer {
-                    observer.disconnect();
-                }
-                drop(changed);
-            }
-        });
-    }
-    *width
 }

@@ -9,7 +9,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::throttle::{use_throttled_frame, use_width};
+use super::throttle::use_throttled_frame;
 use super::views::{card, fits_two_columns, table, TableCell};
 use crate::i18n::views::{ChartsText, ViewsText};
 use crate::i18n::{clock, number, Locale};
@@ -17,6 +17,7 @@ use crate::platform::viewport;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::download::save;
+use crate::ui::element_width::use_width;
 use crate::ui::plot::{csv, svg_file, Drawn, Margins};
 
 mod draw;

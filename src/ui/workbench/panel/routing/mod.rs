@@ -12,11 +12,11 @@ use lockstep_view::stage::{hue, Rule, NO_HUE};
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::throttle::use_width;
 use super::views::fits_two_columns;
 use crate::i18n::views::RoutingText;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
+use crate::ui::element_width::use_width;
 
 mod charts;
 mod controls;
