@@ -55,6 +55,18 @@ for (const [position, [name, sizes]] of Object.entries(WINDOWS).entries()) {
   test.describe(name, () => {
     test.use({ viewport: sizes.viewport, locale: position === 1 ? 'zh-CN' : 'en-US', chosenScreen: null, pacing: null, reducedMotion: 'reduce' });
 
+    test('the marks of a crowded timeline leave room for their buttons', async ({ page }) => {
+      const sends = Array.from({ length: 150 }, (_, index) => `at ${200 * (index + 1)}ms p1 sends A${index + 1}`);
+      const source = ['topic t FIFO 2 queues', 'group g reads t orderly', 'producer p1', 'consumer c1 in g', ...sends].join('\n');
+      await page.goto(`./#x=${encodeURIComponent(source)}&t=30000&view=playground`);
+      const marks = page.locator('.live-timeline i');
+      await expect(marks.nth(1)).toBeVisible();
+
+      const boxes = await marks.evaluateAll((all) => all.map((mark) => mark.getBoundingClientRect().toJSON()));
+      const gaps = boxes.slice(1).map((box, index) => box.left - boxes[index].right);
+      expect(Math.min(...gaps)).toBeGreaterThanOrEqual(4);
+    });
+
     test('nothing overlaps or is too small after random actions', async ({ page }) => {
       test.slow();
       await fixFrameTime(page, 100);

@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::super::prose::chip;
 use super::action_editor::{describe, ActionEditor, EDITOR};
 use super::{is_phone, Props};
+use crate::diagram::layout::width;
 use crate::i18n::live::LiveText;
 use crate::i18n::span;
 use crate::state::frame::Frame;
@@ -17,14 +18,18 @@ use crate::state::msg::Msg;
 use crate::state::playground::context::use_playground;
 use crate::state::playground::ControlText;
 use crate::state::playground::Mark;
+use crate::ui::element_width::use_width;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::workbench::transport::use_slider;
 
-/// The width of a mark, and that of the controls beside the timeline, in px. Of marks that would
-/// overlap, the last is drawn with their number.
-const MARK_PX: f64 = 34.0;
-const OTHER_CONTROLS_PX: f64 = 630.0;
-const LEAST_WIDTH_PX: f64 = 150.0;
+/// The font sizes of a mark, as in `live.css`.
+const FONT_PX: f64 = 16.0;
+const SLIDE_FONT_PX: f64 = 18.0;
+/// What a mark needs beside its label: its padding, its button and a gap.
+const MARK_MARGIN_PX: f64 = 18.0;
+const ICON_PX: f64 = 16.0;
+/// The slider's thumb, by which the range of the marks is shorter than the slider.
+const THUMB_PX: f64 = 14.0;
 /// The least width of a skipped stretch that gets a label.
 const SKIPPED_PX: f64 = 190.0;
 
@@ -38,9 +43,10 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
     let oninput = on.reform(|event: InputEvent| {
         Msg::Scrub(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as i64)
     });
-    let width_px = (f64::from(frame.size.0) - OTHER_CONTROLS_PX).max(LEAST_WIDTH_PX);
-    let mark_ms = (MARK_PX / width_px * length_ms as f64) as i64;
+    let width_px = (f64::from(use_width(&slider)) - THUMB_PX).max(1.0);
+    let mark_ms = (widest_mark_px(frame, &report.marks) / width_px * length_ms as f64) as i64;
 
+    // Of marks that would overlap, the last is drawn with their number.
     let mut marks = Vec::new();
     let mut rest = &report.marks[..];
     while let Some(last) = rest.last() {
@@ -97,18 +103,31 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
     }
 }
 
+fn widest_mark_px(frame: &Frame, marks: &[Mark]) -> f64 {
+    let font_px = if frame.presenting { SLIDE_FONT_PX } else { FONT_PX };
+    let widths = marks.iter().filter_map(label).map(|label| width(&label, font_px));
+    widths.fold(ICON_PX, f64::max) + MARK_MARGIN_PX
+}
+
+/// Returns the label of the first message that a mark sends.
+fn label(mark: &Mark) -> Option<String> {
+    let Command::Send { messages, .. } = &mark.command else { return None };
+    Some(messages.first()?.label.to_string())
+}
+
 fn own_actions(marks: &[Mark]) -> Vec<Mark> {
     marks.iter().filter(|mark| !mark.is_scripted).cloned().collect()
 }
 
 fn sign(frame: &Frame, mark: &Mark) -> Html {
+    if let Some(chip) = label(mark).and_then(|label| chip(frame, &label, false)) {
+        return chip;
+    }
+
     let sign = match &mark.command {
-        Command::Send { messages, .. } => {
-            let chip =
-                messages.first().and_then(|first| chip(frame, &first.label.to_string(), false));
-            return chip.unwrap_or_else(|| icon(Icon::Send));
+        Command::Send { .. } | Command::SendLoad { .. } | Command::SendTransaction { .. } => {
+            Icon::Send
         }
-        Command::SendLoad { .. } | Command::SendTransaction { .. } => Icon::Send,
         Command::StopConsumer { how: StopKind::Clean, .. } => Icon::Minus,
         Command::StartConsumer { .. }
         | Command::Pop(PopCommand::Start { .. })
