@@ -25,10 +25,10 @@ use crate::ui::workbench::transport::use_slider;
 /// The font sizes of a mark, as in `live.css`.
 const FONT_PX: f64 = 16.0;
 const SLIDE_FONT_PX: f64 = 18.0;
-/// What a mark needs beside its label: its padding, its button and a gap.
+/// The width added to a mark's label for padding, its button and spacing.
 const MARK_MARGIN_PX: f64 = 18.0;
 const ICON_PX: f64 = 16.0;
-/// The slider's thumb, by which the range of the marks is shorter than the slider.
+/// The width of the slider's thumb. Marks are placed within the remaining width.
 const THUMB_PX: f64 = 14.0;
 /// The least width of a skipped stretch that gets a label.
 const SKIPPED_PX: f64 = 190.0;
@@ -46,7 +46,7 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
     let width_px = (f64::from(use_width(&slider)) - THUMB_PX).max(1.0);
     let mark_ms = (widest_mark_px(frame, &report.marks) / width_px * length_ms as f64) as i64;
 
-    // Of marks that would overlap, the last is drawn with their number.
+    // Overlapping marks are merged into the last one, which shows their count.
     let mut marks = Vec::new();
     let mut rest = &report.marks[..];
     while let Some(last) = rest.last() {
