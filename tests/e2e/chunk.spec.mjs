@@ -17,7 +17,7 @@ const CHUNK = /_(shared|lesson|chunk)\.wasm$/;
 const MAIN_CHUNK = '**/*_chunk.wasm';
 const LESSON = '05-1-poison-message';
 
-test.skip(process.env.LOCKSTEP_PROFILE === 'Dev', 'A development build is not split.');
+test.skip(['Dev', 'Served'].includes(process.env.LOCKSTEP_PROFILE), 'Only the release build is split.');
 test.use({ serviceWorkers: 'block', viewport: { width: 1440, height: 900 } });
 
 /** Holds back the chunk. Returns the function that lets it through. */

@@ -27,6 +27,8 @@ const SPLIT_LOG_FILTER: &str = "error,trunk=info,trunk::processing::minify=error
 pub enum Profile {
     /// Fast to build: one module, without link-time optimization or wasm-opt.
     Dev,
+    /// Like [`Self::Dev`], but optimized enough to play smoothly.
+    Served,
     /// Optimized for download size, and split in two.
     Release,
 }
@@ -36,19 +38,22 @@ impl Profile {
     pub fn cargo_name(self) -> &'static str {
         match self {
             Self::Dev => "dev",
+            Self::Served => "served",
             Self::Release => "page",
         }
     }
 
     /// Directory in which Cargo leaves the modules.
     pub fn modules_dir(self) -> PathBuf {
-        paths::target().join(TARGET).join(if self == Self::Dev { "debug" } else { "page" })
+        let name = if self == Self::Dev { "debug" } else { self.cargo_name() };
+        paths::target().join(TARGET).join(name)
     }
 
     /// Output directory. A development build must not replace the release build in `dist/`.
     pub fn output_dir(self) -> PathBuf {
         match self {
             Self::Dev => paths::root().join("target").join("dev-page"),
+            Self::Served => paths::root().join("target").join("served-page"),
             Self::Release => paths::dist(),
         }
     }
@@ -71,7 +76,7 @@ pub fn prepare(profile: Profile) -> Result<WasmToolchain> {
     let wasm = setup::compiler(Permission::detect()?, profile)?;
     let estimate = match profile {
         Profile::Dev => "about 3 minutes",
-        Profile::Release => "about 6 minutes",
+        Profile::Served | Profile::Release => "about 6 minutes",
     };
     println!("  .. compiling the page (the first time, {estimate} on two cores)");
     let module = precompile(wasm, profile)?;
@@ -110,6 +115,8 @@ pub(crate) fn trunk(wasm: WasmToolchain, command: &str, profile: Profile) -> Res
     if profile == Profile::Release {
         trunk = trunk.args(["--release"]).args(SPLIT_FEATURE).env("LOCKSTEP_SPLIT", split_tools()?);
         trunk = trunk.args(["--log", SPLIT_LOG_FILTER]);
+    } else {
+        trunk = trunk.args(["--cargo-profile", profile.cargo_name()]);
     }
 
     // By convention any value but the empty one turns colour off. Trunk rejects all but booleans.

@@ -56,12 +56,13 @@ These change the system and need confirmation:
   --install-system-packages  do not ask; implied for root and when CI=true";
 
 const SERVE: &str = "\
-Usage: cargo xtask serve [--release] [--port N]
+Usage: cargo xtask serve [--dev | --release] [--port N]
 
 Runs set-up, builds the page, serves it on http://127.0.0.1:N (default 8080) and
 rebuilds it when a source file changes. Ctrl-C stops it. It needs no browser and,
-without --release, no Node.js.
+without --release, no Node.js. The page is optimized enough to play smoothly.
 
+  --dev      serve an unoptimized build, as `trunk serve` does; it rebuilds faster
   --release  serve the optimized build that `cargo xtask build` makes; every rebuild
              then takes minutes";
 
@@ -85,7 +86,7 @@ const TEST: &str = "\
 Usage: cargo xtask test [--quick | --rest | --full]
 
 Runs set-up, the native tests and doctests, and one browser journey for each feature,
-in Chromium on the page of `trunk serve`. A failed step does not stop the others. The
+in Chromium on the page of `serve`. A failed step does not stop the others. The
 last line gives the totals; the exit code is 0 only if nothing failed. The native tests
 that are marked as slow are skipped.
 

@@ -16,7 +16,7 @@ use crate::{paths, Error, Result};
 /// Port used without `--port`.
 const DEFAULT_PORT: u16 = 8080;
 
-const USAGE: &str = "usage: cargo xtask serve [--release] [--port N]";
+const USAGE: &str = "usage: cargo xtask serve [--dev | --release] [--port N]";
 
 /// Output directory. Not `dist/`, because trunk injects a live-reload script that a hosted
 /// page must not contain.
@@ -29,12 +29,13 @@ pub struct Options {
 }
 
 impl Options {
-    /// Parses `[--release] [--port N]`.
+    /// Parses `[--dev | --release] [--port N]`.
     pub fn parse(args: &[&str]) -> Result<Self> {
-        let mut options = Self { port: DEFAULT_PORT, profile: Profile::Dev };
+        let mut options = Self { port: DEFAULT_PORT, profile: Profile::Served };
         let mut args = args.iter();
         while let Some(arg) = args.next() {
             match *arg {
+                "--dev" => options.profile = Profile::Dev,
                 "--release" => options.profile = Profile::Release,
                 "--port" => options.port = parse_port(args.next().ok_or(USAGE)?)?,
                 _ => return Err(Error::from(USAGE)),
@@ -53,11 +54,11 @@ pub fn serve(options: Options) -> Result {
     trunk_serve(wasm, profile, port, OUTPUT_DIR)?.exec()
 }
 
-/// Starts `trunk serve` with the development build on a free port, and waits until it serves the
+/// Starts `trunk serve` with the default build on a free port, and waits until it serves the
 /// page. Returns the server and its URL. Trunk runs as it does for a user without Node.js.
 pub fn start_for_tests(wasm: WasmToolchain) -> Result<(Background, String)> {
     let address = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?;
-    let trunk = trunk_serve(wasm, Profile::Dev, address.port(), "target/serve-test")?
+    let trunk = trunk_serve(wasm, Profile::Served, address.port(), "target/serve-test")?
         .env("PATH", path_without_node()?)
         .env_remove("NO_COLOR");
     println!("$ {}", trunk.command_line());
@@ -151,8 +152,9 @@ mod tests {
     }
 
     #[test]
-    fn the_release_build_is_served_only_on_request() {
-        assert_eq!(Options::parse(&[]).unwrap().profile, Profile::Dev);
+    fn other_builds_are_served_only_on_request() {
+        assert_eq!(Options::parse(&[]).unwrap().profile, Profile::Served);
+        assert_eq!(Options::parse(&["--dev"]).unwrap().profile, Profile::Dev);
         for args in [["--release", "--port", "9000"], ["--port", "9000", "--release"]] {
             let expected = Options { port: 9000, profile: Profile::Release };
             assert_eq!(Options::parse(&args).unwrap(), expected);

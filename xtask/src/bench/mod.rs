@@ -25,10 +25,10 @@ pub fn bench() -> Result {
     println!("\n== core in Chromium, release build");
     let browser = build::page(wasm, Profile::Release)?.success && browser_benchmarks()?;
     build::print_sizes()?;
-    println!("\n== development build against the release build");
-    let development = compare_with_dist(wasm);
+    println!("\n== served build against the release build");
+    let served = compare_with_dist(wasm);
     match (native.success, browser) {
-        (true, true) => command_line.and(development),
+        (true, true) => command_line.and(served),
         (false, _) => Err(Error::from("the native benchmark failed")),
         (true, false) => Err(Error::from("the browser benchmark failed")),
     }
@@ -43,19 +43,19 @@ pub fn serve_build() -> Result {
     compare_with_dist(wasm)
 }
 
-/// Makes the development build, and compares its frames with those of the page in `dist/`.
+/// Makes the served build, and compares its frames with those of the page in `dist/`.
 fn compare_with_dist(wasm: WasmToolchain) -> Result {
-    if !build::page(wasm, Profile::Dev)?.success {
-        return Err(Error::from("the development build failed"));
+    if !build::page(wasm, Profile::Served)?.success {
+        return Err(Error::from("the served build failed"));
     }
     let script = browser_script(&static_server::start(paths::dist())?, "tests/e2e/bench-page.mjs")?;
-    let development = static_server::start(Profile::Dev.output_dir())?;
-    let page = script.env("DEVELOPMENT_URL", &development).run_streaming()?.success;
-    println!("\n== motion in the development build");
-    if run_browser_script(&development, "tests/e2e/bench-motion.mjs")? && page {
+    let served = static_server::start(Profile::Served.output_dir())?;
+    let page = script.env("SERVED_URL", &served).run_streaming()?.success;
+    println!("\n== motion in the served build");
+    if run_browser_script(&served, "tests/e2e/bench-motion.mjs")? && page {
         return Ok(());
     }
-    Err(Error::from("the benchmark of the development build failed"))
+    Err(Error::from("the benchmark of the served build failed"))
 }
 
 /// Records the README animation from the page in `dist/`.

@@ -17,7 +17,7 @@ pub use scope::Scope;
 
 const NO_TOOLS: &str = "not run: set-up failed";
 
-/// Runs the native tests, and one browser journey for each feature on the development page.
+/// Runs the native tests, and one browser journey for each feature on the served page.
 pub fn test() -> Result<ExitCode> {
     let mut report = Report::default();
     main_tests(&mut report, Scope::Sample);
@@ -105,12 +105,12 @@ fn main_tests(report: &mut Report, scope: Scope) {
     let mut wasm = None;
     report.step("set-up and page", || {
         setup::for_playwright()?;
-        wasm = Some(build::prepare(Profile::Dev)?);
+        wasm = Some(build::prepare(Profile::Served)?);
         Ok(Counts::default())
     });
 
     report.step("tests, native", || steps::native_tests(scope));
-    report.step("journeys, trunk serve", || steps::journeys(wasm.ok_or(NO_TOOLS)?));
+    report.step("journeys, served page", || steps::journeys(wasm.ok_or(NO_TOOLS)?));
 }
 
 fn remaining_checks(report: &mut Report, scope: Scope) -> Result {
@@ -149,7 +149,7 @@ fn build_and_test_page(
     playwright_args: &[&str],
 ) {
     let title = match profile {
-        Profile::Dev => "development build",
+        Profile::Dev | Profile::Served => "development build",
         Profile::Release => "release build",
     };
     let built = report.step(title, || steps::build_page(wasm?, profile));

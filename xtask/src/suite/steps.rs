@@ -112,7 +112,7 @@ pub fn documentation() -> Result<Counts> {
 pub fn wasm_tests(wasm: WasmToolchain) -> Result<Counts> {
     let process = Process::new("cargo")?
         .args(["test", "--package", "lockstep-tests", "--test", "wasm_suite", "--target", TARGET])
-        // The profile of the development page, so that the two share their crates.
+        // The profile of the npm package's tests, so that the two share their crates.
         .args(["--profile", Profile::Dev.cargo_name()])
         // The conformance test prints its counts to the browser console.
         .args(["--", "--nocapture"])
@@ -171,7 +171,7 @@ pub fn journeys(wasm: WasmToolchain) -> Result<Counts> {
 
     let specs = std::env::var("LOCKSTEP_JOURNEYS").unwrap_or_default();
     let args: Vec<&str> = specs.split_whitespace().chain(["--grep=@journey"]).collect();
-    run(playwright(Profile::Dev, &url, &args)?, Runner::Playwright)
+    run(playwright(Profile::Served, &url, &args)?, Runner::Playwright)
 }
 
 /// Fails if trunk has logged a warning or an error, which need not change its exit status.
