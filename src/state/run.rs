@@ -1,7 +1,7 @@
 //! The session and its derived data, shared read-only with components.
 
 use super::activity::Activity;
-use super::motion::{Playhead, Recent};
+use super::motion::{Motion, Playhead, Recent};
 use super::slice::percent;
 use super::trail::{Pace, Trail};
 use crate::state::playground::Replay;
@@ -164,10 +164,9 @@ impl RunData {
 
     /// Shows a position in a passage, which the session has reached. Returns true if that is in another motion.
     pub(crate) fn show(&mut self, playhead: &Playhead) -> bool {
-        let is_new = self
-            .playhead
-            .replace(playhead.clone())
-            .is_none_or(|last| last.index() != playhead.index());
+        let is_new = self.playhead.replace(playhead.clone()).is_none_or(|last| {
+            !Rc::ptr_eq(&last.passage, &playhead.passage) || last.index() != playhead.index()
+        });
         if let Some(motion) = playhead.motion().filter(|_| is_new) {
             self.motion_world = Some(self.session.world_at(motion.event, self.motion_world.take()));
         }
@@ -199,18 +198,26 @@ impl RunData {
     /// Starts the decisions that the stage has reached. Returns true if there are any.
     pub(crate) fn follow_decisions(&mut self, speed: f64, now_ms: Ms) -> bool {
         let event = self.shown_world().event();
-        if !self.trail.is_light() || speed > MAX_DECISION_SPEED || !self.is_fed() {
+        let motion = self.playhead.as_ref().and_then(Playhead::motion);
+        let is_fast = speed > MAX_DECISION_SPEED || motion.is_some_and(Motion::is_fast_forward);
+        if !self.trail.is_light() || is_fast || !self.is_fed() {
             self.recent = Recent::after(event);
             return false;
         }
         let shown_ms = self.stage_ms().unwrap_or(now_ms);
-        self.recent.follow(&Run::of(&self.session, &self.ledger.borrow()), event, shown_ms)
+        let planned = self.playhead.as_ref().map_or(&[][..], |playhead| &playhead.passage.motions);
+        self.recent.follow(&Run::of(&self.session, &self.ledger.borrow()), event, shown_ms, planned)
     }
 
     /// Ends any animation, so that the stage shows the session's present.
     pub(crate) fn end_animation(&mut self) {
-        self.trail.jump(&self.session);
+        self.show_present();
         self.recent = Recent::after(self.session.event());
+    }
+
+    /// Like [`Self::end_animation`], but the signs of recent decisions play on.
+    pub(crate) fn show_present(&mut self) {
+        self.trail.jump(&self.session);
         self.playhead = None;
         self.motion_world = None;
     }

@@ -297,6 +297,12 @@ impl Trail {
         self.flow.is_empty() && self.load <= MAX_LOAD / 2.0
     }
 
+    /// Whether a passage can take over: nothing moves, and tokens would be in sight.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn allows_passage(&self) -> bool {
+        !self.is_active() && self.queue_count <= MAX_TRAVEL_QUEUES
+    }
+
     pub(crate) fn set_queue_count(&mut self, count: usize) {
         self.queue_count = count;
     }

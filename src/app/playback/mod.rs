@@ -1,5 +1,6 @@
 //! Playback: the session, its clock and the conditions that pause it automatically.
 
+mod live;
 mod navigation;
 mod pacing;
 mod passage;
@@ -51,8 +52,11 @@ pub struct Playback {
     pub second: Option<SecondRun>,
     /// The source including manual actions, if there are any.
     pub written: Option<EditedSource>,
-    /// Whether the playground plays the run: at a fixed speed, and without pausing by itself.
+    /// Whether the playground plays the run, which then never pauses by itself.
     is_playground: bool,
+    /// Whether the playground's traffic is on, so that the clock waits for nothing.
+    pub(super) has_traffic: bool,
+    gap: live::Gap,
     /// The run before the current one, until the playground takes it to compare the two.
     pub(super) replaced: Option<Replay>,
     /// Set while the focus view shows a lesson, which then plays in passages, to its open node.
@@ -105,6 +109,8 @@ impl Playback {
             second,
             written,
             is_playground: false,
+            has_traffic: false,
+            gap: live::Gap::default(),
             replaced: None,
             lesson_view: None,
             passage: None,

@@ -69,8 +69,12 @@ impl Playback {
         let now_ms = self.clock.now_ms();
         let target_ms = self.clock.advance(real_ms);
         let passed_ms = (target_ms - now_ms) / self.clock.speed();
+        if self.is_live() || self.is_playground && self.passage.is_some() {
+            self.clock.set_now(target_ms.min(self.gap.until_ms as f64).max(now_ms));
+            return self.clock.now_ms();
+        }
         if let Some(playing) = &mut self.passage {
-            playing.playhead.position_ms += passed_ms;
+            playing.playhead.advance(passed_ms);
             self.clock.set_now(playing.playhead.now_ms() as f64);
             return self.clock.now_ms();
         }
@@ -142,7 +146,7 @@ impl Playback {
     pub fn animate_step(&mut self) {
         // The plan no longer starts at the present.
         self.pacing.guide = self.pacing.guide.take().map(|_| Guide::default());
-        let is_animated = self.animate_pending_seek();
+        let is_animated = self.passage.is_none() && self.animate_pending_seek();
         for run in self.owners().filter(|_| is_animated) {
             run.write().follow(Pace::Step);
         }
@@ -154,28 +158,38 @@ impl Playback {
         if !self.is_seeking() {
             self.runs(|runs| runs.seek_time(self.now()));
             self.core.write().follow(Pace::Fixed(self.clock.speed()));
-            // The time until the next frame may include a pause, and is no part of the journey.
-            self.pacing.last_real_ms = f64::INFINITY;
         }
+    }
+
+    /// Ignores the time until the next frame, which may include a pause.
+    pub(super) fn restart_frame_time(&mut self) {
+        self.pacing.last_real_ms = f64::INFINITY;
     }
 
     /// Advances the animation by one frame. Returns true if the stage has to be rendered at once.
     pub fn animate_frame(&mut self, real_ms: f64) -> bool {
-        let passed_ms = real_ms - std::mem::replace(&mut self.pacing.last_real_ms, real_ms);
-        let mut changed = self.show_passage() | self.complete_passage();
+        let last_ms = std::mem::replace(&mut self.pacing.last_real_ms, real_ms);
+        let passed_ms = (real_ms - last_ms).max(0.0);
+        let mut changed = if self.is_playground {
+            self.animate_live(passed_ms)
+        } else {
+            self.show_passage() | self.complete_passage()
+        };
         if changed && !self.clock.playing() {
             self.pacing.read_beat = self.beat();
         }
 
         let pace = match self.playhead() {
-            Some(playhead) if playhead.motion().is_some() => return changed,
-            Some(_) => Pace::Flow,
-            None => self.pacing.guide.as_ref().map_or(Pace::Fixed(self.clock.speed()), Guide::pace),
+            Some(playhead) if playhead.motion().is_some() => None,
+            Some(_) => Some(Pace::Flow),
+            None => Some(
+                self.pacing.guide.as_ref().map_or(Pace::Fixed(self.clock.speed()), Guide::pace),
+            ),
         };
         let status = self.pacing.guide.as_ref().map(Guide::skipping_ms);
         for run in self.owners() {
             let mut run = run.write();
-            changed |= run.advance_trail(passed_ms.max(0.0)) | run.follow(pace);
+            changed |= run.advance_trail(passed_ms) | pace.is_some_and(|pace| run.follow(pace));
             changed |= run.set_guidance(status);
             // A lesson animates only the decisions that its steps are about.
             if self.lesson_view.is_none() && !is_welcome(&self.scenario) {
@@ -187,7 +201,10 @@ impl Playback {
 
     /// Whether animation frames are needed even though the clock may be stopped.
     pub fn is_animating(&self) -> bool {
-        self.owners().any(|run| run.read().trail().is_active() || !run.read().recent().is_empty())
+        self.is_playground && self.passage.is_some()
+            || self
+                .owners()
+                .any(|run| run.read().trail().is_active() || !run.read().recent().is_empty())
     }
 
     /// Returns the virtual time that the stage shows, if it is behind the clock.

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
 
+use super::live::Gap;
 use super::Playback;
 use crate::diagram::motion::interest;
 use crate::diagram::outline::Outline;
@@ -21,7 +22,7 @@ const MAX_AWAITED_EVENTS: u32 = 20_000;
 pub(super) struct Playing {
     pub playhead: Playhead,
     /// Whether playback goes on after it.
-    continues: bool,
+    pub continues: bool,
 }
 
 impl Playback {
@@ -107,8 +108,11 @@ impl Playback {
 
         // A flow is too heavy for one frame. The session follows it in slices, as it does the clock.
         if playhead.motion().is_some() {
-            self.clock.set_now(playhead.now_ms() as f64);
-            run.session.seek_time(playhead.now_ms());
+            // An action stays done while the picture catches up with it.
+            let earliest_ms = if self.is_playground { self.now() } else { 0 };
+            let now_ms = playhead.now_ms().max(earliest_ms);
+            self.clock.set_now(now_ms as f64);
+            run.session.seek_time(now_ms);
             run.feed(usize::MAX);
         }
         run.show(playhead)
@@ -129,6 +133,7 @@ impl Playback {
 
     /// Lets the picture show the session's present again.
     pub(in crate::app) fn leave_passage(&mut self) {
+        self.gap = Gap::default();
         if self.passage.take().is_some() {
             self.core.write().end_animation();
         }

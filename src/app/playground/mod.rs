@@ -5,6 +5,7 @@ mod challenge;
 mod entry;
 mod fix;
 mod place;
+mod report;
 mod runs;
 
 use std::rc::Rc;
@@ -18,7 +19,6 @@ use super::component::RootMsg;
 use super::Root;
 use crate::i18n::setup::SetupText;
 use crate::i18n::Locale;
-use crate::platform::real_time;
 use crate::state::frame::Frame;
 use crate::state::history::Version;
 use crate::state::lesson::stops::Stop;
@@ -29,16 +29,9 @@ use crate::state::playground::{
 };
 use crate::state::playground::{ControlText, ManualRun};
 use crate::state::setup;
-use crate::state::slice::{Slice, SLICE_MS};
 use crate::ui::playground::PlaygroundPage;
 
-/// The time between two reports during playback, in real ms. While tokens travel, a report waits
-/// for them for up to the longer time, unless fast playback would leave it far behind.
-const REPORT_MS: f64 = 200.0;
-const TRAVELLING_REPORT_MS: f64 = 700.0;
-/// A sentence stands in for the next one only within this much simulated time.
-const MAX_SENTENCE_AGE_MS: Ms = 2_500;
-/// "Skip the wait" stops this long before the change, so that the user sees it happen.
+/// Without a passage, "Skip the wait" stops this long before the change, so that the user sees it.
 const LEAD_IN_MS: Ms = 400;
 
 pub(super) struct PlaygroundState {
@@ -58,6 +51,8 @@ pub(super) struct PlaygroundState {
     /// The run's generation, the time and the language of the last complete report.
     reported: Option<(u32, Ms, Locale)>,
     reported_real_ms: f64,
+    /// The start of the motion that was playing at the last report.
+    reported_motion_ms: Option<f64>,
     /// The time that the shown sentence describes.
     sentence_ms: Ms,
     /// The consumer group and the topic of the last report.
@@ -81,6 +76,7 @@ impl PlaygroundState {
             notice: None,
             reported: None,
             reported_real_ms: 0.0,
+            reported_motion_ms: None,
             sentence_ms: 0,
             reported_choice: (0, None),
             waiting: Vec::new(),
@@ -141,6 +137,10 @@ impl Root {
         {
             Some(Ok(Edit::Act(commands))) => {
                 self.dispatch(Msg::Do(commands.into()));
+                if self.play.playhead().is_some() {
+                    return;
+                }
+
                 self.play.animate_step();
                 if matches!(control, Control::Send { .. } | Control::SendFrom { .. }) {
                     self.play.core.write().expect_manual_send();
@@ -232,7 +232,11 @@ impl Root {
                 self.reopen(&Version { text: source.into(), at_ms: None });
                 self.notify(Notice::FutureReplaced);
             }
-            None => self.run_manual_action(Side::First, commands),
+            None => {
+                let interruption = self.play.interrupt();
+                self.run_manual_action(Side::First, commands);
+                self.play.play_on(interruption, self.play.now());
+            }
         }
         self.watch();
     }
@@ -251,12 +255,17 @@ impl Root {
         };
         let skipped = self.play.now()..(until_ms - LEAD_IN_MS).max(self.play.now());
         self.extend_beyond(until_ms);
-        self.play.seek_time(skipped.end);
+        let interruption = self.play.interrupt();
+        if !self.play.play_on(interruption, until_ms) {
+            self.play.seek_time(skipped.end);
+        }
+
         if let Some(playground) = &mut self.playground {
             playground.shared.skipped.retain(|earlier| earlier.end <= skipped.start);
             playground.shared.skipped.push(skipped);
 
-            // The sentence is about the wait, and no report replaces it during the seek.
+            // The sentence is about the wait, and no report replaces it during a seek.
+            playground.reported = None;
             let report = Rc::make_mut(&mut playground.shared.report);
             report.sentence = None;
             report.note.clear();
@@ -270,6 +279,7 @@ impl Root {
         self.state.selection = None;
         let explain = |playground: &mut PlaygroundState, present: &Present<'_>| {
             playground.shared.report = Rc::new(playground.experiment.report(present, &|| false));
+            playground.shared.motion = None;
             playground.reported =
                 Some((present.generation, present.run.world.now_ms(), present.locale));
             playground.shared.why = is_shown.then(|| playground.experiment.why(present)).flatten();
@@ -310,65 +320,11 @@ impl Root {
             self.frames.request();
             return true;
         }
-        let is_extended = self.extend_beyond(self.play.now());
-        if self.play.is_seeking() || !self.is_report_due() {
-            return is_extended;
-        }
-        let real_ms = self.real_ms;
-        let update = |playground: &mut PlaygroundState, present: &Present<'_>| {
-            let slice = Slice::new(real_time::now_ms, SLICE_MS / 2.0);
-            let mut report = playground.experiment.report(present, &|| slice.is_over());
-            let position = (present.generation, present.run.world.now_ms(), present.locale);
-            playground.reported = report.sentence.is_some().then_some(position);
-            playground.reported_real_ms = real_ms;
-            playground.reported_choice = (present.group.index(), present.topic);
-            let last = &playground.shared.report;
-            let is_same_run = report.last_change == last.last_change;
-            if report.sentence.is_some() {
-                playground.sentence_ms = position.1;
-            } else if is_same_run
-                && (position.1 - playground.sentence_ms).abs() <= MAX_SENTENCE_AGE_MS
-            {
-                // The last sentence stays for the few frames in which the replays catch up.
-                report.lead.clone_from(&last.lead);
-                report.sentence.clone_from(&last.sentence);
-                report.note.clone_from(&last.note);
-                report.kind = last.kind;
-                report.board.concern = last.board.concern;
-                report.unfixed = last.unfixed;
-            }
-            let has_changed = playground.shared.why.take().is_some() || report != **last;
-            let changes_diagram = !PlaygroundPage::has_same_diagram(&report, last);
-            if has_changed {
-                playground.shared.report = Rc::new(report);
-            }
-            (has_changed, changes_diagram, playground.reported.is_none())
-        };
-        let (has_changed, changes_diagram, is_behind) =
-            self.with_present(update).unwrap_or_default();
-        if is_behind {
-            self.frames.request();
-        }
 
-        if has_changed && !changes_diagram && self.play.clock.playing() {
-            self.schedule.request_rest();
-            return is_extended;
-        }
-        has_changed || is_extended
-    }
-
-    fn is_report_due(&self) -> bool {
-        let Some(playground) = &self.playground else { return false };
-        let Some((generation, at_ms, locale)) = playground.reported else { return true };
-        let can_wait = self.play.stage_ms().is_some() && self.play.clock.speed() <= 1.0;
-        let interval_ms = if can_wait { TRAVELLING_REPORT_MS } else { REPORT_MS };
-        let is_outdated =
-            !self.play.clock.playing() || self.real_ms - playground.reported_real_ms >= interval_ms;
-        generation != self.play.core.read().generation
-            || locale != self.settings.locale
-            || playground.reported_choice != (self.state.group, self.state.topic)
-            || at_ms != self.play.now() && is_outdated
-            || (self.play.now() - at_ms).abs() > MAX_SENTENCE_AGE_MS
+        // A longer run is opened again, which would cut a passage short.
+        let is_extended = self.play.playhead().is_none() && self.extend_beyond(self.play.now());
+        let is_reported = !self.play.is_seeking() && self.update_report();
+        is_extended || is_reported
     }
 
     pub(super) fn playground_page(&self, calm: &Rc<Frame>) -> Html {

@@ -72,6 +72,8 @@ pub(super) struct Token {
     pub rest: f64,
     /// The centres of the resting tokens that it passes.
     pub passed: Vec<Point>,
+    /// The progress at which its path has changed, and its distance from the new one then.
+    pub detour: Option<(f64, Point)>,
 }
 
 /// Shapes at one place.
@@ -155,6 +157,19 @@ impl Animation {
         Some(Item { rect: moved(token.item.rect, *token.path.last()?), ..token.item.clone() })
     }
 
+    /// Moves its token to where that of another animation is at this progress.
+    pub(super) fn continue_from(&mut self, last: &Self, progress: f64) {
+        let (Effect::Token(token), Effect::Token(last)) = (&mut self.effect, &last.effect) else {
+            return;
+        };
+
+        let (x, y) = token.place(progress);
+        let (last_x, last_y) = last.place(progress);
+        if progress < 1.0 {
+            token.detour = Some((progress, (last_x - x, last_y - y)));
+        }
+    }
+
     /// Takes its token out of the picture that was shown last. Without one there, it fades in.
     pub(super) fn set_out_from(&mut self, items: &mut Vec<Item>) {
         let Effect::Token(token) = &mut self.effect else { return };
@@ -172,9 +187,22 @@ impl Token {
             && item.rect.overlap(&moved(self.item.rect, self.path[0])) > 0.0
     }
 
+    /// Returns the part of its path that it has covered.
+    fn share(&self, progress: f64) -> f64 {
+        ease(share_of(self.rest..1.0, progress))
+    }
+
+    fn place(&self, progress: f64) -> Point {
+        let ((x, y), _) = along(&self.path, self.share(progress));
+        let Some((since, (dx, dy))) = self.detour else { return (x, y) };
+
+        let left = 1.0 - share_of(since..1.0, progress);
+        (x + dx * left, y + dy * left)
+    }
+
     fn sprites(&self, progress: f64, appeared: f64) -> (Sprite, Option<Sprite>) {
-        let share = ease(share_of(self.rest..1.0, progress));
-        let (at, _) = along(&self.path, share);
+        let share = self.share(progress);
+        let at = self.place(progress);
         let Rect { w, h, .. } = self.item.rect;
 
         // At its full size on top of another token, it would seem to have taken that one's place.

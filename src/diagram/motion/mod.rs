@@ -60,6 +60,7 @@ pub(crate) fn interest(cue: &Cue, outline: &Outline) -> Interest {
         queues: outline.queues().filter(|queue| outline.depth(*queue) > 0).collect(),
         subject: cue.targets.iter().find_map(|target| target.message()),
         open_consumer,
+        is_live: false,
     }
 }
 
@@ -70,6 +71,8 @@ pub(crate) struct Drawing {
     /// The motion of a passage that it shows, and the change from the motion before.
     pub motion: Option<Motion>,
     entry: Option<Transition>,
+    /// The later motions whose tokens have set out.
+    early: Vec<Motion>,
 }
 
 /// Comparing the contents would cost as much as rendering them.
@@ -84,7 +87,14 @@ impl Drawing {
     pub(crate) fn still(source: &Source<'_>, viewport: Viewport) -> Self {
         let scene = Scene::of(source);
         let picture = Picture::of(&scene, source.cue, viewport, source.locale);
-        Self { scene, picture, animations: Vec::new(), motion: None, entry: None }
+        Self {
+            scene,
+            picture,
+            animations: Vec::new(),
+            motion: None,
+            entry: None,
+            early: Vec::new(),
+        }
     }
 
     /// Lays out a state with the tokens of `moving`, which are its legs and any that have set out
@@ -175,9 +185,35 @@ impl Drawing {
             animation.set_out_from(&mut from.items);
         }
 
+        for later in passage.motions[index + 1..].iter().filter(|later| later.head_start_ms > 0.0) {
+            let world = source.session.world_at(later.event, Some(source.world.clone()));
+            drawing.animations.extend(lay_out(later, &world, None).animations);
+            drawing.early.push(later.clone());
+        }
+
         drawing.entry = transition(&from, &drawing.picture);
         drawing.motion = Some(motion.clone());
         drawing
+    }
+
+    /// Returns the progress of an animation at a position in the passage, if the passage plans it.
+    pub(crate) fn progress(&self, cause: Cause, position_ms: f64) -> Option<f64> {
+        let motion = self.motion.iter().chain(&self.early).find(|motion| match cause {
+            Cause::Leg(leg) => motion.legs().contains(&leg),
+            Cause::Decision(decision) => motion.decisions().contains(&decision),
+            Cause::Wait => true,
+        })?;
+        Some(motion.progress(position_ms))
+    }
+
+    /// Lets its tokens travel on from their places in the last drawing, whose layout may differ.
+    pub(crate) fn continue_from(&mut self, last: &Self, position_ms: f64) {
+        for earlier in &last.animations {
+            let Some(progress) = last.progress(earlier.cause, position_ms) else { continue };
+            for animation in self.animations.iter_mut().filter(|own| own.cause == earlier.cause) {
+                animation.continue_from(earlier, progress);
+            }
+        }
     }
 
     fn with_signs(mut self, source: &Source<'_>, action: &Action) -> Self {

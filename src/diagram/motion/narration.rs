@@ -28,8 +28,32 @@ pub(crate) struct Narrator<'a> {
 impl Narrator<'_> {
     /// Returns the line of the latest motion that has one.
     pub(crate) fn line(&self, playhead: &Playhead) -> Option<String> {
-        let played = playhead.passage.motions.get(..=playhead.index())?;
-        played.iter().rev().find_map(|motion| self.describe(motion))
+        playhead.played().find_map(|motion| self.describe(motion))
+    }
+
+    /// Returns a sentence for the latest decision or fast-forward since the picture was at rest.
+    pub(crate) fn decision_line(&self, playhead: &Playhead) -> Option<String> {
+        let mut moving = playhead.played().take_while(|motion| !motion.is_at_rest());
+        let motion = moving.find(|motion| motion.legs().is_empty())?;
+        let line = match motion.decisions() {
+            [Decision { kind: Kind::Routed, msg: Some(msg), queue: Some(queue), .. }] => {
+                self.selection(*msg, *queue)
+            }
+            _ => self.describe(motion)?,
+        };
+        Some(self.text.sentence(&line))
+    }
+
+    /// Says which node has selected the queue of a message.
+    fn selection(&self, msg: MsgId, queue: MessageQueue) -> String {
+        let shared = &self.world.shared;
+        let producer = shared.message(msg).producer;
+        let selector = if self.world.producers[producer.index()].is_grpc(shared) {
+            self.text.the_proxy().to_owned()
+        } else {
+            self.node(Party::Producer(producer))
+        };
+        self.text.selects(&selector, &self.queue(queue), &self.message(msg))
     }
 
     fn describe(&self, motion: &Motion) -> Option<String> {

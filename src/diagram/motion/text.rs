@@ -38,6 +38,7 @@ catalogue! {
         time_passes = "The run goes on", "继续运行";
         messages_move = "Messages are on their way", "消息正在流转";
         timeline = "Position in the lesson", "课程进度";
+        the_proxy = "The proxy", "Proxy";
         separator = ", ", "、";
     }
     with {
@@ -48,10 +49,12 @@ catalogue! {
         takes(queue: u16) = "takes q{queue}", "接手 q{queue}";
         gives_up(queue: u16) = "gives up q{queue}", "让出 q{queue}";
         and_more(names: &str, count: usize) = "{names} and {count} more", "{names} 及另外 {count} 项";
+        sentence(line: &str) = "{line}.", "{line}。";
         later(time: &str) = "{time} later", "{time} 之后";
         skips(time: &str) = "Fast-forward by {time}", "快进 {time}";
 
         sends(producer: &str, msg: &str) = "{producer} sends {msg}", "{producer} 发送 {msg}";
+        selects(node: &str, queue: &str, msg: &str) = "{node} selects {queue} for {msg}", "{node} 为 {msg} 选择 {queue}";
         stores(queue: &str, msg: &str) = "The broker stores {msg} in {queue}", "Broker 将 {msg} 存入 {queue}";
         delays(msg: &str) = "The broker holds {msg} back for a delay", "Broker 将 {msg} 延迟投递";
         prepares(msg: &str) = "The broker holds {msg} until the transaction ends", "Broker 暂存 {msg}，等待事务结束";

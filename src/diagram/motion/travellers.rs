@@ -106,6 +106,7 @@ fn token(
         has_origin: false,
         rest,
         passed,
+        detour: None,
     };
     token.has_origin = before.items.iter().any(|item| token.starts_as(item));
     token

@@ -18,6 +18,9 @@ const REQUEST_MS: f64 = 1_400.0;
 const BADGE_MS: f64 = 860.0;
 const ROUTING_MS: f64 = 2_100.0;
 
+/// Virtual time after which a repetition counts as new, outside a lesson.
+pub(super) const REMINDER_MS: Ms = 10_000;
+
 /// The part of a request's time for which it is at the broker.
 pub(crate) const ANSWER_STARTS: f64 = 500.0 / REQUEST_MS;
 pub(crate) const ANSWER_ENDS: f64 = 900.0 / REQUEST_MS;
@@ -106,6 +109,28 @@ impl Kind {
         } else {
             0.0
         }
+    }
+
+    /// Whether it is shown outside a lesson. A PushConsumer polls all the time, and a node shows its own
+    /// status.
+    pub(super) fn needs_sign(self) -> bool {
+        !matches!(
+            self,
+            Self::Request(Request::Receive)
+                | Self::ReceivedNothing
+                | Self::Started
+                | Self::Stopped(_)
+                | Self::Resumed
+                | Self::BrokerStopped(_)
+                | Self::BrokerStarted(_)
+        )
+    }
+
+    /// Whether a healthy consumer causes it again and again.
+    pub(super) fn is_routine(self) -> bool {
+        use Request::{Ack, Commit, Renew};
+
+        matches!(self, Self::Request(Renew | Commit(_) | Ack) | Self::InvisibleTimeChanged)
     }
 
     pub(crate) fn is_about_lock(self) -> bool {

@@ -3,13 +3,16 @@
 use lockstep_analysis::explain::Run;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
-use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_view::itinerary::{waves_inside, Leg, Station};
 
 use super::deadlines::Deadlines;
-use super::decision::LatestDecisions;
+use super::decision::{LatestDecisions, REMINDER_MS};
 use super::{Decision, Kind, Lookahead, Request};
 use crate::state::activity::LegKind;
+
+/// The most facts before a stretch that are searched for the decisions that it repeats.
+const MAX_EARLIER_FACTS: usize = 500;
 
 /// The parts of the system that a passage animates.
 #[derive(Clone, Debug, Default)]
@@ -23,13 +26,29 @@ pub(crate) struct Interest {
     pub queues: Vec<MessageQueue>,
     pub subject: Option<MsgId>,
     pub open_consumer: Option<ClientId>,
+    /// Whether the passage is part of a run that plays on. Every queue then matters, and neither
+    /// routine nor the repetition of an earlier decision holds the clock.
+    pub is_live: bool,
 }
 
 impl Interest {
+    pub(crate) fn live(open_consumer: Option<ClientId>) -> Self {
+        Self { routing: true, locks: true, open_consumer, is_live: true, ..Self::default() }
+    }
+
+    fn includes_leg(&self, kind: LegKind) -> bool {
+        let shows_retries = self.is_live && self.open_consumer.is_some();
+        kind == LegKind::Travelling || kind == LegKind::WithinConsumer && shows_retries
+    }
+
     fn includes(&self, decision: Decision, run: &Run<'_>) -> bool {
-        if decision.msg.is_none()
-            && decision.queue.is_some_and(|queue| !self.queues.contains(&queue))
-        {
+        let matters = if self.is_live {
+            decision.kind.needs_sign() && !decision.kind.is_routine()
+        } else {
+            decision.msg.is_some()
+                || decision.queue.is_none_or(|queue| self.queues.contains(&queue))
+        };
+        if !matters {
             return false;
         }
 
@@ -100,7 +119,7 @@ fn of_legs(ahead: &Lookahead, interest: &Interest) -> Vec<Highlight> {
     let run = ahead.run();
     let mut all = Vec::new();
     for mut wave in waves_inside(&run, ahead.first_event, interest.open_consumer) {
-        wave.legs.retain(|leg| LegKind::of(leg, run.world, run.facts) == LegKind::Travelling);
+        wave.legs.retain(|leg| interest.includes_leg(LegKind::of(leg, run.world, run.facts)));
         for legs in wave.legs.chunk_by(|one, other| one.event == other.event) {
             all.push(Highlight {
                 content: Content::Legs(legs.to_vec()),
@@ -126,13 +145,15 @@ fn of_decisions(ahead: &Lookahead, interest: &Interest, legs: &[Highlight]) -> V
     decisions.retain(|decision| interest.includes(*decision, &run));
     decisions.order_by_key(|decision| decision.at_ms);
 
-    let mut latest = LatestDecisions::default();
+    let mut latest =
+        if interest.is_live { earlier_decisions(ahead, first) } else { LatestDecisions::default() };
     let mut all = Vec::new();
     for decision in decisions {
         let Decision { event, at_ms, .. } = decision;
 
         // A step may be about the repetition at which it stops.
-        let content = if latest.is_repeated(decision, run.world) && at_ms < ahead.to_ms {
+        let ends_step = at_ms == ahead.to_ms && !interest.is_live;
+        let content = if latest.is_repeated(decision, run.world) && !ends_step {
             Content::Repetition(decision)
         } else {
             Content::Decisions(vec![decision])
@@ -151,12 +172,33 @@ fn of_decisions(ahead: &Lookahead, interest: &Interest, legs: &[Highlight]) -> V
         all.push(Highlight {
             content,
             at_ms,
-            before: ahead.first_event,
+            before: last_command(&run.facts[first..], event).unwrap_or(ahead.first_event),
             after,
             order: (event, place),
         });
     }
     all
+}
+
+/// Returns the decisions shortly before the fact at index `first`. Each send is routed on its own.
+fn earlier_decisions(ahead: &Lookahead, first: usize) -> LatestDecisions {
+    let run = ahead.run();
+    let recent = run.facts.partition_point(|record| record.at_ms <= ahead.from_ms - REMINDER_MS);
+
+    let mut latest = LatestDecisions::default();
+    for index in recent.max(first.saturating_sub(MAX_EARLIER_FACTS))..first {
+        if let Some(decision) = Decision::of(&run, index).filter(|one| one.kind != Kind::Routed) {
+            latest.is_repeated(decision, run.world);
+        }
+    }
+    latest
+}
+
+/// Returns the last command before an event. It is shown before the decisions that it causes.
+fn last_command(facts: &[FactRecord], event: u32) -> Option<u32> {
+    let earlier = &facts[..facts.partition_point(|record| record.event < event)];
+    let command = earlier.iter().rfind(|record| matches!(record.fact, Fact::CommandApplied { .. }));
+    command.map(|record| record.event)
 }
 
 /// Returns the event of the commit that reaches the broker in the same millisecond as an unlock.

@@ -7,6 +7,8 @@ use lockstep_sim::protocol::fact::FactRecord;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
+use super::Moment;
+
 /// A stretch with more events, or in a run with more facts, is shown as flow.
 const MAX_EVENTS: usize = 20_000;
 const MAX_FACTS: usize = 40_000;
@@ -35,14 +37,25 @@ impl Lookahead {
         to_ms: Ms,
         is_late: &dyn Fn() -> bool,
     ) -> Option<Self> {
+        Self::since(session, Moment::of(session, from_ms), to_ms, is_late)
+    }
+
+    /// Like [`Self::of`], from a moment that the session may have passed.
+    pub(super) fn since(
+        session: &Session,
+        from: Moment,
+        to_ms: Ms,
+        is_late: &dyn Fn() -> bool,
+    ) -> Option<Self> {
         if session.facts().len() > MAX_FACTS {
             return None;
         }
 
         let mut world = session.world().clone();
         let mut facts = session.facts().to_vec();
-        let mut times = Vec::new();
-        while world.next_event_at().is_some_and(|at_ms| at_ms <= to_ms) {
+        let passed = from.event + 1..=session.event();
+        let mut times: Vec<Ms> = passed.filter_map(|event| session.event_at(event)).collect();
+        while next_ms(session, &world).is_some_and(|at_ms| at_ms <= to_ms) {
             session.step_apart(&mut world)?;
             let at_ms = world.now_ms();
             let event = world.event();
@@ -55,7 +68,15 @@ impl Lookahead {
         }
 
         let index = FactIndex::of(&facts);
-        Some(Self { from_ms, to_ms, first_event: session.event(), times, world, facts, index })
+        Some(Self {
+            from_ms: from.at_ms,
+            to_ms,
+            first_event: from.event,
+            times,
+            world,
+            facts,
+            index,
+        })
     }
 
     /// Returns the run at the end of the stretch, without its journal.
@@ -67,5 +88,13 @@ impl Lookahead {
     /// Returns the last event at or before a time.
     pub(super) fn event_at(&self, at_ms: Ms) -> u32 {
         self.first_event + self.times.partition_point(|time| *time <= at_ms) as u32
+    }
+}
+
+/// Returns the time of the event after a state. Only the session knows of a later manual action.
+fn next_ms(session: &Session, world: &World) -> Option<Ms> {
+    match session.injected().iter().find(|action| action.after_event == world.event()) {
+        Some(action) => Some(session.journal()[action.index as usize].0),
+        None => world.next_event_at(),
     }
 }

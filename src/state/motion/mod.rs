@@ -6,12 +6,14 @@
 mod deadlines;
 mod decision;
 mod highlights;
+mod live;
 mod lookahead;
 mod passage;
 mod recent;
 
 pub(crate) use decision::{Decision, Kind, Request, ANSWER_ENDS, ANSWER_STARTS};
 pub(crate) use highlights::Interest;
+pub(crate) use live::{Moment, Upcoming};
 pub(crate) use lookahead::Lookahead;
 pub(crate) use passage::{Action, Motion, Passage, Playhead, Wait, TRANSITION_MS};
 pub(crate) use recent::Recent;

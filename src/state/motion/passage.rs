@@ -6,7 +6,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{Ms, MsgId};
+use lockstep_sim::base::ids::Ms;
 use lockstep_view::itinerary::Leg;
 
 use super::highlights::{highlights, Content, Highlight};
@@ -23,6 +23,8 @@ const MAX_MS: f64 = 12_000.0;
 
 const TRAVEL: Length = Length { full: 600.0, hurried: 450.0, least: 200.0 };
 const SUBJECT_TRAVEL: Length = Length { full: 900.0, hurried: 900.0, least: 500.0 };
+/// The stop of a token before its branch, where a cell already shows the routing.
+const BRANCH: Length = Length { full: 600.0, hurried: 450.0, least: 200.0 };
 const PAUSE: Length = Length { full: 700.0, hurried: 200.0, least: 130.0 };
 const FAST_FORWARD: Length = Length { full: 1_600.0, hurried: 900.0, least: 700.0 };
 const LEAST_DECISION_SHARE: f64 = 0.75;
@@ -32,7 +34,7 @@ const PAUSE_RANGE_MS: Range<Ms> = 200..3_000;
 /// The least real time for which a wait shows one state.
 const SLICE_MS: f64 = 150.0;
 /// No more highlights than this fit a passage.
-const MAX_HIGHLIGHTS: usize = (MAX_MS / TRAVEL.least) as usize;
+pub(super) const MAX_HIGHLIGHTS: usize = (MAX_MS / TRAVEL.least) as usize;
 
 #[derive(Debug)]
 pub(crate) struct Passage {
@@ -40,6 +42,24 @@ pub(crate) struct Passage {
     pub to: (Stop, Ms),
     /// Empty if the traffic is too heavy for single motions.
     pub motions: Vec<Motion>,
+    pub(super) hurry: Option<Hurry>,
+}
+
+/// The first part of a passage, if that plays faster.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Hurry {
+    until_ms: f64,
+    rate: f64,
+}
+
+impl Hurry {
+    /// Plays a range of positions in at most `real_ms`.
+    pub(super) fn within(positions: Range<f64>, real_ms: f64) -> Self {
+        Self {
+            until_ms: positions.end,
+            rate: ((positions.end - positions.start) / real_ms).max(1.0),
+        }
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -51,6 +71,8 @@ pub(crate) struct Motion {
     /// Its real time within the passage.
     pub start_ms: f64,
     pub duration_ms: f64,
+    /// The time for which its tokens travel during the motions before it.
+    pub head_start_ms: f64,
     /// The part of its action that it plays. An action that changes the state has several motions.
     pub part: Range<f64>,
 }
@@ -131,12 +153,12 @@ struct Segment<'a> {
 impl Passage {
     /// Returns a passage in which the clock runs evenly, and the traffic is a flow.
     pub(crate) fn flow(from: (Stop, Ms), to: (Stop, Ms)) -> Self {
-        Self { from, to, motions: Vec::new() }
+        Self { from, to, motions: Vec::new(), hurry: None }
     }
 
     pub(crate) fn plan(ahead: &Lookahead, from: Stop, to: Stop, interest: &Interest) -> Self {
         let all = highlights(ahead, interest);
-        let segments = fitting_segments(ahead, &all, interest.subject);
+        let segments = fitting_segments(ahead, &all, interest);
         let total = Length::total(&segments);
 
         let mut writer = Writer { ahead, motions: Vec::new(), event: ahead.first_event };
@@ -150,7 +172,12 @@ impl Passage {
         writer.reach(ahead.event_at(ahead.to_ms));
         writer.push(Action::Arrive, ahead.to_ms..ahead.to_ms, TRANSITION_MS, 0.0..1.0);
 
-        Self { from: (from, ahead.from_ms), to: (to, ahead.to_ms), motions: writer.motions }
+        Self {
+            from: (from, ahead.from_ms),
+            to: (to, ahead.to_ms),
+            motions: writer.motions,
+            hurry: None,
+        }
     }
 
     pub(crate) fn duration_ms(&self) -> f64 {
@@ -165,7 +192,7 @@ impl Passage {
 fn fitting_segments<'a>(
     ahead: &Lookahead,
     all: &'a [Highlight],
-    subject: Option<MsgId>,
+    interest: &Interest,
 ) -> Vec<Segment<'a>> {
     let mut shown: Vec<usize> = (0..all.len()).collect();
     shown.retain(|index| !matches!(all[*index].content, Content::Repetition(_)));
@@ -174,14 +201,14 @@ fn fitting_segments<'a>(
     shown.order_by_key(|&index| {
         let is_routine = match &all[index].content {
             Content::Decisions(decisions) => decisions[0].kind == Kind::Routed,
-            _ => !all[index].moves(subject),
+            _ => !all[index].moves(interest.subject),
         };
         (is_routine, index.min(all.len() - 1 - index))
     });
     shown.truncate(MAX_HIGHLIGHTS);
 
     loop {
-        let segments = segments(ahead, all, shown.clone(), subject);
+        let segments = segments(ahead, all, shown.clone(), interest);
         if Length::total(&segments).least <= MAX_MS {
             return segments;
         }
@@ -193,7 +220,7 @@ fn segments<'a>(
     ahead: &Lookahead,
     all: &'a [Highlight],
     mut shown: Vec<usize>,
-    subject: Option<MsgId>,
+    interest: &Interest,
 ) -> Vec<Segment<'a>> {
     shown.order();
     shown.push(all.len());
@@ -217,7 +244,7 @@ fn segments<'a>(
             Length::default()
         };
 
-        let length = highlight.map_or(Length::default(), |one| length_of(one, subject));
+        let length = highlight.map_or(Length::default(), |one| length_of(one, interest));
         segments.push(Segment {
             time: from_ms..to_ms,
             skipped,
@@ -232,13 +259,16 @@ fn segments<'a>(
     segments
 }
 
-fn length_of(highlight: &Highlight, subject: Option<MsgId>) -> Length {
+fn length_of(highlight: &Highlight, interest: &Interest) -> Length {
     match &highlight.content {
+        Content::Decisions(decisions) if decisions[0].kind == Kind::Routed && interest.is_live => {
+            BRANCH
+        }
         Content::Decisions(decisions) => {
             let full = decisions[0].kind.duration_ms();
             Length { full, hurried: full, least: full * LEAST_DECISION_SHARE }
         }
-        _ if highlight.moves(subject) => SUBJECT_TRAVEL,
+        _ if highlight.moves(interest.subject) => SUBJECT_TRAVEL,
         _ => TRAVEL,
     }
 }
@@ -266,6 +296,7 @@ impl Writer<'_> {
                 time,
                 start_ms,
                 duration_ms,
+                head_start_ms: 0.0,
                 part,
             });
         }
@@ -345,17 +376,55 @@ impl Motion {
         }
     }
 
+    pub(crate) fn decisions(&self) -> &[Decision] {
+        match &self.action {
+            Action::Decide(decisions) => decisions,
+            _ => &[],
+        }
+    }
+
+    pub(crate) fn is_fast_forward(&self) -> bool {
+        matches!(self.action, Action::Wait(Wait { skipped_ms: Some(_), .. }))
+    }
+
+    /// Whether its picture has all the messages and decisions of its time.
+    pub(crate) fn is_at_rest(&self) -> bool {
+        matches!(self.action, Action::Wait(Wait { skipped_ms: None, .. }) | Action::Arrive)
+    }
+
     /// Returns the progress of its action at a position in the passage.
     pub(crate) fn progress(&self, position_ms: f64) -> f64 {
         self.part.start + (self.part.end - self.part.start) * self.share(position_ms)
     }
 
     fn share(&self, position_ms: f64) -> f64 {
-        ((position_ms - self.start_ms) / self.duration_ms).clamp(0.0, 1.0)
+        let elapsed_ms = position_ms - self.start_ms + self.head_start_ms;
+        (elapsed_ms / (self.duration_ms + self.head_start_ms)).clamp(0.0, 1.0)
     }
 }
 
 impl Playhead {
+    /// Lets real time pass.
+    pub(crate) fn advance(&mut self, passed_ms: f64) {
+        if let Some(Hurry { until_ms, rate }) = self.passage.hurry {
+            let hurried_ms = ((until_ms - self.position_ms) / rate).min(passed_ms).max(0.0);
+            self.position_ms += hurried_ms * (rate - 1.0);
+        }
+        self.position_ms += passed_ms;
+    }
+
+    /// Whether it still plays the motions from before an interruption.
+    pub(crate) fn is_catching_up(&self) -> bool {
+        self.played().next().is_none()
+    }
+
+    /// Iterates over the motions that have begun since the last interruption, newest first.
+    pub(crate) fn played(&self) -> impl Iterator<Item = &Motion> {
+        let first_ms = self.passage.hurry.map_or(0.0, |hurry| hurry.until_ms);
+        let begun = self.passage.motions.iter().take(self.index() + 1);
+        begun.rev().take_while(move |motion| motion.start_ms >= first_ms)
+    }
+
     /// Returns the index of the current motion.
     pub(crate) fn index(&self) -> usize {
         self.passage

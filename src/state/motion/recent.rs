@@ -7,15 +7,13 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 
 use super::deadlines::Deadlines;
-use super::decision::LatestDecisions;
-use super::{Decision, Kind, Request};
+use super::decision::{LatestDecisions, REMINDER_MS};
+use super::{Decision, Kind, Motion};
 
 /// More decisions at once would hide the diagram.
 const MAX_SHOWN: usize = 4;
 /// More new facts than this are heavy traffic, or a jump.
 const MAX_NEW_FACTS: usize = 120;
-/// Virtual time after which a repetition is shown again.
-const REMINDER_MS: Ms = 10_000;
 
 #[derive(Default)]
 pub(crate) struct Recent {
@@ -35,8 +33,15 @@ impl Recent {
         Self { event, ..Self::default() }
     }
 
-    /// Adds the decisions up to the event that the diagram shows. Returns whether there are any.
-    pub(crate) fn follow(&mut self, run: &Run<'_>, event: u32, now_ms: Ms) -> bool {
+    /// Adds the decisions up to the event that the diagram shows, except those with a `planned`
+    /// motion. Returns whether there are any.
+    pub(crate) fn follow(
+        &mut self,
+        run: &Run<'_>,
+        event: u32,
+        now_ms: Ms,
+        planned: &[Motion],
+    ) -> bool {
         let count = |event| run.facts.partition_point(|record| record.event <= event);
         let new = count(self.event)..count(event);
         self.event = self.event.max(event);
@@ -55,20 +60,21 @@ impl Recent {
 
         let before = self.shown.len();
         for decision in decisions {
-            self.latest.0.retain(|last| {
-                last.kind == Kind::Routed || decision.at_ms - last.at_ms < REMINDER_MS
-            });
-
+            self.latest.0.retain(|last| decision.at_ms - last.at_ms < REMINDER_MS);
             if decision.at_ms == 0
-                || !needs_sign(decision.kind)
+                || decision.kind == Kind::Routed
+                || !decision.kind.needs_sign()
                 || self.latest.is_repeated(decision, run.world)
             {
                 continue;
             }
 
-            let is_second_card = decision.kind == Kind::Routed
-                && self.decisions().any(|other| other.kind == Kind::Routed);
-            if self.shown.len() < MAX_SHOWN && !is_second_card {
+            // Beside the signs of a passage, that of an earlier decision would contradict the picture.
+            let is_past = !planned.is_empty() && decision.at_ms < now_ms;
+            let mut others = planned.iter().flat_map(Motion::decisions);
+            let is_planned =
+                others.any(|other| other.kind == decision.kind && other.at_ms == decision.at_ms);
+            if self.shown.len() < MAX_SHOWN && !is_planned && !is_past {
                 self.shown.push((decision, decision.kind.resolves_at()));
             }
         }
@@ -98,27 +104,13 @@ impl Recent {
     }
 }
 
-/// The message of a receive has arrived by now, a PushConsumer polls all the time, and a node
-/// already has its new status.
-fn needs_sign(kind: Kind) -> bool {
-    !matches!(
-        kind,
-        Kind::Request(Request::Receive)
-            | Kind::ReceivedNothing
-            | Kind::Started
-            | Kind::Stopped(_)
-            | Kind::Resumed
-            | Kind::BrokerStopped(_)
-            | Kind::BrokerStarted(_)
-    )
-}
-
 #[cfg(test)]
 mod tests {
     use lockstep_analysis::index::FactIndex;
     use lockstep_sim::session::Session;
 
     use super::*;
+    use crate::state::motion::Request;
 
     #[test]
     fn a_lease_expires_before_its_takeover_while_the_clock_runs() {
@@ -134,6 +126,7 @@ mod tests {
                 &Run::of(&session, &FactIndex::of(session.facts())),
                 session.event(),
                 now_ms,
+                &[],
             );
         }
 

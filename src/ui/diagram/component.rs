@@ -132,7 +132,17 @@ pub(crate) fn Diagram(
     let inputs = (frame.revision, Rc::clone(&cue), inside::is_installed(), run.is_fed());
     let resting_cue =
         |(stop, at_ms): (Stop, _)| cue_at(stop, stop.describes(&frame.scenario.program, at_ms));
-    let drawing = use_memo(inputs, |_| draw(frame, &outline, viewport(frame), &cue, &resting_cue));
+    let last_drawing = use_mut_ref(|| None::<Rc<Drawing>>);
+    let drawing = use_memo(inputs, |_| {
+        let mut drawing = draw(frame, &outline, viewport(frame), &cue, &resting_cue);
+        if let (Some(last), Some(playhead), Some(_)) =
+            (last_drawing.take(), run.playhead(), playground)
+        {
+            drawing.continue_from(&last, playhead.position_ms);
+        }
+        drawing
+    });
+    last_drawing.replace(Some(Rc::clone(&drawing)));
     let Drawing { scene, picture: shown, .. } = &*drawing;
     let is_reduced = prefers_reduced_motion();
     let opened_name = if view.opened == Opened::ByStep {
@@ -149,7 +159,13 @@ pub(crate) fn Diagram(
         width: frame.size.0,
         can_move: !is_reduced && !is_setting_up && inside::is_installed(),
         height: frame.size.1,
-        choice: Choice { group: scene.group, topic, open: opened_name, expansions: *expansions },
+        choice: Choice {
+            group: scene.group,
+            topic,
+            open: opened_name,
+            expansions: *expansions,
+            generation: frame.generation,
+        },
         now_ms: frame.now_ms,
         is_running: frame.playing || is_moving,
     };
@@ -160,14 +176,16 @@ pub(crate) fn Diagram(
     let (visible, onscroll) = use_visible(frame.size.1, notify);
     let queue = workbench.as_ref().and_then(|workbench| workbench.queue);
     let opened = shown.at(&Anchor::Open).filter(|_| matches!(view.opened, Opened::Node(_)));
+    // Following the motion would scroll the playground's controls away from the pointer.
+    let followed = drawing.subject().filter(|_| playground.is_none());
     let subject = selection
         .and_then(|selection| locate(shown, selection))
-        .or(drawing.subject())
+        .or(followed)
         .or(opened)
         .or_else(|| subject(shown, &cue, queue));
     let reason = (
         cue_stop,
-        drawing.subject(),
+        followed,
         selection,
         open,
         queue,
@@ -278,7 +296,7 @@ pub(crate) fn Diagram(
         (drawing.motion.is_some() && frame.playing).then_some("is-following"),
         (!run.is_fed()).then_some("is-incomplete")
     );
-    let is_paused = drawing.motion.is_some() && !frame.playing;
+    let is_paused = drawing.motion.is_some() && !frame.playing && playground.is_none();
     let has_marks = has_panel || playground.is_some() && !run.trail().flow().is_empty();
     let view_box = AttrValue::from(format!("0 0 {width} {height}"));
     let font = AttrValue::from(format!("font-size:{}px", num(metrics.px)));

@@ -37,15 +37,12 @@ pub(super) fn draw(
         locale: frame.locale,
     };
 
-    if let Some(playhead) = run.playhead().filter(|playhead| playhead.motion().is_some()) {
-        return Drawing::in_passage(source, viewport, playhead, resting_cue);
-    }
-
-    let drawing = match travel {
-        Some(travel) => {
-            Drawing::travelling(source, viewport, &travel.after, &run.trail().moving_legs())
-        }
-        None => Drawing::still(source, viewport),
+    let drawing = if let Some(playhead) = run.playhead().filter(|at| at.motion().is_some()) {
+        Drawing::in_passage(source, viewport, playhead, resting_cue)
+    } else if let Some(travel) = travel {
+        Drawing::travelling(source, viewport, &travel.after, &run.trail().moving_legs())
+    } else {
+        Drawing::still(source, viewport)
     };
     drawing.with_decisions(source, run.recent().decisions().collect())
 }

@@ -71,11 +71,13 @@ pub(super) fn at(
 
 /// Returns the progress of each animation, unless it has ended.
 pub(super) fn progress(drawing: &Drawing, run: &RunData) -> Vec<Option<f64>> {
-    let of = |cause| match (&drawing.motion, cause) {
-        (Some(motion), _) => Some(motion.progress(run.playhead()?.position_ms)),
-        (None, Cause::Leg(leg)) => run.trail().progress_of(&leg),
-        (None, Cause::Decision(decision)) => run.recent().progress_of(decision),
-        (None, Cause::Wait) => None,
+    let of = |cause| {
+        let planned = run.playhead().and_then(|at| drawing.progress(cause, at.position_ms));
+        planned.or_else(|| match cause {
+            Cause::Leg(leg) => run.trail().progress_of(&leg),
+            Cause::Decision(decision) => run.recent().progress_of(decision),
+            Cause::Wait => None,
+        })
     };
     drawing.animations.iter().map(|animation| of(animation.cause)).collect()
 }

@@ -48,13 +48,17 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
     let [lead, sentence, note] = &match (&playground.error, &report.fix) {
         (Some(error), _) => [String::new(), error.clone(), String::new()],
         (None, Some(fix)) => account(fix, FixText(frame.locale)),
+        (None, None) if let Some(motion) = &playground.motion => {
+            [motion.lead.clone(), motion.line.clone(), String::new()]
+        }
         (None, None) => {
             [report.lead.clone(), report.sentence.clone().unwrap_or_default(), report.note.clone()]
         }
     };
+    let kind = if playground.motion.is_some() { "motion" } else { report.kind };
     // Counts and times within one kind of sentence change too often to be read aloud.
     let announced = use_memo(
-        (report.last_change.clone(), report.kind, playground.error.clone(), frame.locale),
+        (report.last_change.clone(), kind, playground.error.clone(), frame.locale),
         |_| format!("{lead} {sentence} {note}"),
     );
     let size = size_class(&[lead, sentence, note]);
@@ -63,8 +67,8 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
     let can_undo = use_setup().can_undo;
     html! {
         <section class={classes!("live-footer", fixes.is_open.then_some("has-fixes"))} onkeydown={playground.why.is_some().then(|| on_escape(close_why(&playground)))} aria-label={text.consequence()}>
-            <p key="sentence" class={classes!("live-sentence", size)} tabindex={size.map(|_| "0")} data-kind={report.kind} data-testid="sentence">
-                <b>{ with_code(frame, lead, has_events) }</b>{ " " }<span>{ with_code(frame, sentence, has_events) }</span>{ " " }
+            <p key="sentence" class={classes!("live-sentence", size)} tabindex={size.map(|_| "0")} data-kind={kind} data-testid="sentence">
+                <b>{ with_code(frame, lead, has_events) }</b>{ " " }<span>{ with_code(frame, sentence, has_events && playground.motion.is_none()) }</span>{ " " }
                 <small>{ " " }{ with_code(frame, note, false) }</small>
             </p>
             <p key="status" class="visually-hidden" role="status">{ (*announced).clone() }</p>

@@ -21,14 +21,14 @@ use crate::state::motion::{Action, Decision, Kind, Motion, Request};
 const SIZES: [Viewport; 4] = [VIEWPORTS[0], VIEWPORTS[1], VIEWPORTS[2], LAPTOP];
 
 /// All that is on the screen at one position.
-struct Frame {
-    picture: Picture,
+pub(super) struct Frame {
+    pub picture: Picture,
     sprites: Vec<Sprite>,
 }
 
 impl Frame {
-    fn of(drawing: &Drawing, position_ms: f64) -> Self {
-        let progress = drawing.motion.as_ref().map_or(0.0, |motion| motion.progress(position_ms));
+    pub(super) fn of(drawing: &Drawing, position_ms: f64) -> Self {
+        let progress = |cause| drawing.progress(cause, position_ms).unwrap();
         Self {
             picture: drawing
                 .changing_picture(position_ms)
@@ -36,7 +36,7 @@ impl Frame {
             sprites: drawing
                 .animations
                 .iter()
-                .map(|animation| animation.sprites(progress, false).0)
+                .map(|animation| animation.sprites(progress(animation.cause), false).0)
                 .collect(),
         }
     }
@@ -55,7 +55,7 @@ impl Frame {
     }
 
     /// Returns the differences from a frame at the same position.
-    fn jumps_from(&self, last: &Self) -> Vec<String> {
+    pub(super) fn jumps_from(&self, last: &Self) -> Vec<String> {
         let is_near = |one: Point, other: Point| (one.0 - other.0).hypot(one.1 - other.1) < 1.0;
         let mut found = Vec::new();
 
@@ -122,7 +122,7 @@ impl Film<'_> {
     }
 
     /// Returns what a motion shows too early, too late or without a fact.
-    fn untruths(&self, motion: &Motion, drawing: &Drawing) -> Vec<String> {
+    pub(super) fn untruths(&self, motion: &Motion, drawing: &Drawing) -> Vec<String> {
         let mut found = Vec::new();
         let mut earlier =
             self.passage.motions.iter().take_while(|other| other.start_ms < motion.start_ms);

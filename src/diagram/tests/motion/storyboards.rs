@@ -188,6 +188,7 @@ fn at_a_fixed_speed_a_sign_follows_its_fact_and_is_not_repeated_at_once() {
             &Run::of(&session, &FactIndex::of(session.facts())),
             session.event(),
             session.world().now_ms(),
+            &[],
         );
         for decision in
             recent.decisions().filter(|one| one.kind == Kind::Request(Request::LockRefused))

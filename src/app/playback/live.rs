@@ -1,0 +1,112 @@
+//! The playground at normal speed without traffic, where whatever happens plays as a passage.
+
+use lockstep_sim::base::ids::Ms;
+
+use super::passage::Playing;
+use super::Playback;
+use crate::platform::real_time;
+use crate::state::clock::LONGEST_FRAME_MS;
+use crate::state::motion::{Interest, Moment, Playhead, Upcoming};
+use crate::state::slice::{Slice, FIRST_SLICE_MS};
+
+/// The time between two passages.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Gap {
+    /// The time up to which the clock runs before the next search for a passage.
+    pub until_ms: Ms,
+    /// Whether the trail animates it.
+    pub is_busy: bool,
+}
+
+/// The picture at the time of a request.
+pub(in crate::app) struct Interruption {
+    moment: Moment,
+    playhead: Option<Playhead>,
+}
+
+impl Playback {
+    /// Whether the playground plays in passages.
+    pub(super) fn is_live(&self) -> bool {
+        self.is_playground
+            && !self.has_traffic
+            && self.clock.speed() == 1.0
+            && !self.is_seeking()
+            && self.core.read().trail().allows_passage()
+    }
+
+    /// Takes the current passage out of playback, for [`Self::play_on`].
+    pub(in crate::app) fn interrupt(&mut self) -> Interruption {
+        let playhead = self.passage.take().map(|playing| playing.playhead);
+        Interruption { moment: self.moment(), playhead }
+    }
+
+    /// Plays from an interruption to at least `to_ms`. Returns false if no passage can show that.
+    pub(in crate::app) fn play_on(&mut self, from: Interruption, to_ms: Ms) -> bool {
+        self.clock.set_playing(true);
+        self.restart_frame_time();
+        if self.is_live() {
+            self.look_ahead(&from, Some(to_ms));
+        }
+
+        if self.passage.is_none() && from.playhead.is_some() {
+            self.core.write().end_animation();
+        }
+        self.passage.is_some()
+    }
+
+    /// Advances the playground's passage by one frame, or starts the next. Returns true if the stage has
+    /// to be rendered.
+    pub(super) fn animate_live(&mut self, passed_ms: f64) -> bool {
+        let moment = self.moment();
+        let is_playing = self.clock.playing() && self.is_live();
+        let Some(Playing { playhead, continues }) = &mut self.passage else {
+            if is_playing && !self.gap.is_busy && self.now() <= self.gap.until_ms {
+                self.core.write().show_present();
+            }
+            if is_playing && self.now() >= self.gap.until_ms {
+                self.look_ahead(&Interruption { moment, playhead: None }, None);
+            }
+            return self.passage.is_some();
+        };
+
+        // Cards, Why and links describe the end of the clock's millisecond, so a pause shows that too.
+        if *continues && !is_playing {
+            *playhead = playhead.ending_at(moment);
+            *continues = false;
+        }
+
+        playhead.advance(passed_ms.min(LONGEST_FRAME_MS));
+        if playhead.share() < 1.0 {
+            return self.show_passage();
+        }
+
+        self.show_passage();
+        self.passage = None;
+        self.core.write().show_present();
+        true
+    }
+
+    fn look_ahead(&mut self, from: &Interruption, to_ms: Option<Ms>) {
+        let slice = Slice::new(real_time::now_ms, FIRST_SLICE_MS);
+        let run = self.core.read();
+        let interest = Interest::live(run.trail().open_consumer.get());
+        let upcoming =
+            Upcoming::of(&run.session, from.moment, to_ms, &interest, &|| slice.is_over());
+        drop(run);
+
+        match upcoming {
+            Upcoming::Quiet(until_ms) => self.gap = Gap { until_ms, is_busy: false },
+            Upcoming::Busy(until_ms) => self.gap = Gap { until_ms, is_busy: true },
+            Upcoming::Passage(passage) => {
+                let playhead = Playhead::continuing(from.playhead.as_ref(), passage, self.now());
+                self.passage = Some(Playing { playhead, continues: true });
+                self.gap = Gap::default();
+                self.show_passage();
+            }
+        }
+    }
+
+    fn moment(&self) -> Moment {
+        Moment::of(&self.core.read().session, self.now())
+    }
+}
