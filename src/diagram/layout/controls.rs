@@ -9,7 +9,7 @@ use super::picture::{Align, Anchor, Picture, Style};
 use super::text::width;
 use super::{Context, Metrics};
 use crate::diagram::geometry::Rect;
-use crate::diagram::scene::{Consumer, Tab};
+use crate::diagram::scene::{Consumer, Host, Tab};
 use crate::i18n::live::LiveText;
 use crate::i18n::processed::ProcessedText;
 
@@ -45,6 +45,12 @@ pub(crate) enum Slot {
         hidden: usize,
         label: String,
     },
+}
+
+impl Slot {
+    pub(super) fn of_host(host: &Host) -> Self {
+        Self::Host { id: host.id, name: host.name.clone(), is_up: host.is_up }
+    }
 }
 
 impl Metrics {
@@ -172,8 +178,8 @@ impl Context<'_> {
         }
     }
 
-    /// Says in a line that messages have a card, if that is allowed and fits.
-    pub(super) fn message_hint(&self, picture: &mut Picture, line: Rect) {
+    /// Says in a line that messages have a card, if that is allowed and fits. Returns whether it does.
+    pub(super) fn message_hint(&self, picture: &mut Picture, line: Rect) -> bool {
         let text = LiveText(self.text.0);
         let (can_fail, can_slow) =
             (self.allows(PlaygroundControl::Fail), self.allows(PlaygroundControl::Slow));
@@ -182,8 +188,10 @@ impl Context<'_> {
             (can_fail || can_slow, text.message_hint_short()),
         ];
         let fits = |hint| width(hint, Style::Note.measuring_px(picture.metrics.px)) <= line.w;
-        if let Some((_, hint)) = hints.into_iter().find(|(applies, hint)| *applies && fits(hint)) {
+        let hint = hints.into_iter().find(|(applies, hint)| *applies && fits(hint));
+        if let Some((_, hint)) = hint {
             picture.label(line, Style::Note, Align::End, hint);
         }
+        hint.is_some()
     }
 }

@@ -15,7 +15,7 @@ const OPEN_BUTTON_EM: f64 = 8.4;
 const LINE_WITH_OPEN_LABEL_EM: f64 = 25.0;
 
 impl Context<'_> {
-    fn has_host_buttons(&self, metrics: Metrics) -> bool {
+    pub(super) fn has_host_buttons(&self, metrics: Metrics) -> bool {
         !metrics.is_vertical
             && self.cue.playground.as_ref().is_some_and(|playground| playground.allowed.is_all())
     }
@@ -61,8 +61,10 @@ impl Context<'_> {
         let mut line = rect.inner(metrics.gap(), 0.0);
         if self.has_host_buttons(metrics) && rect.w >= LINE_WITH_BUTTON_EM * metrics.px {
             let cell = line.take_right(BUTTON_EM * metrics.px);
-            let slot = Slot::Host { id: host.id, name: host.name.clone(), is_up: host.is_up };
-            picture.anchor(Anchor::Control(slot), cell.centred(cell.w, metrics.control()));
+            picture.anchor(
+                Anchor::Control(Slot::of_host(host)),
+                cell.centred(cell.w, metrics.control()),
+            );
         }
 
         let is_closed_broker =

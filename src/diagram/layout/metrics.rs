@@ -10,12 +10,25 @@ const REFERENCE: (f64, f64) = (1_440.0, 648.0);
 const SMALLEST: (f64, f64) = (560.0, 200.0);
 const MIN_VERTICAL_HEIGHT: f64 = 300.0;
 
+/// The height to which a larger token shrinks on a wire.
+const WIRE_TOKEN_H: f64 = 38.0;
+
 /// The level of detail of a diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Detail {
     Tiles,
     Rows,
     Strips,
+}
+
+/// The amount that a diagram has to show.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Content {
+    /// One short queue, which allows the largest tokens.
+    Simple,
+    Usual,
+    /// Controls and routing cells too.
+    Playground,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -31,6 +44,8 @@ pub(crate) struct Metrics {
     pub token: (f64, f64),
     /// Whether tokens have a second line for the business event.
     pub has_events: bool,
+    /// Whether tiles save height, so that a queue may have its name beside its tokens.
+    pub is_dense: bool,
 }
 
 /// Whether the flow runs from top to bottom in an area of this size.
@@ -44,11 +59,11 @@ pub(super) fn unscaled((w, h): (f64, f64)) -> (f64, f64) {
 }
 
 impl Metrics {
-    /// Chooses the sizes for an area. `is_simple` allows the largest tokens.
-    pub(crate) fn new(
+    /// Chooses the sizes for an area.
+    pub(super) fn new(
         (w, h): (f64, f64),
         is_slide: bool,
-        is_simple: bool,
+        content: Content,
         events: &[String],
     ) -> Self {
         let is_vertical = is_vertical((w, h));
@@ -63,7 +78,8 @@ impl Metrics {
             _ if is_vertical => (13.0, (39.0, 52.0)),
             (1_200.0.., 440.0..) if is_slide => (18.0, (80.0, 64.0)),
             (1_200.0.., 300.0..) if is_slide => (18.0, (64.0, 52.0)),
-            (1_400.0.., 600.0..) if is_simple => (16.0, (88.0, 72.0)),
+            (1_400.0.., 600.0..) if content == Content::Simple => (16.0, (88.0, 72.0)),
+            (1_180.0..1_440.0, 400.0..) if content == Content::Playground => (15.0, (68.0, 60.0)),
             (1_180.0.., 400.0..) => (16.0, (80.0, 64.0)),
             (960.0.., 340.0..) => (14.0, (60.0, 52.0)),
             (1_300.0.., 260.0..) => (14.0, (52.0, 44.0)),
@@ -81,7 +97,13 @@ impl Metrics {
             px,
             token: (token_w, token.1),
             has_events,
+            is_dense: false,
         }
+    }
+
+    /// Returns the sizes of dense tiles, with tokens that are at most this high.
+    pub(super) fn dense(self, token_h: f64) -> Self {
+        Self { token: (self.token.0, self.token.1.min(token_h)), is_dense: true, ..self }
     }
 
     pub(crate) fn whole(&self) -> Rect {
@@ -119,6 +141,11 @@ impl Metrics {
         } else {
             4.0
         }
+    }
+
+    /// Returns the scale of a token on a wire.
+    pub(crate) fn wire_scale(&self) -> f64 {
+        (WIRE_TOKEN_H / self.token.1).min(1.0)
     }
 
     /// Whether wires lead along the tokens of a queue.

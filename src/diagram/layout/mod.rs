@@ -28,8 +28,11 @@ pub(crate) use metrics::{is_vertical, Detail, Metrics};
 pub(crate) use paths::{passed_tokens, request_path, token_path};
 pub(crate) use picture::{Align, Anchor, Glyph, Item, Picture, Shape, Style};
 pub(crate) use text::{truncated, width};
+pub(crate) use tiles::branches;
+pub(crate) use transit::sends_on_wire;
 pub(crate) use transition::Transition;
 
+use self::metrics::Content;
 use super::scene::{Cue, Scene, Status};
 use super::text::DiagramText;
 use crate::i18n::focus_view::SceneText;
@@ -85,16 +88,22 @@ impl Picture {
         };
         let is_short = is_simple && scene.lanes.iter().all(|lane| lane.strip.final_len <= 3);
         let size = if cue.keeps_scale { metrics::unscaled(viewport.size) } else { viewport.size };
-        let mut picture =
-            Self::new(Metrics::new(size, viewport.is_slide, is_short, &scene.events), scene.group);
+        let content = match cue.playground {
+            Some(_) => Content::Playground,
+            None if is_short => Content::Simple,
+            None => Content::Usual,
+        };
+        let usual = Metrics::new(size, viewport.is_slide, content, &scene.events);
+        let needs_rows = scene.inside.is_some() || cue.expansions > 0;
+        let of_tiles = if needs_rows { None } else { tiles::fitting_metrics(&context, usual) };
+
+        let mut picture = Self::new(of_tiles.unwrap_or(usual), scene.group);
         let others = scene.consumers.iter().filter(|one| Some(one.group) != scene.group);
         picture.other_consumers = others.filter_map(|one| one.id).collect();
         picture.pinned = cue.selected.filter(|_| cue.is_detailed);
 
-        let needs_rows =
-            scene.inside.is_some() || cue.expansions > 0 || !tiles::fits(&context, picture.metrics);
         match ROWS.get() {
-            Some(place_rows) if needs_rows => place_rows(&context, &mut picture),
+            Some(place_rows) if of_tiles.is_none() => place_rows(&context, &mut picture),
             _ => tiles::place(&context, &mut picture),
         }
 

@@ -148,6 +148,8 @@ pub(crate) enum Anchor {
     Producer(ProducerId),
     /// The route of a series to a queue; `None` for round robin.
     Route(String, Option<MessageQueue>),
+    /// The cell that shows the routing of a series, beside its send button.
+    RoutingCell(String),
     /// The gap between the producers and the broker.
     Transit,
     /// The line below a phone's consumers.

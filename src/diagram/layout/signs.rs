@@ -4,7 +4,7 @@
 use super::callout::room_around;
 use super::{Align, Area as _, Glyph, Item, Metrics, Picture, Shape, Style};
 use crate::diagram::geometry::{Point, Rect};
-use crate::diagram::scene::Tone;
+use crate::diagram::scene::{RoutingStep, Tone};
 
 const PILL_EM: f64 = 1.75;
 const PILL_PADDING_EM: f64 = 0.6;
@@ -40,11 +40,11 @@ pub(crate) fn pill(metrics: Metrics, glyph: Option<Glyph>, text: &str) -> Vec<It
 }
 
 /// Returns a card with the names of all rows, and the values of the first `known`. The last is the result.
-pub(crate) fn card(metrics: Metrics, rows: &[(String, String)], known: usize) -> Vec<Item> {
+pub(crate) fn card(metrics: Metrics, rows: &[RoutingStep], known: usize) -> Vec<Item> {
     let pad = metrics.pad();
     let mut name_w: f64 = 0.0;
     let mut value_w = PLACEHOLDER_EM.0 * metrics.px;
-    for (name, value) in rows {
+    for RoutingStep { name, value } in rows {
         name_w = name_w.max(metrics.measure(Style::Note, name) + pad);
         value_w =
             value_w.max(metrics.measure(Style::Strong, value) + pad).min(VALUE_EM * metrics.px);
@@ -55,7 +55,7 @@ pub(crate) fn card(metrics: Metrics, rows: &[(String, String)], known: usize) ->
     let mut picture = Picture::new(metrics, None);
     picture.add(Shape::Panel("pill", pad), rest.inner(-pad, -metrics.gap()));
 
-    for (index, (name, value)) in rows.iter().enumerate() {
+    for (index, RoutingStep { name, value }) in rows.iter().enumerate() {
         let mut line = rest.take_top(line_h);
         picture.label(line.take_left(name_w), Style::Note, Align::Start, name);
         if index >= known {

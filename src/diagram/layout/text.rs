@@ -1,11 +1,14 @@
 //! Text measurement without a browser.
 
 const MAX_KEPT_DIGITS: usize = 4;
+/// The separator of thousands.
+const THIN_SPACE: char = '\u{2009}';
 
 /// Estimates the width of a text in Inter of medium weight. The estimate is slightly too large.
 pub(crate) fn width(text: &str, px: f64) -> f64 {
     let advance = |c: char| match c {
         'i' | 'j' | 'l' | 'I' | ' ' | '.' | ',' | ':' | '·' | '\'' => 0.29,
+        THIN_SPACE => 0.25,
         'f' | 'r' | 't' | '(' | ')' | '/' => 0.39,
         'm' | 'w' | 'M' | 'W' | '%' | '@' | '…' => 0.92,
         'A'..='Z' => 0.7,

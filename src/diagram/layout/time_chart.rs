@@ -47,6 +47,7 @@ impl Picture {
     pub(crate) fn of_time_chart(chart: &TimeChart, width: f64) -> Self {
         let (px, tail_em) = if width < WIDE { (13.0, TAIL_EM) } else { (16.0, WIDE_TAIL_EM) };
         let metrics = Metrics {
+            is_dense: false,
             detail: Detail::Rows,
             width,
             height: 0.0,

@@ -6,14 +6,24 @@ use lockstep_view::actions::ActionTarget;
 
 use super::boxes::Area as _;
 use super::picture::{Anchor, Picture, Shape};
-use super::{Context, Detail};
+use super::{Context, Detail, Metrics};
 use crate::diagram::geometry::Rect;
-use crate::diagram::scene::Sending;
+use crate::diagram::scene::{Chip, Cue, Sending};
+
+/// Whether a message keeps its size on a wire until it is stored, so that its branches stay in sight.
+pub(crate) fn sends_on_wire(cue: &Cue, metrics: Metrics) -> bool {
+    cue.playground.is_some() && metrics.has_rails()
+}
 
 /// Draws the messages in transit. Those on the same way are lined up across the flow.
 pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     let (all, metrics) = (&context.scene.sending, picture.metrics);
-    let ((w, h), gap) = (metrics.token, metrics.gap());
+    let is_small = sends_on_wire(context.cue, metrics);
+    let scale = if is_small { metrics.wire_scale() } else { 1.0 };
+    let w = metrics.token.0 * scale;
+    let h = metrics.token.1 * scale;
+    let gap = metrics.gap();
+
     let areas: Vec<_> = all.iter().map(|one| own_area(context, picture, one)).collect();
     let mut taken: Vec<Rect> = Vec::new();
     for (index, Sending { chip, .. }) in all.iter().enumerate() {
@@ -41,7 +51,8 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
         taken.push(rect);
         picture.remove_below(rect, |shape| matches!(shape, Shape::Letter(..) | Shape::Text(..)));
         picture.subject = Some(Subject::Message(chip.name.msg));
-        picture.add(Shape::Sending(chip.clone()), rect);
+        let event = if is_small { None } else { chip.event.clone() };
+        picture.add(Shape::Sending(Chip { event, ..chip.clone() }), rect);
         picture.subject = None;
         picture.anchor(Anchor::Sending(chip.name.msg), rect);
     }

@@ -10,7 +10,7 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::world::subject::Subject;
 
-use super::{Anchor, Area as _, Item, Metrics, Picture, Shape};
+use super::{Anchor, Area as _, Item, Metrics, Picture, Shape, Slot};
 use crate::diagram::geometry::{ease, lerp, share_of, Point, Rect};
 use crate::state::message::MessageState;
 use crate::state::motion::TRANSITION_MS;
@@ -32,6 +32,7 @@ pub(crate) struct Transition {
     /// From back to front.
     tracks: Vec<Track>,
     nodes: Vec<Node>,
+    controls: Vec<Node>,
     from_px: f64,
     metrics: Metrics,
     /// The real time that it takes unhurried; 0 if nothing moves or fades.
@@ -59,6 +60,19 @@ enum Track {
 }
 
 impl Anchor {
+    /// Whether both are the same node or control. A button stays when its function changes.
+    fn is_same_place(&self, other: &Self) -> bool {
+        let (Self::Control(own), Self::Control(slot)) = (self, other) else { return self == other };
+        match (own, slot) {
+            (Slot::Crash(own) | Slot::Restart(own), Slot::Crash(id) | Slot::Restart(id)) => {
+                own == id
+            }
+            (Slot::Host { id: own, .. }, Slot::Host { id, .. }) => own == id,
+            (Slot::Topics(_), Slot::Topics(_)) | (Slot::Groups(_), Slot::Groups(_)) => true,
+            _ => own == slot,
+        }
+    }
+
     pub(crate) fn is_node(&self) -> bool {
         matches!(
             self,
@@ -102,14 +116,15 @@ impl Item {
 
     /// Whether it is one of several that look alike, and so is known by its place.
     fn is_label(&self) -> bool {
-        matches!(
-            self.shape,
-            Shape::Text(..)
-                | Shape::Glyph(..)
-                | Shape::Overflow(_)
-                | Shape::Sliver(_)
-                | Shape::Panel("vacancy" | "number" | "outline" | "outline is-alert", _)
-        )
+        matches!(self.shape, Shape::Panel(class, _) if class.starts_with("free-slot"))
+            || matches!(
+                self.shape,
+                Shape::Text(..)
+                    | Shape::Glyph(..)
+                    | Shape::Overflow(_)
+                    | Shape::Sliver(_)
+                    | Shape::Panel("vacancy" | "number" | "outline" | "outline is-alert", _)
+            )
     }
 
     fn is_blocked(&self) -> bool {
@@ -155,15 +170,23 @@ impl Transition {
             item.rect = scaled(item.rect, scale);
         }
 
-        let nodes = nodes(from, to, scale);
+        let controls = nodes(from, to, scale, |anchor| matches!(anchor, Anchor::Control(_)));
+        let nodes = nodes(from, to, scale, Anchor::is_node);
         let mut tracks = tracks(&old, &to.items, &nodes);
         let turns_ms = take_turns(&mut tracks);
         let duration_ms =
             if tracks.iter().all(Track::is_still) { 0.0 } else { TRANSITION_MS.max(turns_ms) };
-        Self { tracks, nodes, from_px: from.metrics.px * scale, metrics: to.metrics, duration_ms }
+        Self {
+            tracks,
+            nodes,
+            controls,
+            from_px: from.metrics.px * scale,
+            metrics: to.metrics,
+            duration_ms,
+        }
     }
 
-    /// Returns the picture after some real time. It has only the anchors of nodes.
+    /// Returns the picture after some real time. It has only the anchors of nodes and controls.
     pub(crate) fn at(&self, elapsed_ms: f64) -> Picture {
         let share = share_of(0.0..TRANSITION_MS, elapsed_ms);
         let moved = ease(share);
@@ -172,17 +195,21 @@ impl Transition {
         let px = lerp(self.from_px, self.metrics.px, moved).round();
         let mut picture = Picture::new(Metrics { px, ..self.metrics }, None);
 
-        for Node { anchor, from, to } in &self.nodes {
-            if let Some(to) = *to {
-                picture.anchor(anchor.clone(), between(from.unwrap_or(to), to, moved));
-            }
-        }
-
         let left = share_of(LEAVING, share);
         let entered = share_of(
             if self.nodes.iter().any(Node::has_moved) { ENTERING } else { LEAVING },
             share,
         );
+
+        // A new control appears with its box, once the others have made room.
+        let controls =
+            self.controls.iter().filter(|control| control.from.is_some() || entered > 0.5);
+        for Node { anchor, from, to } in self.nodes.iter().chain(controls) {
+            if let Some(to) = *to {
+                picture.anchor(anchor.clone(), between(from.unwrap_or(to), to, moved));
+            }
+        }
+
         let items = self.tracks.iter().map(|track| match track {
             Track::Stays { from, turn_ms, to } if elapsed_ms < *turn_ms && from.is_label() => {
                 Item { opacity: to.opacity, ..from.clone() }
@@ -221,15 +248,16 @@ impl Track {
     }
 }
 
-fn nodes(from: &Picture, to: &Picture, scale: f64) -> Vec<Node> {
+fn nodes(from: &Picture, to: &Picture, scale: f64, is_wanted: fn(&Anchor) -> bool) -> Vec<Node> {
     let mut nodes: Vec<Node> = Vec::new();
-    for (anchor, rect) in to.anchors().filter(|(anchor, _)| anchor.is_node()) {
+    for (anchor, rect) in to.anchors().filter(|(anchor, _)| is_wanted(anchor)) {
         nodes.push(Node { anchor: anchor.clone(), from: None, to: Some(*rect) });
     }
 
-    for (anchor, rect) in from.anchors().filter(|(anchor, _)| anchor.is_node()) {
+    for (anchor, rect) in from.anchors().filter(|(anchor, _)| is_wanted(anchor)) {
         let from = Some(scaled(*rect, scale));
-        match nodes.iter_mut().find(|node| node.anchor == *anchor && node.from.is_none()) {
+        match nodes.iter_mut().find(|node| node.anchor.is_same_place(anchor) && node.from.is_none())
+        {
             Some(node) => node.from = from,
             None => nodes.push(Node { anchor: anchor.clone(), from, to: None }),
         }
@@ -272,7 +300,7 @@ fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
         let depth = entering.first().copied().unwrap_or(new.len());
 
         // The surest pairs come first. A label that changes in its place is replaced at once.
-        let rules: [IsPair<'_>; 5] = [
+        let rules: [IsPair<'_>; 6] = [
             &|from, to| {
                 node.is_some_and(|node| node.from == Some(from.rect) && node.to == Some(to.rect))
                     && from.is_same(to)
@@ -282,6 +310,14 @@ fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
             },
             &|from, to| to.message().is_some() && from.shape == to.shape,
             &|from, to| !to.is_label() && from.is_same(to),
+            // The texts of a lock lie outside its ring, and the headings outside all nodes.
+            &|from, to| {
+                let is_unique = node.is_none() || matches!(to.subject, Some(Subject::Lock(_)));
+                is_unique
+                    && matches!(to.shape, Shape::Text(..))
+                    && from.subject == to.subject
+                    && from.is_same(to)
+            },
             &|from, to| {
                 !has_moved
                     && from.is_label()

@@ -16,8 +16,6 @@ const FADE: f64 = 0.1;
 const POP_SCALE: f64 = 0.7;
 /// The scale of a token while it passes another.
 const PASSING_SCALE: f64 = 0.55;
-/// The height to which a larger token shrinks on a wire.
-const WIRE_TOKEN_H: f64 = 38.0;
 /// With reduced motion, a token is at its destination from this progress on.
 const REDUCED_ARRIVAL: f64 = 0.3;
 /// Space between a shape and the ring that marks it.
@@ -66,6 +64,10 @@ pub(super) struct Token {
     /// Its shapes at the ends of the path, and between them.
     pub whole: Look,
     pub small: Look,
+    pub wire_scale: f64,
+    /// Whether it is on a wire even at an end of its path.
+    pub starts_small: bool,
+    pub ends_small: bool,
     /// Whether it takes the place of a token at rest. Otherwise it fades in.
     pub has_origin: bool,
     /// The part of its time for which it stays at its start.
@@ -154,7 +156,9 @@ impl Animation {
     /// Returns its token at the end of its path.
     pub(super) fn landed(&self) -> Option<Item> {
         let Effect::Token(token) = &self.effect else { return None };
-        Some(Item { rect: moved(token.item.rect, *token.path.last()?), ..token.item.clone() })
+        let rect = moved(token.item.rect, *token.path.last()?);
+        let scale = if token.ends_small { token.wire_scale } else { 1.0 };
+        Some(Item { rect: rect.centred(rect.w * scale, rect.h * scale), ..token.item.clone() })
     }
 
     /// Moves its token to where that of another animation is at this progress.
@@ -208,8 +212,15 @@ impl Token {
         // At its full size on top of another token, it would seem to have taken that one's place.
         let distance = |(x, y): &Point| ((at.0 - x).abs() / w).max((at.1 - y).abs() / h);
         let nearest = self.passed.iter().map(distance).fold(1.0, f64::min);
-        let away = share_of(0.0..h / 2.0, length(&self.path) * share.min(1.0 - share));
-        let on_wire = lerp(1.0, (WIRE_TOKEN_H / h).min(1.0), away);
+        let away_from = |is_small, share: f64| {
+            if is_small {
+                1.0
+            } else {
+                share_of(0.0..h / 2.0, length(&self.path) * share)
+            }
+        };
+        let away = away_from(self.starts_small, share).min(away_from(self.ends_small, 1.0 - share));
+        let on_wire = lerp(1.0, self.wire_scale, away);
         let scale = on_wire.min((2.0 * nearest - 1.0).max(PASSING_SCALE));
 
         let look = if away < 1.0 { &self.whole } else { &self.small };

@@ -3,16 +3,16 @@
 use lockstep_sim::base::ids::{ClientId, MessageQueue, Party};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
-use lockstep_view::stage::Rule;
 
 use super::animation::{ring, Animation, Cause, Effect, Look};
 use super::travellers::lit_wire;
 use super::{Drawing, MotionText};
 use crate::diagram::geometry::Rect;
-use crate::diagram::layout::{request_path, signs, Anchor, Area as _, Glyph};
-use crate::diagram::scene::{Source, Target};
+use crate::diagram::layout::{
+    branches, request_path, signs, Anchor, Area as _, Glyph, Item, Shape,
+};
+use crate::diagram::scene::{RoutingStep, Source, Target};
 use crate::i18n::focus_view::SceneText;
-use crate::i18n::number;
 use crate::state::motion::{Action, Decision, Kind, Request, Wait};
 
 /// More signs at once would hide the diagram.
@@ -55,6 +55,10 @@ struct SignBuilder<'a> {
 impl SignBuilder<'_> {
     /// Returns `None` if the picture has no place for the decision.
     fn add_decision(&mut self, decision: Decision) -> Option<()> {
+        if decision.kind == Kind::Routed && self.source.cue.playground.is_some() {
+            return self.add_branches(decision);
+        }
+
         let metrics = self.drawing.picture.metrics;
         let subject = self.subject(decision)?;
         if decision.kind == Kind::Request(Request::Receive) && self.has_sign_of_call(decision) {
@@ -81,7 +85,7 @@ impl SignBuilder<'_> {
         let is_lock =
             decision.queue.and_then(|queue| self.drawing.at(Anchor::Lock(queue))) == Some(subject);
         let mark = match (&effect, decision.kind) {
-            _ if !self.source.cue.is_lesson => None,
+            _ if self.drawing.progress(cause, 0.0).is_none() => None,
             // Without a wire, a request would seem to come from the nearest consumer that has one.
             (Effect::Pill { path, .. }, Kind::Request(Request::Lock | Request::LockRefused)) => {
                 Some(lit_wire(path, &self.drawing.picture))
@@ -95,6 +99,23 @@ impl SignBuilder<'_> {
         }
 
         self.animations.push(Animation { cause, effect });
+        Some(())
+    }
+
+    /// Marks the routing cell of a message, and the queues from which one is selected.
+    fn add_branches(&mut self, decision: Decision) -> Option<()> {
+        let picture = &self.drawing.picture;
+        let series = self.source.session.world().shared.label(decision.msg?).series;
+
+        let mut look =
+            branches(picture, picture.at(&Anchor::Sending(decision.msg?))?, decision.queue?);
+        if let Some(cell) = picture.at(&Anchor::RoutingCell(series)) {
+            look.push(Item::new(Shape::Panel("ring", picture.metrics.gap()), cell));
+        }
+        if !look.is_empty() {
+            let effect = Effect::Mark(look.into());
+            self.animations.push(Animation { cause: Cause::Decision(decision), effect });
+        }
         Some(())
     }
 
@@ -187,17 +208,7 @@ impl SignBuilder<'_> {
         };
 
         match kind {
-            // The workbench has the arithmetic beside each route.
-            Kind::Routed if self.source.cue.is_detailed => None,
-            Kind::Routed if self.source.cue.is_lesson => {
-                drawing.at(Anchor::Sending(msg?)).or_else(producer)
-            }
-            // On a phone, the card would cover the queue while the message arrives there.
-            Kind::Routed if drawing.picture.metrics.is_vertical => None,
-            Kind::Routed => {
-                let series = self.source.session.world().shared.label(msg?).series;
-                drawing.at(Anchor::Route(series, queue))
-            }
+            Kind::Routed => drawing.at(Anchor::Sending(msg?)).or_else(producer),
             Kind::SendFailed => producer(),
             Kind::Request(Request::Commit(offset)) => {
                 drawing.at(Anchor::Slot(queue?, offset as usize - 1)).or_else(row)
@@ -290,7 +301,7 @@ impl SignBuilder<'_> {
     }
 
     /// Returns the steps from the key of a message to its queue.
-    fn routing_rows(&self, decision: Decision) -> Option<Vec<(String, String)>> {
+    fn routing_rows(&self, decision: Decision) -> Option<Vec<RoutingStep>> {
         let text = self.text;
         let scene = &self.drawing.scene;
         let shared = &self.source.session.world().shared;
@@ -302,20 +313,8 @@ impl SignBuilder<'_> {
                 && route.queue.is_none_or(|queue| queue == lane.queue)
         })?;
 
-        let row = |name: &str, value: &str| (name.to_owned(), value.to_owned());
-        let key = row(text.key(), &route.key);
-        let mut rows = match route.rule {
-            Rule::Remainder { of, n } => {
-                let remainder = of.checked_rem(n.into())?.abs();
-                let operation = if of < 0 { format!("% {n}, abs") } else { format!("% {n}") };
-                let hash = (route.key.parse() != Ok(of)).then(|| row(text.hash(), &number(of)));
-                [key].into_iter().chain(hash).chain([row(&operation, &number(remainder))]).collect()
-            }
-            Rule::Consistent { .. } => vec![key, row(text.selector(), route.arithmetic.as_ref()?)],
-            Rule::RoundRobin => vec![row(text.selector(), route.arithmetic.as_ref()?)],
-            Rule::Fixed => Vec::new(),
-        };
-        rows.push(row(text.queue(), &lane.title));
+        let mut rows = route.steps(text)?;
+        rows.push(RoutingStep::new(text.queue(), &lane.title));
         Some(rows)
     }
 }

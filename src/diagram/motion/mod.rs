@@ -176,7 +176,8 @@ impl Drawing {
         };
         let previous = lay_out(earlier, &earlier_world, (index == 0).then_some(passage.from));
         let end = matches!(motion.action, Action::Arrive).then_some(passage.to);
-        let mut drawing = lay_out(motion, source.world, end).with_signs(source, &motion.action);
+        let drawing = Self { motion: Some(motion.clone()), ..lay_out(motion, source.world, end) };
+        let mut drawing = drawing.with_signs(source, &motion.action);
 
         // A token that has arrived is now part of the picture, and one that sets out no longer is.
         let mut from = previous.picture;
@@ -192,7 +193,6 @@ impl Drawing {
         }
 
         drawing.entry = transition(&from, &drawing.picture);
-        drawing.motion = Some(motion.clone());
         drawing
     }
 

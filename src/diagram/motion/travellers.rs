@@ -8,7 +8,7 @@ use lockstep_view::stage::NO_HUE;
 use super::animation::{ring, Animation, Cause, Effect, Token};
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::layout::{
-    passed_tokens, token_path, Anchor, Area as _, Item, Picture, Shape, Style,
+    passed_tokens, sends_on_wire, token_path, Anchor, Area as _, Item, Picture, Shape, Style,
 };
 use crate::diagram::scene::{Chip, Source};
 use crate::diagram::svg::Path;
@@ -98,11 +98,18 @@ fn token(
     let rest =
         if others.is_empty() && is_new_in_queue(source.world, leg) { QUEUE_REST } else { 0.0 };
     let passed = passed_tokens(&path, before);
+    let is_small_at = |station| {
+        matches!(station, Station::Producer(_) | Station::Routing(_))
+            && sends_on_wire(source.cue, metrics)
+    };
     let mut token = Token {
         path,
         item,
         whole: whole.into(),
         small: small.into(),
+        wire_scale: metrics.wire_scale(),
+        starts_small: is_small_at(leg.from),
+        ends_small: is_small_at(leg.to),
         has_origin: false,
         rest,
         passed,
@@ -133,9 +140,9 @@ pub(super) fn lit_wire(points: &[Point], picture: &Picture) -> Item {
     let mut line = Path::default();
     for [from, to] in points.array_windows() {
         let middle = Rect { x: from.0.midpoint(to.0), y: from.1.midpoint(to.1), w: 0.1, h: 0.1 };
-        let mut stops = picture
-            .anchors()
-            .filter(|(anchor, _)| matches!(anchor, Anchor::Route(..) | Anchor::Lock(_)));
+        let mut stops = picture.anchors().filter(|(anchor, _)| {
+            matches!(anchor, Anchor::RoutingCell(_) | Anchor::Route(..) | Anchor::Lock(_))
+        });
         if stops.all(|(_, rect)| rect.overlap(&middle) == 0.0) {
             line = line.m(from.0, from.1).l(to.0 - from.0, to.1 - from.1);
         }

@@ -15,6 +15,7 @@ mod nodes;
 mod passing;
 mod producers;
 mod receives;
+mod routing;
 mod rows;
 mod send_path;
 mod settings;
@@ -40,6 +41,7 @@ pub(crate) use extent::Extent;
 pub(crate) use hosts::Host;
 pub(crate) use model::*;
 pub(crate) use nodes::Node;
+pub(crate) use routing::{RoutingCell, RoutingStep};
 pub(crate) use rows::row_limit;
 pub(crate) use send_path::SendPath;
 pub(crate) use tabs::{Choice, Tab};
@@ -104,6 +106,7 @@ impl Scene {
             inside: None,
             group: views.first().and_then(group_of),
             group_name,
+            routing_cells: routing::cells(source, &routes, &lanes),
             topic_tabs: tabs::topics(source, &views),
             group_tabs: tabs::groups(source, &views),
             extent: Extent::of(source, &lanes, &consumers, &shelves),

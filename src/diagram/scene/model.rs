@@ -38,6 +38,8 @@ pub(crate) struct Scene {
     pub producers: Vec<Producer>,
     /// Empty unless a topic has several queues.
     pub routes: Vec<Route>,
+    /// One for each send button of the playground.
+    pub routing_cells: Vec<super::RoutingCell>,
     pub sending: Vec<Sending>,
     /// Whether a step shows a message in transit, which then needs room.
     pub shows_transit: bool,

@@ -23,6 +23,7 @@ mod playground;
 mod rows;
 #[cfg(not(target_arch = "wasm32"))]
 mod screens;
+mod small_systems;
 mod states;
 mod subjects;
 #[cfg(not(target_arch = "wasm32"))]

@@ -249,14 +249,19 @@ pub(crate) fn Diagram(
         })
     };
     let expand = use_memo(*expansions, |count| set_expansions(count + 1));
-    let controls = ControlsProps {
-        frame: calm.clone(),
-        slots: shown.slots(),
-        metrics,
-        expand: (*expand).clone(),
-        on: on.clone(),
-    };
-    let has_controls = !controls.slots.is_empty();
+    // Without controls, a render of the text leaves the picture alone.
+    let inputs = (!shown.slots().is_empty()).then(|| (calm.clone(), metrics, expand, on.clone()));
+    let controls = use_callback(inputs, |slots, inputs| {
+        let Some((frame, metrics, expand, on)) = inputs else { return Html::default() };
+        let props = ControlsProps {
+            frame: frame.clone(),
+            slots,
+            metrics: *metrics,
+            expand: (**expand).clone(),
+            on: on.clone(),
+        };
+        lazy(Part::Controls(props), frame, on)
+    });
 
     // An export copies what is drawn.
     let is_exporting = use_teaching().dialog == Some(Dialog::Export);
@@ -301,11 +306,11 @@ pub(crate) fn Diagram(
     let view_box = AttrValue::from(format!("0 0 {width} {height}"));
     let font = AttrValue::from(format!("font-size:{}px", num(metrics.px)));
     html! {
-        <div {class} data-detail={detail} onkeydown={deselect.or(close_node)}>
+        <div {class} data-detail={detail} data-dense={metrics.is_dense.then_some("")} onkeydown={deselect.or(close_node)}>
             <div key="drawing" class="diagram-scroll" ref={&host} tabindex="0" role="group"
                 aria-label={StageText(frame.locale).arrows()} onkeydown={arrow} onmousedown={&onclick} onmouseup={&onclick} onclick={&onclick} {onscroll} oncontextmenu={menu}>
                 <div class="stage-canvas" style={format!("height:{}px", (metrics.height * scale) as u32)}>
-                    <Sections drawing={Rc::clone(&drawing)} {conditions} run={frame.core.clone()} {selection} {drawn}
+                    <Sections drawing={Rc::clone(&drawing)} {conditions} run={frame.core.clone()} {selection} {drawn} {controls}
                         view_box={&view_box} label={SceneText(frame.locale).picture()} />
                     // A separate element, so that moving tokens do not repaint the rest.
                     <svg class="is-moving" viewBox={view_box} aria-hidden="true">
@@ -314,7 +319,6 @@ pub(crate) fn Diagram(
                             <Sprites drawing={Rc::clone(&drawing)} run={frame.core.clone()} {is_reduced} {is_paused} />
                         </g>
                     </svg>
-                    if has_controls { { lazy(Part::Controls(controls), calm, on) } }
                 </div>
                 <div>{ workbench.as_ref().and_then(|workbench| workbench.footer.clone()) }</div>
             </div>

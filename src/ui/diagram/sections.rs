@@ -8,7 +8,8 @@ use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
 use super::shapes;
-use crate::diagram::layout::{Item, Metrics, Picture, Shape};
+use crate::diagram::geometry::Rect;
+use crate::diagram::layout::{Item, Metrics, Picture, Shape, Slot};
 use crate::diagram::motion::{Continuity, Drawing, ViewConditions};
 use crate::diagram::svg::{num, subject_id};
 use crate::platform::paint::use_painter;
@@ -25,12 +26,14 @@ pub(super) struct Props {
     pub drawn: Range<f64>,
     pub view_box: AttrValue,
     pub label: &'static str,
+    /// Renders the controls at their places in the picture.
+    pub controls: Callback<Vec<(Slot, Rect)>, Html>,
 }
 
-/// The picture of a drawing. During a transition, it renders in every animation frame.
+/// The picture of a drawing, and its controls. During a transition, it renders in every animation frame.
 #[component]
 pub(super) fn Sections(
-    Props { drawing, conditions, run, selection, drawn, view_box, label }: &Props,
+    Props { drawing, conditions, run, selection, drawn, view_box, label, controls }: &Props,
 ) -> Html {
     let position_ms = |run: &RunHandle| run.read().playhead().map_or(0.0, |at| at.position_ms);
     let continuity = use_mut_ref(Continuity::default);
@@ -71,10 +74,12 @@ pub(super) fn Sections(
     let picture = continuity.picture(drawing, conditions, position_ms(run));
     let style = format!("font-size:{}px", num(picture.metrics.px));
     let sections = sections(picture, *selection, drawn);
+    let slots = picture.slots();
     let class = continuity.is_changing().then_some("is-changing");
-    html! {
+    html! {<>
         <svg {class} viewBox={view_box} role="img" aria-label={*label}><g class="scene" {style}>{ sections }</g></svg>
-    }
+        <>if !slots.is_empty() { { controls.emit(slots) } }</>
+    </>}
 }
 
 fn sections(picture: &Picture, selection: Option<ActionTarget>, drawn: &Range<f64>) -> Html {

@@ -81,7 +81,7 @@ impl Context<'_> {
 
     pub(crate) fn consumer_title_height(&self, metrics: Metrics) -> f64 {
         match self.cue.playground {
-            Some(_) if metrics.is_vertical => metrics.control(),
+            Some(_) if metrics.is_vertical || metrics.is_dense => metrics.control(),
             Some(_) => metrics.control() + metrics.gap(),
             None if self.cue.is_detailed => metrics.title() + DETAIL_LINES * metrics.line(),
             None => metrics.title(),

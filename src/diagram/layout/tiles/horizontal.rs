@@ -4,7 +4,7 @@
 
 use lockstep_view::stage::NO_HUE;
 
-use super::{hosts, hosts_height};
+use super::{hosts, hosts_height, LEAST_TOKEN_H};
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::boxes::{choose, stack, strongest, Area as _};
 use crate::diagram::layout::picture::{Align, Anchor, Picture, Shape, Style};
@@ -57,7 +57,7 @@ pub(super) fn fits(context: &Context<'_>, metrics: Metrics) -> bool {
     let columns = columns(context, metrics, area);
 
     let slim_h = metrics.title() + 2.0 * gap;
-    let lane_h = slim_h + metrics.token.1 + 2.0 * metrics.rail() + offsets_height(context, metrics);
+    let lane_h = metrics.used_lane_height() + gap + labels_height(context, metrics);
     let mut broker_h = hosts_height(context, metrics) + 2.0 * broker_padding(metrics) - gap
         + extent.used_queues as f64 * lane_h;
     if !context.cue.is_lesson {
@@ -92,9 +92,12 @@ fn broker_padding(metrics: Metrics) -> f64 {
     metrics.gap().min(metrics.height / 90.0)
 }
 
-/// Returns the height of the offsets below a queue's tokens.
-fn offsets_height(context: &Context<'_>, metrics: Metrics) -> f64 {
-    if context.cue.reserved.offsets && metrics.token.1 >= 44.0 {
+/// Returns the height that is reserved for the offsets or states below a queue's tokens. The playground
+/// gives up the states only when its tokens can shrink no further.
+fn labels_height(context: &Context<'_>, metrics: Metrics) -> f64 {
+    let has_offsets = context.cue.reserved.offsets && metrics.token.1 >= LEAST_TOKEN_H;
+    let has_states = context.cue.playground.is_some() && metrics.token.1 > LEAST_TOKEN_H;
+    if has_offsets || has_states {
         metrics.line()
     } else {
         0.0
@@ -107,7 +110,7 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let (headings, area) = bands(context, metrics);
     let mut columns = columns(context, metrics, area);
     if let Some(playground) = playground {
-        context.shop(picture, &playground.orders, columns.producers);
+        context.shop(picture, columns.producers);
         playground_headings(context, picture, &columns, Rect { h: metrics.control(), ..headings });
         if playground.has_listener {
             picture.anchor(
@@ -139,14 +142,14 @@ struct Widths {
 }
 
 /// The playground's widths leave room for its controls, and never change.
-fn playground_widths(metrics: Metrics) -> Widths {
+fn playground_widths(context: &Context<'_>, metrics: Metrics) -> Widths {
     let px = metrics.px;
     Widths {
-        producers: px * 11.0,
-        routing: px * 3.8,
-        lock: px * if metrics.width < ROOMY_WIDTH { 4.2 } else { 6.0 },
+        producers: context.shop_width(metrics),
+        routing: px * if metrics.width < ROOMY_WIDTH { 3.8 } else { 4.6 },
+        lock: px * if metrics.width < ROOMY_WIDTH { 4.2 } else { 5.6 },
         consumers: (metrics.task_width() + 2.0 * metrics.gap()).max(px * 14.5),
-        gap: px * 1.3,
+        gap: px,
     }
 }
 
@@ -191,7 +194,7 @@ fn columns(context: &Context<'_>, metrics: Metrics, mut area: Rect) -> Columns {
         lock: lock_w,
         consumers: consumer_w,
         gap,
-    } = if is_playground { playground_widths(metrics) } else { widths(context, metrics) };
+    } = if is_playground { playground_widths(context, metrics) } else { widths(context, metrics) };
     let fixed = producer_w + routing_w + lock_w + consumer_w + 2.0 * gap + 2.0 * metrics.gap();
     let longest = scene.lanes.iter().map(|lane| lane.strip.final_len).max();
     let mut lane = longest.unwrap_or(0).clamp(3, LANE_TOKENS);
@@ -206,7 +209,13 @@ fn columns(context: &Context<'_>, metrics: Metrics, mut area: Rect) -> Columns {
     }
     // The queues get most of the remaining width, or all of it if the delay levels need it.
     let spare = spare(lane, row).max(0.0);
-    let extra = if scene.shelves.is_empty() || is_playground { spare / 8.0 } else { 0.0 };
+    let extra = if is_playground {
+        (spare - metrics.lane_name_width()).max(0.0) / 5.0
+    } else if scene.shelves.is_empty() {
+        spare / 8.0
+    } else {
+        0.0
+    };
     let producers = area.take_left(producer_w);
     let routing = area.take_left(routing_w + extra);
     let broker_w = metrics.strip_width(lane) + 2.0 * metrics.gap() + lock_w + spare - 5.0 * extra;
@@ -281,8 +290,7 @@ fn playground_headings(
     let above = |column: Rect| Rect { x: column.x, w: column.w, ..band };
     let mut locks = above(columns.broker);
     let queues = locks.take_left(locks.w - columns.lock_w);
-    let rest = context.heading(picture, queues, Slot::Queues);
-    context.message_hint(picture, rest.inner(picture.metrics.gap(), 0.0));
+    context.heading(picture, queues, Slot::Queues);
     context.heading(picture, above(columns.consumers), Slot::Consumers);
     let has_locks = context
         .scene
@@ -290,7 +298,11 @@ fn playground_headings(
         .iter()
         .any(|lane| lane.lock.as_ref().is_some_and(|lock| !lock.is_order_block));
     picture.label(locks, Style::Title, Align::Middle, if has_locks { stage.lock() } else { "" });
-    picture.label(above(columns.producers), Style::Title, Align::Start, text.producer());
+
+    let mut producers = above(columns.producers);
+    let cells = producers.take_right(context.cells_width(picture.metrics));
+    picture.label(producers, Style::Title, Align::Start, text.producer());
+    picture.optional_text(cells, Style::Title, Align::Start, &[stage.routing().into()]);
     picture.label(above(columns.rows), Style::Title, Align::Start, ProcessedText(text.0).title());
 }
 
@@ -327,7 +339,8 @@ fn producers(context: &Context<'_>, picture: &mut Picture, mut column: Rect) {
     }
 }
 
-/// Places each route beside its queue. Round robin has no queue, and takes the middle.
+/// Places each route beside its send button, or else beside its queue. Round robin has no queue, and
+/// takes the middle.
 fn routes(context: &Context<'_>, picture: &mut Picture, column: Rect) {
     let metrics = picture.metrics;
     // A wire from a producer straight to a queue or a shelf would cross a wide route.
@@ -340,8 +353,22 @@ fn routes(context: &Context<'_>, picture: &mut Picture, column: Rect) {
     };
     let pitch = size.1 + 4.0;
     let mut taken: Vec<Rect> = Vec::new();
+    let mut others = Vec::new();
     for route in &context.scene.routes {
-        let siblings = || context.scene.routes.iter().filter(|other| other.queue == route.queue);
+        let beside = picture
+            .order(&route.series)
+            .map(|button| Rect { x: column.x + metrics.pad(), ..button.centred(size.0, size.1) });
+        match beside.filter(|rect| taken.iter().all(|other| other.overlap(rect) == 0.0)) {
+            Some(rect) => {
+                taken.push(rect);
+                context.route(picture, route, rect);
+            }
+            None => others.push(route),
+        }
+    }
+
+    for route in &others {
+        let siblings = || others.iter().filter(|other| other.queue == route.queue);
         let nth = siblings().position(|other| other.series == route.series).unwrap_or(0);
         let beside = route.queue.map_or(Some(column), |queue| picture.at(&Anchor::Lane(queue)));
         let Some(beside) = beside else { continue };
@@ -367,7 +394,7 @@ fn broker(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
     let gap = metrics.gap();
     let mut area = hosts(context, picture, columns.broker).inner(gap, broker_padding(metrics));
     area.w -= columns.lock_w;
-    let below = offsets_height(context, metrics);
+    let below = labels_height(context, metrics);
     let least = |lane: &Lane| {
         metrics.lane_height(lane) + if lane.strip.final_len > 0 { below } else { 0.0 }
     };
@@ -431,6 +458,14 @@ fn broker(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
             }
         }
     }
+
+    let has_spare_line = area.h + gap - shown.iter().map(used).sum::<f64>() >= metrics.title();
+    let hint = Rect { w: area.w + columns.lock_w, ..area }.take_bottom(metrics.line());
+    picture.subject = None;
+    if has_spare_line && context.message_hint(picture, hint) {
+        area.take_bottom(metrics.title());
+    }
+
     let heights = shown.iter().map(|index| {
         let lane = &scene.lanes[*index];
         let growth =

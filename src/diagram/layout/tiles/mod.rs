@@ -7,6 +7,7 @@ mod producer;
 mod queue;
 mod route;
 mod shelf;
+mod shop;
 mod travel;
 mod vertical;
 mod wires;
@@ -16,6 +17,7 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::scene::{Host, Status};
 
 pub(super) use travel::along_wires;
+pub(crate) use wires::branches;
 
 /// In a lower diagram, such as a small player, rows would scroll. A lesson keeps its tiles and counts
 /// the nodes that have no room.
@@ -24,8 +26,22 @@ const PLAYER_HEIGHT: f64 = 280.0;
 /// The space between the proxy and the broker.
 const PROXY_GAP: f64 = 3.0;
 
+/// The heights of a token in dense tiles, in the order of preference.
+const DENSE_TOKEN_H: [f64; 2] = [60.0, LEAST_TOKEN_H];
+const LEAST_TOKEN_H: f64 = 44.0;
+
+/// Returns the largest sizes at which tiles can show the whole run. The playground's tiles become dense
+/// before they give way to rows, so that its columns and wires stay while the system grows.
+pub(super) fn fitting_metrics(context: &Context<'_>, usual: Metrics) -> Option<Metrics> {
+    let mut candidates = vec![usual];
+    if context.cue.playground.is_some() && !usual.is_vertical {
+        candidates.extend(DENSE_TOKEN_H.map(|token_h| usual.dense(token_h)));
+    }
+    candidates.into_iter().find(|metrics| fits(context, *metrics))
+}
+
 /// Whether tiles can show the whole run. A lesson may count the queues that stay empty.
-pub(super) fn fits(context: &Context<'_>, metrics: Metrics) -> bool {
+fn fits(context: &Context<'_>, metrics: Metrics) -> bool {
     let scene = context.scene;
     let extent = scene.extent;
     let has_tabs = !scene.topic_tabs.is_empty() || !scene.group_tabs.is_empty();
@@ -58,7 +74,8 @@ fn hosts_height(context: &Context<'_>, metrics: Metrics) -> f64 {
     if context.cue.is_lesson && !extent.has_host_fault {
         return 0.0;
     }
-    (1 + extent.proxies) as f64 * context.host_height(metrics)
+    let proxies = if context.routing_proxy(metrics).is_some() { 0 } else { extent.proxies };
+    (1 + proxies) as f64 * context.host_height(metrics)
 }
 
 /// Draws the broker's panel below the proxy's line, and returns the room for its queues.
@@ -67,7 +84,8 @@ fn hosts(context: &Context<'_>, picture: &mut Picture, mut zone: Rect) -> Rect {
     let metrics = picture.metrics;
     let line_h = context.host_height(metrics);
 
-    if let Some(proxy) = scene.proxies.first() {
+    if let Some(proxy) = scene.proxies.first().filter(|_| context.routing_proxy(metrics).is_none())
+    {
         let mut line = zone.take_top(line_h);
         line.take_bottom(PROXY_GAP);
         context.host_panel(picture, proxy, line);

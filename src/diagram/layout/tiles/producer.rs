@@ -1,13 +1,10 @@
 //! The tile of a producer.
 
-use lockstep_sim::world::subject::Subject;
-
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{
-    width, Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Slot, Style,
+    width, Align, Area as _, Context, Glyph, Metrics, Picture, Shape, Style,
 };
 use crate::diagram::scene::{Producer, SendLine, SendState, Tone};
-use crate::i18n::live::LiveText;
 
 /// The lines of a producer's details, and the width that they need.
 const DETAIL_LINES: f64 = 3.0;
@@ -80,35 +77,6 @@ impl Context<'_> {
                 picture.add(glyph, mark);
             }
             picture.label(line, style, Align::Start, text);
-        }
-    }
-
-    /// Draws the playground's only producer, which holds the send buttons.
-    pub(crate) fn shop(&self, picture: &mut Picture, orders: &[String], rect: Rect) {
-        let (metrics, producers) = (picture.metrics, &self.scene.producers);
-        let Some(first) = producers.first() else { return };
-        (picture.subject, picture.is_dim) = (Some(Subject::Producer(first.id)), false);
-        picture.add(Shape::Panel("card", metrics.px * 0.8), rect);
-        picture.anchor(Anchor::Producer(first.id), rect);
-        let mut rest = rect.inner(metrics.pad(), metrics.gap());
-        let mut title = rest.take_top(metrics.title());
-        let sign = title.take_left(metrics.title()).centred(metrics.px * 1.2, metrics.px * 1.2);
-        picture.add(Shape::Glyph(Glyph::Producer, Tone::Quiet), sign);
-        picture.label(title, Style::Title, Align::Start, &first.name);
-        let sending_h = self.sending_height(metrics);
-        if sending_h > 0.0 {
-            picture.anchor(Anchor::Control(Slot::Sending), rest.take_bottom(sending_h));
-        }
-        if first.status.tone == Tone::Alert {
-            picture.status(rest.take_top(metrics.line()), Align::Start, &first.status);
-        } else if rest.h >= metrics.px * 14.0 && !orders.is_empty() {
-            let hint = LiveText(self.text.0).click_to_send();
-            picture.label(rest.take_top(metrics.line()), Style::Note, Align::Start, hint);
-        }
-        let pitch = (rest.h / orders.len().max(1) as f64).min(metrics.px * 6.0);
-        for series in orders {
-            let button = rest.take_top(pitch).inner(0.0, metrics.gap() * 0.75);
-            picture.anchor(Anchor::Control(Slot::Order(series.clone(), first.id)), button);
         }
     }
 }

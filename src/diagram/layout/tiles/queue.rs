@@ -11,35 +11,72 @@ use crate::diagram::layout::{
 use crate::diagram::scene::{Chip, Lane, Lock, Status, Tone};
 use crate::state::message::MessageState;
 
+/// The width that a name such as "q0" adds to a dense tile.
+const NAME_EM: f64 = 1.8;
+/// The classes of the free slots, which fade so that a queue does not seem to have a capacity.
+const FREE_SLOTS: [&str; 4] =
+    ["free-slot", "free-slot is-second", "free-slot is-third", "free-slot is-last"];
+
 impl Metrics {
     /// Height of a queue's panel, without the line below its tokens.
     pub(crate) fn lane_height(&self, lane: &Lane) -> f64 {
-        let tokens = self.token.1 + 2.0 * self.rail();
-        self.title() + self.gap() + if lane.strip.final_len > 0 { tokens } else { 0.0 }
+        if lane.is_used() {
+            self.used_lane_height()
+        } else {
+            self.title() + self.gap()
+        }
+    }
+
+    pub(super) fn used_lane_height(&self) -> f64 {
+        let title_h = if self.is_dense { 0.0 } else { self.title() + self.gap() };
+        title_h + self.token.1 + 2.0 * self.rail()
+    }
+
+    pub(super) fn lane_name_width(&self) -> f64 {
+        NAME_EM * self.px
     }
 }
 
 impl Context<'_> {
     pub(crate) fn lane(&self, picture: &mut Picture, lane: &Lane, rect: Rect) {
-        let metrics = picture.metrics;
-        let class =
-            if self.cue.is_detailed && lane.is_stalled { "card is-stalled" } else { "card" };
+        let titled = Metrics { is_dense: false, ..picture.metrics };
+        let is_slim = !lane.is_used();
+        let has_room = is_slim || rect.h + 0.5 >= titled.lane_height(lane) + titled.line();
+        let metrics = if has_room { titled } else { picture.metrics };
+        let is_dense = metrics.is_dense;
+
+        let is_marked = (self.cue.is_detailed || is_dense) && lane.is_stalled;
+        let class = if is_marked { "card is-stalled" } else { "card" };
         self.panel(picture, class, rect, Some(Subject::Queue(lane.queue)), lane.rank);
         picture.anchor(Anchor::Lane(lane.queue), rect);
-        let is_slim = lane.strip.final_len == 0;
+
         let has_line = !is_slim && rect.h + 0.5 >= metrics.lane_height(lane) + metrics.line();
         let content_h = metrics.lane_height(lane) + if has_line { metrics.line() } else { 0.0 };
         let spare = (rect.h - content_h).max(0.0) / 3.0;
-        let mut rest =
-            rect.inner(0.0, metrics.gap() / 2.0 + if is_slim { spare * 1.5 } else { spare });
-        Self::title(
-            picture,
-            rest.take_top(metrics.title()).inner(metrics.inset(), 0.0),
-            &lane.title,
-            &self.lane_status(lane),
-        );
+        let mut rest = rect.inner(0.0, if is_slim { spare * 1.5 } else { spare });
+        if !is_dense {
+            rest = rest.inner(0.0, metrics.gap() / 2.0);
+            let title = rest.take_top(metrics.title()).inner(metrics.inset(), 0.0);
+            Self::title(picture, title, &lane.title, &self.lane_status(lane));
+        }
+
         let below = rest.take_bottom(if has_line { metrics.line() } else { 0.0 });
+        if is_dense {
+            let room = Rect { x: rest.x + metrics.gap(), w: rest.w / 3.0, ..rest };
+            let used = picture.text(room, Style::Strong, Align::Start, &lane.names);
+            rest.take_left(metrics.lane_name_width().max(used + metrics.gap()));
+        }
+
         let cells = strip::window(picture, &lane.strip, rest, strip::ONE_LINE);
+        let free = &cells[cells.partition_point(|cell| cell.position < lane.strip.len)..];
+        free_slots(picture, free);
+        if let Some(first) = free.first().filter(|_| is_dense) {
+            let level = if has_line { below } else { first.rect };
+            let line =
+                Rect { x: first.rect.x, w: rect.right() - metrics.inset() - first.rect.x, ..level };
+            picture.optional_text(line, lane.status.tone.into(), Align::End, &lane.status.words);
+        }
+
         let first_item = picture.items.len();
         self.stored_messages(picture, lane, &cells);
         if !self.cue.is_detailed {
@@ -153,4 +190,13 @@ impl Context<'_> {
             }
         }
     }
+}
+
+/// Draws the positions behind the newest message. A click on them selects the queue below.
+fn free_slots(picture: &mut Picture, cells: &[Cell<'_>]) {
+    let queue = picture.subject.take();
+    for (cell, class) in cells.iter().zip(FREE_SLOTS) {
+        picture.add(Shape::Panel(class, cell.rect.h * 0.17), cell.rect);
+    }
+    picture.subject = queue;
 }

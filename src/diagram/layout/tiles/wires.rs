@@ -1,11 +1,11 @@
 //! The wires between tiles.
 
-use lockstep_sim::base::ids::ClientId;
+use lockstep_sim::base::ids::{ClientId, MessageQueue, ProducerId};
 
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::layout::boxes::Area as _;
 use crate::diagram::layout::panel::ringed;
-use crate::diagram::layout::picture::{Anchor, Glyph, Picture};
+use crate::diagram::layout::picture::{Anchor, Glyph, Item, Picture, Shape};
 use crate::diagram::layout::wire::{class, HEAD};
 use crate::diagram::layout::Context;
 use crate::diagram::scene::{Chip, Consumer, Lane, Link};
@@ -23,6 +23,24 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     if !(wires.is_vertical() && context.cue.playground.is_some()) {
         wires.results();
     }
+}
+
+/// Returns the ways from a token to the queues of its topic that were not selected.
+pub(crate) fn branches(picture: &Picture, token: Rect, selected: MessageQueue) -> Vec<Item> {
+    let mut all = Vec::new();
+    for (anchor, lane) in picture.anchors().filter(|_| picture.metrics.has_rails()) {
+        let Anchor::Lane(queue) = *anchor else { continue };
+        let slot = picture.find(|other| matches!(other, Anchor::Slot(own, _) if *own == queue));
+        let Some(slot) = slot.filter(|_| queue.topic == selected.topic && queue != selected) else {
+            continue;
+        };
+
+        let x = token.right().min(lane.x);
+        let y = token.middle();
+        let path = Path::at(x, y).wire(x, y, lane.x, picture.metrics.rails(slot).0);
+        all.push(Item::new(Shape::Path("wire is-pending", path.done()), Rect::default()));
+    }
+    all
 }
 
 struct Wires<'a> {
@@ -92,6 +110,23 @@ impl Wires<'_> {
         Some(slot.map_or(self.entry(rect), |slot| (rect.x, self.picture.metrics.rails(slot).0)))
     }
 
+    /// Whether a queue only has room for the messages that the user may send.
+    fn is_unused(&self, lane: &Lane) -> bool {
+        let mut routes = self.context.scene.routes.iter();
+        self.context.cue.playground.is_some()
+            && lane.strip.len == 0
+            && lane.producers.is_empty()
+            && routes.all(|route| route.queue.is_some_and(|queue| queue != lane.queue))
+    }
+
+    /// Returns the tile from which a producer's wires start. That of a proxy may lie behind its own.
+    fn sender(&self, id: ProducerId) -> Option<Rect> {
+        match self.context.routing_proxy(self.picture.metrics) {
+            Some(proxy) => self.picture.at(&Anchor::Zone(proxy.id)),
+            None => self.picture.at(&Anchor::Producer(id)),
+        }
+    }
+
     fn sends(&mut self) {
         let scene = self.context.scene;
         // On a phone, a lesson's delay levels lie between the producer and the queues.
@@ -111,7 +146,7 @@ impl Wires<'_> {
         let source = |wires: &Self, id, to: Point| {
             // The playground's send buttons on a phone are below the diagram.
             let is_below = wires.is_vertical() && wires.context.cue.playground.is_some();
-            let rect = wires.picture.at(&Anchor::Producer(id)).filter(|_| !is_below)?;
+            let rect = wires.sender(id).filter(|_| !is_below)?;
             let straight =
                 (to.0.clamp(rect.x + HEAD * 2.0, rect.right() - HEAD * 2.0), rect.bottom());
             Some(if wires.is_vertical() { straight } else { wires.exit(rect) })
@@ -169,7 +204,8 @@ impl Wires<'_> {
 
     /// Draws the rail above a queue's tokens, up to the newest one.
     fn write_rail(&mut self, lane: &Lane) {
-        let newest = self.slot(lane, lane.strip.len.saturating_sub(1));
+        let newest =
+            self.slot(lane, lane.strip.len.saturating_sub(1)).filter(|_| !self.is_unused(lane));
         if let Some(((x, y), slot)) = self.write_point(lane).zip(newest) {
             // If the newest message is beyond the window, the rail ends at its edge.
             let tail = Anchor::Slot(lane.queue, lane.strip.len.saturating_sub(1));
@@ -195,7 +231,7 @@ impl Wires<'_> {
             let sender =
                 shelf.sender.filter(|_| has_wire && (shelf.strip.len > 0 || are_all_empty));
             has_wire &= sender.is_none();
-            if let Some(producer) = sender.and_then(|id| self.picture.at(&Anchor::Producer(id))) {
+            if let Some(producer) = sender.and_then(|id| self.sender(id)) {
                 // In the playground, the middle of the producer's card belongs to one order.
                 let (x, middle) = self.exit(producer);
                 let beside_name = producer.y + self.picture.metrics.title();
@@ -294,6 +330,8 @@ impl Wires<'_> {
         let has_only_foreign = !ends.is_empty() && ends.iter().all(|end| is_foreign(end.2));
         let mut from = if has_only_foreign {
             self.exit(rect)
+        } else if self.is_unused(lane) && !self.is_vertical() {
+            (rect.right(), lock.unwrap_or(rect).middle())
         } else {
             self.read_rail(lane, rect, lock, class(link))
         };

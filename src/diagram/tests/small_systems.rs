@@ -1,0 +1,91 @@
+//! The playground's tiles, up to four queues and three consumers.
+
+use lockstep_sim::base::ids::TopicId;
+
+use super::geometry::faults;
+use super::playground::covering_controls;
+use super::{assert_texts, texts, Player, PLAYGROUND_VIEWPORTS};
+use crate::diagram::layout::{Anchor, Area as _, Detail, Picture, Slot, Transition, Viewport};
+use crate::i18n::Locale;
+use crate::state::playground::STARTER;
+
+const LAPTOP: Viewport = PLAYGROUND_VIEWPORTS[1];
+const SENDS: &str = "at 2s p1 sends A1 B1 C1\n";
+
+fn picture(source: &str, viewport: Viewport) -> Picture {
+    let mut player = Player::new(source);
+    let cue = player.open_playground();
+    let scene = player.scene_with(&cue, (0, Some(TopicId(0))), 3_000, Locale::En);
+    Picture::of(&scene, &cue, viewport, Locale::En)
+}
+
+fn shop(queues: usize, has_third_consumer: bool) -> String {
+    let third = if has_third_consumer { "consumer c3 in billing\n" } else { "" };
+    STARTER.replace("2 queues", &format!("{queues} queues")) + third + SENDS
+}
+
+#[test]
+fn the_columns_routes_and_locks_stay_while_the_system_grows() {
+    let columns = |picture: &Picture| {
+        let lane = picture.find(|anchor| matches!(anchor, Anchor::Lane(_)));
+        let consumer = picture.find(|anchor| matches!(anchor, Anchor::Consumer(_)));
+        [lane, consumer].map(|rect| rect.map(|rect| (rect.x, rect.w)))
+    };
+
+    for viewport in [PLAYGROUND_VIEWPORTS[0], LAPTOP] {
+        let first = picture(STARTER, viewport);
+        for (queues, has_third) in [(2, true), (3, false), (3, true), (4, false), (4, true)] {
+            let grown = picture(&shop(queues, has_third), viewport);
+            let count = |is_it: fn(&Anchor) -> bool| {
+                grown.anchors().filter(|(anchor, _)| is_it(anchor)).count()
+            };
+
+            assert_eq!(grown.metrics.detail, Detail::Tiles);
+            assert_eq!(columns(&grown), columns(&first));
+            assert_eq!(count(|anchor| matches!(anchor, Anchor::Route(..))), 3);
+            assert_eq!(count(|anchor| matches!(anchor, Anchor::Lock(_))), queues);
+            assert_eq!(count(|anchor| matches!(anchor, Anchor::Task(..))), queues);
+            assert_eq!([faults(&grown), covering_controls(&grown)].concat(), [""; 0]);
+        }
+    }
+}
+
+#[test]
+fn a_send_fills_its_routing_cell_and_moves_no_control() {
+    let before = picture(STARTER, LAPTOP);
+    let after = picture(&shop(2, false), LAPTOP);
+
+    assert_texts(&texts(&before), &["order-1064"], &["hash", "→"]);
+    assert_texts(&texts(&after), &["order-1064", "hash", "% 2", "0 → q0", "1 → q1"], &[]);
+    assert_eq!(before.slots(), after.slots());
+}
+
+#[test]
+fn a_narrow_diagram_has_the_routing_in_one_line() {
+    let narrow = Viewport { size: (1_064.0, 560.0), is_slide: false };
+    assert_texts(
+        &texts(&picture(&shop(2, false), narrow)),
+        &["hash % 2 = 0 → q0"],
+        &["order-1064"],
+    );
+}
+
+#[test]
+fn buttons_and_labels_stay_with_their_boxes_in_a_layout_change() {
+    let transition =
+        Transition::new(&picture(&shop(2, false), LAPTOP), &picture(&shop(3, true), LAPTOP));
+    for elapsed_ms in [0.0, 100.0, 200.0, 300.0] {
+        let shown = transition.at(elapsed_ms);
+        assert_texts(&texts(&shown), &["Queues", "Consumers", "held by c1", "held by c2"], &[]);
+
+        let mut buttons = 0;
+        for (slot, button) in shown.slots() {
+            if let Slot::Crash(id) = slot {
+                let card = shown.at(&Anchor::Consumer(id)).unwrap();
+                assert!(card.overlap(&button) > button.w * button.h - 1.0);
+                buttons += 1;
+            }
+        }
+        assert!(buttons >= 2);
+    }
+}
