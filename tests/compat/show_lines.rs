@@ -57,3 +57,14 @@ fn steps_keep_their_time_charts() {
     let rows = [Subject::Producer("p1".into())];
     assert_eq!(declared.time_chart(lines[5]), Some((2_000..8_000, &rows[..])));
 }
+
+#[test]
+fn a_folded_chart_keeps_its_rows() {
+    let source = include_str!("scenarios/question-lines.scn");
+    let line = load(source).expect("the file is valid").beats[0].line;
+    let declared = presentation(&parse(source).scenario);
+
+    let rows = [Subject::Message("A1".into())];
+    assert_eq!(declared.part(line, Part::FoldedChart), Some(true));
+    assert_eq!(declared.time_chart(line), Some((1_000..i64::MAX, &rows[..])));
+}

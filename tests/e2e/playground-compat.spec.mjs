@@ -7,8 +7,8 @@ import { button } from './teaching.mjs';
 test.use({ viewport: { width: 1440, height: 900 }, pacing: null, chosenScreen: null, reducedMotion: 'reduce' });
 
 const challenges = [...recorded('68070456/challenges'), ...recorded('3ea264bd/challenges')];
-const links = [...recorded('68070456/links'), ...recorded('3ea264bd/links')];
-const tabs = { ...recorded('68070456/storage').tabs, ...recorded('3ea264bd/storage').tabs };
+const links = [...recorded('68070456/links'), ...recorded('3ea264bd/links'), ...recorded('8110b70b/links')];
+const tabs = { ...recorded('68070456/storage').tabs, ...recorded('3ea264bd/storage').tabs, ...recorded('8110b70b/storage').tabs };
 
 const restore = (page, tab) => restoreTab(page, tab.local, tab);
 const goal = (page) => page.getByTestId('goal');
@@ -60,6 +60,12 @@ test('a run is restored with its Undo', async ({ page }) => {
   await restore(page, tabs.twoSends);
   await button(page, 'Undo').click();
   await expect(page.getByRole('button', { name: /^Send A2/ })).toBeVisible();
+});
+
+test('a run with a fix is restored, and Undo takes the fix back', async ({ page }) => {
+  await restore(page, tabs.triedFix);
+  await page.getByRole('button', { name: /^Undo/ }).click();
+  await expectRun(page, tabs.triedFix.undone);
 });
 
 test('the last run is offered with its actions and the way back to its lesson', async ({ page }) => {

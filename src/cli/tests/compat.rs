@@ -157,6 +157,7 @@ fn flags_take_effect() {
         ("explain lesson.scn A2", "--at 4s"),
         ("explain grpc.scn A2", "--in manual"),
         ("diagnose lesson.scn", "--guarantees"),
+        ("diagnose reordered.scn", "--verbose"),
         ("check lesson.scn", "--lang zh"),
         ("explore lesson.scn --runs 2", "--runs 3"),
         ("explore reordered.scn --runs 1", "--all"),
