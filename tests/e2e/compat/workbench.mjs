@@ -1,0 +1,39 @@
+// Locators for the parts of the workbench that the recordings name. Unlike the recordings, this file
+// follows the page: when a part moves, point its entry at the new place.
+
+const panel = (page, tab) => page.locator(`.panel[data-tab=${tab}]`);
+
+/** Each is visible only while its part is shown. */
+const PARTS = {
+  workbench: (page) => page.locator('.timeline-region'),
+  lesson: (page) => panel(page, 'lesson'),
+  why: (page) => page.getByTestId('why'),
+  inspect: (page) => panel(page, 'inspect'),
+  log: (page) => panel(page, 'log').filter({ hasNot: page.locator('.sequence-bar') }),
+  requests: (page) => page.locator('.sequence-bar'),
+  charts: (page) => panel(page, 'charts'),
+  order: (page) => panel(page, 'order'),
+  routing: (page) => panel(page, 'routing'),
+  scenario: (page) => page.getByTestId('editor'),
+  setup: (page) => page.getByTestId('setup'),
+  sending: (page) => page.getByRole('dialog', { name: 'Send a message' }),
+  faults: (page) => page.getByRole('dialog', { name: 'Inject a fault' }),
+  fixes: (page) => page.getByTestId('moves'),
+  legend: (page) => page.locator('html:not([data-no-legend])'),
+  'comparison choices': (page) => page.getByRole('dialog', { name: /compare/ }),
+  comparison: (page) => page.locator('.pair'),
+  'scenario list': (page) => page.getByRole('dialog', { name: 'Scenarios' }),
+  help: (page) => page.getByRole('dialog', { name: 'Keyboard shortcuts' }),
+  slide: (page) => page.locator('#app > [data-slide]'),
+};
+
+export const part = (page, name) => PARTS[name](page);
+
+/** The heading that names the selection. */
+export const selection = (page) => page.locator('#panel-body h2').first();
+
+/** The length of the period that the timeline shows. */
+export const timelineSpan = (page) => page.locator('.tl-zoom > span');
+
+/** The times of the bookmarks on the timeline, in ms. */
+export const bookmarkTimes = (page) => page.locator('.tl-bookmark').evaluateAll((marks) => marks.map((mark) => Number(mark.dataset.at)));
