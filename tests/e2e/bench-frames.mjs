@@ -6,6 +6,8 @@
 import { baseURL } from './browser.mjs';
 
 const TRACED_MS = 5_000;
+/** Growth by half is beyond the noise of a ratio. */
+const MAX_GROWTH = 1.5;
 /** As wide as twelve lanes need to be for 300 tokens, and as the floor is that they are held against. */
 export const wide = { width: 3372, height: 1440 };
 
@@ -13,6 +15,18 @@ export const link = (text, ms, view = 'workbench') => `./#x=${encodeURIComponent
 export const at = (list, share) => [...list].sort((a, b) => a - b)[Math.floor((list.length - 1) * share)] ?? NaN;
 export const ms = (value) => `${value.toFixed(1)} ms`;
 export const verdict = (value, most) => (value <= most ? 'met' : 'MISSED');
+
+/**
+ * Fails the benchmark if a ratio exceeds its reference by more than half, or was not measured.
+ * Returns the text for the report. The references are the figures in docs/performance.md.
+ */
+export function checkGrowth(ratio, reference) {
+  const limit = reference * MAX_GROWTH;
+  const isMet = ratio <= limit;
+  if (!isMet) process.exitCode = 1;
+
+  return `reference ${reference}, limit ${limit.toFixed(2)} ${verdict(ratio, limit)}`;
+}
 
 export function medianAndRange(values) {
   const [least, median, most] = [0, 0.5, 1].map((share) => at(values, share).toFixed(2));
@@ -30,7 +44,7 @@ export const stands = (page) =>
     timeout: 60_000,
   });
 
-/** Main-thread and script time of each animation frame while the page does what it does. */
+/** Main-thread and script time of each animation frame while the page does what it does. Frames with a click are only in `clicks`. */
 export async function frames(browser, page) {
   await browser.startTracing(page, { categories: ['devtools.timeline', 'toplevel', 'disabled-by-default-devtools.timeline'] });
   await page.waitForTimeout(TRACED_MS);
@@ -46,19 +60,25 @@ export async function frames(browser, page) {
   tasks.sort((a, b) => a.ts - b.ts);
   const taskOf = (e) => tasks.find((task) => task.ts <= e.ts && e.ts < task.ts + task.dur) ?? e;
   const starts = [...new Set(fired.map((e) => taskOf(e).ts))].sort((a, b) => a - b);
+  const frameOf = (event) => starts.findIndex((start) => start > event.ts) - 1;
   const share = (events) => {
     const sums = starts.slice(1).map(() => 0);
     let covered = 0;
     for (const event of events.sort((a, b) => a.ts - b.ts)) {
       if (event.ts < covered) continue; // inside one that is counted already
       covered = event.ts + event.dur;
-      const frame = starts.findIndex((start) => start > event.ts) - 1;
+      const frame = frameOf(event);
       if (frame >= 0) sums[frame] += (event.tdur ?? event.dur) / 1e3;
     }
     return sums;
   };
   const perSecond = ((starts.length - 1) / (starts.at(-1) - starts[0])) * 1e6;
-  return { main: share(tasks), script: share(script), perSecond };
+
+  const clicked = new Set(mine.filter((e) => e.name === 'EventDispatch' && e.args.data.type === 'click').map(frameOf));
+  const withoutClicks = (times) => times.filter((_, frame) => !clicked.has(frame));
+  const main = share(tasks);
+  const clicks = main.filter((_, frame) => clicked.has(frame));
+  return { main: withoutClicks(main), script: withoutClicks(share(script)), clicks, perSecond };
 }
 
 export const line = (name, f) =>

@@ -1,13 +1,13 @@
 // Measures the built page in Chromium, beside a floor measured in the same run: a bare page that
 // moves as many SVG groups and does nothing else. `cargo xtask bench` starts this.
 import { chromium } from '@playwright/test';
-import { at, floor, frames, line, link, medianAndRange, ms, pageOf, stands, throttle, verdict, wide } from './bench-frames.mjs';
+import { at, checkGrowth, floor, frames, line, link, medianAndRange, ms, pageOf, stands, throttle, verdict, wide } from './bench-frames.mjs';
 import { baseURL, launchOptions } from './browser.mjs';
 
 const large = { width: 2560, height: 1440 };
 
-/** In median frames of the floor. */
-const SEEK_TARGET = 4.8;
+/** The median seek in the shorter run, in median frames of the floor. */
+const SEEK_REFERENCE = 12;
 
 /** Twelve lanes that fill a wide screen with tokens, all of them on their way through. */
 const tokens300 = `title 300 tokens
@@ -69,25 +69,27 @@ async function besideFloor(browser, rate) {
   }
 }
 
-/** The largest allowed ratio of the development build's median frame to the release build's. */
-const MAX_DEVELOPMENT_RATIO = 2;
+/** The largest allowed ratio of the served build's median frame to the release build's. */
+const MAX_SERVED_RATIO = 2;
+/** The target for the same ratio of the 95th percentiles. */
+const SERVED_P95_TARGET = 1.25;
 
-/** Plays the focus view in the release build and in the development build, in turns. */
-async function besideRelease(browser, developmentURL) {
+/** Plays the focus view in the release build and in the served build, in turns. */
+async function besideRelease(browser, servedURL) {
   const ratios = { 0.5: [], 0.95: [] };
   for (let round = 0; round < 3; round += 1) {
     const times = {};
-    for (const [build, site] of Object.entries({ release: baseURL, development: developmentURL })) {
+    for (const [build, site] of Object.entries({ release: baseURL, served: servedURL })) {
       const { page, measured, shown } = await playing(browser, tokens300, 6_000, wide, 1, 'focus', site);
       await page.close();
       line(`${build}, ${shown} tokens`, measured);
       times[build] = measured.main;
     }
-    for (const [share, list] of Object.entries(ratios)) list.push(at(times.development, share) / at(times.release, share));
+    for (const [share, list] of Object.entries(ratios)) list.push(at(times.served, share) / at(times.release, share));
   }
-  console.log(`${'development'.padEnd(26)} times the release build: p50 ${medianAndRange(ratios[0.5])}, p95 ${medianAndRange(ratios[0.95])}`);
-  if (at(ratios[0.5], 0.5) > MAX_DEVELOPMENT_RATIO) {
-    console.error(`The median frame takes more than ${MAX_DEVELOPMENT_RATIO} times as long as in the release build.`);
+  console.log(`${'served'.padEnd(26)} times the release build: p50 ${medianAndRange(ratios[0.5])}, p95 ${medianAndRange(ratios[0.95])}; target ${SERVED_P95_TARGET} ${verdict(at(ratios[0.95], 0.5), SERVED_P95_TARGET)}`);
+  if (at(ratios[0.5], 0.5) > MAX_SERVED_RATIO) {
+    console.error(`The median frame takes more than ${MAX_SERVED_RATIO} times as long as in the release build.`);
     process.exitCode = 1;
   }
 }
@@ -178,7 +180,7 @@ async function acts(browser, page, name, act, values, note = '') {
 }
 
 /** Seeks anywhere in the run of a page that stands, whose timeline shows all of it `further` away. */
-async function seeks(browser, page, further) {
+async function seeks(browser, page, further, reference) {
   // The whole run is known before, and lies on the timeline.
   await page.keyboard.press('End');
   await stands(page);
@@ -191,7 +193,7 @@ async function seeks(browser, page, further) {
   const medianMs = await acts(browser, page, 'seek', point, places, ` (anywhere in ${events} events)`);
 
   const ratio = medianMs / at((await floor(browser, 300, 1)).main, 0.5);
-  console.log(`${'seek'.padEnd(26)} times the floor: p50 ${ratio.toFixed(1)}; target ${SEEK_TARGET} ${verdict(ratio, SEEK_TARGET)}`);
+  console.log(`${'seek'.padEnd(26)} times the floor: p50 ${ratio.toFixed(1)}${reference ? `; ${checkGrowth(ratio, reference)}` : ''}`);
 }
 
 async function heap(browser) {
@@ -228,15 +230,15 @@ async function measureReleaseBuild(browser) {
   await shorter.goto(new URL(link(lanes64(15_000, '16s'), 16_000), baseURL).href);
   await stands(shorter);
   await watchFrames(shorter);
-  await seeks(browser, shorter, 0);
+  await seeks(browser, shorter, 0, SEEK_REFERENCE);
   await shorter.close();
   await heap(browser);
 }
 
 const browser = await chromium.launch(launchOptions);
 try {
-  const developmentURL = process.env.DEVELOPMENT_URL;
-  await (developmentURL ? besideRelease(browser, developmentURL) : measureReleaseBuild(browser));
+  const servedURL = process.env.SERVED_URL;
+  await (servedURL ? besideRelease(browser, servedURL) : measureReleaseBuild(browser));
 } catch (error) {
   console.error(`The page could not be measured: ${error.message}`);
   process.exitCode = 1;

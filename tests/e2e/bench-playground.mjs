@@ -2,7 +2,7 @@
 // `cargo xtask bench` starts this.
 import { readFileSync, readdirSync } from 'node:fs';
 import { chromium } from '@playwright/test';
-import { at, floor, frames, line, link, medianAndRange, ms, pageOf, stands, verdict } from './bench-frames.mjs';
+import { at, checkGrowth, floor, frames, line, link, medianAndRange, ms, pageOf, stands, verdict } from './bench-frames.mjs';
 import { baseURL, launchOptions } from './browser.mjs';
 
 const VIEWPORT = { width: 1440, height: 900 };
@@ -20,7 +20,6 @@ const REPLAY_TARGET_MS = 300;
 const FIX_TARGET_MS = 500;
 /** In multiples of the floor. A median above its limit fails the benchmark. */
 const MEDIAN_FRAME_LIMIT = 1.6;
-const SLOW_FRAME_TARGET = 1.5;
 
 const BUSY_QUEUES = `topic orders 16 queues
 group billing reads orders orderly, handles in 800ms
@@ -33,14 +32,17 @@ at 3s p1 sends 12000 messages over 96 groups, 20 a second
 run until 20m
 `;
 
-/** The runs whose frames are measured. Each link opens paused, and must keep moving for 10 s. */
+/**
+ * The runs whose frames are measured, with the reference ratio of their 95th percentile. Each link
+ * opens paused, and must keep moving for 10 s.
+ */
 const FRAME_CASES = [
-  { name: '20 messages a second', address: link(STARTER + PLAYS['20 messages a second'](600), 6_000, 'playground') },
-  { name: '16 queues, playground', address: link(BUSY_QUEUES, 45_000, 'playground') },
-  { name: '16 queues, workbench', address: link(BUSY_QUEUES, 45_000, 'workbench') },
-  { name: 'inside a consumer', address: `${link(BUSY_QUEUES, 45_000, 'playground')}&inside=c1` },
-  { name: 'inside, 840 records', address: `${link(BUSY_QUEUES, 45_000, 'playground')}&inside=broker` },
-  { name: 'inside, 8,400 records', address: `${link(BUSY_QUEUES, 423_000, 'playground')}&inside=broker` },
+  { name: '20 messages a second', reference: 0.87, address: link(STARTER + PLAYS['20 messages a second'](600), 6_000, 'playground') },
+  { name: '16 queues, playground', reference: 1.63, address: link(BUSY_QUEUES, 45_000, 'playground') },
+  { name: '16 queues, workbench', reference: 2.12, address: link(BUSY_QUEUES, 45_000, 'workbench') },
+  { name: 'inside a consumer', reference: 1.74, address: `${link(BUSY_QUEUES, 45_000, 'playground')}&inside=c1` },
+  { name: 'inside, 840 records', reference: 1.14, address: `${link(BUSY_QUEUES, 45_000, 'playground')}&inside=broker` },
+  { name: 'inside, 8,400 records', reference: 1.08, address: `${link(BUSY_QUEUES, 423_000, 'playground')}&inside=broker` },
 ];
 
 const report = (name, text) => console.log(`${name.padEnd(26)} ${text}`);
@@ -92,7 +94,7 @@ async function openAfter(browser, play, seconds) {
   return page;
 }
 
-async function frameRatios(browser, { name, address, viewport = VIEWPORT }) {
+async function frameRatios(browser, { name, reference, address, viewport = VIEWPORT }) {
   const ratios = { 0.5: [], 0.95: [] };
   for (let round = 0; round < 3; round += 1) {
     const bare = await floor(browser, 300, 1);
@@ -110,7 +112,7 @@ async function frameRatios(browser, { name, address, viewport = VIEWPORT }) {
   const median = at(ratios[0.5], 0.5);
   const slow = at(ratios[0.95], 0.5);
   report(name, `times the floor: p50 ${medianAndRange(ratios[0.5])}; limit ${MEDIAN_FRAME_LIMIT} ${verdict(median, MEDIAN_FRAME_LIMIT)}`);
-  report(name, `times the floor: p95 ${medianAndRange(ratios[0.95])}; target ${SLOW_FRAME_TARGET} ${verdict(slow, SLOW_FRAME_TARGET)}`);
+  report(name, `times the floor: p95 ${medianAndRange(ratios[0.95])}; ${checkGrowth(slow, reference)}`);
   if (median > MEDIAN_FRAME_LIMIT) process.exitCode = 1;
 }
 

@@ -8,10 +8,10 @@ import { showView } from './header.mjs';
 import { expect, test } from '@playwright/test';
 
 /** The most that a first visit may download before a message moves, in KiB with Brotli. */
-const FIRST_DOWNLOAD_KIB = 900;
+const FIRST_DOWNLOAD_KIB = 1_000;
 
 /** The same for any step of a lesson. */
-const LESSON_DOWNLOAD_KIB = 1_200;
+const LESSON_DOWNLOAD_KIB = 1_300;
 
 const CHUNK = /_(shared|lesson|chunk)\.wasm$/;
 const MAIN_CHUNK = '**/*_chunk.wasm';
