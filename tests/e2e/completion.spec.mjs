@@ -1,4 +1,5 @@
 // The editor's completion list and the language reference.
+import { END_OF_TEXT } from './keys.mjs';
 import { expect, openText, test } from './page.mjs';
 
 const HEAD = 'topic orders\nproducer p1\n';
@@ -8,7 +9,7 @@ async function openEditor(page) {
   await page.getByRole('tab', { name: 'Scenario' }).click();
   const editor = page.getByTestId('editor');
   await editor.focus();
-  await page.keyboard.press('Control+End');
+  await page.keyboard.press(END_OF_TEXT);
   return editor;
 }
 

@@ -1,3 +1,4 @@
+import { END_OF_TEXT } from './keys.mjs';
 import { expect, open, state, test, until } from './page.mjs';
 
 const field = (page) => page.getByTestId('editor');
@@ -32,7 +33,7 @@ test('a new line behind a long one is seen from its beginning', { tag: '@slow' }
   const sheet = page.locator('.editor-scroll');
   const left = () => sheet.evaluate((element) => element.scrollLeft);
   await field(page).fill(`${(await field(page).inputValue()).trimEnd()}\nnote ${'long '.repeat(40)}`);
-  await field(page).press('Control+End');
+  await field(page).press(END_OF_TEXT);
   await page.keyboard.type('more');
   await expect.poll(left).toBeGreaterThan(0);
   await page.keyboard.press('Enter');

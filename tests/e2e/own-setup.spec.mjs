@@ -1,4 +1,6 @@
 // The import dialog, sizing, the sequence diagram, and the ways in which a user's work is kept.
+import { fileURLToPath } from 'node:url';
+
 import AxeBuilder from '@axe-core/playwright';
 import { fromMenu, share } from './header.mjs';
 import { expect, openText, state, test, until } from './page.mjs';
@@ -30,7 +32,7 @@ test('the import dialog merges files, applies an answer and keeps its input when
   await expect(button(dialog, 'Run this scenario')).toBeDisabled();
 
   await pasted.fill('mqadmin updateTopic -t parcels -r 3 -w 3');
-  await dialog.getByTestId('import-files').setInputFiles(new URL('../fuzz/import/grpc.java', import.meta.url).pathname);
+  await dialog.getByTestId('import-files').setInputFiles(fileURLToPath(new URL('../fuzz/import/grpc.java', import.meta.url)));
   await dialog.getByLabel(/Is tracking ordered/).selectOption('yes');
   await dialog.getByLabel(/Which type does the topic parcels/).selectOption('FIFO');
   await expect(dialog.locator('[data-status="read"]')).toContainText('grpc.java, line 4');

@@ -45,7 +45,7 @@ const keyboard = (page) => ({
   },
   async type(control, text) {
     await tabTo(page, control);
-    await page.keyboard.press('Control+a');
+    await page.keyboard.press('ControlOrMeta+a');
     await page.keyboard.type(text);
   },
   async choose(control, label) {
