@@ -1,35 +1,43 @@
-// Saves the frames of a passage as one PNG. `cargo xtask help filmstrip` describes the arguments.
+// Saves the frames of a passage as one PNG, or those of the tour as one for each step.
+// `cargo xtask help filmstrip` describes the arguments.
 import { existsSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import { baseURL, launchOptions } from './browser.mjs';
 import { dragTo, place, slider } from './lesson-timeline.mjs';
+import { playTour } from './tour/steps.mjs';
 
 const SHEET_WIDTH = 2000;
 const PHONE_WIDTH = 720;
 const OPEN_TIMEOUT_MS = 30_000;
+const PASSAGE_FRAMES = 15;
+const TOUR_STEP_FRAMES = 12;
 
 function readArguments() {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
     options: {
       out: { type: 'string', default: 'target/filmstrip.png' },
-      frames: { type: 'string', default: '15' },
+      frames: { type: 'string' },
       size: { type: 'string', default: '1366x650' },
       inside: { type: 'string' },
       dark: { type: 'boolean' },
       zh: { type: 'boolean' },
+      tour: { type: 'boolean' },
       bare: { type: 'boolean' },
     },
   });
 
   const [scenario, passage] = positionals;
-  if (positionals.length !== 2) throw new Error('Name a lesson or a file, and then a step or a period.');
+  values.frames ??= values.tour ? TOUR_STEP_FRAMES : PASSAGE_FRAMES;
+  if (values.tour && (scenario || values.inside || values.bare)) throw new Error('--tour takes no lesson, file, --inside or --bare. Leave them out.');
+  if (!values.tour && positionals.length !== 2) throw new Error('Name a lesson or a file, and then a step or a period. Or use --tour.');
   if (!/^\d{3,4}x\d{3,4}$/.test(values.size)) throw new Error(`--size ${values.size} is no size. Use one like 390x844.`);
   if (!/^([2-9]|[1-4]\d)$/.test(values.frames)) throw new Error(`--frames ${values.frames} is no number from 2 to 49.`);
 
   const [width, height] = values.size.split('x').map(Number);
-  return { ...values, ...endOf(scenario, passage), frames: Number(values.frames), viewport: { width, height } };
+  const end = values.tour ? {} : endOf(scenario, passage);
+  return { ...values, ...end, frames: Number(values.frames), viewport: { width, height } };
 }
 
 /** Returns the link to the end of a passage, and the number of that step. */
@@ -52,8 +60,7 @@ function endOf(scenario, passage) {
 }
 
 /** Drags backwards, where no question stops the timeline. */
-async function capture(browser, { link, step, inside, frames, viewport, dark, zh, bare }) {
-  const page = await browser.newPage({ viewport, colorScheme: dark ? 'dark' : 'light', locale: zh ? 'zh-CN' : 'en-US' });
+async function capture(page, { link, step, inside, frames, bare }) {
   await page.goto(`${baseURL}${link}&b=${step}&view=focus${inside ? `&inside=${inside}` : ''}`);
   await page.waitForFunction(() => document.body.dataset.hash, null, { timeout: OPEN_TIMEOUT_MS });
   if (await page.locator('.notice').count()) throw new Error('The scenario or the period has errors. `lockstep check` lists those of a file.');
@@ -87,12 +94,41 @@ async function save(browser, frames, { out, viewport }) {
   );
   await sheet.screenshot({ path: out, fullPage: true });
   console.log(`Saved ${out}`);
+  await sheet.close();
+}
+
+/** Returns at most `count` evenly spaced frames, with the first and the last. */
+function spread(frames, count) {
+  if (frames.length <= count) return frames;
+  return Array.from({ length: count }, (_, index) => frames[Math.round((index * (frames.length - 1)) / (count - 1))]);
+}
+
+/** Saves a sheet for each step that the tour reaches, even if a later one fails. */
+async function saveTour(browser, page, { out, frames, viewport }) {
+  const steps = new Map();
+  try {
+    await playTour(page, async ({ step, elapsedMs }) => {
+      const image = await page.screenshot();
+      if (!steps.has(step)) steps.set(step, []);
+      steps.get(step).push({ label: `${step}, ${elapsedMs / 1_000} s`, image: image.toString('base64') });
+    });
+  } finally {
+    for (const [index, [step, captured]] of [...steps].entries()) {
+      const number = String(index + 1).padStart(2, '0');
+      const name = step.toLowerCase().replace(/\W+/g, '-');
+      await save(browser, spread(captured, frames), { out: `${out.replace(/\.png$/, '')}-${number}-${name}.png`, viewport });
+    }
+  }
 }
 
 const browser = await chromium.launch(launchOptions);
 try {
   const options = readArguments();
-  await save(browser, await capture(browser, options), options);
+  const { viewport, dark, zh } = options;
+  const page = await browser.newPage({ viewport, colorScheme: dark ? 'dark' : 'light', locale: zh ? 'zh-CN' : 'en-US', serviceWorkers: 'block' });
+
+  if (options.tour) await saveTour(browser, page, options);
+  else await save(browser, await capture(page, options), options);
 } catch (error) {
   console.error(error.message);
   process.exitCode = 1;

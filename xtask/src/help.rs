@@ -24,6 +24,7 @@ Usage: cargo xtask COMMAND
   bench [OPTION]            run the benchmarks
   pictures [NAME...]        save the documentation's screenshots from dist/
   filmstrip LESSON STEP     save the frames of a passage as one PNG
+  filmstrip --tour          save the frames of a newcomer's first five minutes
   animation                 record the README animation from dist/
   env                       print the shell settings for running trunk directly
 
@@ -166,13 +167,18 @@ that a reader would find outdated, because each version stays in the history.";
 const FILMSTRIP: &str = "\
 Usage: cargo xtask filmstrip LESSON STEP [OPTIONS]
        cargo xtask filmstrip FILE FROM..TO [OPTIONS]
+       cargo xtask filmstrip --tour [OPTIONS]
 
 Saves evenly spaced frames of a passage from the existing dist/ as one PNG: the way to a
 step, as in `core-07-consumer-crash 4`, or a period of a scenario without steps, as in
 `crash.scn 20s..90s`.
 
+--tour clicks through the welcome scene, lesson 1 and the playground as a new user. It
+saves the whole window, in one PNG for each step, such as target/filmstrip-01-welcome.png.
+It does not take --inside or --bare.
+
   --out FILE     default: target/filmstrip.png
-  --frames N     default: 15
+  --frames N     default: 15, or at most 12 for each step of the tour
   --size WxH     the window; default: 1366x650
   --inside NODE  open a node
   --dark, --zh   the dark theme; Chinese
