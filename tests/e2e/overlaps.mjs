@@ -1,12 +1,19 @@
 // What lies on something else or reaches beyond its place on the stage: texts, tokens, marks, frames,
 // wires. Runs in the page.
 
-/** A sentence for each pair that meets, and for each thing that reaches out. */
-export const overlaps = (page) =>
-  page.evaluate(() => {
+/**
+ * A sentence for each pair that meets, and for each thing that reaches out.
+ *
+ * `inMotion` checks any frame of a motion. It adds the cards, callouts and controls above the picture.
+ * It leaves out wires, the tokens and one-line pills that travel on them, and items that are mostly faded.
+ */
+export const overlaps = (page, { inMotion = false } = {}) =>
+  page.evaluate((inMotion) => {
     const found = new Set();
     const rect = (element) => element.getBoundingClientRect();
-    const shown = (element) => element.getClientRects().length > 0;
+    const isFaded = (element) => Number(element.closest('[opacity]')?.getAttribute('opacity') ?? 1) <= 0.5;
+    const isPassing = (element) => element.closest('.traveller') || element.closest('.sign')?.querySelectorAll('text').length <= 1;
+    const shown = (element) => element.getClientRects().length > 0 && !(inMotion && (isFaded(element) || isPassing(element)));
     const called = (element) => `"${element.textContent}"`;
     const name = (element) => element.getAttribute('class');
     /** What of a text's line is written on: letters do not fill its height. */
@@ -31,18 +38,30 @@ export const overlaps = (page) =>
         .filter(([text]) => text.textContent.trim())
         .map(([text]) => [text, ink(text)]);
       const frames = all('.scene :is(.zone, .card, .level)');
-      if (texts.length === 0 || frames.length === 0) found.add('the diagram is empty');
+      const isChanging = inMotion && canvas.querySelector('.is-changing');
+      if (texts.length === 0 || frames.length === 0) found.add(isChanging ? 'the boxes have lost their labels' : 'the diagram is empty');
 
       texts.forEach(([text, box], i) => {
         for (const [other, its] of texts.slice(i + 1)) if (meet(box, its, 1)) found.add(`${called(text)} on ${called(other)}`);
         if (box.right > whole.right + 0.5 || box.left < whole.left - 0.5) found.add(`${called(text)} beyond the stage`);
       });
       for (const [mark, its] of all('.token-body, .badge-pill, .letter, .dial, .marker, .arrow, .sliver, .glyph, .inside-open, .diagram-tabs')) {
-        for (const [text, box] of texts) if (meet(box, its, 1.5)) found.add(`${called(text)} on a ${name(mark)}`);
+        const isOwnLabel = (text) => mark.matches('.marker') && text.matches('.is-inverse') && isPaintedAfter(text, mark);
+        for (const [text, box] of texts) if (meet(box, its, 1.5) && !isOwnLabel(text)) found.add(`${called(text)} on a ${name(mark)}`);
+      }
+
+      if (inMotion) {
+        const labels = [...texts, ...all('.token-label, .letter-text').map(([text]) => [text, ink(text)])];
+        for (const [cover, its] of all('.sign .pill, .callout, .live-controls :is(button:not(.diagram-more), select, input)')) {
+          const kind = cover.closest('.live-controls') ? 'control' : 'card';
+          for (const [text, box] of labels) {
+            if (meet(box, its, 1.5) && isPaintedAfter(cover, text)) found.add(`a ${kind} covers ${called(text)}`);
+          }
+        }
       }
 
       // A callout has a background of its own, above frames and wires.
-      const plain = texts.filter(([text]) => !text.matches('.is-callout'));
+      const plain = texts.filter(([text]) => !text.matches(inMotion ? '.is-callout, .sign *' : '.is-callout'));
       for (const [frame, its] of frames) {
         for (const [text, box] of plain) {
           const y = (box.top + box.bottom) / 2;
@@ -52,13 +71,15 @@ export const overlaps = (page) =>
       }
       // Frames nest only in a zone or an open node, and the outer one is painted first.
       frames.forEach(([frame, box], i) => {
+        // On the way to their new places, they may cross.
+        if (isChanging) return;
         for (const [other, its] of frames.slice(i + 1)) {
           const mayNest = frame.matches('.zone') || canvas.closest('[data-detail=inside]');
           if (meet(box, its, 1) && !(mayNest && contains(box, its))) found.add(`a ${name(other)} on a ${name(frame)}`);
         }
       });
 
-      for (const [path] of all('.scene .wire')) {
+      for (const [path] of inMotion ? [] : all('.scene .wire')) {
         const matrix = path.getScreenCTM();
         const covers = [...frames, ...all('.scene .number')].filter(([frame]) => isPaintedAfter(frame, path));
         const length = path.getTotalLength();
@@ -76,4 +97,4 @@ export const overlaps = (page) =>
       });
     }
     return [...found];
-  });
+  }, inMotion);
