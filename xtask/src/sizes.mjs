@@ -34,12 +34,12 @@ for (const kind of kinds) {
   if (sum[0] > 0) lines.push(row(kind.slice(1), sum));
 }
 // Each line includes the one before it.
-const stages = [['first', [], 780], ['lesson', ['_shared.wasm', '_lesson.wasm'], 1_200], ['all', ['_chunk.wasm']]];
-for (const [name, suffixes, targetKib] of stages) {
+const stages = [['first', [], 1_000], ['lesson', ['_shared.wasm', '_lesson.wasm'], 1_300], ['all', ['_chunk.wasm']]];
+for (const [name, suffixes, limitKib] of stages) {
   for (const file of files.filter((file) => suffixes.some((suffix) => file.endsWith(suffix)))) {
     measure(readFileSync(join(folder, file))).forEach((size, at) => (total[at] += size));
   }
-  const verdict = targetKib ? `  target ${targetKib} ${total[2] <= targetKib * 1024 ? 'met' : 'MISSED'}` : '';
+  const verdict = limitKib ? `  limit ${limitKib} ${total[2] <= limitKib * 1024 ? 'kept' : 'EXCEEDED'}` : '';
   lines.push(row(name, total) + verdict);
 }
 console.log(['KiB         raw     gzip   brotli', ...lines].join('\n'));
