@@ -2,15 +2,15 @@
 
 /** Least sizes in CSS px, except that the caption area has exactly this height. */
 export const WINDOWS = {
-  desktop: { viewport: { width: 1440, height: 900 }, text: 16, captionText: 20, captionArea: 196, token: [80, 64], rows: { text: 14, token: [40, 32] }, strips: { text: 14, token: [40, 20] } },
-  slide: { viewport: { width: 1280, height: 720 }, text: 18, captionText: 22, captionArea: 188, token: [80, 64], rows: { token: [48, 40] }, strips: { token: [48, 25] } },
+  desktop: { viewport: { width: 1440, height: 900 }, text: 16, captionText: 20, captionArea: 196, token: [80, 64], dense: { token: [80, 44] }, rows: { text: 14, token: [40, 32] }, strips: { text: 14, token: [40, 20] } },
+  slide: { viewport: { width: 1280, height: 720 }, text: 18, captionText: 22, captionArea: 188, token: [80, 64], dense: { token: [80, 44] }, rows: { token: [48, 40] }, strips: { token: [48, 25] } },
   phone: { viewport: { width: 390, height: 844 }, text: 13, captionText: 16, captionArea: 184, token: [39, 52], rows: { token: [29, 30] }, strips: { token: [29, 19] } },
 };
 
 /** Returns a sentence for each overlap in the diagram and each size that it misses. Runs in the page. */
 export function diagramFaults(sizes) {
-  const { detail } = document.querySelector('.diagram').dataset;
-  const wanted = { ...sizes, ...sizes[detail === 'inside' ? 'rows' : detail] };
+  const { detail, dense } = document.querySelector('.diagram').dataset;
+  const wanted = { ...sizes, ...sizes[detail === 'inside' ? 'rows' : detail], ...(dense !== undefined && sizes.dense) };
   const found = [];
   const all = (selector) => [...document.querySelectorAll(selector)].filter((element) => element.checkVisibility());
   const box = (element) => element.getBoundingClientRect();

@@ -68,8 +68,8 @@ pub(super) struct Token {
     /// Whether it is on a wire even at an end of its path.
     pub starts_small: bool,
     pub ends_small: bool,
-    /// Whether it takes the place of a token at rest. Otherwise it fades in.
-    pub has_origin: bool,
+    /// The progress from which it fades in, unless it takes the place of a token at rest.
+    pub appears_at: Option<f64>,
     /// The part of its time for which it stays at its start.
     pub rest: f64,
     /// The centres of the resting tokens that it passes.
@@ -108,7 +108,7 @@ impl Animation {
 
         match &self.effect {
             Effect::Token(token) if is_reduced => (token.marked_at_station(progress), None),
-            Effect::Token(token) => token.sprites(progress, appeared),
+            Effect::Token(token) => token.sprites(progress),
             Effect::Pill { path, request, answer, returns } => {
                 let gone = |part: Range<f64>| {
                     if is_reduced {
@@ -155,10 +155,19 @@ impl Animation {
 
     /// Returns its token at the end of its path.
     pub(super) fn landed(&self) -> Option<Item> {
+        self.left_at(1.0)
+    }
+
+    /// Returns its token as a shape of the picture, if it travels no further than this.
+    pub(super) fn left_at(&self, progress: f64) -> Option<Item> {
         let Effect::Token(token) = &self.effect else { return None };
-        let rect = moved(token.item.rect, *token.path.last()?);
+        let rect = moved(token.item.rect, token.place(progress));
         let scale = if token.ends_small { token.wire_scale } else { 1.0 };
         Some(Item { rect: rect.centred(rect.w * scale, rect.h * scale), ..token.item.clone() })
+    }
+
+    pub(super) fn is_token(&self) -> bool {
+        matches!(self.effect, Effect::Token(_))
     }
 
     /// Moves its token to where that of another animation is at this progress.
@@ -167,6 +176,7 @@ impl Animation {
             return;
         };
 
+        token.appears_at = last.appears_at;
         let (x, y) = token.place(progress);
         let (last_x, last_y) = last.place(progress);
         if progress < 1.0 {
@@ -175,10 +185,10 @@ impl Animation {
     }
 
     /// Takes its token out of the picture that was shown last. Without one there, it fades in.
-    pub(super) fn set_out_from(&mut self, items: &mut Vec<Item>) {
+    pub(super) fn set_out_from(&mut self, items: &mut Vec<Item>, progress: f64) {
         let Effect::Token(token) = &mut self.effect else { return };
         let origin = items.iter().rposition(|item| token.starts_as(item));
-        token.has_origin = origin.is_some();
+        token.appears_at = origin.is_none().then_some(progress);
         if let Some(index) = origin {
             token.path[0] = items.remove(index).rect.centre();
         }
@@ -204,7 +214,7 @@ impl Token {
         (x + dx * left, y + dy * left)
     }
 
-    fn sprites(&self, progress: f64, appeared: f64) -> (Sprite, Option<Sprite>) {
+    fn sprites(&self, progress: f64) -> (Sprite, Option<Sprite>) {
         let share = self.share(progress);
         let at = self.place(progress);
         let Rect { w, h, .. } = self.item.rect;
@@ -224,7 +234,7 @@ impl Token {
         let scale = on_wire.min((2.0 * nearest - 1.0).max(PASSING_SCALE));
 
         let look = if away < 1.0 { &self.whole } else { &self.small };
-        let opacity = if self.has_origin { 1.0 } else { appeared };
+        let opacity = self.appears_at.map_or(1.0, |first| share_of(first..first + FADE, progress));
         let sprite = Sprite { scale, ..Sprite::new("traveller", look, at, opacity) };
         let size = Rect { w: w * scale, h: h * scale, ..Rect::default() };
         (sprite, chevrons(&self.path, share, 1.0, size).filter(|_| away == 1.0))

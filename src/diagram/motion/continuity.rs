@@ -29,8 +29,6 @@ pub(crate) struct Choice {
     pub topic: Option<TopicId>,
     pub open: Option<Rc<str>>,
     pub expansions: usize,
-    /// The version of the run. After an action, its outline may need another layout.
-    pub generation: u32,
 }
 
 /// Follows the drawings of one diagram.

@@ -6,6 +6,7 @@ mod animation;
 mod continuity;
 mod decisions;
 mod narration;
+mod passage;
 mod text;
 mod travellers;
 
@@ -19,8 +20,7 @@ use super::outline::Outline;
 use super::scene::{Cue, Scene, Source};
 use crate::state::activity::LegKind;
 use crate::state::deferred::Deferred;
-use crate::state::lesson::stops::Stop;
-use crate::state::motion::{Action, Decision, Interest, Motion, Playhead};
+use crate::state::motion::{Action, Decision, Interest, Motion};
 
 pub(crate) use animation::{Animation, Cause, Sprite};
 pub(crate) use continuity::{Choice, Continuity, ViewConditions};
@@ -68,9 +68,9 @@ pub(crate) struct Drawing {
     pub scene: Scene,
     pub picture: Picture,
     pub animations: Vec<Animation>,
-    /// The motion of a passage that it shows, and the change from the motion before.
+    /// The motion of a passage that it shows, and the change from the picture before.
     pub motion: Option<Motion>,
-    entry: Option<Transition>,
+    entry: Option<passage::Entry>,
     /// The later motions whose tokens have set out.
     early: Vec<Motion>,
 }
@@ -145,96 +145,11 @@ impl Drawing {
         self.with_signs(source, &Action::Decide(decisions))
     }
 
-    /// Lays out the current motion of a passage. The cue of `source` is that on the way, and
-    /// `resting_cue` returns the one at either end.
-    pub(crate) fn in_passage(
-        source: &Source<'_>,
-        viewport: Viewport,
-        playhead: &Playhead,
-        resting_cue: &dyn Fn((Stop, Ms)) -> Cue,
-    ) -> Self {
-        let passage = &playhead.passage;
-        let index = playhead.index();
-        let motion = &passage.motions[index];
-        let earlier = &passage.motions[index.saturating_sub(1)];
-        let earlier_world = source.session.world_at(earlier.event, None);
-
-        let lay_out = |motion: &Motion, world: &World, end: Option<(Stop, Ms)>| {
-            let cue = end.map(resting_cue);
-            let source = Source {
-                cue: cue.as_ref().unwrap_or(source.cue),
-                legs: motion.legs(),
-                ..source.at(world, motion.time.start)
-            };
-            match &motion.action {
-                Action::Travel { legs, arrival_event } => {
-                    let after = source.session.world_at(*arrival_event, Some(world.clone()));
-                    Self::travelling(&source, viewport, &after, legs)
-                }
-                _ => Self::still(&source, viewport),
-            }
-        };
-        let previous = lay_out(earlier, &earlier_world, (index == 0).then_some(passage.from));
-        let end = matches!(motion.action, Action::Arrive).then_some(passage.to);
-        let drawing = Self { motion: Some(motion.clone()), ..lay_out(motion, source.world, end) };
-        let mut drawing = drawing.with_signs(source, &motion.action);
-
-        // A token that has arrived is now part of the picture, and one that sets out no longer is.
-        let mut from = previous.picture;
-        from.items.extend(previous.animations.iter().filter_map(Animation::landed));
-        for animation in &mut drawing.animations {
-            animation.set_out_from(&mut from.items);
-        }
-
-        for later in passage.motions[index + 1..].iter().filter(|later| later.head_start_ms > 0.0) {
-            let world = source.session.world_at(later.event, Some(source.world.clone()));
-            drawing.animations.extend(lay_out(later, &world, None).animations);
-            drawing.early.push(later.clone());
-        }
-
-        drawing.entry = transition(&from, &drawing.picture);
-        drawing
-    }
-
-    /// Returns the progress of an animation at a position in the passage, if the passage plans it.
-    pub(crate) fn progress(&self, cause: Cause, position_ms: f64) -> Option<f64> {
-        let motion = self.motion.iter().chain(&self.early).find(|motion| match cause {
-            Cause::Leg(leg) => motion.legs().contains(&leg),
-            Cause::Decision(decision) => motion.decisions().contains(&decision),
-            Cause::Wait => true,
-        })?;
-        Some(motion.progress(position_ms))
-    }
-
-    /// Lets its tokens travel on from their places in the last drawing, whose layout may differ.
-    pub(crate) fn continue_from(&mut self, last: &Self, position_ms: f64) {
-        for earlier in &last.animations {
-            let Some(progress) = last.progress(earlier.cause, position_ms) else { continue };
-            for animation in self.animations.iter_mut().filter(|own| own.cause == earlier.cause) {
-                animation.continue_from(earlier, progress);
-            }
-        }
-    }
-
     fn with_signs(mut self, source: &Source<'_>, action: &Action) -> Self {
         if let Some(code) = CODE.get() {
             self.animations.extend((code.signs)(source, &self, action));
         }
         self
-    }
-
-    /// Returns the picture at a position in the passage, while it differs from [`Self::picture`].
-    pub(crate) fn changing_picture(&self, position_ms: f64) -> Option<Picture> {
-        Some(self.entry.as_ref()?.at(self.entry_ms(position_ms)?))
-    }
-
-    /// Returns how far the change from the motion before has come, until it is complete.
-    pub(crate) fn entry_ms(&self, position_ms: f64) -> Option<f64> {
-        let entry = self.entry.as_ref()?;
-        let motion = self.motion.as_ref()?;
-        let hurry = (entry.duration_ms / motion.duration_ms).max(1.0);
-        let elapsed_ms = (position_ms - motion.start_ms) * hurry;
-        (elapsed_ms < entry.duration_ms).then_some(elapsed_ms)
     }
 
     /// Returns the place that has to be in view during a motion of a passage.

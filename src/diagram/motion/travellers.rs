@@ -110,12 +110,14 @@ fn token(
         wire_scale: metrics.wire_scale(),
         starts_small: is_small_at(leg.from),
         ends_small: is_small_at(leg.to),
-        has_origin: false,
+        appears_at: None,
         rest,
         passed,
         detour: None,
     };
-    token.has_origin = before.items.iter().any(|item| token.starts_as(item));
+    if !before.items.iter().any(|item| token.starts_as(item)) {
+        token.appears_at = Some(0.0);
+    }
     token
 }
 

@@ -134,15 +134,13 @@ impl Playhead {
         Self { passage: Rc::new(passage), position_ms: self.position_ms }
     }
 
-    /// Returns the motions up to a time, from the one that the current motion is a change of.
+    /// Returns the motions up to a time, from the current one on.
     fn motions_until(&self, at_ms: Ms) -> Vec<Motion> {
-        let index = self.index();
-        let (begun, later) = self.passage.motions.split_at(index + 1);
-
-        let mut motions = begun[index.saturating_sub(1)..].to_vec();
-        if let Some(wait) = motions.last_mut().filter(|current| current.time.end > at_ms) {
-            wait.time = at_ms..at_ms;
-        }
+        let [current, later @ ..] = &self.passage.motions[self.index()..] else {
+            return Vec::new();
+        };
+        let time = if current.time.end > at_ms { at_ms..at_ms } else { current.time.clone() };
+        let mut motions = vec![Motion { time, ..current.clone() }];
 
         let is_due =
             |motion: &&Motion| motion.time.end <= at_ms && !matches!(motion.action, Action::Arrive);

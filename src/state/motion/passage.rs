@@ -406,11 +406,16 @@ impl Motion {
 impl Playhead {
     /// Lets real time pass.
     pub(crate) fn advance(&mut self, passed_ms: f64) {
-        if let Some(Hurry { until_ms, rate }) = self.passage.hurry {
-            let hurried_ms = ((until_ms - self.position_ms) / rate).min(passed_ms).max(0.0);
-            self.position_ms += hurried_ms * (rate - 1.0);
-        }
-        self.position_ms += passed_ms;
+        self.position_ms = self.position_after(passed_ms);
+    }
+
+    /// Returns the position that it reaches in some real time.
+    pub(crate) fn position_after(&self, real_ms: f64) -> f64 {
+        let gained_ms = self.passage.hurry.map_or(0.0, |Hurry { until_ms, rate }| {
+            let hurried_ms = ((until_ms - self.position_ms) / rate).min(real_ms).max(0.0);
+            hurried_ms * (rate - 1.0)
+        });
+        self.position_ms + real_ms + gained_ms
     }
 
     /// Whether it still plays the motions from before an interruption.

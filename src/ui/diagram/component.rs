@@ -134,13 +134,8 @@ pub(crate) fn Diagram(
         |(stop, at_ms): (Stop, _)| cue_at(stop, stop.describes(&frame.scenario.program, at_ms));
     let last_drawing = use_mut_ref(|| None::<Rc<Drawing>>);
     let drawing = use_memo(inputs, |_| {
-        let mut drawing = draw(frame, &outline, viewport(frame), &cue, &resting_cue);
-        if let (Some(last), Some(playhead), Some(_)) =
-            (last_drawing.take(), run.playhead(), playground)
-        {
-            drawing.continue_from(&last, playhead.position_ms);
-        }
-        drawing
+        let last = last_drawing.take().filter(|_| playground.is_some());
+        draw(frame, &outline, viewport(frame), &cue, &resting_cue, last.as_deref())
     });
     last_drawing.replace(Some(Rc::clone(&drawing)));
     let Drawing { scene, picture: shown, .. } = &*drawing;
@@ -159,13 +154,7 @@ pub(crate) fn Diagram(
         width: frame.size.0,
         can_move: !is_reduced && !is_setting_up && inside::is_installed(),
         height: frame.size.1,
-        choice: Choice {
-            group: scene.group,
-            topic,
-            open: opened_name,
-            expansions: *expansions,
-            generation: frame.generation,
-        },
+        choice: Choice { group: scene.group, topic, open: opened_name, expansions: *expansions },
         now_ms: frame.now_ms,
         is_running: frame.playing || is_moving,
     };

@@ -9,13 +9,15 @@ use crate::diagram::scene::{Cue, Source};
 use crate::state::frame::Frame;
 use crate::state::lesson::stops::Stop;
 
-/// `resting_cue` returns the cue at an end of a passage.
+/// `resting_cue` returns the cue at an end of a passage. With `last`, a passage continues from that
+/// drawing instead of its own previous motion.
 pub(super) fn draw(
     frame: &Frame,
     outline: &Outline,
     viewport: Viewport,
     cue: &Cue,
     resting_cue: &dyn Fn((Stop, Ms)) -> Cue,
+    last: Option<&Drawing>,
 ) -> Drawing {
     let run = frame.core.read();
     let travel = run.trail().travel();
@@ -38,7 +40,10 @@ pub(super) fn draw(
     };
 
     let drawing = if let Some(playhead) = run.playhead().filter(|at| at.motion().is_some()) {
-        Drawing::in_passage(source, viewport, playhead, resting_cue)
+        match last {
+            Some(last) => Drawing::continuing(source, viewport, playhead, last),
+            None => Drawing::in_passage(source, viewport, playhead, resting_cue),
+        }
     } else if let Some(travel) = travel {
         Drawing::travelling(source, viewport, &travel.after, &run.trail().moving_legs())
     } else {

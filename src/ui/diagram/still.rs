@@ -55,7 +55,7 @@ impl Stills {
                 (height * area.size.0 / TimeChart::width(area)).min(MAX_CHART_SHARE * area.size.1);
         }
 
-        let drawing = draw(frame, &self.outline, area, &cue, &|(stop, _)| cue_at(stop, true));
+        let drawing = draw(frame, &self.outline, area, &cue, &|(stop, _)| cue_at(stop, true), None);
         let changing =
             run.playhead().and_then(|playhead| drawing.changing_picture(playhead.position_ms));
         let picture = changing.as_ref().unwrap_or(&drawing.picture);

@@ -22,7 +22,7 @@ const SIZES: [Viewport; 4] = [VIEWPORTS[0], VIEWPORTS[1], VIEWPORTS[2], LAPTOP];
 
 /// All that is on the screen at one position.
 pub(super) struct Frame {
-    pub picture: Picture,
+    picture: Picture,
     sprites: Vec<Sprite>,
 }
 

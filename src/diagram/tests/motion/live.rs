@@ -9,7 +9,7 @@ use lockstep_sim::protocol::command::Command;
 use super::frames::Frame;
 use super::Film;
 use crate::diagram::layout::Viewport;
-use crate::diagram::motion::{Cause, Choice, Continuity, Drawing, ViewConditions};
+use crate::diagram::motion::{Cause, Drawing};
 use crate::diagram::tests::{Player, PLAYGROUND_VIEWPORTS};
 use crate::state::lesson::stops::Stop;
 use crate::state::motion::{Interest, Kind, Moment, Playhead, Request, Upcoming};
@@ -24,8 +24,7 @@ struct Live<'a> {
     viewport: Viewport,
     now_ms: Ms,
     playhead: Option<Playhead>,
-    drawing: Rc<Drawing>,
-    continuity: Continuity,
+    drawing: Drawing,
     /// Each with the time that the clock showed.
     actions: Vec<(Ms, Command)>,
     /// The first decision of each motion that has been played.
@@ -40,12 +39,11 @@ impl<'a> Live<'a> {
         let start = (Stop::Outcome, now_ms);
         let mut film = Film::new(player, start, start, Some(cue));
         Self {
-            drawing: Rc::new(film.at_rest(start, viewport)),
+            drawing: film.at_rest(start, viewport),
             film,
             viewport,
             now_ms,
             playhead: None,
-            continuity: Continuity::default(),
             actions: Vec::new(),
             decisions: Vec::new(),
             motions: 0,
@@ -93,17 +91,16 @@ impl<'a> Live<'a> {
             let first = playhead.index() + 1;
             playhead.advance(FRAME_MS);
             for motion in &playhead.passage.motions[first..playhead.index() + 1] {
-                let last = self.frame(motion.start_ms + 1e-6);
+                let last = self.frame(motion.start_ms);
                 self.show(Playhead { position_ms: motion.start_ms, ..playhead.clone() }, &last);
             }
 
-            self.continuity.advance(FRAME_MS);
             self.now_ms = self.now_ms.max(playhead.now_ms());
             self.film.seek(self.now_ms);
             if playhead.share() < 1.0 {
                 self.playhead = Some(playhead);
             } else {
-                let last = self.frame(playhead.position_ms + 1e-6);
+                let last = self.frame(playhead.position_ms);
                 self.rest_at(self.now_ms);
                 let jumps = self.frame(0.0).jumps_from(&last);
                 self.faults.extend(jumps);
@@ -130,7 +127,7 @@ impl<'a> Live<'a> {
     fn rest_at(&mut self, now_ms: Ms) {
         self.now_ms = now_ms;
         self.playhead = None;
-        self.drawing = Rc::new(self.film.at_rest((Stop::Outcome, now_ms), self.viewport));
+        self.drawing = self.film.at_rest((Stop::Outcome, now_ms), self.viewport);
     }
 
     /// Draws a motion, and compares its first frame with the one before.
@@ -139,11 +136,11 @@ impl<'a> Live<'a> {
         self.film.seek(self.now_ms);
         self.film.passage = Rc::clone(&playhead.passage);
 
-        let mut drawing = self.film.drawing_at(&playhead, self.viewport);
-        drawing.continue_from(&self.drawing, playhead.position_ms);
-        self.drawing = Rc::new(drawing);
-
         let motion = playhead.motion().unwrap();
+        let world = self.film.player.session.world_at(motion.event, None);
+        let source = self.film.source(&world, self.now_ms, &self.film.cue);
+        self.drawing = Drawing::continuing(&source, self.viewport, &playhead, &self.drawing);
+
         let mut found = self.frame(playhead.position_ms).jumps_from(last);
         found.extend(self.film.untruths(motion, &self.drawing));
         self.faults.extend(found.iter().map(|fault| format!("{fault} in {:?}", motion.action)));
@@ -157,17 +154,8 @@ impl<'a> Live<'a> {
         self.playhead.as_ref().map_or(0.0, |playhead| playhead.position_ms)
     }
 
-    fn frame(&mut self, position_ms: f64) -> Frame {
-        let conditions = ViewConditions {
-            can_move: true,
-            is_running: true,
-            choice: Choice { generation: self.actions.len() as u32, ..Choice::default() },
-            ..ViewConditions::default()
-        };
-
-        let mut frame = Frame::of(&self.drawing, position_ms);
-        frame.picture = self.continuity.picture(&self.drawing, &conditions, position_ms).clone();
-        frame
+    fn frame(&self, position_ms: f64) -> Frame {
+        Frame::of(&self.drawing, position_ms)
     }
 
     /// Returns the faults, after checking that the same actions give the same run without passages.

@@ -129,12 +129,8 @@ impl<'a> Film<'a> {
 
     fn drawing(&mut self, position_ms: f64, viewport: Viewport) -> Drawing {
         let playhead = self.playhead(position_ms);
-        self.drawing_at(&playhead, viewport)
-    }
-
-    fn drawing_at(&self, playhead: &Playhead, viewport: Viewport) -> Drawing {
         let world = self.player.session.world_at(playhead.motion().unwrap().event, None);
         let source = self.source(&world, playhead.now_ms(), &self.cue);
-        Drawing::in_passage(&source, viewport, playhead, &|(stop, _)| self.resting_cue(stop))
+        Drawing::in_passage(&source, viewport, &playhead, &|(stop, _)| self.resting_cue(stop))
     }
 }
