@@ -44,6 +44,7 @@ catalogue! {
         topics = "Topics", "主题";
         groups = "Consumer groups", "消费组";
         nodes = "Nodes of the diagram", "图中的节点";
+        consumers_note = "process messages", "处理消息";
         no_consumers = "no consumers", "没有消费者";
         show_fewer = "Show fewer", "收起";
         more_above = "More above", "上方还有内容";

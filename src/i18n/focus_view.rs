@@ -9,7 +9,7 @@ crate::catalogue! {
         producer_note = "sends messages", "发送消息";
         queue = "Queue", "队列";
         queues = "Queues", "队列";
-        queue_note = "stores in order of arrival", "按到达顺序存储";
+        queue_note = "in order of arrival", "按到达顺序存储";
         consumer = "Consumer", "消费者";
         consumer_note = "processes messages", "处理消息";
         processed_note = "in order of completion", "按完成顺序排列";
@@ -36,7 +36,7 @@ crate::catalogue! {
         lock_not_renewed = "not renewed", "锁未续期";
         no_consumer_offset = "no consumer offset", "尚无消费位点";
         no_offset = "no offset", "尚无位点";
-        proxy_hash = "proxy's hash", "一致性哈希";
+        proxy_hash = "proxy's hash", "Proxy 哈希";
         lock_expired = "expired", "已过期";
         ack_rejected = "Ack rejected", "确认被拒绝";
         discarded = "Discarded", "结果被丢弃";
@@ -154,8 +154,8 @@ crate::catalogue! {
     with {
         following(number: &str, title: &str) = "Next: {number} {title}", "下一课：{number} {title}";
         goal(text: &str) = "Goal: {text}", "目标：{text}";
-        wrong_because(chosen: &str, reason: &str) = "Not “{chosen}”. {reason}", "不是“{chosen}”。{reason}";
-        wrong_answer(chosen: &str, right: &str) = "Not “{chosen}”. The answer is “{right}”.", "不是“{chosen}”。正确答案是“{right}”。";
+        wrong_because(chosen: &str, reason: &str) = "“{chosen}” is incorrect. {reason}", "“{chosen}”不正确。{reason}";
+        wrong_answer(chosen: &str, right: &str) = "“{chosen}” is incorrect. The answer is “{right}”.", "“{chosen}”不正确。正确答案是“{right}”。";
         #[deprecated = "unused by Lockstep"]
         wrong(chosen: &str) = "Not “{chosen}”.", "不是“{chosen}”。";
     }

@@ -12,7 +12,7 @@ catalogue! {
             ["崩溃", "进程没有执行关闭流程就终止了，例如被 kill -9 或主机宕机。"];
         stopped =
             ["stopped", "The consumer has shut down gracefully; a listener call that it did not wait for may still be running."],
-            ["已停止", "消费者已正常关闭；它没有等待的监听器调用可能仍在执行。"];
+            ["已停止", "消费者已优雅停机；它没有等待的监听器调用可能仍在执行。"];
         down =
             ["down", "The broker or proxy is not running; a broker's messages are then only shown as stored."],
             ["停机", "Broker 或 Proxy 没有运行；此时 Broker 上的消息只显示为“已存储”。"];

@@ -78,7 +78,7 @@ test('progress of an earlier release is shown, and the course starts at its firs
 test('a library lesson is resumed too, with its answer', async ({ page, context }) => {
   await openAt(page, POISON, 't=5000');
   await page.locator('.option').nth(1).click();
-  await expect(page.getByTestId('feedback')).toContainText('Not “');
+  await expect(page.getByTestId('feedback')).toContainText('” is incorrect.');
   const later = await context.newPage();
   await later.goto('./');
   await expect(later.locator('.course-next')).toContainText('Lesson 5.1');

@@ -48,7 +48,7 @@ test('an answer plays the result and then explains it', async ({ page }) => {
   await expect(next(page)).toHaveText('Skip');
   await settled(page);
   await page.keyboard.press(await page.locator('[data-option="2"]').getAttribute('data-keys'));
-  await expect(page.getByTestId('feedback')).toHaveText('Not “B2”. The answer is “A2”.');
+  await expect(page.getByTestId('feedback')).toHaveText('“B2” is incorrect. The answer is “A2”.');
   await expect(caption(page)).toContainText('A2 is retried');
   expect((await state(page)).time).toBe(5_800);
   await page.keyboard.press('ArrowLeft');

@@ -23,7 +23,7 @@ test('a wrong answer is followed by the right one, and is stored by its place in
   await skipToNext(page);
   await expect(page.locator('.option').first()).toHaveAttribute('data-option', '2');
   await page.keyboard.press('2');
-  await expect(page.getByTestId('feedback')).toHaveText('Not “A2, the payment”. Level 3 is ten seconds, so the timeout is due long before.');
+  await expect(page.getByTestId('feedback')).toHaveText('“A2, the payment” is incorrect. Level 3 is ten seconds, so the timeout is due long before.');
   await page.locator('.caption-back').click();
   await expect(page.locator('.option.is-chosen')).toHaveAttribute('data-option', '1');
 });

@@ -75,7 +75,7 @@ catalogue! {
         acknowledges(consumer: &str, msg: &str) = "{consumer} acknowledges {msg}", "{consumer} 确认 {msg}";
         ack_is_rejected(msg: &str) = "The acknowledgement of {msg} is rejected", "{msg} 的确认被拒绝";
         ack_is_ignored(msg: &str) = "The acknowledgement of {msg} has no effect", "{msg} 的确认没有生效";
-        is_unanswered(consumer: &str) = "A request of {consumer} gets no response", "{consumer} 的请求没有得到响应";
+        is_unanswered(consumer: &str) = "A request from {consumer} gets no response", "{consumer} 的请求没有得到响应";
         send_fails(msg: &str) = "The send of {msg} fails", "{msg} 发送失败";
         fails(consumer: &str, msg: &str) = "{consumer} fails to process {msg}", "{consumer} 处理 {msg} 失败";
         is_given_up(msg: &str) = "No more retries for {msg}", "{msg} 不再重试";
@@ -89,8 +89,8 @@ catalogue! {
         commit_is_ignored(queue: &str) = "The broker ignores a commit for {queue}", "Broker 忽略了 {queue} 的位点提交";
         is_reset(queue: &str) = "An offset reset is requested for {queue}", "请求重置 {queue} 的位点";
         is_corrected(consumer: &str, queue: &str) = "The broker corrects the offset of {consumer} in {queue}", "Broker 修正 {consumer} 在 {queue} 的位点";
-        takes_queue(consumer: &str, queue: &str) = "Rebalance: {consumer} takes {queue}", "重平衡：{consumer} 接手 {queue}";
-        gives_up_queue(consumer: &str, queue: &str) = "Rebalance: {consumer} gives up {queue}", "重平衡：{consumer} 让出 {queue}";
+        takes_queue(consumer: &str, queue: &str) = "{consumer} takes {queue}", "{consumer} 接手 {queue}";
+        gives_up_queue(consumer: &str, queue: &str) = "{consumer} gives up {queue}", "{consumer} 让出 {queue}";
         starts(node: &str) = "{node} starts", "{node} 启动";
         stops(node: &str) = "{node} shuts down", "{node} 关闭";
         crashes(node: &str) = "{node} crashes", "{node} 崩溃";

@@ -252,17 +252,17 @@ fn draw_headings(context: &Context<'_>, picture: &mut Picture, columns: &Columns
         w: columns.producers.w + if has_routes { 0.0 } else { columns.routing.w },
         ..columns.producers
     };
+    let (consumer_heading, consumer_note) = if scene.consumers.len() > 1 {
+        (stage.consumers(), context.diagram.consumers_note())
+    } else {
+        (text.consumer(), text.consumer_note())
+    };
     let all = [
         (producers, Align::Start, one(text.producer()), text.producer_note()),
         (columns.routing, Align::Middle, one(if has_routes { stage.routing() } else { "" }), ""),
         (queues, Align::Start, queue_headings, text.queue_note()),
         (locks, Align::Middle, one(lock_heading), ""),
-        (
-            columns.consumers,
-            Align::Start,
-            one(if scene.consumers.len() > 1 { stage.consumers() } else { text.consumer() }),
-            text.consumer_note(),
-        ),
+        (columns.consumers, Align::Start, one(consumer_heading), consumer_note),
         (columns.rows, Align::Start, one(ProcessedText(text.0).title()), text.processed_note()),
     ];
     let first = band.take_top(metrics.title());
