@@ -187,6 +187,9 @@ terms! {
     (1 . 1) ["selector", "MessageQueueSelector"], ["选择器", "MessageQueueSelector"];
         "The MessageQueueSelector that a 4.x producer uses to choose a queue for each message, for example by hashing its message group.",
         "4.x 生产者用于为消息选择队列的 MessageQueueSelector，例如按消息组的哈希值选择。";
+    (1 . 1) ["sharding key"], ["分区键"];
+        "The value, such as an order ID, from which a 4.x producer's selector chooses the queue; the 5.x client calls it the message group.",
+        "4.x 生产者的选择器据以选择队列的值（Sharding Key），例如订单号；5.x 客户端称之为消息组。";
     (1 . 2 Initialised) ["initialized"], ["初始化"];
         "The producer has built the message, but the broker has not stored it yet, so no consumer group can see it.",
         "消息已由生产者构建，但尚未写入 Broker，因此对消费组不可见。";
@@ -196,9 +199,9 @@ terms! {
     (1 . 2 InFlight) ["in flight", "in-flight", "inflight"], ["消费中"];
         "The message has been delivered to a consumer that has not returned a result yet; a dotted outline in the diagram marks its position in the queue.",
         "消息已投递给消费者，但消费者尚未返回消费结果；拓扑图用虚线框标出该消息在队列中的位置。";
-    (1 . 2 Acknowledged) ["acknowledged", "acked"], ["已确认"];
+    (1 . 2 Acknowledged) ["acknowledged", "acked"], ["已确认", "消费提交"];
         "The message has been processed and marked as consumed for this consumer group; it remains stored in the queue.",
-        "消息已处理完成，在该消费组中标记为已消费；消息本身仍保留在队列中。";
+        "消息已处理完成，在该消费组中标记为已消费，官方文档称为“消费提交”；消息本身仍保留在队列中。";
     (1 . 2 Retry) ["waiting for a retry", "waiting for retry", "waits for its retry"], ["等待重试"];
         "Processing failed and the message will be retried.",
         "消息消费失败，稍后将重试。";
@@ -307,6 +310,9 @@ terms! {
     (8 . 3) ["reset"], ["重置"];
         "An admin operation that moves a consumer group's offset to a different position.",
         "通过管理工具将消费组的消费位点调整到指定位置。";
+    (9 . 4) ["partition order", "partitioned ordering"], ["分区有序", "分区顺序", "局部顺序"];
+        "Order within each message group, on a topic with several queues; global order covers all messages of a topic, and needs a single queue.",
+        "主题有多个队列，只保证每个消息组内部有序，也叫局部顺序；全局顺序则涵盖主题的所有消息，只能使用一个队列。";
 }
 
 #[cfg(test)]

@@ -9,17 +9,20 @@ use lockstep_scenario::{load, play};
 
 use crate::support;
 
-/// The steps that explain glossary terms: lesson, step and the terms' ids.
+/// The steps that explain glossary terms: lesson, step and the terms' ids. At [`END`], the
+/// lesson's advice explains them.
 const INTRODUCTIONS: &[(usize, usize, &[&str])] = &[
-    (1, 1, &["producer"]),
-    (1, 2, &["broker", "queue"]),
-    (1, 3, &["consumer", "listener"]),
-    (2, 1, &["topic"]),
+    (1, 1, &["producer", "broker"]),
+    (1, 2, &["queue", "consumer"]),
+    (1, 3, &["listener", "in-flight"]),
+    (1, 4, &["acknowledged"]),
+    (1, END, &["4.x-client", "gRPC-client"]),
+    (2, 1, &["topic", "FIFO"]),
     (2, 2, &["message-group", "selector"]),
-    (3, 1, &["initialized"]),
+    (2, END, &["sharding-key"]),
     (3, 2, &["ready"]),
-    (4, 1, &["in-flight"]),
-    (5, 1, &["acknowledged", "offset"]),
+    (4, END, &["partition-order"]),
+    (5, 1, &["offset"]),
     (5, 2, &["consumer-offset", "lag"]),
     (6, 1, &["consumer-group", "lock"]),
     (6, 2, &["rebalance"]),
@@ -30,9 +33,11 @@ const INTRODUCTIONS: &[(usize, usize, &[&str])] = &[
     (9, 2, &["dead-letter"]),
     (10, 2, &["commit"]),
     (10, 3, &["idempotent"]),
-    (11, 1, &["gRPC-client", "SimpleConsumer"]),
-    (11, 2, &["invisible-time", "FIFO"]),
-    (12, 2, &["scheduled", "delay-level"]),
+    (11, 1, &["SimpleConsumer"]),
+    (11, 2, &["invisible-time"]),
+    (11, END, &["PushConsumer", "proxy"]),
+    (12, 1, &["delay-level"]),
+    (12, 2, &["scheduled"]),
 ];
 
 /// The position of the texts that follow a lesson's last step.
@@ -108,7 +113,8 @@ fn a_step_introduces_at_most_two_terms_and_names_them_in_both_languages() {
     let course = course();
     for &(lesson, step, introduced) in INTRODUCTIONS {
         let (name, source) = &course[lesson - 1];
-        let captions = passages(source).into_iter().filter(|p| p.keyword == "beat");
+        let keyword = if step == END { "practice" } else { "beat" };
+        let captions = passages(source).into_iter().filter(|p| p.keyword == keyword);
         let used: Vec<_> = captions.filter(|p| p.step == step).map(|p| terms(&p)).collect();
         assert!(introduced.len() <= 2 && used.len() == 2, "{name}, step {step}");
         for id in introduced {
@@ -155,4 +161,16 @@ fn every_wrong_choice_has_a_reason_in_both_languages() {
         }
     }
     assert!(count >= 12);
+}
+
+#[test]
+fn advice_covers_the_grpc_client_wherever_it_differs() {
+    const SAME_FOR_BOTH_CLIENTS: [usize; 2] = [4, 5];
+
+    for (lesson, (name, source)) in (1..).zip(course()) {
+        for advice in passages(&source).iter().filter(|passage| passage.keyword == "practice") {
+            let is_covered = terms(advice).contains("gRPC-client");
+            assert!(is_covered || SAME_FOR_BOTH_CLIENTS.contains(&lesson), "{name}");
+        }
+    }
 }

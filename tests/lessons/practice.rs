@@ -42,3 +42,13 @@ fn no_lesson_has_a_warning() {
         found.iter().map(|w| format!("{name}:{}: {:?}", w.span.line, w.kind)).collect()
     });
 }
+
+#[test]
+fn code_that_shuts_a_consumer_down_waits_for_its_listener() {
+    for (name, text) in support::texts("www/lessons") {
+        let code = annotations(&parse(&text).scenario).code;
+        if code.contains("consumer::shutdown") || code.contains("consumer.shutdown") {
+            assert!(code.contains("setAwaitTerminationMillisWhenShutdown"), "{name}");
+        }
+    }
+}

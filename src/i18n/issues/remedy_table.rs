@@ -100,7 +100,7 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("This applies only while the group has no committed offset, and it consumes all retained messages.", "仅在消费组没有已提交位点时生效，且会消费所有保留的消息。")),
         Kind::ResetOffset => (
             ("Reset the offsets of {group} now, and verify the result.", "立即重置 {group} 的位点，并确认结果。"),
-            ("Messages after the new offset are delivered again, and unconsumed ones before it are skipped.", "新位点之后的消息会重新投递，之前尚未消费的消息会被跳过。")),
+            ("Messages after the new offset are delivered again, and unconsumed ones before it are skipped. Cold reads of old messages load the broker.", "新位点之后的消息会重新投递，之前尚未消费的消息会被跳过。冷读历史消息会加重 Broker 的负载。")),
         Kind::SameSubscription => (
             ("Give every consumer in {group} the same topics and tags.", "让 {group} 的所有消费者订阅相同的主题和标签。"),
             ("Each consumer must handle all of those messages.", "每个消费者都必须能处理所有这些消息。")),

@@ -116,13 +116,29 @@ fn a_concurrent_listener_also_repeats_the_payment() {
 }
 
 #[test]
-fn the_push_consumer_keeps_its_message_invisible() {
+fn the_call_fits_into_the_invisible_time_of_a_push_consumer() {
     let mut player = open(11);
     assert_eq!(player.report().counters.duplicates, 1);
     player.set(SetupKey::Client, "grpc push");
     player.wait(60_000);
     let counters = player.report().counters;
     assert_eq!((counters.processed, counters.duplicates), (2, 0));
+}
+
+#[test]
+fn the_proxy_grants_a_push_consumer_one_minute_and_does_not_extend_it() {
+    let lesson = std::fs::read_to_string("www/lessons/core-11-invisible-time.scn").unwrap();
+    assert!(lesson.contains("The proxy grants 60 s"));
+
+    // The lesson's own timeline would crash c1 during the call.
+    let (setup, _) = lesson.split_once("\nat ").unwrap();
+    for (seconds, duplicates) in [(59, 0), (61, 1)] {
+        let text = format!("{setup}\nat 0s A1 takes {seconds}s once\nat 3s p1 sends A1\n");
+        let mut player = Player::new(&text, 4_000);
+        player.set(SetupKey::Client, "grpc push");
+        player.wait(90_000);
+        assert_eq!(player.report().counters.duplicates, duplicates, "{seconds} s");
+    }
 }
 
 #[test]
