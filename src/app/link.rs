@@ -11,6 +11,7 @@
 //! - `&inside=c1` names the node that is open.
 //! - `&view=playground` opens the run in the playground.
 //! - `#course` names the course page, and `#playground` the playground's own scenario.
+//! - `#summary` names the summary page, which covers the course page.
 //! - `#challenge=3` names a built-in challenge, and `#what-if=round-robin` a ready question.
 //! - `#track=half-day&slide=21` names a slide; see `state::teaching::track::link`.
 
@@ -68,6 +69,7 @@ pub(super) const MAX_FRAGMENT_LEN: usize = 32 * 1024;
 const STOOD: &str = "stood";
 
 const COURSE: &str = "course";
+const SUMMARY: &str = "summary";
 pub(super) const PLAYGROUND: &str = "playground";
 pub(super) const PLAYGROUND_PARAMETER: &str = "&view=playground";
 
@@ -117,9 +119,14 @@ impl Link {
         self.what == What::Nothing
     }
 
-    /// Whether the page's URL names the course page, or has no fragment.
+    /// Whether the page's URL names the course page or its summary, or has no fragment.
     pub(super) fn names_course() -> bool {
-        !is_embedded() && matches!(Self::written().trim_start_matches('#'), "" | COURSE)
+        !is_embedded() && matches!(Self::written().trim_start_matches('#'), "" | COURSE | SUMMARY)
+    }
+
+    /// Whether the page's URL names the summary page.
+    pub(super) fn names_summary() -> bool {
+        !is_embedded() && Self::written().trim_start_matches('#') == SUMMARY
     }
 
     /// Whether the page's URL names the playground's own scenario, a challenge or a ready question.
@@ -142,6 +149,11 @@ impl Link {
     /// Writes the course page's link to the URL.
     pub(super) fn show_course(entry: Entry) {
         write(entry, COURSE);
+    }
+
+    /// Writes the summary page's link to the URL.
+    pub(super) fn show_summary(entry: Entry) {
+        write(entry, SUMMARY);
     }
 
     /// Whether both links name the same scenario and comparison, ignoring the time.

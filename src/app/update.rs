@@ -347,6 +347,7 @@ impl Root {
 
     /// Opens the scenario named in the URL. Returns true if the page changed without a fetch.
     fn follow(&mut self) -> bool {
+        self.follow_summary_link();
         if linked_track().is_some() {
             return self.send_to_chunk(RootMsg::Public(Msg::Follow));
         }
@@ -426,7 +427,7 @@ impl Root {
     pub(super) fn update_url(&self, entry: Entry, at: Option<Ms>) {
         let entry = if self.teaching.keeps_history_entry { Entry::Same } else { entry };
         if self.course.is_open {
-            Link::show_course(entry);
+            self.write_course_link(entry);
         } else {
             self.link(at).keep_for(entry, self.play.is_playground(), &self.inside_parameter());
         }

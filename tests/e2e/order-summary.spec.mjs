@@ -5,6 +5,8 @@ import { next, openAt } from './focus-view.mjs';
 import { expect, test } from './page.mjs';
 import { button } from './teaching.mjs';
 
+const ADDRESS = 'https://example.org/lockstep/';
+
 test.use({ chosenScreen: null, pacing: null });
 
 for (const locale of ['en-US', 'zh-CN']) {
@@ -16,7 +18,14 @@ for (const locale of ['en-US', 'zh-CN']) {
       await page.locator('.lesson-stops > i').last().dispatchEvent('click');
       await next(page).click();
 
-      await expect(page.locator('.order-summary a[href^="#s="]')).toHaveCount(14);
+      await expect(page.locator('.order-summary a[href^="#s="]')).toHaveCount(15);
+      await expect(page).toHaveURL(/#summary$/);
+
+      await page.locator('.handout-tools .address-button').click();
+      await page.locator('.address-dialog input').fill(ADDRESS);
+      await page.keyboard.press('Enter');
+      await expect(page.locator('.order-summary')).toContainText(`${ADDRESS}#summary`);
+
       // axe takes the fragment of a lesson's address for a place in this page.
       expect((await new AxeBuilder({ page }).include('.handout-page').disableRules('skip-link').analyze()).violations).toEqual([]);
       for (const format of ['A4', 'Letter']) {
@@ -39,4 +48,31 @@ test('the last slide of a talk opens it', async ({ page }) => {
 
   await page.keyboard.press('Escape');
   await expect(page.locator('.present-card')).toContainText('Explore on your own');
+  await expect(page).toHaveURL(/slide=38$/);
+  await expect(button(page, 'Summary page')).toBeFocused();
+});
+
+test('its address opens it, and follows a reload, Back and Forward', async ({ page }) => {
+  const summary = page.locator('.order-summary');
+  await page.goto('./#summary');
+  await expect(summary).toBeVisible();
+
+  await page.keyboard.press('Escape');
+  await expect(page).toHaveURL(/#course$/);
+  await expect(button(page, 'Summary page')).toBeFocused();
+
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/#summary$/);
+  await page.reload();
+  await expect(summary).toBeVisible();
+
+  await page.goBack();
+  await expect(summary).toBeHidden();
+  await expect(page).toHaveURL(/#course$/);
+  await page.goForward();
+  await expect(summary).toBeVisible();
+
+  await page.goto('./#s=core-07-consumer-crash&b=1');
+  await expect(summary).toBeHidden();
+  await expect(next(page)).toBeVisible();
 });

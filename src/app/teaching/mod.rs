@@ -11,6 +11,7 @@ mod results;
 mod resume;
 mod slide_link;
 mod slides;
+mod summary_link;
 
 use std::rc::Rc;
 
@@ -140,6 +141,7 @@ impl Root {
                     self.teaching.task = Rc::default();
                 }
                 (shared.dialog, shared.is_loading, shared.missing_lesson) = (dialog, false, None);
+                self.update_summary_link();
                 self.state.picker_open = false;
                 self.play.clock.set_playing(false);
             }

@@ -12,6 +12,7 @@ pub(crate) mod draft;
 pub mod format;
 #[cfg(all(any(test, fuzzing), not(target_arch = "wasm32")))]
 pub mod fuzz;
+pub(crate) mod order_conditions;
 pub(crate) mod position;
 pub mod results;
 pub mod slides;

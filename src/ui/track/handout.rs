@@ -63,7 +63,7 @@ pub fn HandoutPage(Props { handout, locale }: &Props) -> Html {
                     </tbody>
                 </table>
                 { for track.items.iter().enumerate().filter_map(section) }
-                <>if *with_summary { { summary(locale) } }</>
+                <>if *with_summary { { summary(locale, address.as_deref()) } }</>
             </article>
         </div>
     }
