@@ -198,8 +198,8 @@ impl Root {
     }
 
     /// Whether the screen cannot be drawn yet. Playback waits meanwhile.
-    pub(super) fn lacks_workbench(&self) -> bool {
-        self.chunk.code.is_none() && !self.focus.shared.is_shown
+    pub(super) fn lacks_screen(&self) -> bool {
+        self.awaits_link() || self.chunk.code.is_none() && !self.focus.shared.is_shown
     }
 
     /// Renders the state of the download, if the user is waiting for it.
@@ -209,7 +209,8 @@ impl Root {
             || self.chunk.has_waiting()
             || lazy::is_wanted(&self.frame, self.focus.shared.stop);
         let delay = if self.chunk.has_failed { Delay::Failed } else { Delay::Downloading };
-        let delay = Some(delay).filter(|_| is_wanted && self.chunk.code.is_none());
+        let delay =
+            Some(delay).filter(|_| self.awaits_link() || is_wanted && self.chunk.code.is_none());
         lazy::indicator(delay, self.settings.locale)
     }
 }

@@ -105,6 +105,8 @@ pub(super) struct Root {
     /// Time of the last animation frame; 0 before the first.
     pub(super) real_ms: f64,
     pub(super) startup: StartupPhase,
+    /// False until the first [`Msg::Follow`].
+    pub(super) has_read_link: bool,
 }
 
 fn window() -> web_sys::Window {
@@ -190,6 +192,7 @@ impl Component for Root {
             keeper,
             real_ms: 0.0,
             startup: StartupPhase::default(),
+            has_read_link: false,
         };
         root.update_focus_view(false);
         root
@@ -205,7 +208,10 @@ impl Component for Root {
         self.state.shared = false;
         let walks = matches!(&msg, RootMsg::Public(msg) if msg.walks()) && !self.shows_focus_view();
         let was_open = self.state.panel_open;
-        let render = self.route(msg) | self.update_playground();
+        let awaited_link = self.awaits_link();
+        self.has_read_link |= matches!(msg, RootMsg::Public(Msg::Follow));
+        let render =
+            self.route(msg) | self.update_playground() | (awaited_link != self.awaits_link());
         if let Some(code) = self.chunk.code {
             (code.follow_track)(self);
         }
@@ -297,6 +303,10 @@ impl Root {
     }
 
     fn page(&self, teaching: &Teaching) -> Html {
+        if self.awaits_link() {
+            return Html::default();
+        }
+
         let frame = &self.calm;
         let page = self.embed_view(frame).or_else(|| self.course_page(frame, teaching));
         if let Some(page) = page.or_else(|| self.focus_page(frame, teaching)) {
@@ -315,7 +325,7 @@ impl Root {
         let was_seeking = self.play.is_seeking();
         let sliced = self.run_slice();
         // Playback waits for a seek, and resumes after the frame that shows its result.
-        let advances = !was_seeking && !self.play.is_seeking() && !self.lacks_workbench();
+        let advances = !was_seeking && !self.play.is_seeking() && !self.lacks_screen();
         let state = &self.state;
         // Questions do not pause a comparison. If another tab is open, the narration announces the
         // pending question.
@@ -450,7 +460,7 @@ impl Root {
     fn publish(&mut self) {
         let frame = &self.frame;
         let is_drawn = self.focus.shared.is_shown || self.startup == StartupPhase::Over;
-        if !is_drawn || (!frame.playing && !self.panels_current) {
+        if !is_drawn || self.awaits_link() || (!frame.playing && !self.panels_current) {
             return self.published.withdraw_hash();
         }
         let is_settled =

@@ -13,19 +13,37 @@ use crate::state::msg::{Against, Msg, Notice, Start, With};
 /// Counter that identifies the latest request. Responses arrive in any order; one that arrives
 /// after another scenario was requested or opened is discarded.
 #[derive(Default)]
-pub(super) struct LatestRequest(Rc<Cell<u32>>);
+pub(super) struct LatestRequest {
+    number: Rc<Cell<u32>>,
+    is_pending: Rc<Cell<bool>>,
+}
 
 impl LatestRequest {
     /// Invalidates the requests in flight.
     pub fn forget(&self) {
-        self.0.set(self.0.get().wrapping_add(1));
+        self.number.set(self.number.get().wrapping_add(1));
+        self.is_pending.set(false);
     }
 
-    /// Starts a request. The returned closure reports whether it is still the latest.
+    pub fn is_pending(&self) -> bool {
+        self.is_pending.get()
+    }
+
+    /// Starts a request. The returned closure ends it, and reports whether it is still the latest.
     fn ask(&self) -> impl Fn() -> bool + 'static {
         self.forget();
-        let (last, own) = (Rc::clone(&self.0), self.0.get());
-        move || last.get() == own
+        self.is_pending.set(true);
+
+        let own = self.number.get();
+        let latest = Rc::clone(&self.number);
+        let is_pending = Rc::clone(&self.is_pending);
+        move || {
+            let is_latest = latest.get() == own;
+            if is_latest {
+                is_pending.set(false);
+            }
+            is_latest
+        }
     }
 }
 

@@ -8,7 +8,9 @@ use yew::prelude::*;
 use super::workbench::shell;
 use super::Root;
 use crate::i18n::Locale;
+use crate::platform::embed::is_embedded;
 use crate::platform::paint::Painter;
+use crate::state::lesson::scenario::FIRST;
 use crate::ui::actions::LastActionNote;
 use crate::ui::icon::logo;
 use crate::ui::keys::Keys;
@@ -29,6 +31,17 @@ pub(super) enum StartupPhase {
 }
 
 impl Root {
+    /// Whether the run is still the default lesson, and a download is about to replace it. The page
+    /// then shows only a progress bar. An embedded player has its own.
+    pub(super) fn awaits_link(&self) -> bool {
+        let is_default = self.play.run == 1 && *self.play.scenario.id == *FIRST;
+        let is_loading = !self.has_read_link
+            || self.request.is_pending()
+            || self.chunk.has_waiting()
+            || self.awaits_slide();
+        is_default && is_loading && !self.shows_course() && !is_embedded()
+    }
+
     /// Renders only the stage. The surrounding components take longer than a frame to build and are
     /// not needed for the first paint.
     pub(super) fn first_view(&self) -> Html {

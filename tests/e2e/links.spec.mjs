@@ -1,4 +1,6 @@
 // Links, the good ones and those that a chat program has cut off.
+import { readFileSync } from 'node:fs';
+
 import { textsOf } from './diagram.mjs';
 import { share } from './header.mjs';
 import { expect, open, state, test, until } from './page.mjs';
@@ -232,4 +234,41 @@ test('a link of two runs has what was done by hand in each of them', { tag: '@sl
   await page.reload();
   await expect(second).toBeVisible();
   expect(decodeURIComponent(page.url())).toContain('c1 crashes');
+});
+
+test.describe('while a link loads', () => {
+  test.use({ chosenScreen: null });
+
+  const LESSON = 'core-07-consumer-crash';
+  const source = readFileSync(new URL(`../../www/lessons/${LESSON}.scn`, import.meta.url), 'utf8');
+  const LESSON_FILES = '**/lessons/*';
+  const CHUNK = '**/*_chunk.wasm';
+  const LINKS = [
+    ['a lesson', `s=${LESSON}&b=2`, LESSON_FILES],
+    ['a lesson in the workbench', `s=${LESSON}&t=0&view=workbench`, LESSON_FILES],
+    ['an edited lesson', `x=${encodeURIComponent(`${source}# Edited\n`)}&t=0`, LESSON_FILES],
+    ['a slide', 'track=20-minutes&slide=4', LESSON_FILES],
+    ['the playground', 'playground', CHUNK],
+    ['a ready question', 'what-if=round-robin', CHUNK],
+    ['a challenge', 'challenge=3', CHUNK],
+  ];
+
+  for (const [name, link, files] of LINKS) {
+    test(`only a progress bar precedes ${name}`, async ({ page }) => {
+      test.skip(files === CHUNK && process.env.LOCKSTEP_PROFILE === 'Dev', 'A development build is not split.');
+      let release;
+      const released = new Promise((resolve) => (release = resolve));
+      await page.route(files, (route) => released.then(() => route.continue()));
+      await Promise.all([page.waitForRequest(files), page.goto(`./#${link}`)]);
+      // The chunk has the same progress bar.
+      if (files !== CHUNK) await page.waitForFunction(() => document.getElementById('chunk-styles').textContent);
+
+      await expect(page.getByTestId('chunk-loading')).toBeVisible();
+      expect(await page.locator('#stage').count()).toBe(0);
+
+      release();
+      await expect(page.locator('#stage')).toBeVisible();
+      await expect(page.getByTestId('chunk-loading')).toHaveCount(0);
+    });
+  }
 });

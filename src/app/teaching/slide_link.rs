@@ -22,6 +22,11 @@ pub(super) fn fragment_of(track: &Track) -> String {
 }
 
 impl Root {
+    /// Whether a track is being downloaded for a link or a reload, and not from its dialog.
+    pub(in crate::app) fn awaits_slide(&self) -> bool {
+        self.teaching.shared.is_loading && self.teaching.shared.dialog.is_none()
+    }
+
     /// Writes the presented slide to the URL. A detour gets the link to its run instead.
     pub(super) fn update_slide_link(&mut self) {
         let shown = self.planned_slide().map(|slide| (self.play.run, slide));
