@@ -70,3 +70,20 @@ for (const [name, wanted] of Object.entries(WINDOWS)) {
     });
   }
 }
+
+test.describe('a laptop at 200% zoom', () => {
+  test.use({ viewport: { width: 683, height: 325 }, chosenScreen: null, pacing: null });
+
+  test('the diagram stays readable, and the page scrolls to the caption', async ({ page }) => {
+    await openAt(page, 'core-07-consumer-crash', 'b=2');
+    await settled(page);
+    const sizes = await page.locator('.diagram svg text').evaluateAll((texts) =>
+      texts.map((text) => parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a));
+    expect(sizes.length).toBeGreaterThan(0);
+    expect(Math.min(...sizes)).toBeGreaterThanOrEqual(11);
+
+    await page.mouse.move(300, 20);
+    await page.mouse.wheel(0, 500);
+    await expect(page.getByTestId('next')).toBeInViewport({ ratio: 1 });
+  });
+});
