@@ -133,11 +133,11 @@ pub(crate) fn is_typing(event: &KeyboardEvent) -> bool {
             !target.unchecked_ref::<HtmlInputElement>().value().is_empty()
         }
         "INPUT" => {
-            // A slider uses only the arrow keys, and in the playground also Home and End.
-            let is_playground = target.closest(".live").ok().flatten().is_some();
+            // A slider uses only the arrow keys; in the playground and a lesson, also Home and End.
+            let has_ends = target.closest(".live, .lesson-timeline").ok().flatten().is_some();
             target.get_attribute("type").as_deref() != Some("range")
                 || event.key().starts_with("Arrow")
-                || is_playground && matches!(event.key().as_str(), "Home" | "End")
+                || has_ends && matches!(event.key().as_str(), "Home" | "End")
         }
         _ => target.closest("[contenteditable]").ok().flatten().is_some(),
     }
@@ -167,7 +167,7 @@ fn presses(event: &KeyboardEvent) -> bool {
 }
 
 /// Whether a native popover is open.
-fn is_popover_open() -> bool {
+pub(crate) fn is_popover_open() -> bool {
     let document = web_sys::window().and_then(|window| window.document());
     document.is_some_and(|d| matches!(d.query_selector(":popover-open"), Ok(Some(_))))
 }

@@ -99,6 +99,13 @@ test('dragging shows the same frame from either side, and playing goes on from t
   await expect(caption(page)).toContainText('c2 takes over at last');
 });
 
+test('End on the timeline stops at an unanswered question', async ({ page }) => {
+  await openAt(page, CRASH, 'b=2');
+  await slider(page).press('End');
+  await expect(caption(page)).toHaveAttribute('data-kind', 'question');
+  await expect.poll(() => place(page)).toBe(3);
+});
+
 test('the pointer drags the timeline only up to an unanswered question', async ({ page }) => {
   await openAt(page, CRASH, 't=0');
   const { x, y, width, height } = await slider(page).boundingBox();
