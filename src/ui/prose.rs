@@ -32,9 +32,29 @@ pub(crate) fn chips(frame: &Frame, text: &str, with_events: bool) -> Html {
 pub(crate) fn with_code(frame: &Frame, text: &str, with_events: bool) -> Html {
     let piece = |(index, piece): (usize, &str)| match index % 2 {
         1 => html! { <code>{ piece }</code> },
-        _ => chips(frame, piece, with_events),
+        _ => with_durations(frame, piece, with_events),
     };
     text.split('`').enumerate().map(piece).collect()
+}
+
+/// Like [`chips`], but keeps the number and the unit of each duration on one line.
+fn with_durations(frame: &Frame, text: &str, with_events: bool) -> Html {
+    let mut nodes = Vec::new();
+    let mut plain_from = 0;
+    for (space, _) in text.match_indices(' ') {
+        let start = text[..space].trim_end_matches(|c: char| c.is_ascii_alphanumeric()).len();
+        let is_number = text[start..space].starts_with(|c: char| c.is_ascii_digit());
+        let unit = text[space + 1..].split(|c: char| !c.is_ascii_alphanumeric()).next();
+
+        if let (true, Some(unit @ ("ms" | "s" | "m" | "h"))) = (is_number, unit) {
+            let end = space + 1 + unit.len();
+            nodes.push(chips(frame, &text[plain_from..start], with_events));
+            nodes.push(html! { <span class="quantity">{ &text[start..end] }</span> });
+            plain_from = end;
+        }
+    }
+    nodes.push(chips(frame, &text[plain_from..], with_events));
+    nodes.into_iter().collect()
 }
 
 /// Renders a label as a chip, if the scenario has its series.

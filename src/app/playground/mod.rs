@@ -200,7 +200,7 @@ impl Root {
                 let differences = conversion.differences(&core.session.world().shared.names);
                 (!differences.is_empty()).then_some(Notice::NotCarriedOver(differences))
             }
-            Control::Traffic(_) => {
+            Control::Traffic(_) if !self.playground.as_ref()?.experiment.is_replaying => {
                 let marks = &self.playground.as_ref()?.shared.report.marks;
                 let last = marks.iter().rfind(|mark| !mark.is_scripted)?;
                 (last.at_ms > self.play.now() + 1).then_some(Notice::FutureReplaced)

@@ -63,6 +63,7 @@ impl Root {
         let Some(playground) = self.playground.as_deref_mut() else { return };
         playground.shared.skipped.clear();
         playground.has_own_changes = false;
+        playground.experiment.is_replaying = false;
         if title_of(&playground.start.text) != title_of(&start.text) {
             playground.other_start = Some(start);
         }
@@ -103,6 +104,9 @@ impl Root {
         self.setup.history = History::with_past(saved.past);
         if let Some(playground) = &mut self.playground {
             playground.other_start = saved.other_start;
+            if let Some(fix) = saved.fix {
+                playground.experiment.resume_fix(fix, &saved.run.text);
+            }
         }
     }
 
@@ -121,6 +125,7 @@ impl Root {
         playground.saved_text = Rc::clone(&run.text);
 
         let saved = SavedRun {
+            fix: playground.experiment.tried_fix(&run.text),
             run,
             start: playground.start.clone(),
             other_start: playground.other_start.clone(),

@@ -23,6 +23,7 @@ catalogue! {
         no_retry_limit = "The limit of 16 retries is gone: a 4.x orderly listener has none by default.", "16 次的重试上限不再适用：4.x 顺序监听器默认无限重试。";
         longer_pauses = "By default, 5.x retries back off from 1 s to 2 h instead of pausing 1 s, so the same limit lasts longer.", "5.x 的重试间隔默认从 1 秒递增到 2 小时，而不是固定 1 秒，因此同样的上限持续得更久。";
         shorter_pauses = "By default, 4.x retries pause 1 s instead of backing off to 2 h, so the same limit runs out sooner.", "4.x 的重试间隔默认固定为 1 秒，不会递增到 2 小时，因此同样的上限用完得更快。";
+        replace_action = "Replace", "替换";
         move_action = "Move", "移动";
         new_time = "Time of the action, in seconds", "操作的时刻（秒）";
         remove_action = "Remove", "删除";
@@ -40,6 +41,9 @@ catalogue! {
             "There is no question “{id}”. Choose one from “What if…?”.",
             "没有问题“{id}”。请从“如果……？”中选择。";
         edit_action(action: &str) = "Edit the action: {action}", "编辑操作：{action}";
+        with_delay(action: &str, time: &str) = "{action} with a delay of {time}", "{action}（延迟 {time}）";
+        for_attempts(action: &str, count: u32) = "{action} for {count} ‹attempt|attempts›", "{action}（前 {count} 次）";
+        rejected(action: &str, time: &str) = "“{action}” at {time} was rejected.", "{time} 的“{action}”被拒绝。";
         send_again(message: &Label) = "Send {message} again", "重新发送 {message}";
         read_and_write(read: u16, write: u16) = "Read {read} ‹queue|queues›, write to {write}", "读队列数 {read}，写队列数 {write}";
         and_more(count: usize) = "And {count} more.", "另有 {count} 项。";

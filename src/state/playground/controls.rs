@@ -116,6 +116,8 @@ pub(super) struct Situation<'a> {
     pub run: Run<'a>,
     /// The same run with its whole journal.
     pub whole: Run<'a>,
+    /// Acting now replaces the actions after this time.
+    pub kept_until_ms: Ms,
     pub text: &'a str,
     pub setup: Option<&'a Setup>,
     pub script: &'a Script,
@@ -227,7 +229,7 @@ impl Situation<'_> {
         let now_ms = self.run.world.now_ms();
         let producer = Draft::new(&self.run, None).ok_or(SetupError::NotFound)?.producer;
         let traffic = Traffic::new(&producer, per_second, TRAFFIC_GROUPS, 0);
-        let mut past = self.script.source_without(self.text, |at_ms, _| at_ms > now_ms);
+        let mut past = self.script.source_without(self.text, |at_ms, _| at_ms > self.kept_until_ms);
         if per_second > 0 && is_shop(self.text) {
             past = source_with(&past, now_ms, &self.varied_calls());
         }

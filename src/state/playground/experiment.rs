@@ -4,15 +4,16 @@
 use std::rc::Rc;
 
 use lockstep_analysis::explain::Run;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_scenario::{extend_run, Setup, SetupError, RUN_EXTENSION_MS};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId, TopicId};
 use lockstep_sim::protocol::command::Command;
 
-use super::actions::{source_with, Journal, Script};
+use super::actions::{source_with, Script};
 use super::challenge::outlook::{Attempts, Outlook};
 use super::controls::{Change, Situation};
-use super::fix::Fix;
+use super::fix::{Fix, TriedFix};
 use super::sentence::{LastChange, Narrator, Without};
 use super::{
     skip, Allowed, Board, Control, Counters, EarlierRow, Edit, GoalState, Observed, Replay, Why,
@@ -33,6 +34,8 @@ pub(crate) struct Experiment {
     script: Script,
     setup: SetupCache,
     rewrite: Option<Rewrite>,
+    /// Whether a fix has moved the clock back, and the run has yet to repeat some actions.
+    pub is_replaying: bool,
     wait: Option<Wait>,
     attempts: Attempts,
     pub(super) narrator: Narrator,
@@ -130,6 +133,8 @@ pub(crate) struct Mark {
     pub command: Command,
     /// Whether it is the scenario's and not the user's.
     pub is_scripted: bool,
+    /// The reason, once the run has rejected the command.
+    pub rejection: Option<String>,
 }
 
 /// The run on the screen.
@@ -156,6 +161,7 @@ impl Experiment {
             script,
             setup: SetupCache::default(),
             rewrite: None,
+            is_replaying: false,
             wait: None,
             attempts,
             narrator: Narrator::default(),
@@ -172,10 +178,12 @@ impl Experiment {
         control: &Control,
     ) -> Result<Edit, SetupError> {
         let (run, text) = (&present.run, &*present.text);
-        let journal = self.script.journal_until(run.session.journal(), run.now_ms());
+        let kept_until_ms = self.kept_until_ms(run);
+        let journal = self.script.journal_until(run.session.journal(), kept_until_ms);
         let situation = Situation {
             run: Run { journal: &journal, ..run.run() },
             whole: run.run(),
+            kept_until_ms,
             text,
             setup: self.setup.get(present),
             script: &self.script,
@@ -191,9 +199,36 @@ impl Experiment {
             });
             let before = replaced.map_or_else(|| text.to_owned(), |last| last.before);
             let after = after.clone();
+            self.is_replaying |= matches!(change, Change::Fix(_));
             self.rewrite = Some(Rewrite { change, since_ms, before, after });
         }
         Ok(edit)
+    }
+
+    /// Returns the time after which acting now replaces the user's actions.
+    fn kept_until_ms(&self, run: &Observed<'_>) -> Ms {
+        let journal = run.session.journal();
+        let now_ms = run.now_ms();
+
+        // Only the user can have gone back before an action that was added during the replay.
+        let mut added = run.session.injected().iter();
+        if !self.is_replaying || added.any(|one| journal[one.index as usize].0 > now_ms) {
+            return now_ms;
+        }
+        self.script.actions(journal).last().map_or(now_ms, |last| journal[*last].0.max(now_ms))
+    }
+
+    /// Returns the fix that has produced the source `text`, if any.
+    pub(crate) fn tried_fix(&self, text: &str) -> Option<TriedFix> {
+        let rewrite = self.rewrite.as_ref().filter(|rewrite| rewrite.after == text)?;
+        Some(TriedFix { fix: Rc::unwrap_or_clone(rewrite.fix()?), before: rewrite.before.clone() })
+    }
+
+    /// Makes a stored fix the last change of the source `text`.
+    pub(crate) fn resume_fix(&mut self, TriedFix { fix, before }: TriedFix, text: &str) {
+        let change = Change::Fix(fix.into());
+        self.rewrite = Some(Rewrite { change, since_ms: 0, before, after: text.to_owned() });
+        self.is_replaying = true;
     }
 
     /// Takes the run that the last edit has replaced, so that it need not be simulated again. `text`
@@ -217,7 +252,7 @@ impl Experiment {
     ) -> Option<(String, Ms)> {
         let (session, now_ms) = (present.run.session, present.run.now_ms());
         let last = *self.script.actions(session.journal()).last()?;
-        (session.journal()[last].0 > now_ms).then(|| {
+        (session.journal()[last].0 > self.kept_until_ms(&present.run)).then(|| {
             let past = self.script.source_without(&present.text, |at_ms, _| at_ms > now_ms);
             let at_ms = session.free_instant(now_ms + 1);
             (source_with(&past, at_ms, commands), at_ms)
@@ -243,7 +278,8 @@ impl Experiment {
         let (run, now_ms) = (&present.run, present.run.now_ms());
         let journal = run.session.journal();
         let actions = self.script.actions(journal);
-        let marks = marks(journal, &actions, now_ms);
+        self.is_replaying = self.kept_until_ms(run) > now_ms;
+        let marks = marks(present, &actions);
         let end_ms = marks.last().map_or(0, |last| last.at_ms).max(now_ms) + 2_000;
         let mut lengths = std::iter::successors(Some(SHORTEST_TIMELINE_MS), |ms| ms.checked_mul(2));
         let mut report = Report {
@@ -272,8 +308,8 @@ impl Experiment {
 
     fn board(&mut self, present: &Present<'_>) -> Board {
         let run = &present.run;
+        let journal = self.script.journal_until(run.session.journal(), self.kept_until_ms(run));
         let setup = self.setup.get(present);
-        let journal = self.script.journal_until(run.session.journal(), run.now_ms());
         let run = Run { journal: &journal, ..run.run() };
         Board::of(&run, setup, present.group, present.topic, Allowed::of(present.scenario))
     }
@@ -313,11 +349,16 @@ fn last_change<'a>(
 }
 
 /// Returns the marks of the user's `actions` and of the script, in time order.
-fn marks(journal: &Journal, actions: &[usize], now_ms: Ms) -> Vec<Mark> {
+fn marks(present: &Present<'_>, actions: &[usize]) -> Vec<Mark> {
+    let journal = present.run.session.journal();
+    let now_ms = present.run.now_ms();
+    let speaker = Speaker { world: &present.run.world, locale: present.locale };
+
     let mark = |(index, (at_ms, command)): (usize, &(Ms, Command))| {
         let is_scripted = !actions.contains(&index);
         let is_shown = !is_scripted || (1..=now_ms + LOOK_AHEAD_MS).contains(at_ms);
-        is_shown.then(|| Mark { at_ms: *at_ms, command: command.clone(), is_scripted })
+        let rejection = speaker.world.refusal(index as u32).map(|refusal| speaker.refusal(refusal));
+        is_shown.then(|| Mark { at_ms: *at_ms, command: command.clone(), is_scripted, rejection })
     };
     let mut marks: Vec<Mark> = journal.iter().enumerate().filter_map(mark).collect();
     marks.order_by_key(|mark| mark.at_ms);

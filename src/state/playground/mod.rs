@@ -57,7 +57,7 @@ pub(crate) use orders::{order_title, Order, SendStyle, TAG};
 pub(crate) use outcomes::EarlierRow;
 pub(crate) use proposals::{propose_steps, Proposal};
 pub(crate) use question::Question;
-pub(crate) use revision::{replacements, Revision};
+pub(crate) use revision::{action_name, replacements, Revision};
 pub(crate) use saved::{Origin, SavedRun};
 pub(crate) use sentence::text::OutcomeText;
 pub(crate) use tuning::Tuning;

@@ -1,12 +1,14 @@
 //! Edits of an action on the timeline.
 
 use lockstep_analysis::counterfactual::{source_with_change, Change};
+use lockstep_i18n::sentence::Speaker;
+use lockstep_i18n::span;
 use lockstep_scenario::load;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::{Attempts, Command, HandlerRule};
 use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
 
-use super::{board, Mark};
+use super::{board, ControlText, Mark};
 
 const QUEUE_COUNTS: [u16; 5] = [1, 2, 3, 4, 8];
 const DELAY_LEVELS: [u8; 3] = [0, 2, 3];
@@ -83,6 +85,29 @@ pub(crate) fn replacements(action: &Command) -> Vec<Command> {
     };
     all.retain(|other| other != action);
     all
+}
+
+/// Names an action, including what distinguishes it from its [`replacements`].
+pub(crate) fn action_name(speaker: &Speaker<'_>, action: &Command) -> String {
+    let text = ControlText(speaker.locale);
+    let name = speaker.command(action);
+
+    match action {
+        Command::Handle(HandlerRule { attempts: Attempts::First(count), .. }) => {
+            text.for_attempts(&name, *count)
+        }
+        Command::Send { messages, .. } => {
+            let level = messages.first().map_or(0, |message| usize::from(message.delay_level));
+            let Some(broker) = speaker.world.masters().next() else { return name };
+
+            // A level beyond the table has its last delay.
+            match broker.delay.table.delays_ms().iter().take(level).next_back() {
+                Some(delay_ms) => text.with_delay(&name, &span(*delay_ms)),
+                None => name,
+            }
+        }
+        _ => name,
+    }
 }
 
 fn with_delay(mut send: Command, level: u8) -> Command {

@@ -3,6 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::fix::TriedFix;
 use crate::state::history::Version;
 use crate::state::lesson::stops::Stop;
 use crate::state::storage::{self, Area, File, Kind};
@@ -49,6 +50,8 @@ pub(crate) struct SavedRun {
     pub origin: Option<Origin>,
     /// The versions that Undo restores, oldest first.
     pub past: Vec<Version>,
+    /// The fix that the next Undo removes.
+    pub fix: Option<TriedFix>,
 }
 
 impl SavedRun {
@@ -89,6 +92,7 @@ impl SavedRun {
 
         if is_last_run {
             self.past.clear();
+            self.fix = None;
             storage::write(&RUN, LAST_RUN, &self.to_json());
         }
     }

@@ -16,6 +16,7 @@ use lockstep_sim::protocol::fact::{Fact, SendFailure};
 use super::consequence::{Claim, Consequence};
 use super::controls::Change;
 use super::fix::FixText;
+use super::revision::action_name;
 use super::ControlText;
 use super::Present;
 use super::Revision;
@@ -92,9 +93,9 @@ impl<'a> Writer<'a> {
             }
             Change::Fix(fix) => FixText(text.0).replayed(&fix.title),
             Change::Revision(action, revision) => {
-                let old = self.speaker.command(&action.command);
+                let old = action_name(&self.speaker, &action.command);
                 match revision {
-                    Revision::Replace(new) => self.words.replaced(&self.speaker.command(new)),
+                    Revision::Replace(new) => self.words.replaced(&action_name(&self.speaker, new)),
                     Revision::Move(at_ms) => self.words.moved(&old, &clock(*at_ms)),
                     Revision::Remove => self.words.removed(&old),
                 }

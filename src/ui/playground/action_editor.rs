@@ -10,9 +10,11 @@ use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use super::action_label::with_labels;
+use crate::i18n::live::ConsequenceText;
+use crate::i18n::Locale;
 use crate::state::frame::Frame;
 use crate::state::playground::context::{use_playground, Request};
-use crate::state::playground::{replacements, Control, ControlText, Mark, Revision};
+use crate::state::playground::{action_name, replacements, Control, ControlText, Mark, Revision};
 use crate::ui::select::{Choice, Select};
 
 /// The element's id.
@@ -25,8 +27,9 @@ pub(super) struct Props {
 }
 
 pub(super) fn describe(frame: &Frame, command: &Command) -> String {
-    Speaker { world: frame.core.read().session.world(), locale: frame.locale }
-        .command(&with_labels(frame, command))
+    let run = frame.core.read();
+    let speaker = Speaker { world: run.session.world(), locale: frame.locale };
+    action_name(&speaker, &with_labels(frame, command))
 }
 
 #[component]
@@ -35,7 +38,10 @@ pub(super) fn ActionEditor(Props { frame, actions }: &Props) -> Html {
     let popover = use_node_ref();
     let report = &playground.report;
 
-    let rows = actions.iter().filter(|action| report.marks.contains(action)).map(|action| {
+    let is_edited = |mark: &&Mark| {
+        actions.iter().any(|action| action.at_ms == mark.at_ms && action.command == mark.command)
+    };
+    let rows = report.marks.iter().filter(is_edited).map(|action| {
         let popover = popover.clone();
         let send = playground.send.clone();
         let edited = Box::new(action.clone());
@@ -65,13 +71,8 @@ fn row(frame: &Frame, action: &Mark, others: Vec<Command>, revise: &Callback<Rev
     let name = describe(frame, &action.command);
     let seconds = |ms: Ms| (ms as f64 / 1_000.0).to_string();
 
-    let mut choices = vec![Choice { text: text.replace_with().into(), chosen: true }];
-    choices.extend(
-        others.iter().map(|other| Choice { text: describe(frame, other).into(), chosen: false }),
-    );
-    // The first choice is the label, which is always selected.
-    let onchoose = revise
-        .reform(move |index: usize| Revision::Replace(others[index.saturating_sub(1)].clone()));
+    let names: Vec<String> = others.iter().map(|other| describe(frame, other)).collect();
+    let onreplace = revise.reform(move |index: usize| Revision::Replace(others[index].clone()));
 
     let at_ms = action.at_ms;
     let onsubmit = revise.reform(move |event: SubmitEvent| {
@@ -85,11 +86,53 @@ fn row(frame: &Frame, action: &Mark, others: Vec<Command>, revise: &Callback<Rev
     html! {
         <form aria-label={name.clone()} {onsubmit}>
             <b>{ name }</b>
-            if choices.len() > 1 { <Select class="framed" label={text.replace_with()} {choices} {onchoose} /> }
+            if let Some(reason) = &action.rejection { <p>{ ConsequenceText(frame.locale).refused(reason) }</p> }
+            if !names.is_empty() { <Replacement {names} locale={frame.locale} {onreplace} /> }
             <label><TimeField value={seconds(action.at_ms)} max={seconds(frame.until_ms)} name={text.new_time()} />{ " s" }</label>
             <button class="button">{ text.move_action() }</button>
             <button class="button" type="button" onclick={revise.reform(|_| Revision::Remove)}>{ text.remove_action() }</button>
         </form>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct ReplacementProps {
+    names: Vec<String>,
+    locale: Locale,
+    /// Called with an index into `names`.
+    onreplace: Callback<usize>,
+}
+
+/// A choice needs a confirmation, because an arrow key changes a closed `select` at once.
+#[component]
+fn Replacement(ReplacementProps { names, locale, onreplace }: &ReplacementProps) -> Html {
+    let text = ControlText(*locale);
+    let selected = use_state_eq(|| None::<usize>);
+    let select = selected.setter();
+    use_effect_with(names.clone(), move |_| select.set(None));
+
+    let mut choices = vec![Choice { text: text.replace_with().into(), chosen: selected.is_none() }];
+    for (index, name) in names.iter().enumerate() {
+        choices.push(Choice { text: name.clone().into(), chosen: *selected == Some(index) });
+    }
+    let select = selected.setter();
+    let onchoose = move |index: usize| select.set(index.checked_sub(1));
+
+    let onclick = selected.map(|index| onreplace.reform(move |_: MouseEvent| index));
+    let onreplace = onreplace.clone();
+    let onkeydown = move |event: KeyboardEvent| {
+        if let Some(index) = selected.filter(|_| event.key() == "Enter") {
+            event.prevent_default();
+            onreplace.emit(index);
+        }
+    };
+    let disabled = onclick.is_none();
+
+    html! {
+        <div class="action-replacement" {onkeydown}>
+            <Select class="framed" label={text.replace_with()} {choices} {onchoose} />
+            <button class="button" type="button" {disabled} {onclick}>{ text.replace_action() }</button>
+        </div>
     }
 }
 

@@ -1,10 +1,11 @@
-//! "Fix it": its button, the cards of the remedies, and the account of the one that is being tried.
+//! "Fix it": its button, the list of remedies, and the account of the one that is being tried.
 
 use std::rc::Rc;
 
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::summary::SummaryText;
 use crate::i18n::tools::ToolsText;
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::super::prose::with_code;
@@ -18,17 +19,22 @@ use crate::ui::copy::CopyButton;
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::job::{use_job, JobHandle};
-use crate::ui::keys::on_escape;
+use crate::ui::keys::{is_popover_open, on_escape};
 
 const BUTTON: &str = "[data-testid=fix-it]";
+/// The id of the popover with a remedy's whole text and code.
+const DETAILS: &str = "fix-details";
+/// More figures than this are listed in small type.
+const MAX_LARGE_FIGURES: usize = 2;
 
 /// The state of the remedies' panel.
 pub(super) struct Fixes {
     job: JobHandle,
     /// The source for which the panel was opened. Any change of the run closes it.
     opened: UseStateHandle<Option<Rc<str>>>,
-    /// The card that a small window shows.
+    /// The index of the selected remedy.
     shown: UseStateHandle<usize>,
+    section: NodeRef,
     pub is_open: bool,
 }
 
@@ -40,7 +46,16 @@ pub(super) fn use_fixes(frame: &Rc<Frame>) -> Fixes {
     let close = opened.setter();
     use_effect_with((Rc::clone(frame.text()), frame.locale), move |_| close.set(None));
 
-    Fixes { job, is_open: opened.as_ref() == Some(frame.text()), opened, shown: use_state_eq(|| 0) }
+    // The panel covers its button, so it takes the focus. That also scrolls it into view.
+    let is_open = opened.as_ref() == Some(frame.text());
+    let section = use_node_ref();
+    use_effect_with((section.clone(), is_open), |(section, _)| {
+        if let Some(section) = section.cast::<Element>() {
+            focus::focus(&section);
+        }
+    });
+
+    Fixes { job, is_open, opened, section, shown: use_state_eq(|| 0) }
 }
 
 impl Fixes {
@@ -57,7 +72,7 @@ impl Fixes {
         let handle = self.job.clone();
         let opened = self.opened.clone();
         let shown = self.shown.setter();
-        let open = Callback::from(move |_: MouseEvent| {
+        let onclick = Callback::from(move |_: MouseEvent| {
             let locale = frame.locale;
             let job = match (&earlier, concern) {
                 (Some(job), _) => Job { locale, ..Job::clone(job) },
@@ -74,105 +89,145 @@ impl Fixes {
             }
             opened.set(Some(Rc::clone(frame.text())));
         });
-        let onclick = if self.is_open { self.close().reform(drop) } else { open };
 
-        html! { <button class="button" hidden={!is_offered} aria-expanded={self.is_open.to_string()} {onclick} data-testid="fix-it">{ name }{ icon(Icon::Chevron) }</button> }
+        html! { <button class="button" hidden={!is_offered} {onclick} data-testid="fix-it">{ name }</button> }
     }
 
     fn close(&self) -> Callback<()> {
         let opened = self.opened.setter();
         Callback::from(move |()| {
-            focus::first_seen(&[BUTTON]);
+            focus::when_drawn(BUTTON);
             opened.set(None);
         })
     }
 
-    /// Renders the remedies, or else the code of the one that is being tried.
+    /// Returns the handler that closes the open panel on Escape. A popover closes first.
+    pub(super) fn on_escape(&self) -> Option<Callback<KeyboardEvent>> {
+        if !self.is_open {
+            return None;
+        }
+
+        let close = on_escape(self.close());
+        Some(Callback::from(move |event| {
+            if !is_popover_open() {
+                close.emit(event);
+            }
+        }))
+    }
+
+    /// Renders the remedies, or else the details of the one that is being tried.
     pub(super) fn panel(&self, frame: &Frame, playground: &Playground) -> Html {
         if !self.is_open {
-            return playground
-                .report
-                .fix
-                .as_ref()
-                .map(|fix| instructions(frame, fix))
-                .unwrap_or_default();
+            let tried = playground.report.fix.as_ref();
+            return tried.map(|fix| details(frame, fix)).unwrap_or_default();
         }
 
         let text = FixText(frame.locale);
         let fixes = &self.job.state.fixes;
-        let count = fixes.len();
-        let shown = self.shown.clone();
-        let next = move |_: MouseEvent| shown.set((*shown + 1) % count.max(1));
-        let cards = fixes
-            .iter()
-            .enumerate()
-            .map(|(index, fix)| card(frame, playground, fix, index == *self.shown));
+        let choices = fixes.iter().enumerate().map(|(index, fix)| self.choice(index, fix, text));
 
         html! {
-            <section class="fixes" aria-label={text.remedies()} onkeydown={on_escape(self.close())}>
-                <header>
-                    <h2>{ text.remedies() }</h2>
-                    <p hidden={fixes.iter().all(|fix| fix.rating == Rating::Advice)}>{ text.method() }</p>
-                    <button class="fixes-next" hidden={count < 2} onclick={next}>{ format!("{}/{count} · {}", *self.shown + 1, text.next()) }{ icon(Icon::Right) }</button>
-                    <button onclick={self.close().reform(drop)}>{ icon(Icon::Cross) }{ FocusText(frame.locale).close() }</button>
-                </header>
-                <div hidden={count > 0}>{ self.job.status(ToolsText(frame.locale), text.searching()) }</div>
-                <div class="fix-cards" aria-live="polite">{ for cards }</div>
+            <section ref={self.section.clone()} class="fixes" tabindex="-1" aria-label={text.remedies()}>
+                <div class="fixes-body" aria-live="polite">
+                    if let Some(fix) = fixes.get(*self.shown) {
+                        <div class="fix-list" role="radiogroup" aria-label={text.remedies()}>{ for choices }</div>
+                        { self.remedy(frame, playground, fix) }
+                    } else {
+                        { self.job.status(ToolsText(frame.locale), text.searching()) }
+                    }
+                </div>
+                <button class="button" onclick={self.close().reform(drop)}>{ icon(Icon::Cross) }{ FocusText(frame.locale).close() }</button>
             </section>
         }
     }
+
+    /// Renders a remedy's row in the list, with the worst figure that it improves.
+    fn choice(&self, index: usize, fix: &Fix, text: FixText) -> Html {
+        let shown = self.shown.setter();
+        let is_selected = index == *self.shown;
+        let figure = fix.figures.iter().find(|figure| figure.is_improved());
+
+        html! {
+            <label class={classes!(is_selected.then_some("is-selected"))}>
+                <input type="radio" name="remedy" checked={is_selected} onchange={move |_| shown.set(index)} />
+                <span>{ &fix.title }</span>
+                if let Some(figure) = figure { <small>{ &figure.name }{ " " }{ figure.change(text) }</small> }
+            </label>
+        }
+    }
+
+    fn remedy(&self, frame: &Frame, playground: &Playground, fix: &Rc<Fix>) -> Html {
+        let text = FixText(frame.locale);
+        let rating =
+            classes!("fix-rating", (fix.rating == Rating::Recommended).then_some("is-recommended"));
+
+        let control = Control::Fix(Rc::clone(fix));
+        let close = self.close();
+        let onclick = playground.send.reform(move |_: MouseEvent| {
+            close.emit(());
+            Request::Use(control.clone())
+        });
+
+        html! {<>
+            <div class="fix">
+                <p class="fix-setting"><span class={rating}>{ text.rating(fix.rating) }</span>{ " " }{ with_code(frame, &fix.setting, false) }</p>
+                { details_button(fix, text) }
+                { cost(frame, fix) }
+            </div>
+            if fix.rating != Rating::Advice {
+                { figures(frame, fix) }
+                <button class="button primary" {onclick}>{ text.try_it() }</button>
+            }
+            { details(frame, fix) }
+        </>}
+    }
 }
 
-fn card(frame: &Frame, playground: &Playground, fix: &Rc<Fix>, is_shown: bool) -> Html {
+fn figures(frame: &Frame, fix: &Fix) -> Html {
     let text = FixText(frame.locale);
-    let class = classes!(
-        "fix",
-        is_shown.then_some("is-shown"),
-        (fix.rating == Rating::Recommended).then_some("is-recommended")
-    );
+    let is_longer = fix.until_ms > frame.until_ms;
+    let is_long = fix.figures.len() + usize::from(is_longer) > MAX_LARGE_FIGURES;
     let figures = fix.figures.iter().map(|figure| html! {
         <div><dt>{ &figure.name }</dt><dd class={classes!(figure.is_improved().then_some("is-improved"))}>{ figure.change(text) }</dd></div>
     });
 
-    let control = Control::Fix(Rc::clone(fix));
-    let onclick = playground.send.reform(move |_: MouseEvent| {
-        focus::first_seen(&[BUTTON]);
-        Request::Use(control.clone())
-    });
-
     html! {
-        <article {class}>
-            <header><h3>{ &fix.title }</h3><span>{ text.rating(fix.rating) }</span></header>
-            <p class="fix-setting">{ with_code(frame, &fix.setting, false) }</p>
-            if fix.rating != Rating::Advice {
-                <div class="fix-effect">
-                    <dl>
-                        { for figures }
-                        if fix.until_ms > frame.until_ms { <div><dt>{ text.longer_run() }</dt><dd>{ left(fix.until_ms) }</dd></div> }
-                    </dl>
-                    <button class={classes!("button", (fix.rating == Rating::Recommended).then_some("primary"))} {onclick}>{ text.try_it() }</button>
-                </div>
-            }
-            <p class="fix-cost" hidden={fix.cost.is_empty()}>{ cost(frame, fix) }</p>
-        </article>
+        <dl class={classes!("fix-figures", is_long.then_some("is-long"))} tabindex={is_long.then_some("0")} title={text.method()}>
+            { for figures }
+            if is_longer { <div><dt>{ text.longer_run() }</dt><dd>{ left(fix.until_ms) }</dd></div> }
+        </dl>
     }
 }
 
 fn cost(frame: &Frame, fix: &Fix) -> Html {
-    html! { <><b>{ FixText(frame.locale).cost() }</b>{ " " }{ with_code(frame, &fix.cost, false) }</> }
+    html! { <p class="fix-cost" hidden={fix.cost.is_empty()}><b>{ FixText(frame.locale).cost() }</b>{ " " }{ with_code(frame, &fix.cost, false) }</p> }
 }
 
-fn instructions(frame: &Frame, fix: &Fix) -> Html {
+pub(super) fn details_button(fix: &Fix, text: FixText) -> Html {
+    let name = if fix.code.is_empty() { text.details() } else { text.cost_and_code() };
+    html! { <button class="fix-more" popovertarget={DETAILS}>{ name }</button> }
+}
+
+fn details(frame: &Frame, fix: &Fix) -> Html {
     let text = SummaryText(frame.locale);
+    let close = FocusText(frame.locale).close();
+
     html! {
-        <div class="fix-code" data-testid="fix-code">
-            <p>{ with_code(frame, &fix.instructions, false) }{ " " }{ cost(frame, fix) }</p>
+        <div id={DETAILS} class="fix-details" popover="auto" data-testid="fix-code">
+            <header>
+                <h2>{ &fix.title }</h2>
+                <button class="icon-button" popovertarget={DETAILS} aria-label={close} title={close}>{ icon(Icon::Cross) }</button>
+            </header>
+            <p>{ with_code(frame, &fix.setting, false) }</p>
+            if !fix.setting.contains(&fix.instructions) { <p>{ with_code(frame, &fix.instructions, false) }</p> }
+            { cost(frame, fix) }
             if !fix.code.is_empty() {
-                <div>
+                <div class="fix-code">
                     <pre tabindex="0">{ &fix.code }</pre>
                     <CopyButton text={fix.code.clone()} name={text.code()} label={text.copy()} done={text.copied()} hint={text.copy_hint()} />
                 </div>
             }
+            if fix.rating != Rating::Advice { <small>{ FixText(frame.locale).method() }</small> }
         </div>
     }
 }

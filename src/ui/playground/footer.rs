@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::super::prose::with_code;
-use super::fixes::{account, use_fixes};
+use super::fixes::{account, details_button, use_fixes};
 use super::sending::{order_button, producer_button, Sending};
 use super::timeline::Timeline;
 use crate::i18n::actions::DeedText;
@@ -66,10 +66,10 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
     let has_events = !has_sending;
     let can_undo = use_setup().can_undo;
     html! {
-        <section class={classes!("live-footer", fixes.is_open.then_some("has-fixes"))} onkeydown={playground.why.is_some().then(|| on_escape(close_why(&playground)))} aria-label={text.consequence()}>
+        <section class={classes!("live-footer", fixes.is_open.then_some("has-fixes"))} onkeydown={playground.why.is_some().then(|| on_escape(close_why(&playground))).or_else(|| fixes.on_escape())} aria-label={text.consequence()}>
             <p key="sentence" class={classes!("live-sentence", size)} tabindex={size.map(|_| "0")} data-kind={kind} data-testid="sentence">
                 <b>{ with_code(frame, lead, has_events) }</b>{ " " }<span>{ with_code(frame, sentence, has_events && playground.motion.is_none()) }</span>{ " " }
-                <small>{ " " }{ with_code(frame, note, false) }</small>
+                <small>{ " " }{ with_code(frame, note, false) }if let Some(fix) = &report.fix { { " " }{ details_button(fix, FixText(frame.locale)) } }</small>
             </p>
             <p key="status" class="visually-hidden" role="status">{ (*announced).clone() }</p>
             <div key="why" aria-live="polite">{ playground.why.as_ref().map(|why| why_card(frame, &playground, why, on)) }</div>

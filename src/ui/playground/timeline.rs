@@ -57,7 +57,8 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
 
         let class = classes!(
             (last.at_ms > frame.now_ms).then_some("is-future"),
-            last.is_scripted.then_some("is-scripted")
+            last.is_scripted.then_some("is-scripted"),
+            own.iter().any(|mark| mark.rejection.is_some()).then_some("is-rejected")
         );
         let style = format!("--at:{}", last.at_ms * 1_000 / length_ms);
         let name = own

@@ -46,6 +46,14 @@ pub(crate) struct Fix {
     pub until_ms: Ms,
 }
 
+/// A fix that is being tried, as a browser tab stores it.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct TriedFix {
+    pub fix: Fix,
+    /// The source without it.
+    pub before: String,
+}
+
 /// The kinds of fix, best first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) enum Rating {

@@ -17,7 +17,8 @@ catalogue! {
         searching = "Replaying your actions with each remedy…", "正在用各个方案重放你的操作…";
         too_long = "The run reaches a limit of the simulation. Lower the traffic, or reset.", "运行达到了模拟上限。请降低流量，或者重置。";
         try_it = "Try it", "试一试";
-        next = "Next remedy", "下一个方案";
+        cost_and_code = "Cost and code", "代价和代码";
+        details = "Details", "详情";
         cost = "Cost:", "代价：";
         not_covered = "Not covered:", "未解决：";
         side_effects = "Side effects:", "副作用：";

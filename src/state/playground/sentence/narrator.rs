@@ -7,14 +7,15 @@ use lockstep_analysis::explain::Reason;
 use lockstep_sim::base::ids::Ms;
 
 use super::Writer;
+use crate::i18n::clock;
 use crate::state::playground::consequence::blame::Recurrences;
 use crate::state::playground::consequence::comparison::Comparison;
 use crate::state::playground::consequence::replay::Replay;
 use crate::state::playground::consequence::{blame, problems, Claim, Consequence};
 use crate::state::playground::controls::Change;
 use crate::state::playground::why::{self, cause};
+use crate::state::playground::{action_name, Concern, ControlText, Counters};
 use crate::state::playground::{outcomes, skip, Observed, Present, Report, Why, STARTER_READY_MS};
-use crate::state::playground::{Concern, Counters};
 
 /// The most actions that are tested for one problem, and the most events of their replays together.
 const MAX_SUSPECTS: usize = 8;
@@ -378,8 +379,16 @@ impl Narrator {
         report.distant_message = main.consequence.distant_message();
         report.held_lock = writer.held_lock(&main.consequence);
 
+        let is_same_lock = |other: &Claim| {
+            matches!(other.consequence, Consequence::LockHeld { .. })
+                && report.held_lock.is_some()
+                && writer.held_lock(&other.consequence) == report.held_lock
+        };
         report.note = match &statement.other {
+            _ if let Some(rejection) = rejection(writer, last, report) => rejection,
             Some(other) if statement.is_of_last_change => writer.earlier(other),
+            Some(other) if is_same_lock(other) && is_named => String::new(),
+            Some(other) if is_same_lock(other) => writer.words.last_change(&report.last_change),
             Some(other) if is_named && other.consequence == Consequence::Unchanged => String::new(),
             Some(other) if is_named || is_progress(other, last) => describe(writer, other, last).1,
             Some(other) => writer.words.last_change(
@@ -389,6 +398,21 @@ impl Narrator {
             None => writer.summary(report.counters).unwrap_or_default(),
         };
     }
+}
+
+/// After an edit on the timeline, names the first of the user's actions that the run has rejected.
+fn rejection(
+    writer: &Writer<'_>,
+    last: Option<&LastChange<'_>>,
+    report: &Report,
+) -> Option<String> {
+    if !matches!(last?.change, Change::Revision(..)) {
+        return None;
+    }
+
+    let mark = report.marks.iter().find(|mark| !mark.is_scripted && mark.rejection.is_some())?;
+    let name = action_name(&writer.speaker, &mark.command);
+    Some(ControlText(writer.speaker.locale).rejected(&name, &clock(mark.at_ms)))
 }
 
 fn replay_without<'a>(

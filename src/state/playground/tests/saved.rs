@@ -8,7 +8,14 @@ fn version(text: &str) -> Version {
 }
 
 fn run(text: &str, past: Vec<Version>) -> SavedRun {
-    SavedRun { run: version(text), start: version("start"), other_start: None, origin: None, past }
+    SavedRun {
+        run: version(text),
+        start: version("start"),
+        other_start: None,
+        origin: None,
+        past,
+        fix: None,
+    }
 }
 
 #[test]
