@@ -82,7 +82,15 @@ pub struct Travel {
 }
 
 fn are_independent(first: &Wave, second: &Wave) -> bool {
-    let conflicts = |a: &Leg| second.legs.iter().any(|b| a.msg == b.msg || a.to == b.to);
+    // Together, the end of one call and the start of the next would look like two calls at once.
+    let is_next_call = |a: &Leg, b: &Leg| match (a.from, b.to) {
+        (Station::Consumer { queue: left, .. }, Station::Consumer { queue, .. }) => {
+            left == queue && a.group == b.group
+        }
+        _ => false,
+    };
+    let conflicts =
+        |a: &Leg| second.legs.iter().any(|b| a.msg == b.msg || a.to == b.to || is_next_call(a, b));
     !first.legs.iter().any(conflicts)
 }
 
@@ -394,6 +402,18 @@ mod tests {
         assert!(keeps_travelling(64, 1));
         assert!(!keeps_travelling(16, 20));
         assert!(!keeps_travelling(65, 1));
+    }
+
+    #[test]
+    fn the_next_message_of_a_queue_sets_out_after_the_last_has_arrived() {
+        let mut session = session_with(1, "A1 A2");
+        session.run_until(6_999);
+        let mut trail = Trail::default();
+        trail.jump(&session);
+
+        session.run_until(7_016);
+        follow(&mut trail, &session, Pace::Fixed(1.0));
+        assert!(matches!(trail.moving_legs()[..], [Leg { to: Station::Acked { .. }, .. }]));
     }
 
     #[test]
