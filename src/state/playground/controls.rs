@@ -231,7 +231,8 @@ impl Situation<'_> {
         let traffic = Traffic::new(&producer, per_second, TRAFFIC_GROUPS, 0);
         let mut past = self.script.source_without(self.text, |at_ms, _| at_ms > self.kept_until_ms);
         if per_second > 0 && is_shop(self.text) {
-            past = source_with(&past, now_ms, &self.varied_calls());
+            // Before the traffic starts, this would be reported as the last action.
+            past = source_with(&past, now_ms + 1, &self.varied_calls());
         }
         let text = set_traffic(&past, now_ms, Some(&traffic).filter(|_| per_second > 0))?;
         Ok((Edit::Rewrite(text), (per_second == 0).then_some(Change::TrafficStopped)))

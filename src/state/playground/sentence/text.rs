@@ -89,7 +89,7 @@ catalogue! {
         earlier(sentence: &str) = "Earlier: {sentence}", "此前：{sentence}";
         last_change(sentences: &str) = "Last change: {sentences}", "最近的更改：{sentences}";
         no_harm_so_far() = "So far, the Processed rows show no disorder, loss or duplicate.", "到目前为止，处理结果中没有乱序、丢失或重复。";
-        backlog(time: &str, stored: usize, processed: usize) = "The backlog grows: in the last {time}, {stored} ‹message|messages› arrived and the consumers finished {processed}.", "积压在增长：最近 {time} 内写入 {stored} 条，只处理完 {processed} 条。";
+        backlog(time: &str, stored: usize, processed: usize) = "The backlog has grown: in the last {time}, {stored} ‹message|messages› arrived and the consumers finished {processed}.", "堆积有所增加：最近 {time} 内写入 {stored} 条，只处理完 {processed} 条。";
         hot_queue(count: usize, queue: &str, idle: &str) = "{count} ‹message waits its|messages wait their› turn in {queue}. {idle} is idle but cannot help, because they are processed in order.", "{queue} 中有 {count} 条消息在排队。它们必须按顺序处理，{idle} 虽然空闲也帮不上忙。";
         broadcasts(group: &str) = "{group} broadcasts: each consumer reads every queue with its own offsets and takes no broker lock.", "{group} 是广播消费：每个消费者都按自己的位点读取所有队列，不向 Broker 加锁。";
         all_in_order() = "Every message was processed once and in order.", "每条消息都按顺序处理了一次。";
