@@ -357,6 +357,7 @@ impl Builder<'_> {
             ..=1 => (text.serves(name), name.to_owned()),
             _ => (stage.joined(name, broker), format!("{broker} {name}")),
         };
+        let is_stopping = self.source.system().consumer(id).liveness == Liveness::Stopping;
         let mut task = self.idle(title, vec![lane.queue]);
         let mut wait = |note: &str, link| {
             (task.title, task.sign, task.link) = (text.waits_for(&full_name), Sign::Waiting, link);
@@ -402,6 +403,10 @@ impl Builder<'_> {
                 task.sign = Sign::Message(self.source.chip(failed, state));
                 task.pause = Some((*from_ms, *until_ms));
                 task.note = self.source.time_left(Tone::Waiting, *until_ms);
+            }
+            Some(RowState::Idle(Idle::NoLock)) if is_stopping && !has_lock => {
+                task.title = text.gave_up(name);
+                task.link = Link::Stopped;
             }
             Some(RowState::Relock { .. } | RowState::Idle(Idle::NoLock)) => {
                 let note =

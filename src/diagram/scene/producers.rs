@@ -205,7 +205,9 @@ pub(crate) fn routes(
                 route.arithmetic = None;
             }
 
-            if source.cue.is_lesson && is_rejected(source, unstored, &route) {
+            if (source.cue.is_lesson || source.cue.playground.is_some())
+                && is_rejected(source, unstored, &route)
+            {
                 continue;
             }
 
