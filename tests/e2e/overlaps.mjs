@@ -38,7 +38,7 @@ export const overlaps = (page, { inMotion = false } = {}) =>
         .filter(([text]) => text.textContent.trim())
         .map(([text]) => [text, ink(text)]);
       const frames = all('.scene :is(.zone, .card, .level)');
-      const isChanging = inMotion && canvas.querySelector('.is-changing');
+      const isChanging = inMotion && canvas.querySelector('.is-changing, .is-entering');
       if (texts.length === 0 || frames.length === 0) found.add(isChanging ? 'the boxes have lost their labels' : 'the diagram is empty');
 
       texts.forEach(([text, box], i) => {

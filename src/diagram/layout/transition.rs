@@ -152,6 +152,15 @@ impl Node {
         self.from.zip(self.to).is_some_and(|(from, to)| distance(from, to) > TOLERANCE)
     }
 
+    /// Whether two nodes that end apart overlap halfway.
+    fn crosses(&self, other: &Self) -> bool {
+        let overlap = |share| {
+            let own = between(self.from?, self.to?, share);
+            Some(own.overlap(&between(other.from?, other.to?, share)))
+        };
+        overlap(0.5) > Some(TOLERANCE) && overlap(1.0) < Some(TOLERANCE)
+    }
+
     fn keeps_width(&self) -> bool {
         self.from.zip(self.to).is_some_and(|(from, to)| (from.w - to.w).abs() < TOLERANCE)
     }
@@ -289,6 +298,10 @@ fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
     let old_by_node = by_node(old, nodes, |node| node.from);
     let new_by_node = by_node(new, nodes, |node| node.to);
 
+    // A message in transit stays in front of the letter that it replaces.
+    let sending = new.iter().position(|item| matches!(item.shape, Shape::Sending(_)));
+    let front = sending.map_or(new.len(), |index| index.saturating_sub(1));
+
     // Each track has the index of the new item at whose depth it is drawn.
     let mut tracks: Vec<(usize, Track)> = Vec::new();
     for (index, (mut leaving, mut entering)) in old_by_node.into_iter().zip(new_by_node).enumerate()
@@ -298,6 +311,17 @@ fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
         let has_moved = node.map_or_else(|| nodes.iter().any(Node::has_moved), Node::has_moved);
         let keeps_layout = node.is_some_and(Node::keeps_width);
         let depth = entering.first().copied().unwrap_or(new.len());
+
+        // Where two nodes pass through each other, their texts would be unreadable.
+        let is_crossing =
+            has_moved && node.is_some_and(|node| nodes.iter().any(|other| node.crosses(other)));
+        let is_text = |item: &Item| matches!(item.shape, Shape::Text(..));
+        let texts: Vec<&Item> =
+            entering.iter().map(|index| &new[*index]).filter(|item| is_text(item)).collect();
+        let is_name = |item: &Item| {
+            texts.iter().filter(|text| text.subject == item.subject && text.is_same(item)).count()
+                == 1
+        };
 
         // The surest pairs come first. A label that changes in its place is replaced at once.
         let rules: [IsPair<'_>; 6] = [
@@ -310,18 +334,16 @@ fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
             },
             &|from, to| to.message().is_some() && from.shape == to.shape,
             &|from, to| !to.is_label() && from.is_same(to),
-            // The texts of a lock lie outside its ring, and the headings outside all nodes.
+            // The texts of a lock lie outside its ring, and move with it.
             &|from, to| {
-                let is_unique = node.is_none() || matches!(to.subject, Some(Subject::Lock(_)));
-                is_unique
-                    && matches!(to.shape, Shape::Text(..))
-                    && from.subject == to.subject
-                    && from.is_same(to)
+                let follows = has_moved || matches!(to.subject, Some(Subject::Lock(_)));
+                follows && from.subject == to.subject && from.is_same(to) && is_name(to)
             },
             &|from, to| {
                 !has_moved
                     && from.is_label()
                     && to.is_label()
+                    && from.subject == to.subject
                     && discriminant(&from.shape) == discriminant(&to.shape)
                     && from.rect.overlap(&to.rect) > 0.0
             },
@@ -329,6 +351,10 @@ fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
         for is_pair in rules {
             entering.retain(|&index| {
                 let to = &new[index];
+                if is_crossing && is_text(to) {
+                    return true;
+                }
+
                 let Some(found) = leaving.iter().position(|from| is_pair(&old[*from], to)) else {
                     return true;
                 };
@@ -339,7 +365,7 @@ fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
         }
 
         // A node that only makes room for another has its new status at once, as the caption does.
-        if has_moved && keeps_layout {
+        if has_moved && keeps_layout && !is_crossing {
             leaving.retain(|index| !old[*index].is_label());
             for index in entering.extract_if(.., |index| new[*index].is_label()) {
                 let to = new[index].clone();
@@ -354,8 +380,7 @@ fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
         for item in leaving.into_iter().map(|index| &old[index]) {
             let is_ground =
                 matches!(item.shape, Shape::Panel(..) | Shape::Host(..)) && node.is_some();
-            tracks
-                .push((if is_ground { depth } else { new.len() }, Track::Leaves(item.clone(), by)));
+            tracks.push((if is_ground { depth } else { front }, Track::Leaves(item.clone(), by)));
         }
     }
 

@@ -75,7 +75,11 @@ pub(super) fn Sections(
     let style = format!("font-size:{}px", num(picture.metrics.px));
     let sections = sections(picture, *selection, drawn);
     let slots = picture.slots();
-    let class = continuity.is_changing().then_some("is-changing");
+    let is_entering = drawing.entry_ms(position_ms(run)).is_some();
+    let class = classes!(
+        continuity.is_changing().then_some("is-changing"),
+        is_entering.then_some("is-entering")
+    );
     html! {<>
         <svg {class} viewBox={view_box} role="img" aria-label={*label}><g class="scene" {style}>{ sections }</g></svg>
         <>if !slots.is_empty() { { controls.emit(slots) } }</>
