@@ -9,7 +9,7 @@ import { WINDOWS, diagramFaults } from './sizes.mjs';
 
 test.use({ pacing: null, chosenScreen: null, viewport: WINDOWS.desktop.viewport });
 
-const SCREENS = { ...WINDOWS, laptop: { ...WINDOWS.desktop, viewport: { width: 1366, height: 650 } } };
+const SCREENS = { ...WINDOWS, laptop: { ...WINDOWS.desktop, viewport: { width: 1366, height: 650 }, dense: { text: 14, token: [68, 44] } } };
 const NOW_MS = 29_000;
 
 const shop = (queues, rest = '') => `run until 10m
@@ -56,7 +56,8 @@ test('a laptop draws an added queue and consumer, and the broker can crash', { t
   expect(await overflow(page)).toBe(0);
 
   await button(page, 'Crash broker').click();
-  await expect(drawn(page, 'down')).toBeVisible();
+  // The broker, and its three queues.
+  await expect(drawn(page, 'down')).toHaveCount(4);
   await button(page, 'Restart broker').click();
   await expect(page.locator('.wire.is-cut')).toHaveCount(0);
 });

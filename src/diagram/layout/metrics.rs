@@ -12,6 +12,8 @@ const MIN_VERTICAL_HEIGHT: f64 = 300.0;
 
 /// The height to which a larger token shrinks on a wire.
 const WIRE_TOKEN_H: f64 = 38.0;
+/// The height that a token needs for its label and its event.
+const TWO_LINES_EM: f64 = 2.9;
 
 /// The level of detail of a diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -103,7 +105,9 @@ impl Metrics {
 
     /// Returns the sizes of dense tiles, with tokens that are at most this high.
     pub(super) fn dense(self, token_h: f64) -> Self {
-        Self { token: (self.token.0, self.token.1.min(token_h)), is_dense: true, ..self }
+        let token = (self.token.0, self.token.1.min(token_h));
+        let has_events = self.has_events && token.1 >= TWO_LINES_EM * self.px;
+        Self { token, has_events, is_dense: true, ..self }
     }
 
     pub(crate) fn whole(&self) -> Rect {

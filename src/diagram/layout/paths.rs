@@ -248,7 +248,10 @@ pub(super) fn station(
     };
     match station {
         Station::Producer(id) => {
-            picture.button(series, id).or_else(|| picture.at(&Anchor::Producer(id)))
+            // A message without a button starts beyond the routing cells of the others.
+            let cell = picture.find(|anchor| matches!(anchor, Anchor::RoutingCell(_)));
+            let beyond = |card| cell.map_or(card, |cell| Rect { x: cell.right(), w: 0.0, ..card });
+            picture.button(series, id).or_else(|| picture.at(&Anchor::Producer(id)).map(beyond))
         }
         Station::Routing(id) => {
             picture.at(&Anchor::Sending(msg)).or_else(|| transit::area(picture, series, id))

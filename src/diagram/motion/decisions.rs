@@ -87,7 +87,9 @@ impl SignBuilder<'_> {
         let mark = match (&effect, decision.kind) {
             _ if self.drawing.progress(cause, 0.0).is_none() => None,
             // Without a wire, a request would seem to come from the nearest consumer that has one.
-            (Effect::Pill { path, .. }, Kind::Request(Request::Lock | Request::LockRefused)) => {
+            (Effect::Pill { path, .. }, Kind::Request(Request::Lock | Request::LockRefused))
+                if self.source.cue.is_lesson =>
+            {
                 Some(lit_wire(path, &self.drawing.picture))
             }
             (Effect::Pill { .. }, _) => None,

@@ -97,7 +97,11 @@ impl Context<'_> {
     ) -> Rect {
         let Some(slot) = self.consumer_slot(consumer) else { return line };
         let metrics = picture.metrics;
-        let w = metrics.px * BUTTON_EM;
+
+        // A status such as "stopping" needs the room more than the label Crash does.
+        let is_usual = consumer.status.tone == Tone::Quiet && !consumer.has_ended;
+        let w =
+            if is_usual || consumer.has_ended { metrics.px * BUTTON_EM } else { metrics.control() };
         let mut rest = line.take_left(line.w + metrics.gap() / 2.0 - w);
         picture.anchor(Anchor::Control(slot), Rect { w, ..line }.centred(w, metrics.control()));
         rest.take_right(metrics.gap());
@@ -105,7 +109,6 @@ impl Context<'_> {
         // The name, a fault and the count of hidden tasks come first.
         let side = metrics.control();
         let needed = metrics.measure(Style::Title, &consumer.name) + metrics.least_target();
-        let is_usual = consumer.status.tone == Tone::Quiet && !consumer.has_ended;
         if is_usual && !metrics.is_vertical && needed + side <= rest.w {
             self.open_button(picture, consumer, rest.take_right(side).centred(side, side));
         }

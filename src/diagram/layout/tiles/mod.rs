@@ -27,7 +27,7 @@ const PLAYER_HEIGHT: f64 = 280.0;
 const PROXY_GAP: f64 = 3.0;
 
 /// The heights of a token in dense tiles, in the order of preference.
-const DENSE_TOKEN_H: [f64; 2] = [60.0, LEAST_TOKEN_H];
+const DENSE_TOKEN_H: [f64; 3] = [60.0, 52.0, LEAST_TOKEN_H];
 const LEAST_TOKEN_H: f64 = 44.0;
 
 /// Returns the largest sizes at which tiles can show the whole run. The playground's tiles become dense

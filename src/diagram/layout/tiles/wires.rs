@@ -111,10 +111,14 @@ impl Wires<'_> {
     }
 
     /// Whether a queue only has room for the messages that the user may send.
+    fn is_empty(&self, lane: &Lane) -> bool {
+        self.context.cue.playground.is_some() && lane.strip.len == 0
+    }
+
+    /// Whether no wire leads to an empty queue either.
     fn is_unused(&self, lane: &Lane) -> bool {
         let mut routes = self.context.scene.routes.iter();
-        self.context.cue.playground.is_some()
-            && lane.strip.len == 0
+        self.is_empty(lane)
             && lane.producers.is_empty()
             && routes.all(|route| route.queue.is_some_and(|queue| queue != lane.queue))
     }
@@ -330,7 +334,7 @@ impl Wires<'_> {
         let has_only_foreign = !ends.is_empty() && ends.iter().all(|end| is_foreign(end.2));
         let mut from = if has_only_foreign {
             self.exit(rect)
-        } else if self.is_unused(lane) && !self.is_vertical() {
+        } else if self.is_empty(lane) && !self.is_vertical() {
             (rect.right(), lock.unwrap_or(rect).middle())
         } else {
             self.read_rail(lane, rect, lock, class(link))
