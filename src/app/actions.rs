@@ -199,6 +199,7 @@ impl Root {
         if is_open {
             self.state.goes_on |= self.play.clock.playing();
             self.play.clock.set_playing(false);
+            self.play.settle();
         } else if std::mem::take(&mut self.state.goes_on) {
             self.play.clock.set_playing(true);
         }

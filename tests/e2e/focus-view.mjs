@@ -10,6 +10,16 @@ export async function settled(page) {
   await arrived(page);
 }
 
+/** Pauses the playground between two passages. */
+export async function pauseAtRest(page) {
+  await page.waitForFunction(() => {
+    if (document.querySelector('.is-travelling')) return false;
+    if (document.body.dataset.playing === 'true') document.querySelector('[data-testid=play]').click();
+    return true;
+  });
+  await settled(page);
+}
+
 /** Opens a lesson, paused at a step or at `t=0`. */
 export async function openAt(page, id, position) {
   await page.goto(`./#s=${id}&${position}`);

@@ -1,7 +1,7 @@
 // The playground's sizes and overlaps, after random sequences of its controls.
-import { openAt, settled } from './focus-view.mjs';
+import { openAt, pauseAtRest } from './focus-view.mjs';
 import { fixFrameTime } from './frame-clock.mjs';
-import { expect, frames, state, test, until } from './page.mjs';
+import { expect, frames, test } from './page.mjs';
 import { WINDOWS, diagramFaults } from './sizes.mjs';
 
 const STARTS = ['playground', 'challenge=1', 'challenge=9', 'core-06-queue-ownership'];
@@ -80,9 +80,7 @@ for (const [position, [name, sizes]] of Object.entries(WINDOWS).entries()) {
           seed = (seed * 48_271) % 2_147_483_647;
           await controls.nth(seed % (await controls.count())).click();
           await frames(page, 12);
-          if ((await state(page)).playing) await page.getByTestId('play').click();
-          await until(page, (now) => !now.playing);
-          await settled(page);
+          await pauseAtRest(page);
           const faults = [...(await page.evaluate(diagramFaults, wanted)), ...(await page.evaluate(controlFaults, wanted))];
           found.push(...faults.map((fault) => `${start}, click ${click}: ${fault}`));
         }

@@ -1,7 +1,7 @@
 // The live playground: the outcomes that a first-time user can bring about, and the ways in and out.
 import AxeBuilder from '@axe-core/playwright';
 
-import { caption, openAt, settled } from './focus-view.mjs';
+import { caption, openAt, pauseAtRest, settled } from './focus-view.mjs';
 import { fixFrameTime } from './frame-clock.mjs';
 import { fromMenu, share, showView } from './header.mjs';
 import { arrived, expect, state, test, until } from './page.mjs';
@@ -135,8 +135,7 @@ test('a link and the workbench show the same run, and Undo takes an action back'
   await button(page, /^Send A1/).click();
   await button(page, 'Crash c1').click();
   await says(page, 'You crashed c1');
-  await page.getByTestId('play').click();
-  await settled(page);
+  await pauseAtRest(page);
   const { hash, time, event } = await state(page);
   await expect(page).toHaveURL(new RegExp(`&t=${time}&view=playground$`));
   const other = await page.context().newPage();
@@ -242,8 +241,7 @@ test("Share gives a link with the run's hash", async ({ page, context }) => {
   await button(page, /^Send A1/).click();
   await button(page, 'Crash c1').click();
   await says(page, 'You crashed c1');
-  await page.getByTestId('play').click();
-  await settled(page);
+  await pauseAtRest(page);
   await share(page);
   const copied = () => page.evaluate(() => navigator.clipboard.readText());
   await expect.poll(copied).toContain('view=playground');
@@ -267,5 +265,5 @@ test('the first sentence after a crash is about the lock, not about the membersh
   await page.getByRole('button', { name: 'Crash c1' }).click();
   await expect(sentence).toContainText('holds the lock');
   const all = await page.evaluate(() => window.sentences);
-  expect(all.find((text) => text.includes('You crashed'))).toContain('holds the lock');
+  expect(all.filter((text) => text.includes('You crashed') && !text.includes('the lock'))).toEqual([]);
 });

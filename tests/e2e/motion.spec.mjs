@@ -1,8 +1,8 @@
 // Passages, their timeline and the transitions between layouts.
-import { caption, next, openAt, settled } from './focus-view.mjs';
+import { caption, next, openAt, pauseAtRest, settled } from './focus-view.mjs';
 import { fixFrameTime } from './frame-clock.mjs';
 import { dragTo, place, slider } from './lesson-timeline.mjs';
-import { expect, state, test, until } from './page.mjs';
+import { expect, frames, state, test, until } from './page.mjs';
 
 test.use({ chosenScreen: null, pacing: null, viewport: { width: 1366, height: 650 } });
 test.beforeEach(({ page }) => fixFrameTime(page, 40));
@@ -70,7 +70,7 @@ test('no node jumps when the playground gets another queue', async ({ page }) =>
   const seen = await record(page, async () => {
     await page.getByRole('button', { name: 'One queue more' }).click();
     await page.waitForFunction(() => Object.keys(window.seen.at(-1).nodes).length > Object.keys(window.seen[0].nodes).length);
-    await page.getByRole('button', { name: 'Pause', exact: true }).click();
+    await pauseAtRest(page);
   });
   expectContinuous(seen);
 });
@@ -149,6 +149,25 @@ test('the playground shows a failure in its consumer while the clock runs', asyn
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await page.waitForFunction(() => document.querySelector('.sign')?.textContent === 'failed' && document.querySelector('[data-of^="c"] .is-retry'));
   expect((await state(page)).playing).toBe(true);
+});
+
+test('Pause holds a token on its way in the playground, and opening a card lets it arrive', async ({ page }) => {
+  await page.goto('./#playground');
+  await page.getByRole('button', { name: /^Send A1/ }).evaluate(async (button) => {
+    button.click();
+    for (let frame = 0; frame < 6; frame++) await new Promise(requestAnimationFrame);
+    document.querySelector('[data-testid=play]').click();
+  });
+
+  const traveller = page.locator('.traveller');
+  const held = await traveller.getAttribute('transform');
+  await frames(page, 30);
+  await expect(traveller).toHaveAttribute('transform', held);
+  await expect(page.getByTestId('sentence')).toHaveText('You sent A1 created.');
+
+  await page.locator('.scene > [data-subject^="q"] > .card').last().click();
+  await settled(page);
+  await expect(page.getByTestId('sentence')).toContainText('c1 is processing A1');
 });
 
 test.describe('on a touch screen', () => {

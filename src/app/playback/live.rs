@@ -54,9 +54,29 @@ impl Playback {
         self.passage.is_some()
     }
 
+    /// Lets the playground's picture come to rest at the end of the clock's millisecond, even in a
+    /// pause. That is the state that cards and explanations describe.
+    pub(in crate::app) fn settle(&mut self) {
+        let moment = self.moment();
+        if let Some(playing) =
+            self.passage.as_mut().filter(|playing| self.is_playground && playing.continues)
+        {
+            *playing = Playing { playhead: playing.playhead.ending_at(moment), continues: false };
+            self.restart_frame_time();
+        }
+    }
+
+    pub(super) fn is_settling(&self) -> bool {
+        self.is_playground && self.passage.as_ref().is_some_and(|playing| !playing.continues)
+    }
+
     /// Advances the playground's passage by one frame, or starts the next. Returns true if the stage has
     /// to be rendered.
     pub(super) fn animate_live(&mut self, passed_ms: f64) -> bool {
+        if !self.is_live() {
+            self.settle();
+        }
+
         let moment = self.moment();
         let is_playing = self.clock.playing() && self.is_live();
         let Some(Playing { playhead, continues }) = &mut self.passage else {
@@ -69,13 +89,9 @@ impl Playback {
             return self.passage.is_some();
         };
 
-        // Cards, Why and links describe the end of the clock's millisecond, so a pause shows that too.
-        if *continues && !is_playing {
-            *playhead = playhead.ending_at(moment);
-            *continues = false;
+        if is_playing || !*continues {
+            playhead.advance(passed_ms.min(LONGEST_FRAME_MS));
         }
-
-        playhead.advance(passed_ms.min(LONGEST_FRAME_MS));
         if playhead.share() < 1.0 {
             return self.show_passage();
         }

@@ -333,6 +333,7 @@ impl Playback {
         if !self.clock.playing() && self.now() >= self.until_ms() && self.passage.is_none() {
             self.seek_time(0);
         }
+        self.restart_frame_time();
         self.clock.set_playing(true);
     }
 

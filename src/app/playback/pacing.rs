@@ -201,7 +201,7 @@ impl Playback {
 
     /// Whether animation frames are needed even though the clock may be stopped.
     pub fn is_animating(&self) -> bool {
-        self.is_playground && self.passage.is_some()
+        self.is_settling()
             || self
                 .owners()
                 .any(|run| run.read().trail().is_active() || !run.read().recent().is_empty())

@@ -116,7 +116,7 @@ impl PlaygroundState {
     }
 
     /// Removes the outcomes that a passage has not yet shown from a report. Returns the line that
-    /// takes the place of its sentence, if the passage shows an action or a decision.
+    /// takes the place of its sentence, if the passage has made that obsolete.
     fn hold_back(
         &self,
         report: &mut Report,
@@ -131,6 +131,11 @@ impl PlaygroundState {
         let last = &self.shared.report;
         let counters = Counters::of(&Observed { world: shown, ..present.run });
         report.counters = Counters { failed_sends: last.counters.failed_sends, ..counters };
+
+        // Once a token has arrived, the last sentence may contradict the picture.
+        let has_arrival = playhead.played().nth(1).is_some_and(|motion| !motion.legs().is_empty());
+        let is_outdated =
+            has_arrival && (report.sentence != last.sentence || report.note != last.note);
         keep_sentence(report, last);
         report.has_why = last.has_why;
         report.goal.clone_from(&last.goal);
@@ -140,7 +145,12 @@ impl PlaygroundState {
 
         let text = MotionText(present.locale);
         let narrator = Narrator { scenario: present.scenario, world: &present.run.world, text };
-        let line = narrator.decision_line(playhead);
+        let line = match narrator.decision_line(playhead) {
+            None if is_outdated || self.shared.motion.is_some() && has_arrival => {
+                narrator.motion_line(playhead)
+            }
+            line => line,
+        };
         let lead = if report.last_change != last.last_change {
             report.last_change.clone()
         } else if let Some(motion) = &self.shared.motion {

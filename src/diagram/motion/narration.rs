@@ -44,6 +44,11 @@ impl Narrator<'_> {
         Some(self.text.sentence(&line))
     }
 
+    /// Returns a sentence for the current motion.
+    pub(crate) fn motion_line(&self, playhead: &Playhead) -> Option<String> {
+        Some(self.text.sentence(&self.describe(playhead.motion()?)?))
+    }
+
     /// Says which node has selected the queue of a message.
     fn selection(&self, msg: MsgId, queue: MessageQueue) -> String {
         let shared = &self.world.shared;

@@ -18,7 +18,7 @@ use crate::state::lesson::stops::Stop;
 const HORIZON_MS: Ms = 4_000;
 /// A longer gap between two highlights ends a passage.
 const MAX_GAP_MS: Ms = 400;
-/// The real time in which the picture completes its instant, after an action or a pause.
+/// The real time in which the picture completes its instant, after an interruption.
 const CATCH_UP_MS: f64 = 500.0;
 
 /// A time in a run, and the last event up to it.

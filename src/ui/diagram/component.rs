@@ -290,7 +290,7 @@ pub(crate) fn Diagram(
         (drawing.motion.is_some() && frame.playing).then_some("is-following"),
         (!run.is_fed()).then_some("is-incomplete")
     );
-    let is_paused = drawing.motion.is_some() && !frame.playing && playground.is_none();
+    let is_paused = drawing.motion.is_some() && !frame.playing;
     let has_marks = has_panel || playground.is_some() && !run.trail().flow().is_empty();
     let view_box = AttrValue::from(format!("0 0 {width} {height}"));
     let font = AttrValue::from(format!("font-size:{}px", num(metrics.px)));

@@ -72,7 +72,7 @@ impl<'a> Live<'a> {
         self.look_ahead(self.moment(), Some(to_ms), &last);
     }
 
-    fn pause(&mut self) {
+    fn open_card(&mut self) {
         let last = self.frame(self.position_ms());
         if let Some(playhead) = &self.playhead {
             self.show(playhead.ending_at(self.moment()), &last);
@@ -273,7 +273,7 @@ fn actions_in_mid_passage_are_continuous_and_true() {
                 2 => live.act("orders 4 queues"),
                 3 => live.act(&format!("p1 sends {label} delay level 1")),
                 4 => live.skip_to(live.now_ms + rng.i64(3_000..70_000)),
-                5 => live.pause(),
+                5 => live.open_card(),
                 _ => live.act(&format!("p1 sends {label}")),
             }
             live.play(rng.f64() * 2_500.0);
