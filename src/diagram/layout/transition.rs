@@ -152,13 +152,9 @@ impl Node {
         self.from.zip(self.to).is_some_and(|(from, to)| distance(from, to) > TOLERANCE)
     }
 
-    /// Whether two nodes that end apart overlap halfway.
     fn crosses(&self, other: &Self) -> bool {
-        let overlap = |share| {
-            let own = between(self.from?, self.to?, share);
-            Some(own.overlap(&between(other.from?, other.to?, share)))
-        };
-        overlap(0.5) > Some(TOLERANCE) && overlap(1.0) < Some(TOLERANCE)
+        let ways = self.from.zip(self.to).zip(other.from.zip(other.to));
+        ways.is_some_and(|(own, other)| cross(own, other))
     }
 
     fn keeps_width(&self) -> bool {
@@ -250,6 +246,12 @@ impl Transition {
 }
 
 impl Track {
+    /// Whether it is a token that crosses the way of an item.
+    fn covers(&self, start: &Item, end: &Item) -> bool {
+        let Self::Stays { from, to, .. } = self else { return false };
+        to.message().is_some() && cross((from.rect, to.rect), (start.rect, end.rect))
+    }
+
     fn is_still(&self) -> bool {
         let Self::Stays { from, to, turn_ms } = self else { return false };
         *turn_ms == 0.0
@@ -312,7 +314,6 @@ fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
         let keeps_layout = node.is_some_and(Node::keeps_width);
         let depth = entering.first().copied().unwrap_or(new.len());
 
-        // Where two nodes pass through each other, their texts would be unreadable.
         let is_crossing =
             has_moved && node.is_some_and(|node| nodes.iter().any(|other| node.crosses(other)));
         let is_text = |item: &Item| matches!(item.shape, Shape::Text(..));
@@ -348,18 +349,26 @@ fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
                     && from.rect.overlap(&to.rect) > 0.0
             },
         ];
+        let first_track = tracks.len();
         for is_pair in rules {
             entering.retain(|&index| {
                 let to = &new[index];
-                if is_crossing && is_text(to) {
-                    return true;
-                }
-
                 let Some(found) = leaving.iter().position(|from| is_pair(&old[*from], to)) else {
                     return true;
                 };
+
+                // A text that would be unreadable on its way fades instead.
                 let from = old[leaving.remove(found)].clone();
-                tracks.push((index, Track::Stays { from, to: to.clone(), turn_ms: 0.0 }));
+                let is_covered =
+                    || tracks[first_track..].iter().any(|(_, other)| other.covers(&from, to));
+                if has_moved && is_text(to) && (is_crossing || is_covered()) {
+                    tracks.extend(
+                        [Track::Leaves(from, by), Track::Enters(to.clone(), by)]
+                            .map(|track| (index, track)),
+                    );
+                } else {
+                    tracks.push((index, Track::Stays { from, to: to.clone(), turn_ms: 0.0 }));
+                }
                 false
             });
         }
@@ -423,6 +432,12 @@ fn refilled(from: &Item, to: &Item, share: f64) -> Shape {
         }
         _ => to.shape.clone(),
     }
+}
+
+/// Whether two moving rectangles that end apart overlap halfway.
+fn cross(one: (Rect, Rect), other: (Rect, Rect)) -> bool {
+    let overlap = |share| between(one.0, one.1, share).overlap(&between(other.0, other.1, share));
+    overlap(0.5) > TOLERANCE && overlap(1.0) < TOLERANCE
 }
 
 fn contains(outer: Rect, inner: Rect) -> bool {
