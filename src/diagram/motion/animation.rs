@@ -184,14 +184,16 @@ impl Animation {
         }
     }
 
-    /// Takes its token out of the picture that was shown last. Without one there, it fades in.
+    /// Takes its token out of the picture that was shown last. Unless that was opaque, it fades in.
     pub(super) fn set_out_from(&mut self, items: &mut Vec<Item>, progress: f64) {
         let Effect::Token(token) = &mut self.effect else { return };
         let origin = items.iter().rposition(|item| token.starts_as(item));
-        token.appears_at = origin.is_none().then_some(progress);
-        if let Some(index) = origin {
-            token.path[0] = items.remove(index).rect.centre();
+        let mut opacity = 0.0;
+        if let Some(item) = origin.map(|index| items.remove(index)) {
+            token.path[0] = item.rect.centre();
+            opacity = item.opacity;
         }
+        token.appears_at = (opacity < 1.0).then_some(progress - opacity * FADE);
     }
 }
 
