@@ -249,7 +249,10 @@ impl Track {
     /// Whether it is a token that crosses the way of an item.
     fn covers(&self, start: &Item, end: &Item) -> bool {
         let Self::Stays { from, to, .. } = self else { return false };
-        to.message().is_some() && cross((from.rect, to.rect), (start.rect, end.rect))
+
+        // A text has its new font size at once, so it can reach beyond its rectangle.
+        let way = (start.rect.grown(OVERHANG), end.rect.grown(OVERHANG));
+        to.message().is_some() && cross((from.rect, to.rect), way)
     }
 
     fn is_still(&self) -> bool {
