@@ -16,10 +16,9 @@ const RELEASED: &str = include_str!("lessons.txt");
 /// Questions that are asked earlier than in a release, before the diagram shows their answer: the
 /// lesson, the released time and the current one. Each is the only question of its lesson, so stored
 /// answers and notes still refer to it.
-const MOVED_QUESTIONS: [(&str, i64, i64); 6] = [
+const MOVED_QUESTIONS: [(&str, i64, i64); 5] = [
     ("core-01-why-order-matters", 6_200, 3_500),
     ("core-05-consumer-offsets", 9_500, 8_500),
-    ("core-07-consumer-crash", 28_000, 25_500),
     ("core-08-poison-message", 5_500, 4_500),
     ("core-10-idempotence", 28_000, 23_200),
     ("core-12-delay-levels", 7_000, 4_800),
