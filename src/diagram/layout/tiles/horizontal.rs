@@ -459,10 +459,12 @@ fn broker(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
         }
     }
 
+    // The states below the tokens need the height more than the hint does.
+    let may_lack_states = metrics.is_dense && below == 0.0;
     let has_spare_line = area.h + gap - shown.iter().map(used).sum::<f64>() >= metrics.title();
     let hint = Rect { w: area.w + columns.lock_w, ..area }.take_bottom(metrics.line());
     picture.subject = None;
-    if has_spare_line && context.message_hint(picture, hint) {
+    if has_spare_line && !may_lack_states && context.message_hint(picture, hint) {
         area.take_bottom(metrics.title());
     }
 
