@@ -15,8 +15,9 @@ use super::Root;
 use crate::platform::worker::EncodedJob;
 use crate::state::focus_view;
 use crate::state::frame::Frame;
+use crate::state::playground::context::Playground;
 use crate::state::setup::Place;
-use crate::state::teaching::context::{self as teaching, Teaching};
+use crate::state::teaching::context as teaching;
 use crate::ui::lazy::{self, Delay};
 
 /// The entry points of the chunk.
@@ -24,10 +25,9 @@ pub(super) struct Code {
     /// Runs once in the page, when the chunk has arrived.
     start: fn(&mut Root),
     handle: fn(&mut Root, RootMsg) -> bool,
-    pub workbench: fn(&Root, &Rc<Frame>, &Teaching) -> Html,
     pub teaching: fn(&Root, &Rc<Frame>) -> Html,
     pub playground_place: fn(&Root) -> Option<Place>,
-    pub playground_page: fn(&Root, &Rc<Frame>) -> Html,
+    pub playground_context: fn(&Root) -> Option<Playground>,
     pub follow_playground: fn(&mut Root) -> bool,
     pub follow_track: fn(&mut Root),
     pub compare: fn(&mut Root, f64) -> bool,
@@ -38,6 +38,7 @@ pub(super) struct Code {
 
 /// The styles of views that only the chunk has.
 const STYLES: &str = concat!(
+    include_str!("../../www/styles/workbench.css"),
     include_str!("../../www/styles/timeline.css"),
     include_str!("../../www/styles/lifecycle.css"),
     include_str!("../../www/styles/lookup.css"),
@@ -71,10 +72,9 @@ static CODE: Code = Code {
         root.teaching.restore();
     },
     handle: Root::handle_in_chunk,
-    workbench: Root::workbench,
     teaching: Root::teaching_view,
     playground_place: Root::playground_place,
-    playground_page: Root::playground_page,
+    playground_context: Root::playground_context,
     follow_playground: Root::follow_playground,
     follow_track: Root::follow_track,
     compare: Root::compare_in_slice,
@@ -183,10 +183,11 @@ impl Root {
             RootMsg::Focus(focus_view::Request::OpenPlayground) => self.open_playground(),
             RootMsg::Focus(focus_view::Request::Experiment) => self.open_experiment(),
             RootMsg::Focus(focus_view::Request::WhatIf) => self.start_playground(),
+            RootMsg::Focus(focus_view::Request::FixIt) => self.ask_for_fixes(),
             RootMsg::Playground(request) => self.handle_playground(request),
             // A clicker has only these two buttons.
             RootMsg::Teaching(teaching::Request::Next | teaching::Request::Previous)
-                if self.shows_playground() =>
+                if self.play.is_playground() =>
             {
                 self.leave_playground();
             }
@@ -197,15 +198,10 @@ impl Root {
         true
     }
 
-    /// Whether the screen cannot be drawn yet. Playback waits meanwhile.
-    pub(super) fn lacks_screen(&self) -> bool {
-        self.awaits_link() || self.chunk.code.is_none() && !self.focus.shared.is_shown
-    }
-
     /// Renders the state of the download, if the user is waiting for it.
     pub(super) fn chunk_indicator(&self) -> Html {
         let is_wanted = self.wants_workbench()
-            || self.play.is_playground()
+            || self.shows_playground()
             || self.chunk.has_waiting()
             || lazy::is_wanted(&self.frame, self.focus.shared.stop);
         let delay = if self.chunk.has_failed { Delay::Failed } else { Delay::Downloading };

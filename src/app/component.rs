@@ -1,7 +1,6 @@
 //! The root Yew component, [`Root`].
 
 use super::welcome::is_first_visit;
-use crate::platform::media::prefers_reduced_motion;
 use crate::state::lesson::scenario::{lang, Scenario, FIRST, FIRST_TEXT};
 use crate::state::lesson::stops::Stop;
 use crate::state::lesson::welcome::WELCOME_TEXT;
@@ -39,7 +38,6 @@ use crate::state::settings::Settings;
 use crate::state::setup;
 use crate::state::teaching::context::{self as teaching, Teaching};
 use crate::ui::focus::{self, FocusKeeper};
-use crate::ui::keys::Keys;
 use crate::ui::storage::PageWarning;
 use crate::ui::workbench::splitter;
 use crate::ui::workbench::stage::MAX_LANES;
@@ -95,7 +93,7 @@ pub(super) struct Root {
     pub(super) slices: Slices,
     pub(super) focus: FocusState,
     pub(super) course: CourseState,
-    /// Stays while the workbench shows the same run.
+    /// Present while the run has the playground's controls.
     pub(super) playground: Option<Box<crate::app::playground::PlaygroundState>>,
     pub(super) setup: SetupState,
     pub(super) teaching: TeachingState,
@@ -146,10 +144,8 @@ impl Component for Root {
         let focus = FocusState::new(send.reform(RootMsg::Focus));
         if began_with_welcome {
             play.start_welcome();
-        } else if is_home || focus.shared.is_shown {
+        } else {
             play.seek_time(0);
-        } else if !prefers_reduced_motion() {
-            play.begin();
         }
         play.prepare_embedding();
         let on = ctx.props().sender.get_or_init(|| send.reform(RootMsg::Public)).clone();
@@ -206,7 +202,7 @@ impl Component for Root {
         }
         self.frames.request();
         self.state.shared = false;
-        let walks = matches!(&msg, RootMsg::Public(msg) if msg.walks()) && !self.shows_focus_view();
+        let walks = matches!(&msg, RootMsg::Public(msg) if msg.walks()) && self.shows_workbench();
         let was_open = self.state.panel_open;
         let awaited_link = self.awaits_link();
         self.has_read_link |= matches!(msg, RootMsg::Public(Msg::Follow));
@@ -256,7 +252,7 @@ impl Root {
     /// Passes a message to its handler. Returns whether to render.
     fn route(&mut self, msg: RootMsg) -> bool {
         let (scenario, was_playground) =
-            (Rc::clone(&self.play.scenario), self.playground.is_some());
+            (Rc::clone(&self.play.scenario), self.play.is_playground());
         let render = match msg {
             RootMsg::Public(msg) => self.handle_public(msg),
             RootMsg::Focus(request) => {
@@ -280,7 +276,7 @@ impl Root {
         // The playground leaves the position in a track as it is.
         if !Rc::ptr_eq(&scenario, &self.play.scenario)
             && !was_playground
-            && self.playground.is_none()
+            && !self.play.is_playground()
         {
             self.find_in_course();
         }
@@ -309,13 +305,7 @@ impl Root {
 
         let frame = &self.calm;
         let page = self.embed_view(frame).or_else(|| self.course_page(frame, teaching));
-        if let Some(page) = page.or_else(|| self.focus_page(frame, teaching)) {
-            return page;
-        }
-        match self.chunk.code {
-            Some(code) => (code.workbench)(self, frame, teaching),
-            None => html! { <Keys frame={self.frame.clone()} on={self.on.clone()} /> },
-        }
+        page.unwrap_or_else(|| self.run_page(frame, teaching))
     }
 
     /// Handles an animation frame. Returns whether to render.
@@ -325,23 +315,22 @@ impl Root {
         let was_seeking = self.play.is_seeking();
         let sliced = self.run_slice();
         // Playback waits for a seek, and resumes after the frame that shows its result.
-        let advances = !was_seeking && !self.play.is_seeking() && !self.lacks_screen();
+        let advances = !was_seeking && !self.play.is_seeking() && !self.awaits_link();
         let state = &self.state;
-        // Questions do not pause a comparison. If another tab is open, the narration announces the
-        // pending question.
+        // Questions do not pause a comparison.
         let alone = self.comparison.is_none();
         let asks = || alone;
         let second = self.comparison.as_ref().and_then(|comparison| comparison.selection);
+        let before = self.play.passage_position().filter(|_| advances);
         let changed = advances
             && self.play.tick(real_ms, lang(self.settings.locale), [state.selection, second], asks);
         let moved = advances && !self.play.is_seeking() && self.play.animate_frame(real_ms);
+        if let Some(before) = before {
+            self.play.pause_passage(&before, self.state.selection);
+        }
         let stops = playing != self.play.clock.playing();
         if stops {
             self.repeat_welcome();
-        }
-        // Presentation mode keeps the panel closed, so open it to show the choices.
-        if stops && self.state.presenting {
-            self.show_question();
         }
         let started = self.advance_startup();
         let is_reported = self.update_playground();
@@ -366,7 +355,7 @@ impl Root {
             RenderScope::Stage | RenderScope::All => {
                 // A wave changes the picture, but not the position that the panels describe.
                 let was_current = self.panels_current && !playing;
-                is_calm_due |= self.rebuild_frame() && self.focus.shared.is_shown;
+                is_calm_due |= self.rebuild_frame();
                 self.panels_current = was_current;
             }
         }
@@ -418,7 +407,7 @@ impl Root {
 
     /// Switches to the consumer group that the lesson discusses when the beat or question changes.
     pub(super) fn follow_lesson(&mut self) {
-        if let Some(Stop::Step(step)) = self.destination().filter(|_| self.shows_focus_view()) {
+        if let Some(Stop::Step(step)) = self.destination() {
             return self.follow_destination(step);
         }
 
@@ -459,8 +448,7 @@ impl Root {
     /// components show the current frame.
     fn publish(&mut self) {
         let frame = &self.frame;
-        let is_drawn = self.focus.shared.is_shown || self.startup == StartupPhase::Over;
-        if !is_drawn || self.awaits_link() || (!frame.playing && !self.panels_current) {
+        if self.awaits_link() || (!frame.playing && !self.panels_current) {
             return self.published.withdraw_hash();
         }
         let is_settled =

@@ -128,8 +128,7 @@ impl Root {
             && !self.course.is_open
             && !self.state.presenting
             // A link opens the playground before the chunk creates its state.
-            && !self.play.is_playground()
-            && self.playground.is_none();
+            && !self.play.is_playground();
         let Some(place) = LessonPosition::of_scenario(&self.play.scenario).filter(|_| counts)
         else {
             return;

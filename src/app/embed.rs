@@ -24,6 +24,7 @@ impl Playback {
         if is_embedded() {
             self.clock.set_playing(false);
             self.stop = StopAt::Never;
+            self.is_presented = true;
         }
     }
 }

@@ -15,14 +15,14 @@ impl Root {
     /// Returns the parameters, each after an `&`.
     pub(super) fn panel_parameters(&self) -> String {
         let tab = match self.state.tab {
-            _ if self.shows_focus_view() || self.state.shows_results => None,
+            _ if !self.shows_workbench() || self.state.shows_results => None,
             Tab::Lesson => None,
             Tab::Scenario if self.setup.shows_setup => Some(SETUP),
             Tab::Log if self.setup.shows_requests => Some(REQUESTS),
             tab => Some(tab.word()),
         };
         let parameters = [
-            self.shows_playground().then(|| PLAYGROUND_PARAMETER.to_owned()),
+            self.play.is_playground().then(|| PLAYGROUND_PARAMETER.to_owned()),
             tab.map(|tab| format!("&tab={tab}")),
             self.state
                 .selection
@@ -32,13 +32,17 @@ impl Root {
         parameters.into_iter().flatten().collect()
     }
 
-    /// Returns the parameter of the open node, which embeds have too.
-    pub(super) fn inside_parameter(&self) -> String {
-        let Opened::Node(name) = &self.focus.opened else { return String::new() };
+    /// Returns the parameters of the screen and the open node, which the address and embeds have too.
+    pub(super) fn view_parameters(&self) -> String {
+        let inside = match &self.focus.opened {
+            Opened::Node(name) => format!("&inside={}", js_sys::encode_uri_component(name)),
+            _ => String::new(),
+        };
 
-        // Without a screen, the parameter asks for the focus view.
-        let screen = if self.shows_focus_view() { "" } else { "&view=workbench" };
-        format!("{screen}&inside={}", js_sys::encode_uri_component(name))
+        // Without a screen, an open node and the playground ask for the focus view.
+        let needs_screen = !inside.is_empty() || self.play.is_playground();
+        let screen = if needs_screen && self.wants_workbench() { "&view=workbench" } else { "" };
+        format!("{screen}{inside}")
     }
 
     /// Applies the parameters of the link that has just been opened.
@@ -71,7 +75,7 @@ impl Root {
             (self.setup.shows_setup, self.setup.shows_requests) =
                 (name == Some(SETUP), name == Some(REQUESTS));
             self.require_workbench();
-            self.state.act(Msg::OpenTab(tab));
+            self.act(Msg::OpenTab(tab));
         }
     }
 }

@@ -59,8 +59,6 @@ mod update;
 mod view_state;
 #[cfg(target_arch = "wasm32")]
 mod welcome;
-#[cfg(target_arch = "wasm32")]
-mod workbench;
 
 #[cfg(target_arch = "wasm32")]
 use component::Root;

@@ -96,7 +96,7 @@ impl Root {
         let generation = self.play.core.read().generation;
         let paused = !self.play.clock.playing() && !self.play.is_seeking();
         let place =
-            paused.then(|| (self.play.run, generation, self.play.now(), self.inside_parameter()));
+            paused.then(|| (self.play.run, generation, self.play.now(), self.view_parameters()));
         if self.persistence.place != place {
             let (on, address) = (self.on.clone(), Link::written());
             // The URL changes before `hashchange` fires; do not overwrite a link that is about to
@@ -118,7 +118,7 @@ impl Root {
         let of_page = Link::of_page().filter(|page| page.is_nothing() || page.is_beside(&link));
         let is_shown = !self.course.is_open && self.state.offered.is_none();
         if of_page.is_some() && !self.is_welcoming() && is_shown {
-            link.keep_for(Entry::Same, self.play.is_playground(), &self.inside_parameter());
+            link.keep_for(Entry::Same, self.play.is_playground(), &self.view_parameters());
         }
     }
 

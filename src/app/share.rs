@@ -38,7 +38,7 @@ impl Root {
         }
         let (arrived, on) = (Rc::clone(&sharing.arrived), self.on.clone());
         let Some(mut link) = self.link(Some(self.play.now())).address() else { return };
-        link.push_str(&self.inside_parameter());
+        link.push_str(&self.view_parameters());
         let embed_code = self.embed_code(&link).into();
         if self.state.shows_results {
             link.extend(["&", results::LINK_PARAMETER]);

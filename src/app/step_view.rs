@@ -1,9 +1,7 @@
-//! Opens the view that a lesson step declares, and returns to the Lesson tab at the next step or
-//! question without one. A tab or selection that the user chose is left alone.
+//! Opens the view that a lesson step declares, and returns to the first tab at the next step or
+//! question without one. A tab that the user chose is left alone.
 
 use std::rc::Rc;
-
-use lockstep_sim::world::subject::Subject;
 
 use super::lesson_focus::{Follower, Place};
 use super::Root;
@@ -17,7 +15,6 @@ pub(super) struct StepViews {
     /// The position for which the panel was last updated.
     at: Place,
     tab: Option<Tab>,
-    selection: Option<Subject>,
     /// Whether the step opened the drawer.
     opened_drawer: bool,
 }
@@ -67,23 +64,16 @@ impl Root {
     /// Treats a restored tab as opened by the current step if the step declares it.
     pub(super) fn adopt_step_view(&mut self) {
         self.keep_panel();
-        if let Some((tab, subject)) = self.declared_view().filter(|(tab, _)| *tab == self.state.tab)
-        {
-            (self.step_views.tab, self.step_views.selection) = (Some(tab), subject);
-        }
+        self.step_views.tab = self.declared_view().filter(|tab| *tab == self.state.tab);
     }
 
     /// Undoes what the last step did to the panel.
     pub(super) fn close_step_view(&mut self) {
         let views = &mut self.step_views;
-        if views.selection.take() == self.state.selection {
-            self.state.selection = None;
-        }
         let opened_drawer = std::mem::take(&mut views.opened_drawer);
         if views.tab.take() == Some(self.state.tab) {
             self.state.tab = Tab::Lesson;
             self.state.panel_open &= !opened_drawer;
-            self.show_question();
         }
     }
 
@@ -93,31 +83,26 @@ impl Root {
         let is_visited =
             self.play.clock.playing() || beat.is_some_and(|beat| beat.at_ms == self.play.now());
         let view = self.declared_view().filter(|_| is_visited && self.state.tab != Tab::Scenario);
-        let Some((tab, subject)) = view else { return };
-        (self.step_views.tab, self.step_views.selection) = (Some(tab), subject);
+        let Some(tab) = view else { return };
+        self.step_views.tab = Some(tab);
         self.state.tab = tab;
-        if subject.is_some() {
-            (self.state.selection, self.state.told) = (subject, None);
-        }
         // On a phone the panel is a bottom sheet, which would take half of the stage's height.
         if !self.state.panel_open && (self.state.presenting || is_narrow()) && !is_phone() {
             (self.state.panel_open, self.step_views.opened_drawer) = (true, true);
         }
     }
 
-    /// Returns the tab and selection that the current step declares. Steps describe the original
-    /// run, so a changed run or a comparison has none. The focus view has no panel.
-    fn declared_view(&self) -> Option<(Tab, Option<Subject>)> {
+    /// Returns the tab that the current step declares. Steps describe the original
+    /// run, so a changed run or a comparison has none.
+    fn declared_view(&self) -> Option<Tab> {
         let play = &self.play;
         let is_changed = play.written.is_some() || play.scenario.told_before(play.until_ms());
-        let has_panel = self.comparison.is_none() && !self.shows_focus_view();
+        let has_panel = self.comparison.is_none() && self.wants_workbench();
         if is_changed || !has_panel || play.asked().is_some() {
             return None;
         }
         let declared = play.scenario.focus(play.beat(), None)?;
-        let view = &declared.view.as_ref()?.value;
-        let subject = focus::subjects(declared, play.core.read().session.world()).next();
-        Some((focus::tab(view), subject.filter(|_| view.needs_subject())))
+        Some(focus::tab(&declared.view.as_ref()?.value))
     }
 
     fn lesson_place(&self) -> Place {

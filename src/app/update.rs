@@ -26,25 +26,17 @@ use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
 use crate::state::msg::{Against, Msg, Notice, Start, Tab, With};
 use crate::state::settings;
 use crate::state::storage::title_of;
+use crate::ui::focus;
 
 impl Root {
     /// Handles every message except animation frames. Returns whether to render.
     pub(super) fn act(&mut self, msg: Msg) -> bool {
-        // In presentation mode, continuing from a question closes the panel again.
-        let goes_on =
-            matches!(msg, Msg::Play | Msg::Toggle | Msg::StepForward(_) | Msg::SeekBeat(_));
-        if goes_on && self.state.presenting && self.frame.is_at_question() {
-            self.state.panel_open = false;
-        }
         let play = &mut self.play;
         match msg {
             Msg::Play => play.play(),
             Msg::Pause => play.clock.set_playing(false),
             Msg::Toggle => play.toggle(),
-            Msg::StepForward(size) => {
-                play.forward(size);
-                self.show_question();
-            }
+            Msg::StepForward(size) => play.forward(size),
             Msg::StepBack(size) => play.back(size),
             Msg::NextDue => self.skip_idle_time(),
             Msg::SeekTime(at_ms) => play.seek_time(at_ms),
@@ -53,10 +45,7 @@ impl Root {
                 self.keep_panel();
             }
             Msg::SeekEvent(event) => play.seek_event(Side::First, event),
-            Msg::SeekBeat(beat) => {
-                play.walk_to_beat(beat);
-                self.show_question();
-            }
+            Msg::SeekBeat(beat) => play.walk_to_beat(beat),
             Msg::Bookmark => play.bookmarks.toggle(play.clock.now_ms() as Ms),
             Msg::SeekBookmark(next) => play.seek_bookmark(next),
             Msg::ChooseGroup(group) => {
@@ -79,7 +68,6 @@ impl Root {
             Msg::Hands(Some(_)) if self.shows_playground() && self.is_challenge() => {}
             Msg::Hands(hands) => self.set_action_menu(hands),
             Msg::OpenScenario(id) => {
-                // Choosing a lesson switches to the lesson tab.
                 (self.state.picker_open, self.state.tab) = (false, Tab::Lesson);
                 self.save_position();
                 self.close_playground();
@@ -124,10 +112,11 @@ impl Root {
                     comparison.selection = comparison.select(Side::First, subject);
                 }
             }
-            // The course page takes the place of the lesson list, except on a slide.
-            Msg::TogglePicker if self.shows_focus_view() && !self.has_picker() => {
+            // The course page takes the place of the lesson list, except on a slide and in the workbench.
+            Msg::TogglePicker if !self.has_picker() => {
                 self.go_to_course(true);
             }
+            Msg::OpenTab(Tab::Lesson) => focus::when_drawn(".caption-body, .live-sentence"),
             Msg::Follow => return self.follow(),
             Msg::Stood => {
                 self.save_position();
@@ -145,7 +134,11 @@ impl Root {
             }
             Msg::Present(on) => {
                 (self.state.presenting, self.state.panel_open) = (on, false);
-                self.state.picker_open &= !self.shows_focus_view();
+                self.state.picker_open &= self.shows_workbench();
+                if self.play.scenario.program.beats.is_empty() {
+                    self.play.leave_passage();
+                }
+                self.play.is_presented = on || is_embedded();
                 settings::present(on);
             }
             Msg::ToggleLegend => {
@@ -177,7 +170,7 @@ impl Root {
         match msg {
             Msg::SeeWhy(ask) => return self.see_why(ask),
             Msg::Tell(breach) => return self.explain_violation(Side::First, &breach),
-            Msg::Do(commands) if self.shows_focus_view() => self.act_in_playground(&commands),
+            Msg::Do(commands) if self.comparison.is_none() => self.act_in_playground(&commands),
             Msg::Do(commands) => self.run_manual_action(Side::First, &commands),
             Msg::TakeBack => self.undo(Side::First),
             Msg::Zoom(subject) => self.zoom(Side::First, subject),
@@ -197,7 +190,7 @@ impl Root {
                     if is_other_scenario(&replaced, &text) {
                         self.play.bookmarks.open_linked(&text, self.play.scenario.lesson_id());
                     }
-                    self.forget_attempt();
+                    self.follow_edited_source(&replaced);
                 }
                 if let Some(text) = comparison.filter(|_| runs) {
                     self.compare(Against::Text(text));
@@ -280,14 +273,6 @@ impl Root {
         let subject = question::about(program, ask, &core.session, shown);
         let ledger = core.ledger();
         (subject, question::tells(&Run::of(&core.session, &ledger), subject, shown))
-    }
-
-    /// Opens the panel if navigation stopped at a question and the lesson tab is active. With
-    /// another tab active, the narration announces the question.
-    pub(super) fn show_question(&mut self) {
-        if self.play.asked().is_some() && self.state.tab == Tab::Lesson {
-            self.state.panel_open = true;
-        }
     }
 
     /// Parses and opens a scenario. If it is invalid, returns false and keeps the current run; the
@@ -420,7 +405,7 @@ impl Root {
 
     /// Whether the focus view has a lesson list of its own.
     fn has_picker(&self) -> bool {
-        self.state.presenting || self.state.picker_open || is_embedded()
+        self.wants_workbench() || self.state.presenting || self.state.picker_open || is_embedded()
     }
 
     /// Writes the current link to the URL, so that the run survives a reload.
@@ -429,7 +414,7 @@ impl Root {
         if self.course.is_open {
             self.write_course_link(entry);
         } else {
-            self.link(at).keep_for(entry, self.play.is_playground(), &self.inside_parameter());
+            self.link(at).keep_for(entry, self.play.is_playground(), &self.view_parameters());
         }
     }
 

@@ -3,8 +3,12 @@
 #![allow(missing_docs, reason = "each item is documented where it is defined")]
 
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod components;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod draw;
 mod lesson_search;
+#[cfg(target_arch = "wasm32")]
+pub mod question;
 pub(crate) mod stage;
 
 pub use lesson_search::find;
@@ -101,8 +105,10 @@ pub mod app {
 
 pub mod ui {
     #[cfg(target_arch = "wasm32")]
+    pub use super::components::{header, transport};
+    #[cfg(target_arch = "wasm32")]
     pub use crate::ui::workbench::{
-        bottom_sheet, comparison, focused_queue, header, panel, splitter, transport, verdicts,
+        bottom_sheet, comparison, focused_queue, panel, splitter, verdicts,
     };
     pub use crate::ui::workbench::{stage, timeline};
 
@@ -157,6 +163,7 @@ pub mod ui {
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod panel {
+    pub use super::question;
 
     pub mod ask {
         pub use crate::ui::workbench::panel::question::{

@@ -20,7 +20,7 @@ pub(crate) enum Screen {
     /// One diagram and one caption.
     #[default]
     Focus,
-    /// The diagram with the timeline, the panel and the verdicts.
+    /// The same with a timeline and a panel.
     Workbench,
 }
 
@@ -73,13 +73,16 @@ pub(crate) enum Request {
     Experiment,
     /// Opens a node, or closes the open one.
     LookInside(Option<Party>),
-    SelectHost(Option<SelectedHost>),
+    /// Opens an object's card, or closes the open one.
+    ShowCard(Option<Card>),
+    /// Lists the remedies for the playground's sentence. A lesson continues there first.
+    FixIt,
     /// Opens or folds the time charts of the lesson.
     ShowChart(bool),
 }
 
-/// A broker or a proxy, with its run in a comparison. `Subject` is a released enum that has neither.
-pub(crate) type SelectedHost = (ActionTarget, Option<Side>);
+/// The object of a card, with its run in a comparison. Unlike a selection, it can be a broker or a proxy.
+pub(crate) type Card = (ActionTarget, Option<Side>);
 
 /// The user's choice of the node whose inside is drawn.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -96,7 +99,8 @@ pub(crate) enum Opened {
 /// The context value.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct FocusView {
-    pub is_shown: bool,
+    /// Whether it has the timeline and the panel.
+    pub is_workbench: bool,
     /// Whether it has the playground's controls.
     pub is_playground: bool,
     pub stops: Rc<[(Stop, Ms)]>,
@@ -111,7 +115,7 @@ pub(crate) struct FocusView {
     /// The source of the lesson before any change, if it is known.
     pub original: Option<Rc<str>>,
     pub opened: Opened,
-    pub host: Option<SelectedHost>,
+    pub card: Option<Card>,
     /// The user's choice to open or fold the time charts.
     pub shows_charts: Option<bool>,
     pub send: Callback<Request>,

@@ -1,7 +1,6 @@
 //! The immutable snapshot that one render of the page reads. Frames are equal if their revisions
 //! are.
 
-use crate::state::lesson::focus;
 use crate::state::lesson::welcome::is_welcome;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -133,12 +132,6 @@ impl PartialEq for Frame {
 const MARKED_MS: Ms = 3_000;
 
 impl Frame {
-    /// Whether the panel's tab is the view that the current lesson step declares.
-    pub(crate) fn has_step_view(&self) -> bool {
-        let view = self.scenario.focus(self.beat, None).and_then(|focus| focus.view.as_ref());
-        self.pair.is_none() && view.is_some_and(|view| focus::tab(&view.value) == self.tab)
-    }
-
     /// Whether the welcome scene is shown, unmodified and in the normal layout.
     pub(crate) fn is_welcome(&self) -> bool {
         let is_plain = self.written.is_none() && self.pair.is_none() && !self.presenting;
@@ -161,7 +154,12 @@ impl Frame {
 
     /// Whether the panel is a drawer or a bottom sheet, which is visible only while open.
     pub fn has_drawer(&self) -> bool {
-        self.presenting || self.pair.is_some() || is_narrow()
+        self.presenting || self.side.is_some() || is_narrow()
+    }
+
+    /// Whether the workbench's panel is in sight.
+    pub(crate) fn shows_panel(&self) -> bool {
+        self.panel_open || !self.has_drawer()
     }
 
     /// Returns the violation caused by the current event.

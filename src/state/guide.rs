@@ -1,5 +1,5 @@
-//! Guided pacing: decides how fast virtual time passes in the workbench, where playback may pause at
-//! any event or have two runs. The focus view plays passages, and uses only the reading time.
+//! Guided pacing. The page plays passages, and uses only the reading time. [`Guide`] paces a clock for
+//! other programs.
 //!
 //! The clock waits while tokens travel and while a new caption is read, and it fast-forwards idle
 //! time. The stretch up to the next step is planned as a whole, so a step with many repetitions
@@ -119,12 +119,6 @@ pub struct Guide {
 }
 
 impl Guide {
-    /// Whether the clock is held for a caption.
-    #[cfg(target_arch = "wasm32")]
-    pub(crate) fn is_reading(&self) -> bool {
-        self.reading_ms > 0.0
-    }
-
     /// Holds the clock for as long as a caption takes to read.
     pub fn read(&mut self, caption: &str) {
         self.reading_ms = reading_ms(caption);

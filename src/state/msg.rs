@@ -269,12 +269,12 @@ pub enum StopAt {
 /// Tabs of the panel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
 pub enum Tab {
-    /// The lesson's text, questions and goals.
+    /// The lesson's text, which is in the caption. The panel shows [`Self::Why`].
     #[default]
     Lesson,
     /// The explanation of the selected entity's state.
     Why,
-    /// All fields of the selected entity.
+    /// [`Self::Why`] with all fields of the entity.
     Inspect,
     /// The event log.
     Log,

@@ -47,8 +47,8 @@ pub struct RunData {
     /// The position in a passage, and the state that its motion shows.
     playhead: Option<Playhead>,
     motion_world: Option<World>,
-    /// None at a fixed speed; otherwise the idle time that guided pacing is skipping, if any.
-    guidance: Option<Option<Ms>>,
+    /// Whether a lesson plays from step to step, and not at a fixed speed.
+    pub(crate) is_guided: bool,
 }
 
 impl RunData {
@@ -221,21 +221,6 @@ impl RunData {
         self.playhead = None;
         self.motion_world = None;
     }
-
-    /// Whether pacing is guided.
-    pub(crate) fn is_guided(&self) -> bool {
-        self.guidance.is_some()
-    }
-
-    /// Returns the idle time that guided pacing is skipping, in virtual ms.
-    pub(crate) fn skipping_ms(&self) -> Option<Ms> {
-        self.guidance.flatten()
-    }
-
-    /// Stores the status of guided pacing. Returns true if it has changed.
-    pub(crate) fn set_guidance(&mut self, guidance: Option<Option<Ms>>) -> bool {
-        std::mem::replace(&mut self.guidance, guidance) != guidance
-    }
 }
 
 /// Read access to [`RunData`]. Only the app writes, and it holds no borrow across a render.
@@ -282,7 +267,7 @@ impl RunOwner {
             recent: Recent::default(),
             playhead: None,
             motion_world: None,
-            guidance: None,
+            is_guided: false,
         }))))
     }
 

@@ -3,6 +3,8 @@
 use std::rc::Rc;
 
 use gloo_events::EventListener;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::actions::ActionTarget;
 use lockstep_view::compare::Side;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, KeyboardEvent};
@@ -10,20 +12,20 @@ use yew::prelude::*;
 
 use crate::i18n::keys::KeysText;
 use crate::i18n::presenter::PresenterText;
-use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::focus_view::{use_focus_view, FocusView, Request};
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, StepSize, Tab};
 use crate::state::setup::use_setup;
 use crate::state::teaching::context::use_teaching;
 use crate::ui::actions::by_key;
+use crate::ui::diagram::{select, CARD_BUTTON};
 use crate::ui::dialog::{use_cancel, use_dialog};
 use crate::ui::focus;
 use crate::ui::glossary::{self, Reader};
 use crate::ui::icon::{icon, Icon};
 use crate::ui::lazy::cancel_pending_dialog;
+use crate::ui::lesson::answering::answer_by_key;
 use crate::ui::presenter::slide_key;
-use crate::ui::workbench::panel::question::answer_by_key;
 
 /// Properties of [`Keys`] and [`Legend`].
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -85,23 +87,21 @@ pub fn Keys(props: &Props) -> Html {
                     return;
                 }
                 let asked = frame.asked.is_some() && !frame.help_open && plain;
-                if asked && !is_popover_open() {
-                    if answer_by_key(&event.key()) {
-                        return event.prevent_default();
-                    }
-                    // In presentation mode or a closed drawer the answers are hidden, so open the
-                    // panel first.
-                    let digit = matches!(event.key().as_bytes(), [b'1'..=b'9']);
-                    if digit && !view.is_shown && !frame.panel_open && frame.has_drawer() {
-                        event.prevent_default();
-                        return on.emit(Msg::OpenTab(Tab::Lesson));
-                    }
+                if asked && !is_popover_open() && answer_by_key(&event.key()) {
+                    return event.prevent_default();
                 }
-                if let Some(request) = lesson_key(event, &frame, &view) {
+                if let Some(target) = card_key(event, &frame).filter(|_| plain && !shows_results) {
+                    event.prevent_default();
+                    focus::when_drawn(CARD_BUTTON);
+                    let side = frame.focused().side;
+                    let on = on.reform(move |msg| for_focused_run(&frame, msg));
+                    return select(Some(target), side, &on, &view.send);
+                }
+                if let Some(request) = request_key(event, &frame, &view) {
                     event.prevent_default();
                     return view.send.emit(request);
                 }
-                if let Some(msg) = message(event, &frame, view.is_shown) {
+                if let Some(msg) = message(event, &frame, !view.is_workbench) {
                     event.prevent_default();
                     on.emit(msg);
                 }
@@ -176,14 +176,49 @@ fn has_steps(frame: &Frame) -> bool {
     !frame.scenario.program.beats.is_empty() && !frame.is_welcome()
 }
 
-/// Maps a key press to a move between the stops of a lesson in the focus view.
-fn lesson_key(event: &KeyboardEvent, frame: &Frame, view: &FocusView) -> Option<Request> {
-    let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key() || event.shift_key());
-    let is_covered = frame.picker_open || frame.help_open || frame.compare_open;
+fn has_dialog(frame: &Frame) -> bool {
+    frame.picker_open || frame.help_open || frame.compare_open
+}
+
+/// Maps a key press to the object whose card it opens: a producer, or the object of a fault.
+fn card_key(event: &KeyboardEvent, frame: &Rc<Frame>) -> Option<ActionTarget> {
+    let frame = frame.focused();
+    let subject = match (event.key().as_str(), frame.selection) {
+        _ if has_dialog(&frame) => return None,
+        ("s" | "S", Some(subject @ Subject::Producer(_))) | ("f" | "F", Some(subject)) => subject,
+        ("s" | "S", _) => Subject::Producer(frame.stage.producers.first()?.id),
+        ("f" | "F", None) => {
+            return Some(ActionTarget::Broker(frame.stage.lanes.first()?.queue.broker))
+        }
+        _ => return None,
+    };
+    Some(ActionTarget::Subject(subject))
+}
+
+/// Maps a key press to Fix it, or to a move between the stops of a lesson. In the workbench, the
+/// arrow keys step by event instead.
+fn request_key(event: &KeyboardEvent, frame: &Frame, view: &FocusView) -> Option<Request> {
+    if event.ctrl_key() || event.meta_key() || event.alt_key() || has_dialog(frame) {
+        return None;
+    }
+
     match event.key().as_str() {
-        _ if !(view.is_shown && !view.is_playground && is_plain && has_steps(frame))
-            || is_covered =>
+        "Escape"
+            if view.is_workbench
+                && view.card.is_some()
+                && frame.hands.is_none()
+                && !is_popover_open() =>
         {
+            Some(Request::ShowCard(None))
+        }
+        // Clickers send B to blank the screen, and it is an answer to some questions.
+        "b" | "B"
+            if view.is_playground
+                || view.is_workbench && frame.pair.is_none() && !frame.presenting =>
+        {
+            Some(Request::FixIt)
+        }
+        _ if view.is_workbench || view.is_playground || event.shift_key() || !has_steps(frame) => {
             None
         }
         "ArrowRight" | "PageDown" | "]" => Some(Request::Next),
@@ -232,12 +267,6 @@ fn message(event: &KeyboardEvent, frame: &Rc<Frame>, is_focus_view: bool) -> Opt
             let chosen = frame.stage.group.as_ref().map_or(0, |group| group.index);
             Msg::ChooseGroup((chosen + 1) % frame.stage.groups.len())
         }
-        "s" | "S" => open(MenuKind::Send(None)),
-        "f" | "F" => open(MenuKind::Faults(None)),
-        "b" | "B" if frame.selection.is_some() => {
-            focus::press_when_drawn("[data-testid=try]");
-            Msg::OpenTab(Tab::Why)
-        }
         "l" | "L" => Msg::ToggleLegend,
         "z" | "Z" => for_focused_run(frame, Msg::Zoom(frame.focused().selection?)),
         "c" | "C" if frame.pair.is_some() => Msg::EndCompare,
@@ -274,11 +303,6 @@ fn for_focused_run(frame: &Rc<Frame>, msg: Msg) -> Msg {
     }
 }
 
-/// Returns the message that opens an action menu.
-fn open(what: MenuKind) -> Msg {
-    Msg::Hands(Some(ActionMenu::of(what)))
-}
-
 /// Help dialog that lists the keyboard shortcuts and the glossary.
 #[component]
 pub fn Legend(props: &Props) -> Html {
@@ -290,7 +314,7 @@ pub fn Legend(props: &Props) -> Html {
         let on = on.clone();
         Callback::from(move |_: MouseEvent| on.emit(Msg::ToggleHelp))
     };
-    let is_focus_view = use_focus_view().is_shown;
+    let is_focus_view = !use_focus_view().is_workbench;
     let workbench_keys = ["Alt ←", "[", "M", ",", "+", "Z", "L", "F8", "Ctrl Enter"];
     let is_listed = |(keys, text): &(&[&str], &str)| {
         let needs_workbench = workbench_keys.contains(&keys[0]) || *text == texts.tabs();

@@ -6,6 +6,7 @@
 
 use std::rc::Rc;
 
+use lockstep_sim::base::ids::MessageQueue;
 use yew::prelude::*;
 
 use crate::diagram::layout::{install_rows, Picture};
@@ -17,23 +18,35 @@ use crate::state::deferred::Deferred;
 use crate::state::frame::Frame;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
+use crate::state::playground::context::Playground;
 use crate::ui::actions::{ActionsDialog, LastActionNote};
 use crate::ui::course::{Challenges, SearchProps, SearchResults};
 use crate::ui::diagram::{marks, motion_line, AccessibleList, Overlay};
 use crate::ui::keys::Legend;
-use crate::ui::lesson::{Exercise, Takeaway, Timeline};
+use crate::ui::last_event::install_sentences;
+use crate::ui::lesson::{Exercise, Notes, Takeaway, Timeline};
 use crate::ui::picker::Picker;
-use crate::ui::playground::{Controls, ControlsProps};
+use crate::ui::playground::{self, Controls, ControlsProps};
 use crate::ui::presenter::{PresenterStage, SlidePicker};
+use crate::ui::run_page::{self, Parts};
+use crate::ui::setup::RunEnd;
 use crate::ui::share::{ShareCard, Shared};
 use crate::ui::workbench::comparison::{CompareMenu, ComparisonView};
-use crate::ui::workbench::stage::{install_sentences, Stage};
+use crate::ui::workbench::regions;
+use crate::ui::workbench::stage::LagMap;
 use crate::ui::workbench::verdicts::Verdicts;
 
+/// A callback in a variant addresses the second run of a comparison.
 pub(crate) enum Part<'a> {
     /// The help, the action menu and the comparison menu.
-    Dialogs,
-    LastAction,
+    Dialogs(&'a Callback<Msg>),
+    LastAction(&'a Callback<Msg>),
+    /// The timeline, the panel and the results.
+    Workbench(&'a Callback<Msg>),
+    /// The map of a large topic, with the queue to keep in view.
+    LagMap(Option<MessageQueue>),
+    RunEnd,
+    LessonNotes,
     MotionLine,
     Timeline,
     Overlay(Overlay<'a>),
@@ -61,8 +74,7 @@ pub(crate) enum Part<'a> {
     },
     /// The guarantees in the header of the player.
     Verdicts,
-    /// The workbench's diagram, or the two of a comparison.
-    Stage {
+    Comparison {
         calm: Rc<Frame>,
         on_second: Callback<Msg>,
     },
@@ -91,6 +103,11 @@ type Render = fn(Part<'_>, &Rc<Frame>, &Callback<Msg>) -> Html;
 
 static RENDER_IN_LESSON: Deferred<Render> = Deferred::new();
 static RENDER: Deferred<Render> = Deferred::new();
+static PLAYGROUND: Deferred<fn(&run_page::Props, Playground) -> Parts> = Deferred::new();
+
+pub(crate) fn playground_parts(page: &run_page::Props, playground: Playground) -> Option<Parts> {
+    Some(PLAYGROUND.get()?(page, playground))
+}
 
 /// Renders a part if its chunk has arrived.
 pub(crate) fn lazy(part: Part<'_>, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
@@ -115,6 +132,7 @@ pub(crate) fn install_lesson_parts() {
 pub(crate) fn install() {
     install_lesson_parts();
     install_sentences();
+    PLAYGROUND.install(playground::parts);
     RENDER.install(render);
 }
 
@@ -133,12 +151,16 @@ fn render_in_lesson(part: Part<'_>, frame: &Rc<Frame>, on: &Callback<Msg>) -> Ht
 fn render(part: Part<'_>, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
     let (frame, on) = (frame.clone(), on.clone());
     match part {
-        Part::Dialogs => html! {<>
+        Part::Dialogs(on_second) => html! {<>
             <Legend frame={frame.clone()} on={on.clone()} />
-            <ActionsDialog frame={frame.clone()} on={on.clone()} on_second={on.clone()} />
+            <ActionsDialog frame={frame.clone()} on={on.clone()} {on_second} />
             <CompareMenu {frame} {on} />
         </>},
-        Part::LastAction => html! { <LastActionNote {frame} on_second={on.clone()} {on} /> },
+        Part::LastAction(on_second) => html! { <LastActionNote {frame} {on} {on_second} /> },
+        Part::Workbench(on_second) => regions(&frame, &on, on_second),
+        Part::LagMap(queue) => html! { <LagMap {frame} {queue} {on} /> },
+        Part::RunEnd => html! { <RunEnd {frame} {on} /> },
+        Part::LessonNotes => html! { <Notes {frame} {on} /> },
         Part::MotionLine | Part::Timeline | Part::Overlay(_) | Part::DiagramList(_) => {
             render_in_lesson(part, &frame, &on)
         }
@@ -155,11 +177,8 @@ fn render(part: Part<'_>, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
         Part::SlidePicker => html! { <SlidePicker locale={frame.locale} /> },
         Part::Share { key, shared } => html! { <ShareCard {key} {shared} locale={frame.locale} /> },
         Part::Verdicts => html! { <Verdicts {frame} {on} /> },
-        Part::Stage { calm, on_second } => match calm.pair.clone() {
-            None => html! { <Stage key="one" {frame} {calm} {on} /> },
-            Some(pair) => {
-                html! { <ComparisonView key="two" {frame} {calm} {pair} {on} {on_second} /> }
-            }
+        Part::Comparison { calm, on_second } => html! {
+            if let Some(pair) = calm.pair.clone() { <ComparisonView {frame} {calm} {pair} {on} {on_second} /> }
         },
     }
 }

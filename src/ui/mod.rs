@@ -38,6 +38,8 @@ pub mod keys;
 #[cfg(target_arch = "wasm32")]
 pub mod labels;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod last_event;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod lazy;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod lesson;
@@ -60,6 +62,8 @@ mod prose;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod results;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod run_page;
+#[cfg(target_arch = "wasm32")]
 mod screen_terms;
 #[cfg(target_arch = "wasm32")]
 pub mod select;
@@ -69,6 +73,8 @@ pub(crate) mod setup;
 pub(crate) mod share;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod storage;
+#[cfg(target_arch = "wasm32")]
+mod time_slider;
 #[cfg(target_arch = "wasm32")]
 pub mod token;
 #[cfg(target_arch = "wasm32")]

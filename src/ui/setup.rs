@@ -7,12 +7,12 @@ use lockstep_scenario::{extend_run, RUN_EXTENSION_MS};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use super::actions::SelectionActions;
 use super::focus;
 use super::icon::{sized, Icon};
 use super::keys::is_typing;
 use crate::i18n::setup::SetupText;
 use crate::i18n::{span, Locale};
+use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::setup::{use_setup, Request};
@@ -52,16 +52,17 @@ pub(crate) struct Props {
     pub on: Callback<Msg>,
 }
 
-/// Controls over the stage: the offer to keep running at the end of the run, and the selected item's
-/// actions while the panel is out of sight.
+/// The offer to keep running at the end of a run, where no caption leads on.
 #[component]
-pub(crate) fn StageTools(props: &Props) -> Html {
+pub(crate) fn RunEnd(props: &Props) -> Html {
     let Props { frame, on } = props;
     let (text, send) = (SetupText(frame.locale), use_setup().send);
     use_redo_key(&send);
     let is_plain =
         !frame.presenting && !frame.is_welcome() && frame.notice.is_none() && frame.pair.is_none();
-    let has_ended = is_plain && !frame.playing && frame.now_ms >= frame.until_ms;
+    let view = use_focus_view();
+    let can_continue = view.is_playground || view.is_workbench && !view.stop.is_closing();
+    let has_ended = is_plain && can_continue && !frame.playing && frame.now_ms >= frame.until_ms;
     let keep_running = {
         let (frame, on) = (frame.clone(), on.clone());
         move |_: MouseEvent| {
@@ -72,20 +73,13 @@ pub(crate) fn StageTools(props: &Props) -> Html {
         }
     };
     html! {
-        <div class={classes!("stage-tools", frame.done.is_some().then_some("is-above-note"))}>
-            <div key="end" role="status">
-                if has_ended {
-                    <div class="run-end" data-testid="run-end">
-                        <span>{ text.ended(&span(frame.until_ms)) }</span>
-                        <button class="button small" onclick={keep_running}>{ sized(Icon::Play, 14) }{ text.keep_running() }</button>
-                    </div>
-                }
-            </div>
-            <div key="actions">
-                if is_plain && !frame.panel_open && frame.has_drawer() {
-                    <SelectionActions frame={frame.clone()} on={on.clone()} />
-                }
-            </div>
+        <div class="stage-tools" role="status">
+            if has_ended {
+                <div class="run-end" data-testid="run-end">
+                    <span>{ text.ended(&span(frame.until_ms)) }</span>
+                    <button class="button small" onclick={keep_running}>{ sized(Icon::Play, 14) }{ text.keep_running() }</button>
+                </div>
+            }
         </div>
     }
 }

@@ -11,14 +11,14 @@ use super::component::RootMsg;
 use super::Root;
 use crate::i18n::Locale;
 use crate::platform::paint::Painter;
-use crate::state::focus_view::{FocusView, Opened, Request, Screen, SelectedHost, TIMELINE_STEPS};
+use crate::state::focus_view::{Card, FocusView, Opened, Request, Screen, TIMELINE_STEPS};
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::next_of;
 use crate::state::lesson::stops::Stop;
-use crate::state::playground::context as playground;
+use crate::state::playground::context::{self as playground, Playground};
 use crate::state::setup::Setup;
 use crate::state::teaching::context::{self as teaching, Teaching};
-use crate::ui::lesson::FocusPage;
+use crate::ui::run_page::RunPage;
 use crate::ui::token::Patterns;
 
 pub(super) use screen::{follow_course, is_playground_linked};
@@ -37,8 +37,8 @@ pub(super) struct FocusState {
     /// Whether the lesson that is being fetched was chosen in the page, and not named by a link.
     pub is_chosen: bool,
     pub opened: Opened,
-    /// The selected host, and the id of its scenario.
-    host: Option<(SelectedHost, Rc<str>)>,
+    /// The open card, and the id of its scenario.
+    card: Option<(Card, Rc<str>)>,
     /// The user's choice to open or fold the time charts, and the run that it belongs to.
     shows_charts: Option<(bool, u32)>,
 }
@@ -46,7 +46,7 @@ pub(super) struct FocusState {
 impl FocusState {
     pub(crate) fn new(send: Callback<Request>) -> Self {
         let (screen, slide_screen) = screen::initial();
-        let shared = FocusView { is_shown: screen == Screen::Focus, send, ..FocusView::default() };
+        let shared = FocusView { send, ..FocusView::default() };
         Self {
             shared,
             screen,
@@ -55,7 +55,7 @@ impl FocusState {
             attempt: None,
             is_chosen: false,
             opened: Opened::ByStep,
-            host: None,
+            card: None,
             shows_charts: None,
         }
     }
@@ -94,12 +94,12 @@ impl Root {
                     self.frame.core.read().session.world().shared.names.party_name(node).into();
                 self.focus.opened = Opened::Node(name);
             }
-            Request::SelectHost(host) => {
-                self.focus.host = host.map(|host| (host, Rc::clone(&self.play.scenario.id)));
+            Request::ShowCard(card) => {
+                self.focus.card = card.map(|card| (card, Rc::clone(&self.play.scenario.id)));
             }
             Request::ShowChart(is_open) => self.focus.shows_charts = Some((is_open, self.play.run)),
             Request::LeavePlayground => {
-                self.choose_screen(Screen::Focus);
+                self.state.shows_results = false;
                 self.send_to_chunk(RootMsg::Playground(playground::Request::Leave));
             }
             Request::Course => self.go_to_course(false),
@@ -108,6 +108,7 @@ impl Root {
             | Request::TryOption(_)
             | Request::OpenPlayground
             | Request::WhatIf
+            | Request::FixIt
             | Request::Experiment => {
                 self.send_to_chunk(RootMsg::Focus(request));
             }
@@ -133,11 +134,11 @@ impl Root {
             self.focus.opened = Opened::ByStep;
         }
         let has_moved_on = stop != last.stop && !last.is_playground;
-        self.focus.host.take_if(|(_, id)| has_moved_on || *id != self.play.scenario.id);
+        self.focus.card.take_if(|(_, id)| has_moved_on || *id != self.play.scenario.id);
 
         let follows = self.play.scenario.lesson_id().and_then(next_of).is_some();
         let shared = FocusView {
-            is_shown: self.shows_focus_view(),
+            is_workbench: self.shows_workbench(),
             is_playground: self.shows_playground(),
             stops: self.stops().into(),
             stop,
@@ -146,7 +147,7 @@ impl Root {
             has_sequel: follows || self.is_in_track(),
             original: self.original(),
             opened: self.focus.opened.clone(),
-            host: self.focus.host.as_ref().map(|(host, _)| *host),
+            card: self.focus.card.as_ref().map(|(card, _)| *card),
             shows_charts: self
                 .focus
                 .shows_charts
@@ -154,10 +155,8 @@ impl Root {
                 .map(|(is_open, _)| is_open),
             send: last.send.clone(),
         };
-        screen::publish(shared.is_shown);
-        let has_steps = !self.play.scenario.program.beats.is_empty() && !self.is_welcoming();
-        let is_lesson = shared.is_shown && !shared.is_playground && has_steps;
-        self.play.lesson_view = is_lesson.then(|| shared.opened.clone());
+        self.play.opened = shared.opened.clone();
+        self.play.is_in_workbench = shared.is_workbench;
 
         let has_changed = shared != *last;
         self.focus.shared = shared;
@@ -166,32 +165,34 @@ impl Root {
 
     /// Lets the playground follow the run, if it is shown. Returns whether to render.
     pub(super) fn update_playground(&mut self) -> bool {
+        if !self.play.has_controls() && !self.play.is_playground() {
+            self.playground = None;
+        }
         self.shows_playground()
             && self.chunk.code.is_some_and(|code| (code.follow_playground)(self))
     }
 
-    /// Renders the focus view, or returns `None` if the workbench is shown.
-    pub(super) fn focus_page(&self, calm: &Rc<Frame>, teaching: &Teaching) -> Option<Html> {
+    /// Renders the page of the open run.
+    pub(super) fn run_page(&self, calm: &Rc<Frame>, teaching: &Teaching) -> Html {
         let slide = teaching.position.as_ref().map(|position| position.name());
-        self.focus.shared.is_shown.then(|| html! {
+        let code = self.chunk.code.filter(|_| self.focus.shared.is_playground);
+        let playground = code.and_then(|code| (code.playground_context)(self));
+
+        html! {
             <ContextProvider<Locale> context={calm.locale}>
             <ContextProvider<Painter> context={self.painter.clone()}>
             <ContextProvider<Setup> context={self.setup_context()}>
                 <Patterns />
                 <div key="focus" class="focus-shell" data-slide={slide} inert={teaching.handout.is_some()}>
-                    <key="page">
-                        if let Some(code) = self.chunk.code.filter(|_| self.focus.shared.is_playground) {
-                            { (code.playground_page)(self, calm) }
-                        } else {
-                            <FocusPage frame={self.frame.clone()} calm={calm.clone()} on={self.on.clone()} />
-                        }
-                    </>
+                    <ContextProvider<Option<Playground>> key="page" context={playground}>
+                        <RunPage frame={self.frame.clone()} calm={calm.clone()} on={self.on.clone()} on_second={self.on_second.clone()} />
+                    </ContextProvider<Option<Playground>>>
                     { self.progress_view() }
                     { self.share_view() }
                 </div>
             </ContextProvider<Setup>>
             </ContextProvider<Painter>>
             </ContextProvider<Locale>>
-        })
+        }
     }
 }

@@ -91,7 +91,7 @@ impl Root {
         let has_goal = !self.play.scenario.program.goals.is_empty();
         let is_visited = self.visited() == Some(Stop::Exercise);
         let is_edited = self.has_diverged() && self.play.written.is_none();
-        self.shows_focus_view() && has_goal && (is_visited || is_edited)
+        self.comparison.is_none() && has_goal && (is_visited || is_edited)
     }
 
     /// Returns the stop of the session's position, which the picture may not have reached yet.
@@ -202,7 +202,7 @@ impl Root {
             self.play.scenario.changed.is_some() || self.stops().contains(&(*stop, self.play.now()))
         };
         let stop = point.map(|point| point.stop).filter(|stop| stop.is_closing() && is_there(stop));
-        if let Some(stop) = stop.filter(|_| self.shows_focus_view()) {
+        if let Some(stop) = stop {
             self.visit(stop);
         }
     }

@@ -17,24 +17,28 @@ const TAB_SCREEN: &str = "lockstep.tab-layout";
 /// screen. Lessons open in the focus view in that time.
 const TAB_FOLLOWS_COURSE: &str = "lockstep.tab-follows-course";
 
-/// Returns the `view` parameter of the link or of an embed.
-fn linked_view() -> Option<String> {
+/// Returns the `view` parameters of the link, or else that of an embed.
+fn linked_views() -> Vec<String> {
     let link = Link::written();
-    let name = link.split(['#', '&']).find_map(|part| part.strip_prefix("view="));
-    name.map(str::to_owned).or_else(|| option("view"))
+    let names = link.split(['#', '&']).filter_map(|part| part.strip_prefix("view="));
+    let names: Vec<String> = names.map(str::to_owned).collect();
+    if names.is_empty() {
+        Vec::from_iter(option("view"))
+    } else {
+        names
+    }
 }
 
 /// Whether the link or the embed asks for the playground.
 pub(in crate::app) fn is_playground_linked() -> bool {
-    linked_view().as_deref() == Some(PLAYGROUND)
+    linked_views().iter().any(|name| name == PLAYGROUND)
 }
 
 /// Returns the screen that the link or the embed names.
 fn linked() -> Option<Screen> {
     let needs_focus_view = is_playground_linked() || Link::written().contains("&inside=");
-    linked_view()
-        .and_then(|name| Screen::of_name(&name))
-        .or(needs_focus_view.then_some(Screen::Focus))
+    let named = linked_views().iter().find_map(|name| Screen::of_name(name));
+    named.or(needs_focus_view.then_some(Screen::Focus))
 }
 
 fn remembered(key: &str) -> Option<Screen> {
@@ -56,26 +60,15 @@ pub(super) fn initial() -> (Screen, Screen) {
     (screen(LESSON_SCREEN), screen(SLIDE_SCREEN))
 }
 
-/// Marks the root element, whose zoom in presentation mode depends on the screen.
-pub(super) fn publish(is_focus_view: bool) {
-    if let Some(root) = web_sys::window().and_then(|window| window.document()?.document_element()) {
-        // Fails only for an invalid attribute name.
-        let _ = root.toggle_attribute_with_force("data-focus-view", is_focus_view);
-    }
-}
-
 impl Root {
-    /// Whether the focus view is shown. It also stands in for a workbench that is missing.
-    pub(in crate::app) fn shows_focus_view(&self) -> bool {
-        // A link to the workbench does not flash the focus view first.
-        let is_on_screen = self.focus.shared.is_shown && self.real_ms > 0.0;
-        let stands_in = self.chunk.has_failed || (self.chunk.code.is_none() && is_on_screen);
-        !self.wants_workbench() || stands_in
+    /// Whether the page has the timeline and the panel, whose code is in the chunk.
+    pub(in crate::app) fn shows_workbench(&self) -> bool {
+        self.wants_workbench() && self.chunk.code.is_some() && !is_embedded()
     }
 
-    /// Whether the focus view is shown as the playground.
+    /// Whether the page has the playground's controls.
     pub(in crate::app) fn shows_playground(&self) -> bool {
-        self.play.is_playground() && self.shows_focus_view() && !self.shows_course()
+        self.play.has_controls() && !self.shows_course()
     }
 
     /// Whether the open scenario is a challenge, whose focus view is the playground.
@@ -93,21 +86,19 @@ impl Root {
     pub(in crate::app) fn wants_workbench(&self) -> bool {
         let focus = &self.focus;
         let screen = if self.state.presenting { focus.slide_screen } else { focus.screen };
-        (screen == Screen::Workbench || self.comparison.is_some()) && !self.shows_course()
+        (screen == Screen::Workbench || self.comparison.is_some())
+            && !self.shows_course()
+            && !self.is_welcoming()
     }
 
     /// Switches the screen at the user's request, and remembers the choice.
     pub(super) fn choose_screen(&mut self, screen: Screen) {
         // A look at the playground's run says nothing about the screen for lessons.
-        if self.playground.is_none() {
+        if !self.play.is_playground() {
             write(if self.state.presenting { SLIDE_SCREEN } else { LESSON_SCREEN }, screen.name());
             if follows_course() {
                 write_for_tab(TAB_FOLLOWS_COURSE, "");
             }
-        }
-        // The playground shows no note about an action, so it would appear late.
-        if self.play.is_playground() {
-            self.state.done = None;
         }
         self.state.shows_results = false;
         if screen == Screen::Focus {
@@ -115,19 +106,12 @@ impl Root {
             self.dispatch(Msg::EndCompare);
         }
         self.set_screen(screen);
-        self.show_question();
+        if self.play.is_playground() {
+            self.update_url(Entry::New, Some(self.play.now()));
+        }
     }
 
     pub(in crate::app) fn set_screen(&mut self, screen: Screen) {
-        if screen == Screen::Workbench && self.play.playhead().is_some() {
-            self.play.seek_time(self.play.now());
-        }
-
-        let has_playground = self.playground.is_some() || self.is_challenge();
-        if has_playground && self.play.is_playground() != (screen == Screen::Focus) {
-            self.play.set_playground(screen == Screen::Focus);
-            self.update_url(Entry::New, Some(self.play.now()));
-        }
         if self.state.presenting {
             self.focus.slide_screen = screen;
         } else {
@@ -141,8 +125,13 @@ impl Root {
         self.set_screen(Screen::Workbench);
     }
 
-    /// Switches to the workbench if `msg` opens one of its panels.
+    /// Closes a card that `msg` leaves behind, and switches to the workbench if it opens the panel.
     pub(in crate::app) fn follow_message(&mut self, msg: &Msg) {
+        if msg.walks() || matches!(msg.inner(), Msg::Select(_) | Msg::Play | Msg::Toggle) {
+            self.focus.card = None;
+        }
+        self.state.goes_on &= !msg.walks() && !matches!(msg, Msg::Pause | Msg::Toggle);
+
         match msg {
             Msg::OpenTab(Tab::Lesson) => {}
             Msg::Play | Msg::Toggle if self.play.playhead().is_some() => {}
@@ -150,13 +139,14 @@ impl Root {
             Msg::SeekBeat(_) | Msg::Play | Msg::Toggle if self.play.written.is_none() => {
                 self.focus.forget_visit();
             }
+            Msg::AskAgain(_) => self.focus.forget_visit(),
             msg if msg.walks() => self.focus.forget_visit(),
             _ => {}
         }
     }
 
-    /// Chooses the screen for a scenario that a link or the lesson list has just opened. In the
-    /// focus view, a chosen lesson waits for the learner at its opening question; a link plays.
+    /// Chooses the screen for a scenario that a link or the lesson list has just opened. A
+    /// chosen lesson waits for the learner at its opening question; a link plays.
     pub(in crate::app) fn arrive(&mut self, at: Option<Start>) {
         self.close_playground();
         self.play.set_playground(is_playground_linked() || self.is_challenge());
@@ -174,11 +164,7 @@ impl Root {
             let restored = restored.and_then(|name| Screen::of_name(&name));
             self.set_screen(linked().or(restored).unwrap_or(usual));
         }
-        if std::mem::take(&mut self.focus.is_chosen)
-            && at.is_none()
-            && is_lesson
-            && self.shows_focus_view()
-        {
+        if std::mem::take(&mut self.focus.is_chosen) && at.is_none() && is_lesson {
             self.play.seek_time(0);
         }
         if is_reload {

@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::Ms;
 
-use super::passage::Playing;
+use super::passage::{End, Playing};
 use super::Playback;
 use crate::platform::real_time;
 use crate::state::clock::LONGEST_FRAME_MS;
@@ -27,7 +27,7 @@ pub(in crate::app) struct Interruption {
 impl Playback {
     /// Whether the playground plays in passages.
     pub(super) fn is_live(&self) -> bool {
-        self.is_playground
+        self.has_controls()
             && !self.has_traffic
             && self.clock.speed() == 1.0
             && !self.is_seeking()
@@ -58,16 +58,19 @@ impl Playback {
     /// pause. That is the state that cards and explanations describe.
     pub(in crate::app) fn settle(&mut self) {
         let moment = self.moment();
+        let has_controls = self.has_controls();
         if let Some(playing) =
-            self.passage.as_mut().filter(|playing| self.is_playground && playing.continues)
+            self.passage.as_mut().filter(|playing| has_controls && playing.end == End::Continue)
         {
-            *playing = Playing { playhead: playing.playhead.ending_at(moment), continues: false };
+            *playing =
+                Playing { playhead: playing.playhead.ending_at(moment), end: End::Destination };
             self.restart_frame_time();
         }
     }
 
     pub(super) fn is_settling(&self) -> bool {
-        self.is_playground && self.passage.as_ref().is_some_and(|playing| !playing.continues)
+        self.has_controls()
+            && self.passage.as_ref().is_some_and(|playing| playing.end == End::Destination)
     }
 
     /// Advances the playground's passage by one frame, or starts the next. Returns true if the stage has
@@ -79,7 +82,7 @@ impl Playback {
 
         let moment = self.moment();
         let is_playing = self.clock.playing() && self.is_live();
-        let Some(Playing { playhead, continues }) = &mut self.passage else {
+        let Some(Playing { playhead, end }) = &mut self.passage else {
             if is_playing && !self.gap.is_busy && self.now() <= self.gap.until_ms {
                 self.core.write().show_present();
             }
@@ -89,7 +92,7 @@ impl Playback {
             return self.passage.is_some();
         };
 
-        if is_playing || !*continues {
+        if is_playing || *end == End::Destination {
             playhead.advance(passed_ms.min(LONGEST_FRAME_MS));
         }
         if playhead.share() < 1.0 {
@@ -113,9 +116,12 @@ impl Playback {
         match upcoming {
             Upcoming::Quiet(until_ms) => self.gap = Gap { until_ms, is_busy: false },
             Upcoming::Busy(until_ms) => self.gap = Gap { until_ms, is_busy: true },
+            Upcoming::Passage(passage) if passage.to.1 > self.until_ms() => {
+                self.gap = Gap { until_ms: passage.to.1, is_busy: true };
+            }
             Upcoming::Passage(passage) => {
                 let playhead = Playhead::continuing(from.playhead.as_ref(), passage, self.now());
-                self.passage = Some(Playing { playhead, continues: true });
+                self.passage = Some(Playing { playhead, end: End::Continue });
                 self.gap = Gap::default();
                 self.show_passage();
             }

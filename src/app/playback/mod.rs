@@ -1,5 +1,6 @@
 //! Playback: the session, its clock and the conditions that pause it automatically.
 
+mod auto_pause;
 mod live;
 mod navigation;
 mod pacing;
@@ -7,6 +8,7 @@ mod passage;
 mod questions;
 mod seeking;
 
+use auto_pause::{past, stops};
 use lockstep_scenario::Lang;
 use pacing::Pacing;
 use seeking::PendingSeek;
@@ -14,7 +16,6 @@ pub(super) use seeking::SeekKind;
 use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
-use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::{Runs, Side};
@@ -52,15 +53,18 @@ pub struct Playback {
     pub second: Option<SecondRun>,
     /// The source including manual actions, if there are any.
     pub written: Option<EditedSource>,
-    /// Whether the playground plays the run, which then never pauses by itself.
+    /// Whether the run belongs to the playground, and so has no end.
     is_playground: bool,
+    /// Whether the page is a slide or an embed, where a scenario only plays.
+    pub(super) is_presented: bool,
+    pub(super) is_in_workbench: bool,
     /// Whether the playground's traffic is on, so that the clock waits for nothing.
     pub(super) has_traffic: bool,
     gap: live::Gap,
     /// The run before the current one, until the playground takes it to compare the two.
     pub(super) replaced: Option<Replay>,
-    /// Set while the focus view shows a lesson, which then plays in passages, to its open node.
-    pub(super) lesson_view: Option<Opened>,
+    /// The open node, whose inside a lesson's passage shows.
+    pub(super) opened: Opened,
     passage: Option<passage::Playing>,
     pacing: Pacing,
     pending: Option<PendingSeek>,
@@ -109,23 +113,18 @@ impl Playback {
             second,
             written,
             is_playground: false,
+            is_presented: false,
+            is_in_workbench: false,
             has_traffic: false,
             gap: live::Gap::default(),
             replaced: None,
-            lesson_view: None,
+            opened: Opened::ByStep,
             passage: None,
             pacing,
             pending: None,
         };
         play.reset_pacing();
         play
-    }
-
-    /// Starts playing and runs the events at time 0 at once, instead of in the first animation
-    /// frame.
-    pub fn begin(&mut self) {
-        self.clock.set_playing(true);
-        self.runs(|runs| runs.seek_time(0));
     }
 
     /// Replaces the run with the start of another scenario.
@@ -141,7 +140,7 @@ impl Playback {
             self.leave_reading_mode();
         }
         let replaced = self.core.write().replace(session(&scenario));
-        self.replaced = self.is_playground.then_some(replaced);
+        self.replaced = self.has_controls().then_some(replaced);
         self.scenario = scenario;
         self.reset_pacing();
     }
@@ -208,6 +207,7 @@ impl Playback {
     /// Removes the second run.
     pub fn take_away(&mut self) {
         self.run += 1;
+        self.leave_passage();
         self.second = None;
         // The clock may be at an event of the removed run, or past the end of this one.
         let now = self.now().min(self.until_ms());
@@ -265,14 +265,12 @@ impl Playback {
         if !self.clock.playing() || self.playhead().is_some_and(|at| at.motion().is_some()) {
             return false;
         }
-        let mut end = self.until_ms() as f64;
-        let destination_ms = self.destination_ms();
-        let stop =
-            if destination_ms.is_some() || self.is_playground { StopAt::Never } else { self.stop };
+        let mut end = self.destination_ms().unwrap_or(Ms::MAX).min(self.until_ms()) as f64;
+        let stop = self.auto_pause();
         let stop_ms = match stop {
             StopAt::Beat => self.beats().nth(next_beat),
             StopAt::Bookmark => self.bookmarks.after(before_ms),
-            StopAt::FirstViolation | StopAt::Selected | StopAt::Never => destination_ms,
+            StopAt::FirstViolation | StopAt::Selected | StopAt::Never => None,
         };
         if let Some(at) = stop_ms.map(|at| at as f64).filter(|at| *at <= target) {
             end = at.min(end);
@@ -364,32 +362,8 @@ impl Playback {
     }
 }
 
-/// Returns the numbers of facts and violations recorded so far.
-fn past(run: &Session) -> (usize, usize) {
-    (run.facts().len(), run.violations().len())
-}
-
 /// Creates a session at the start of a scenario.
 pub fn session(scenario: &Scenario) -> Session {
     let program = &scenario.program;
     Session::new(program.seed, program.model.clone(), program.journal())
-}
-
-/// Whether the last event meets the auto-pause condition. `past` holds the numbers of facts and
-/// violations before that event.
-fn stops(
-    session: &Session,
-    past: (usize, usize),
-    stop: StopAt,
-    selection: Option<Subject>,
-) -> bool {
-    match stop {
-        StopAt::FirstViolation | StopAt::Beat => past.1 == 0 && !session.violations().is_empty(),
-        StopAt::Selected => selection.is_some_and(|subject| {
-            let new = session.facts().get(past.0..).unwrap_or_default();
-            new.iter()
-                .any(|record| participants(&record.fact).holds(subject, &session.world().shared))
-        }),
-        StopAt::Bookmark | StopAt::Never => false,
-    }
 }

@@ -4,12 +4,10 @@ use lockstep_scenario::Lang;
 use lockstep_sim::base::ids::Ms;
 
 use super::Playback;
-use crate::platform::real_time;
 use crate::platform::storage::{read_for_tab, write_for_tab};
-use crate::state::guide::{Guide, GUIDED};
+use crate::state::guide::{reading_ms, GUIDED};
 use crate::state::lesson::welcome::is_welcome;
 use crate::state::run::RunOwner;
-use crate::state::slice::{Slice, FIRST_SLICE_MS};
 use crate::state::trail::Pace;
 
 /// Session storage key of the user's choice between guided and fixed pacing.
@@ -18,8 +16,10 @@ const PACING_KEY: &str = "lockstep.pacing";
 /// Pacing state of a [`Playback`].
 #[derive(Default)]
 pub struct Pacing {
-    /// None at a fixed speed.
-    guide: Option<Guide>,
+    /// Whether Play goes from step to step, and not at a fixed speed.
+    is_guided: bool,
+    /// Real time left for reading the caption.
+    reading_ms: f64,
     /// The beat whose caption has had its reading time.
     read_beat: Option<usize>,
     /// Real time of the last animation frame.
@@ -33,12 +33,24 @@ impl Playback {
     pub fn set_speed(&mut self, speed: f64) {
         let is_guided = speed == GUIDED;
         write_for_tab(PACING_KEY, if is_guided { "guided" } else { "fixed" });
-        self.pacing.guide = is_guided.then(Guide::default);
+        self.pacing.is_guided = is_guided;
         self.clock.set_speed(if is_guided { 1.0 } else { speed });
     }
 
     pub(in crate::app) fn is_playground(&self) -> bool {
         self.is_playground
+    }
+
+    /// Whether the run has the playground's controls, as any scenario without a lesson does.
+    pub(in crate::app) fn has_controls(&self) -> bool {
+        let program = &self.scenario.program;
+        let is_plain =
+            program.beats.is_empty() && program.asks.is_empty() && program.goals.is_empty();
+        self.second.is_none() && (self.is_playground || is_plain && !self.is_presented)
+    }
+
+    fn is_guided(&self) -> bool {
+        self.pacing.is_guided && !self.has_controls()
     }
 
     pub(in crate::app) fn set_playground(&mut self, is_playground: bool) {
@@ -54,14 +66,14 @@ impl Playback {
     pub(super) fn reset_pacing(&mut self) {
         self.leave_passage();
         let is_guided = match read_for_tab(PACING_KEY) {
-            _ if self.is_playground => false,
+            _ if self.is_playground || self.has_controls() => false,
             Some(choice) => choice == "guided",
             None => !self.scenario.program.beats.is_empty(),
         };
         if is_guided {
             self.clock.set_speed(1.0);
         }
-        self.pacing = Pacing { guide: is_guided.then(Guide::default), ..Pacing::default() };
+        self.pacing = Pacing { is_guided, ..Pacing::default() };
     }
 
     /// Advances the clock by one animation frame and returns the virtual time to reach.
@@ -69,7 +81,7 @@ impl Playback {
         let now_ms = self.clock.now_ms();
         let target_ms = self.clock.advance(real_ms);
         let passed_ms = (target_ms - now_ms) / self.clock.speed();
-        if self.is_live() || self.is_playground && self.passage.is_some() {
+        if self.is_live() || self.has_controls() && self.passage.is_some() {
             self.clock.set_now(target_ms.min(self.gap.until_ms as f64).max(now_ms));
             return self.clock.now_ms();
         }
@@ -78,40 +90,29 @@ impl Playback {
             self.clock.set_now(playing.playhead.now_ms() as f64);
             return self.clock.now_ms();
         }
-        let Some(mut guide) = self.pacing.guide.take() else { return target_ms };
-        // The guide decides how far the clock moves, so the step is that of the time before.
+        if !self.is_guided() {
+            return target_ms;
+        }
+
         self.clock.set_now(now_ms);
-        let beat = self.beat();
-        let is_new = std::mem::replace(&mut self.pacing.read_beat, beat) != beat;
-        if let Some(beat) = beat.filter(|_| is_new) {
-            guide.read(self.scenario.program.beats[beat].text.get(lang));
-        }
-        if self.clock.playing() && self.lesson_view.is_some() && !guide.is_reading() {
+        if self.has_read_caption(passed_ms, lang) && self.clock.playing() {
             self.play_stretch(true);
-        } else if self.clock.playing() {
-            self.guide_clock(&mut guide, now_ms, passed_ms, self.stretch_end_ms());
-        } else {
-            // Whoever resumes has read the caption.
-            guide = Guide::default();
         }
-        self.pacing.guide = Some(guide);
         self.clock.now_ms()
     }
 
-    /// Sets the clock to the time that `guide` reaches from `now_ms` in `passed_ms` of real time.
-    fn guide_clock(&mut self, guide: &mut Guide, now_ms: f64, passed_ms: f64, end_ms: Ms) {
-        if self.stage_ms().is_some() {
-            guide.hold(passed_ms);
-            return self.clock.set_now(now_ms);
-        }
-        let runs: Vec<_> = self.owners().map(|run| run.read()).collect();
-        let sessions: Vec<_> = runs.iter().map(|run| &run.session).collect();
-        let slice = Slice::new(real_time::now_ms, FIRST_SLICE_MS);
-        // Built-in lessons are light, and have to play alike on every machine.
-        let is_late = || self.scenario.id.is_empty() && slice.is_over();
-        let reached_ms = guide.advance_within(&sessions, now_ms, passed_ms, end_ms, &is_late);
-        drop(runs);
-        self.clock.set_now(reached_ms);
+    /// Counts down the reading time of the current step.
+    fn has_read_caption(&mut self, passed_ms: f64, lang: Lang) -> bool {
+        let beat = self.beat();
+        let is_new = std::mem::replace(&mut self.pacing.read_beat, beat) != beat;
+
+        self.pacing.reading_ms = match beat {
+            // Whoever resumes has read the caption, and that of the welcome scene stays in view.
+            _ if !self.clock.playing() || is_welcome(&self.scenario) => 0.0,
+            Some(beat) if is_new => reading_ms(self.scenario.program.beats[beat].text.get(lang)),
+            _ => self.pacing.reading_ms - passed_ms,
+        };
+        self.pacing.reading_ms <= 0.0
     }
 
     /// Returns the time that captions describe: the last one whose events are all drawn.
@@ -132,7 +133,7 @@ impl Playback {
 
     /// Returns the time that the clock displays: the picture's, unless it runs at a fixed speed.
     pub(in crate::app) fn displayed_ms(&self) -> f64 {
-        let is_fixed = self.clock.playing() && self.pacing.guide.is_none();
+        let is_fixed = self.clock.playing() && !self.is_guided();
         self.stage_ms().filter(|_| !is_fixed).map_or(self.shown_ms(), |ms| ms as f64)
     }
 
@@ -144,8 +145,6 @@ impl Playback {
 
     /// Animates what a step forward or a manual action has just moved.
     pub fn animate_step(&mut self) {
-        // The plan no longer starts at the present.
-        self.pacing.guide = self.pacing.guide.take().map(|_| Guide::default());
         let is_animated = self.passage.is_none() && self.animate_pending_seek();
         for run in self.owners().filter(|_| is_animated) {
             run.write().follow(Pace::Step);
@@ -170,7 +169,7 @@ impl Playback {
     pub fn animate_frame(&mut self, real_ms: f64) -> bool {
         let last_ms = std::mem::replace(&mut self.pacing.last_real_ms, real_ms);
         let passed_ms = (real_ms - last_ms).max(0.0);
-        let mut changed = if self.is_playground {
+        let mut changed = if self.has_controls() {
             self.animate_live(passed_ms)
         } else {
             self.show_passage() | self.complete_passage()
@@ -181,18 +180,20 @@ impl Playback {
 
         let pace = match self.playhead() {
             Some(playhead) if playhead.motion().is_some() => None,
+            Some(playhead) if self.second.is_some() => {
+                let passage = &playhead.passage;
+                Some(Pace::Fixed((passage.to.1 - passage.from.1) as f64 / passage.duration_ms()))
+            }
             Some(_) => Some(Pace::Flow),
-            None => Some(
-                self.pacing.guide.as_ref().map_or(Pace::Fixed(self.clock.speed()), Guide::pace),
-            ),
+            None => Some(Pace::Fixed(self.clock.speed())),
         };
-        let status = self.pacing.guide.as_ref().map(Guide::skipping_ms);
+        // A lesson animates only the decisions that its steps are about.
+        let shows_decisions =
+            self.has_controls() || self.second.is_some() || self.scenario.program.beats.is_empty();
         for run in self.owners() {
             let mut run = run.write();
             changed |= run.advance_trail(passed_ms) | pace.is_some_and(|pace| run.follow(pace));
-            changed |= run.set_guidance(status);
-            // A lesson animates only the decisions that its steps are about.
-            if self.lesson_view.is_none() && !is_welcome(&self.scenario) {
+            if shows_decisions {
                 changed |= run.follow_decisions(self.clock.speed(), self.now());
             }
         }
@@ -214,9 +215,8 @@ impl Playback {
 
     /// Publishes the pacing to components, for a frame that is built outside an animation frame.
     pub fn publish_pacing(&self) {
-        let status = self.pacing.guide.as_ref().map(Guide::skipping_ms);
         for run in self.owners() {
-            run.write().set_guidance(status);
+            run.write().is_guided = self.is_guided();
         }
     }
 

@@ -12,6 +12,7 @@ use crate::diagram::scene::Cue;
 use crate::i18n::Locale;
 use crate::platform::real_time;
 use crate::state::lesson::stops::{locate, stops, Stop};
+use crate::state::lesson::welcome::is_welcome;
 use crate::state::motion::{Lookahead, Passage, Playhead};
 use crate::state::msg::StopAt;
 use crate::state::slice::{Slice, FIRST_SLICE_MS};
@@ -19,10 +20,20 @@ use crate::state::slice::{Slice, FIRST_SLICE_MS};
 /// Most recorded events that a passage waits for, if a seek to its start is still on its way.
 const MAX_AWAITED_EVENTS: u32 = 20_000;
 
+/// The way in which a passage ends.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum End {
+    /// It reaches its destination, whatever the auto-pause condition.
+    Destination,
+    /// Playback pauses after it.
+    Pause,
+    /// Playback goes on after it.
+    Continue,
+}
+
 pub(super) struct Playing {
     pub playhead: Playhead,
-    /// Whether playback goes on after it.
-    pub continues: bool,
+    pub end: End,
 }
 
 impl Playback {
@@ -48,7 +59,7 @@ impl Playback {
         let playhead = Playhead { passage: Rc::new(passage), position_ms: 0.0 };
 
         self.core.write().end_animation();
-        self.passage = Some(Playing { playhead, continues: false });
+        self.passage = Some(Playing { playhead, end: End::Destination });
         self.clock.set_playing(true);
         self.show_passage();
     }
@@ -64,25 +75,27 @@ impl Playback {
             || matches!(to, Stop::Question(_))
             || end_ms >= self.until_ms();
         self.play_to(from, (to, end_ms));
-        if let Some(playing) = &mut self.passage {
-            playing.continues = may_continue && !pauses;
+        if let Some(playing) = self.passage.as_mut().filter(|_| may_continue) {
+            playing.end = if pauses { End::Pause } else { End::Continue };
         }
     }
 
     fn plan(&self, from: Stop, (to, to_ms): (Stop, Ms)) -> Option<Passage> {
-        if self.is_seeking() {
+        // The two runs of a comparison have different motions.
+        if self.is_seeking() || self.second.is_some() {
             return None;
         }
 
         // Built-in lessons are light, and have to play alike on every machine.
         let slice = Slice::new(real_time::now_ms, FIRST_SLICE_MS);
-        let is_late = || self.scenario.lesson_id().is_none() && slice.is_over();
+        let is_built_in = self.scenario.lesson_id().is_some() || is_welcome(&self.scenario);
+        let is_late = || !is_built_in && slice.is_over();
         let session = &self.core.read().session;
         let ahead = Lookahead::of(session, self.now(), to_ms, &is_late)?;
 
         let outline = Outline::of(session, self.until_ms());
         let mut cue = Cue::new(&self.scenario, &outline, (to, false), None, Locale::En);
-        cue.apply(&self.lesson_view.clone().unwrap_or_default());
+        cue.apply(&self.opened);
         Some(Passage::plan(&ahead, from, to, &interest(&cue, &outline)))
     }
 
@@ -109,7 +122,7 @@ impl Playback {
         // A flow is too heavy for one frame. The session follows it in slices, as it does the clock.
         if playhead.motion().is_some() {
             // An action stays done while the picture catches up with it.
-            let earliest_ms = if self.is_playground { self.now() } else { 0 };
+            let earliest_ms = if self.has_controls() { self.now() } else { 0 };
             let now_ms = playhead.now_ms().max(earliest_ms);
             self.clock.set_now(now_ms as f64);
             run.session.seek_time(now_ms);
@@ -120,12 +133,12 @@ impl Playback {
 
     /// Ends a passage that has been played. Returns whether it has.
     pub(super) fn complete_passage(&mut self) -> bool {
-        let Some(Playing { playhead, continues }) = &self.passage else { return false };
+        let Some(Playing { playhead, end }) = &self.passage else { return false };
         if playhead.share() < 1.0 || self.now() < playhead.passage.to.1 {
             return false;
         }
 
-        let continues = *continues;
+        let continues = *end == End::Continue;
         self.seek_time(self.now());
         self.clock.set_playing(continues);
         true

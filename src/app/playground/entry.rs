@@ -110,16 +110,39 @@ impl Root {
         self.setup.forget_history();
     }
 
-    /// Makes the open source the challenge itself, because its author has just run it.
-    pub(in crate::app) fn forget_attempt(&mut self) {
-        if self.is_challenge() {
-            self.close_playground();
+    /// Leaves the playground for another scenario that the user has run in the editor. A challenge
+    /// starts anew, with the open source as its own.
+    pub(in crate::app) fn follow_edited_source(&mut self, replaced: &str) {
+        let is_challenge = self.is_challenge();
+        if is_challenge {
             write_for_tab(OWN_CHALLENGE, "");
+        }
+
+        let is_other =
+            self.play.is_playground() && title_of(replaced) != title_of(&self.play.text());
+        if is_challenge || is_other {
+            self.close_playground();
+            self.play.set_playground(is_challenge);
+            self.update_url(Entry::Same, None);
         }
     }
 
-    /// Continues the open run in the playground, unless that is open.
+    /// Gives the controls to a scenario outside the playground. Whatever the user wrote in its source
+    /// is its script, which no action replaces.
+    fn attach_controls(&mut self) {
+        let text = &self.play.scenario.text;
+        if self.playground.as_ref().is_none_or(|playground| playground.known_text != *text) {
+            let start = Version { text: Rc::clone(text), at_ms: Some(0) };
+            self.playground = Some(Box::new(PlaygroundState::new(start, None, &self.chunk.send)));
+        }
+    }
+
+    /// Continues the open run in the playground, unless it has the controls.
     pub(in crate::app) fn start_playground(&mut self) {
+        if self.play.has_controls() && !self.play.is_playground() {
+            return self.attach_controls();
+        }
+
         let text = self.play.text();
         self.follow_scenario();
         // The workbench may have replaced the scenario.

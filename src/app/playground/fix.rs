@@ -7,8 +7,26 @@ use crate::app::Root;
 use crate::state::history::Version;
 use crate::state::playground::fix::Fix;
 use crate::state::playground::ManualRun;
+use crate::ui::focus;
 
 impl Root {
+    /// Pauses, and opens Fix it as soon as the playground knows what has gone wrong.
+    pub(in crate::app) fn ask_for_fixes(&mut self) {
+        self.start_playground();
+        self.play.seek_time(self.play.now());
+        if let Some(playground) = &mut self.playground {
+            playground.awaits_fixes = true;
+            playground.reported = None;
+        }
+    }
+
+    pub(super) fn open_awaited_fixes(&mut self) {
+        let Some(playground) = &mut self.playground else { return };
+        if playground.reported.is_some() && std::mem::take(&mut playground.awaits_fixes) {
+            focus::press_when_drawn("[data-testid=fix-it]");
+        }
+    }
+
     /// Plays the run with a fix. It takes the place of another fix, so one Undo returns from either.
     pub(super) fn try_fix(&mut self, fix: &Fix) {
         let replaced = self.version();

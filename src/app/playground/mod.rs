@@ -1,4 +1,4 @@
-//! The app's side of the playground: its requests, its report and its page. The first module
+//! The app's side of the playground: its requests, its report and its context. The first module
 //! reaches this code only through the chunk's table.
 
 mod challenge;
@@ -19,17 +19,15 @@ use super::component::RootMsg;
 use super::Root;
 use crate::i18n::setup::SetupText;
 use crate::i18n::Locale;
-use crate::state::frame::Frame;
 use crate::state::history::Version;
 use crate::state::lesson::stops::Stop;
-use crate::state::msg::Msg;
+use crate::state::msg::{Msg, Tab};
 use crate::state::playground::context::{Notice, Playground, Request};
 use crate::state::playground::{
     Addition, Control, Conversion, Edit, Experiment, Observed, Origin, Present,
 };
 use crate::state::playground::{ControlText, ManualRun};
 use crate::state::setup;
-use crate::ui::playground::PlaygroundPage;
 
 /// Without a passage, "Skip the wait" stops this long before the change, so that the user sees it.
 const LEAD_IN_MS: Ms = 400;
@@ -41,6 +39,10 @@ pub(super) struct PlaygroundState {
     /// The same for the scenario on the other side of a ready question.
     other_start: Option<Version>,
     origin: Option<Origin>,
+    /// The opened source, as of the start or the last control. Any other comes from the editor.
+    known_text: Rc<str>,
+    /// Whether Fix it opens with the next complete report.
+    awaits_fixes: bool,
     /// The source that was last stored.
     saved_text: Rc<str>,
     /// Whether the user has used a control on this run.
@@ -68,6 +70,8 @@ impl PlaygroundState {
         Self {
             experiment: Experiment::new(&start.text),
             shared: Playground { send: send.reform(RootMsg::Playground), ..Playground::default() },
+            known_text: Rc::clone(&start.text),
+            awaits_fixes: false,
             start,
             other_start: None,
             origin,
@@ -241,8 +245,11 @@ impl Root {
         self.watch();
     }
 
-    /// Uncovers the diagram and plays.
+    /// Uncovers the diagram and plays, after a control has been used.
     fn watch(&mut self) {
+        if let Some(playground) = &mut self.playground {
+            playground.known_text = Rc::clone(&self.play.scenario.text);
+        }
         (self.state.selection, self.state.goes_on) = (None, false);
         self.play.clock.set_playing(true);
     }
@@ -254,7 +261,9 @@ impl Root {
             return;
         };
         let skipped = self.play.now()..(until_ms - LEAD_IN_MS).max(self.play.now());
-        self.extend_beyond(until_ms);
+        if self.play.is_playground() || until_ms > self.play.until_ms() {
+            self.extend_beyond(until_ms);
+        }
         let interruption = self.play.interrupt();
         if !self.play.play_on(interruption, until_ms) {
             self.play.seek_time(skipped.end);
@@ -321,27 +330,24 @@ impl Root {
             return true;
         }
 
-        // A longer run is opened again, which would cut a passage short.
-        let is_extended = self.play.playhead().is_none() && self.extend_beyond(self.play.now());
+        // A longer run is opened again, which would cut a passage short or change the editor's text.
+        let is_editing = self.shows_workbench() && self.state.tab == Tab::Scenario;
+        let can_extend = self.play.is_playground() && self.play.playhead().is_none() && !is_editing;
+        let is_extended = can_extend && self.extend_beyond(self.play.now());
         let is_reported = !self.play.is_seeking() && self.update_report();
+        self.open_awaited_fixes();
         is_extended || is_reported
     }
 
-    pub(super) fn playground_page(&self, calm: &Rc<Frame>) -> Html {
-        let Some(playground) = &self.playground else { return Html::default() };
+    pub(super) fn playground_context(&self) -> Option<Playground> {
+        let playground = self.playground.as_ref()?;
         let notice = playground.notice.as_ref().filter(|(_, text)| *text == self.play.text());
         let has_steps = !self.play.scenario.program.beats.is_empty() && !self.is_challenge();
-        let context = Playground {
+        Some(Playground {
             notice: notice.map(|(notice, _)| notice.clone()),
             lesson_stop: has_steps
                 .then(|| playground.origin.as_ref().map_or(Stop::Outcome, |origin| origin.stop)),
             ..playground.shared.clone()
-        };
-
-        html! {
-            <ContextProvider<Playground> {context}>
-                <PlaygroundPage frame={self.frame.clone()} calm={calm.clone()} on={self.on.clone()} />
-            </ContextProvider<Playground>>
-        }
+        })
     }
 }

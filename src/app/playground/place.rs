@@ -8,7 +8,6 @@ use crate::state::lesson::scenario::lang;
 use crate::state::playground::context::Task;
 use crate::state::playground::Challenge;
 use crate::state::setup::{Exit, Place};
-use crate::state::storage::title_of;
 use crate::state::teaching::challenge_number;
 use crate::ui::page_header::HeaderText;
 use crate::ui::presenter::WorkshopText;
@@ -19,11 +18,7 @@ impl Root {
         let locale = self.settings.locale;
         let text = HeaderText(locale);
 
-        // The workbench may have replaced the scenario.
-        let playground = self
-            .playground
-            .as_ref()
-            .filter(|one| title_of(&one.start.text) == title_of(&scenario.text))?;
+        let playground = self.playground.as_ref().filter(|_| self.play.is_playground())?;
         let origin = playground.origin.as_ref();
         let exit = match (
             origin.and_then(|origin| origin.slide_number),

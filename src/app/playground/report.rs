@@ -8,12 +8,12 @@ use lockstep_sim::world::World;
 use super::PlaygroundState;
 use crate::app::Root;
 use crate::diagram::motion::{MotionText, Narrator};
+use crate::diagram::scene::PlaygroundCue;
 use crate::platform::real_time;
 use crate::state::motion::Playhead;
 use crate::state::playground::context::MotionLine;
 use crate::state::playground::{Counters, Observed, Present, Report};
 use crate::state::slice::{Slice, SLICE_MS};
-use crate::ui::playground::PlaygroundPage;
 
 /// The time between two reports during playback, in real ms. While tokens travel, a report waits
 /// for them for up to the longer time, unless fast playback would leave it far behind.
@@ -39,9 +39,13 @@ impl Root {
         });
 
         let motion_ms = self.motion_ms();
-        let Some(((report, motion), playground)) = next.zip(self.playground.as_deref_mut()) else {
+        let Some(((mut report, motion), playground)) = next.zip(self.playground.as_deref_mut())
+        else {
             return false;
         };
+        if !self.play.is_playground() {
+            report.timeline_ms = self.play.until_ms().max(1);
+        }
         playground.reported_real_ms = self.real_ms;
         playground.reported_motion_ms = motion_ms;
         self.play.has_traffic = report.board.traffic.is_some_and(|rate| rate > 0);
@@ -54,7 +58,7 @@ impl Root {
             return false;
         }
 
-        let has_same_diagram = PlaygroundPage::has_same_diagram(&report, &shared.report);
+        let has_same_diagram = PlaygroundCue::of(&report) == PlaygroundCue::of(&shared.report);
         shared.report = Rc::new(report);
         shared.motion = motion;
         if has_same_diagram && self.play.clock.playing() {

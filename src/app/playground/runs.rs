@@ -115,7 +115,7 @@ impl Root {
         let run = self.version();
         let is_challenge = self.is_challenge();
         let Some(playground) = self.playground.as_deref_mut() else { return };
-        if playground.saved_text == run.text || is_embedded() {
+        if playground.saved_text == run.text || is_embedded() || !self.play.is_playground() {
             return;
         }
 

@@ -73,7 +73,7 @@ impl OffscreenRun {
         task: Weak<()>,
     ) -> Self {
         let mut play = Playback::new(Rc::clone(scenario));
-        play.lesson_view = Some(opened.clone());
+        play.opened = opened.clone();
 
         let outline = Outline::of(&play.core.read().session, play.until_ms());
         let state = ViewState { size: SLIDE_SIZE, presenting: true, ..ViewState::default() };

@@ -116,7 +116,7 @@ impl Root {
             Request::Next => self.next_slide(),
             Request::Previous => self.previous_slide(),
             Request::GoTo(index) => {
-                if self.shows_playground() {
+                if self.play.is_playground() {
                     self.leave_playground();
                 }
                 self.find_in_course();

@@ -56,7 +56,7 @@ impl Root {
 
     /// Whether the track alone reproduces the screen.
     pub(super) fn is_planned(&self, position: &Position) -> bool {
-        if self.play.is_playground() || self.playground.is_some() {
+        if self.play.is_playground() {
             return false;
         }
 

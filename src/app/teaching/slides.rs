@@ -193,11 +193,7 @@ impl Root {
         (self.state.selection, self.state.told) = (None, None);
         // Only the way from the slide before is animated, however fast the presenter clicks.
         self.play.core_of(Side::First).write().end_animation();
-        if is_animated
-            && self.shows_focus_view()
-            && slide.at_ms > self.play.now()
-            && !slide.kind.is_closing()
-        {
+        if is_animated && slide.at_ms > self.play.now() && !slide.kind.is_closing() {
             self.play.play_to(position.kind().into(), (slide.kind.into(), slide.at_ms));
         } else {
             self.play.seek_time(slide.at_ms);
@@ -207,14 +203,7 @@ impl Root {
                 self.play.core_of(Side::First).write().end_animation();
             }
         }
-        let uses_panel = matches!(
-            slide.kind,
-            SlideKind::Question(_) | SlideKind::Answer(_) | SlideKind::Goals | SlideKind::Fix
-        );
-        (self.state.tab, self.state.panel_open) = (Tab::Lesson, uses_panel);
-        if uses_panel {
-            self.keep_panel();
-        }
+        self.state.panel_open = false;
     }
 
     /// Goes to a slide of an item of the current track.

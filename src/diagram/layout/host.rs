@@ -70,16 +70,12 @@ impl Context<'_> {
         let is_closed_broker =
             matches!(host.id, ActionTarget::Broker(_)) && self.scene.inside.is_none();
         let has_room = self.has_host_buttons(metrics) && line.w >= LINE_WITH_BUTTON_EM * metrics.px;
-        if is_closed_broker && (self.cue.is_detailed || has_room) {
-            let side = if self.cue.is_detailed {
-                metrics.least_target().min(rect.h)
-            } else {
-                line.take_right(metrics.gap());
-                metrics.control()
-            };
+        if is_closed_broker && has_room {
+            line.take_right(metrics.gap());
+            let side = metrics.control();
 
             // In the playground, this line is the only place for the key and hash of a send.
-            let has_send = self.scene.send_path.is_some() && !self.cue.is_detailed;
+            let has_send = self.scene.send_path.is_some();
             let has_label =
                 host.is_up && !has_send && line.w >= LINE_WITH_OPEN_LABEL_EM * metrics.px;
             let cell = line.take_right(if has_label { OPEN_BUTTON_EM * metrics.px } else { side });

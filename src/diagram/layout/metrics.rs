@@ -55,11 +55,6 @@ pub(crate) fn is_vertical(size: (f64, f64)) -> bool {
     size.0 < SMALLEST.0 && size.1 >= MIN_VERTICAL_HEIGHT
 }
 
-/// Extends an area downwards until it needs no scaling.
-pub(super) fn unscaled((w, h): (f64, f64)) -> (f64, f64) {
-    (w, h.max(if w < SMALLEST.0 { MIN_VERTICAL_HEIGHT } else { SMALLEST.1 }))
-}
-
 impl Metrics {
     /// Chooses the sizes for an area.
     pub(super) fn new(

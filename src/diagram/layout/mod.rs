@@ -67,7 +67,6 @@ static ROWS: Deferred<fn(&Context<'_>, &mut Picture)> = Deferred::new();
 /// Makes rows and the insides of nodes available. In the page, only the lesson chunk may call this.
 pub(crate) fn install_rows() {
     super::scene::inside::install();
-    super::scene::details::install();
     super::motion::install();
     ROWS.install(rows::place);
 }
@@ -87,20 +86,19 @@ impl Picture {
             no_status: Status::default(),
         };
         let is_short = is_simple && scene.lanes.iter().all(|lane| lane.strip.final_len <= 3);
-        let size = if cue.keeps_scale { metrics::unscaled(viewport.size) } else { viewport.size };
         let content = match cue.playground {
             Some(_) => Content::Playground,
             None if is_short => Content::Simple,
             None => Content::Usual,
         };
-        let usual = Metrics::new(size, viewport.is_slide, content, &scene.events);
+        let usual = Metrics::new(viewport.size, viewport.is_slide, content, &scene.events);
         let needs_rows = scene.inside.is_some() || cue.expansions > 0;
         let of_tiles = if needs_rows { None } else { tiles::fitting_metrics(&context, usual) };
 
         let mut picture = Self::new(of_tiles.unwrap_or(usual), scene.group);
         let others = scene.consumers.iter().filter(|one| Some(one.group) != scene.group);
         picture.other_consumers = others.filter_map(|one| one.id).collect();
-        picture.pinned = cue.selected.filter(|_| cue.is_detailed);
+        picture.pinned = cue.selected;
 
         match ROWS.get() {
             Some(place_rows) if of_tiles.is_none() => place_rows(&context, &mut picture),
@@ -108,9 +106,7 @@ impl Picture {
         }
 
         transit::draw(&context, &mut picture);
-        if !cue.is_detailed {
-            callout::draw(&context, &mut picture);
-        }
+        callout::draw(&context, &mut picture);
         picture
     }
 }

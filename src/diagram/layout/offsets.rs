@@ -1,7 +1,7 @@
 //! The markers of offsets between the tokens of a queue.
 
 use super::strip::Cell;
-use super::{Align, Anchor, Area as _, Context, Detail, Metrics, Picture, Shape, Style};
+use super::{Anchor, Area as _, Context, Detail, Metrics, Picture, Shape, Style};
 use crate::diagram::geometry::Rect;
 use crate::diagram::scene::Lane;
 use crate::diagram::svg::Path;
@@ -20,10 +20,7 @@ impl Context<'_> {
         let metrics = picture.metrics;
         let has_status = self.cue.is_lesson || metrics.detail == Detail::Tiles;
         let mut markers = vec![(lane.reset, "marker is-alert")];
-        if self.cue.is_detailed {
-            markers.push((lane.has_offset.then_some(lane.next), "marker"));
-            markers.push((Some(lane.strip.len), "marker is-max"));
-        } else if self.cue.parts.offsets && has_status {
+        if self.cue.parts.offsets && has_status {
             markers.push((lane.has_offset.then_some(lane.next), "marker"));
             markers.push((lane.pull, "marker is-pull"));
         } else if self.cue.is_lesson {
@@ -36,14 +33,10 @@ impl Context<'_> {
             }
         }
 
-        let has_committed =
-            self.cue.is_detailed || lane.shows_commit || !(self.cue.parts.offsets && has_status);
+        let has_committed = lane.shows_commit || !(self.cue.parts.offsets && has_status);
         if let Some(bar) = bar(metrics, cells, lane.committed).filter(|_| has_committed) {
             committed(picture, bar);
             picture.anchor(Anchor::Committed(lane.queue), bar);
-        }
-        if self.cue.is_detailed {
-            other_offsets(picture, lane, cells);
         }
     }
 
@@ -81,48 +74,4 @@ fn committed(picture: &mut Picture, bar: Rect) {
         .dh(-2.0 * (foot + 1.0))
         .l(foot, -foot - 1.0);
     picture.add(Shape::Path("marker is-committed", path.z()), bar);
-}
-
-/// Marks the offsets of the other consumer groups with hollow triangles.
-fn other_offsets(picture: &mut Picture, lane: &Lane, cells: &[Cell<'_>]) {
-    for (_, offset) in &lane.other_offsets {
-        if let Some(bar) = bar(picture.metrics, cells, Some(*offset as usize)) {
-            let path = Path::at(bar.centre().0, bar.y + OVERHANG)
-                .l(OVERHANG, -1.5 * OVERHANG)
-                .dh(-2.0 * OVERHANG);
-            picture.add(Shape::Path("marker is-other", path.z()), bar);
-        }
-    }
-}
-
-/// Writes each message's offset in a line below it, and the letters of the other consumer groups between them.
-pub(super) fn label_offsets(picture: &mut Picture, lane: &Lane, cells: &[Cell<'_>], line: Rect) {
-    let metrics = picture.metrics;
-    let Some(first) = cells.first().filter(|_| lane.strip.len > 0) else { return };
-
-    for cell in cells.iter().filter(|cell| cell.position < lane.strip.len) {
-        let place = Rect { x: cell.rect.x, w: cell.rect.w, ..line };
-        picture.optional_text(
-            place,
-            Style::Note,
-            Align::Middle,
-            &[cell.position.to_string().into()],
-        );
-    }
-
-    let number_w = metrics.measure(Style::Note, &lane.strip.len.to_string());
-    let room = (metrics.token.0 - number_w).min(2.0 * metrics.inset());
-    for offset in first.position..=first.position + cells.len() {
-        let here = lane.other_offsets.iter().filter(|(_, own)| *own as usize == offset);
-        let letters: String = here.map(|(letter, _)| letter).collect();
-        if let Some(bar) = bar(metrics, cells, Some(offset)) {
-            let place = Rect { x: bar.x, w: bar.w, ..line }.centred(room, line.h);
-            picture.optional_text(
-                place,
-                Style::Strong,
-                Align::Middle,
-                &[letters.into(), "…".into()],
-            );
-        }
-    }
 }

@@ -345,16 +345,6 @@ impl Picture {
         self.text(line, status.tone.into(), align, &status.words)
     }
 
-    /// Adds one line for each status that fits an area.
-    pub(super) fn lines(&mut self, mut area: Rect, all: &[Status]) {
-        let line_h = self.metrics.line();
-        for status in all {
-            if area.h + 0.5 >= line_h && self.least_width(status) <= area.w {
-                self.status(area.take_top(line_h), Align::Start, status);
-            }
-        }
-    }
-
     /// Returns the width of a status in its shortest form.
     pub(super) fn least_width(&self, status: &Status) -> f64 {
         let px = Style::from(status.tone).measuring_px(self.metrics.px);

@@ -264,7 +264,6 @@ fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
         reset,
         pull: pull.map(|offset| offset as usize),
         has_offset: group.is_none_or(|group| has_offset(source, group, lane)),
-        other_offsets: lane.others.clone(),
         is_stalled,
         is_removed: !lane.retry && !lane.writable,
         is_held_back,

@@ -129,7 +129,6 @@ impl Builder<'_> {
             group: self.group,
             name: source.display_name(name),
             status: self.status(id, status),
-            details: Vec::new(),
             has_ended,
             has_crashed,
             has_no_queue,

@@ -3,9 +3,7 @@
 use std::rc::Rc;
 
 use lockstep_scenario::{parse_label, Focus, Lang, Part, StepView, Subject as Declared, Text};
-use lockstep_sim::base::ids::{
-    BrokerId, MessageGroupId, MessageQueue, Ms, MsgId, Party, ProducerId, TopicId,
-};
+use lockstep_sim::base::ids::{BrokerId, MessageQueue, Ms, MsgId, Party, ProducerId, TopicId};
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 
@@ -152,16 +150,9 @@ pub(crate) struct Cue {
     pub reserved: Parts,
     /// Whether steps describe the run. The diagram then draws only the parts that they need.
     pub is_lesson: bool,
-    /// Whether every node has the workbench's details, and none is emphasized.
-    pub is_detailed: bool,
-    /// Whether a low area scrolls. Otherwise the picture is scaled down.
-    pub keeps_scale: bool,
-    /// Whether a question is open, whose answer a detail could reveal.
-    pub is_asking: bool,
     /// How often the user has opened a count of hidden items.
     pub expansions: usize,
     pub selected: Option<MsgId>,
-    pub selected_route: Option<MessageGroupId>,
     /// The name of the node whose inside is drawn.
     pub open: Option<Rc<str>>,
     pub chart: Option<ChartCue>,
@@ -419,33 +410,10 @@ impl Cue {
         };
     }
 
-    /// Asks for the whole system with all details, as the workbench does.
-    pub(crate) fn show_details(&mut self, outline: &Outline, is_asking: bool) {
-        self.is_lesson = false;
-        self.is_detailed = true;
-        self.is_asking = is_asking;
-        self.parts = Parts {
-            keys: true,
-            hash: true,
-            locks: true,
-            offsets: true,
-            delay_levels: true,
-            dead_letters: outline.has_dead_letters || outline.has_failures,
-            repeats: false,
-            ..self.parts
-        };
-        self.reserved = self.parts;
-    }
-
     /// Whether a step tells the committed offset from the consumer's. In a run that never returns to
     /// the committed one, a single offset is enough.
     pub(crate) fn shows_commits(&self, outline: &Outline) -> bool {
         self.chart.is_some() || self.is_lesson && (self.open.is_some() || outline.has_offset_loss)
-    }
-
-    /// Whether rows have the route of each message group, and not only the path of one send.
-    pub(crate) fn has_routes(&self) -> bool {
-        self.is_lesson || self.is_detailed
     }
 
     /// Returns the open node, if it exists in a state of the run.
@@ -468,6 +436,28 @@ impl Cue {
     pub(crate) fn messages(&self) -> impl Iterator<Item = MsgId> + '_ {
         self.targets.iter().filter(|_| self.is_settled).filter_map(|target| target.message())
     }
+}
+
+/// Returns the subject of a step's callout.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn callout_subject(
+    scenario: &Scenario,
+    stop: Stop,
+    world: &World,
+    topic: Option<TopicId>,
+) -> Option<Subject> {
+    let callout = scenario.presentation().callout(stop.line(&scenario.program)?)?;
+    match resolve(&callout.subject, world, topic)? {
+        Target::Entity(subject) => Some(subject),
+        Target::Processed(msg) => Some(Subject::Message(msg)),
+    }
+}
+
+/// Returns the first message that a text names, or else its first queue or client.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn named_subject(text: &str, world: &World, topic: Option<TopicId>) -> Option<Subject> {
+    let named = words(text).filter_map(|word| entity(word, world, topic));
+    named.min_by_key(|subject| !matches!(subject, Subject::Message(_)))
 }
 
 fn words(text: &str) -> impl Iterator<Item = &str> {

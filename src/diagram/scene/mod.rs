@@ -5,7 +5,6 @@
 mod broker;
 mod consumers;
 mod cue;
-pub(super) mod details;
 mod extent;
 mod gaps;
 mod hosts;
@@ -36,6 +35,8 @@ use lockstep_view::history::History;
 use lockstep_view::itinerary::Leg;
 use lockstep_view::stage::{hue, Named};
 
+#[cfg(target_arch = "wasm32")]
+pub(crate) use cue::{callout_subject, named_subject};
 pub(crate) use cue::{Callout, ChartCue, Cue, Parts, PlaygroundCue, Target};
 pub(crate) use extent::Extent;
 pub(crate) use hosts::Host;
@@ -145,7 +146,6 @@ impl Scene {
             consumers,
         };
         rows::mark_unfinished(source, &groups, &mut scene.rows);
-        details::add(source, &views, &mut scene);
         scene.inside = inside::Inside::of(source, &views, &scene);
         scene.stage = Rc::new(views.into_iter().next().unwrap_or_default());
         scene

@@ -166,8 +166,6 @@ pub(crate) struct Producer {
     pub id: ProducerId,
     pub name: String,
     pub status: Status,
-    /// Further lines, most important first.
-    pub details: Vec<Status>,
     /// All its messages, if they are few.
     pub lines: Vec<SendLine>,
     /// The proxy through which it sends.
@@ -271,8 +269,6 @@ pub(crate) struct Lane {
     pub reset: Option<usize>,
     /// The offset of the next pull, if the step is about it and it differs from `next`.
     pub pull: Option<usize>,
-    /// The letters and consumer offsets of the other consumer groups.
-    pub other_offsets: Vec<(char, i64)>,
     /// Whether the consumer group has an offset. Otherwise, `next` is the minimum offset.
     pub has_offset: bool,
     pub is_stalled: bool,
@@ -312,8 +308,6 @@ pub(crate) struct Consumer {
     pub group: GroupId,
     pub name: String,
     pub status: Status,
-    /// Further lines, most important first.
-    pub details: Vec<Status>,
     pub has_ended: bool,
     pub has_crashed: bool,
     /// Whether it is running, but no queue is assigned to it.

@@ -29,50 +29,34 @@ impl Scene {
     /// Returns the nodes in the order in which a message passes them.
     pub(crate) fn nodes(&self, text: SceneText) -> Vec<Node> {
         let mut nodes = Vec::new();
-        let mut add = |id, name: String, status: &Status, details: &[Status]| {
-            let longest =
-                [status].into_iter().chain(details).filter_map(|status| status.words.first());
-            let status = longest.map(|words| &*words.text).collect::<Vec<_>>().join(" · ");
+        let mut add = |id, name: String, status: &Status| {
+            let status =
+                status.words.first().map(|words| words.text.to_string()).unwrap_or_default();
             nodes.push(Node { id, name, status });
         };
 
         for producer in &self.producers {
             let id = ActionTarget::Subject(Subject::Producer(producer.id));
-            add(
-                id,
-                format!("{} {}", text.producer(), producer.name),
-                &producer.status,
-                &producer.details,
-            );
+            add(id, format!("{} {}", text.producer(), producer.name), &producer.status);
         }
         for route in &self.routes {
             if let Some(id) = route.message_group {
                 let path = Status::new(Tone::Quiet, [self.steps(route).join(" → ")]);
-                add(
-                    ActionTarget::Subject(Subject::MessageGroup(id)),
-                    route.series.clone(),
-                    &path,
-                    &[],
-                );
+                add(ActionTarget::Subject(Subject::MessageGroup(id)), route.series.clone(), &path);
             }
         }
         for host in self.proxies.iter().chain(&self.brokers) {
-            add(host.id, host.name.clone(), &host.status, &[]);
+            add(host.id, host.name.clone(), &host.status);
         }
         for slave in &self.slaves {
             if let ShelfKind::Slave(id) = slave.kind {
-                add(ActionTarget::Broker(id), slave.titles[0].clone(), &slave.status, &[]);
+                add(ActionTarget::Broker(id), slave.titles[0].clone(), &slave.status);
             }
         }
         for consumer in &self.consumers {
             if let Some(id) = consumer.id {
                 let id = ActionTarget::Subject(Subject::Client(id));
-                add(
-                    id,
-                    format!("{} {}", text.consumer(), consumer.name),
-                    &consumer.status,
-                    &consumer.details,
-                );
+                add(id, format!("{} {}", text.consumer(), consumer.name), &consumer.status);
             }
         }
         nodes

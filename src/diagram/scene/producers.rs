@@ -50,7 +50,6 @@ fn producer(source: &Source<'_>, view: &ProducerView) -> Producer {
         unreachable: source.system().unreachable(party),
         proxy: source.system().proxy_of(party),
         lines,
-        details: Vec::new(),
         rank: named.unwrap_or(if failed > 0 { TROUBLED } else { IN_USE }),
     }
 }
@@ -264,7 +263,7 @@ fn route(source: &Source<'_>, view: &StageView, index: usize, port: &PortView) -
         _ => None,
     };
     Route {
-        message_group: port.group.filter(|_| source.cue.is_detailed),
+        message_group: port.group,
         series: port.letter.to_string(),
         hue: port.hue,
         key: port.key.to_string(),

@@ -120,8 +120,6 @@ fn add_screens(
                 add_picture(out, &shot.place, &Picture::of_time_chart(&chart, VIEWPORTS[0].size.0));
             }
 
-            cue.open = None;
-            cue.show_details(&player.outline, false);
             shot.add(out, player, "workbench", &cue, &WORKBENCH_VIEWPORTS);
             shots.push(shot);
         }

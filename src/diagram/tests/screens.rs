@@ -21,11 +21,10 @@ use crate::state::playground::{Counters, Observed};
 
 const SYSTEMS: u64 = 100;
 
-/// Returns the scenes of a lesson, the workbench and the playground, closed and with open nodes.
+/// Returns the scenes of a lesson, a plain run and the playground, closed and with open nodes.
 fn scenes(player: &mut Player, now_ms: Ms) -> Vec<Scene> {
     let lesson = Cue { is_lesson: true, ..player.scene((Stop::Outcome, now_ms), Locale::En).1 };
-    let mut workbench = lesson.clone();
-    workbench.show_details(&player.outline, false);
+    let plain = Cue { is_lesson: false, ..lesson.clone() };
 
     let world = player.session.world();
     let member = world.clients.iter().find(|process| process.group().index() == 0);
@@ -33,7 +32,7 @@ fn scenes(player: &mut Player, now_ms: Ms) -> Vec<Scene> {
     nodes.extend(member.map(|process| world.shared.names.clients[process.id().index()].clone()));
 
     let mut scenes = Vec::new();
-    for closed in [lesson, workbench, player.open_playground()] {
+    for closed in [lesson, plain, player.open_playground()] {
         for cue in nodes.iter().map(|node| opened(&closed, node)).chain([closed.clone()]) {
             scenes.push(player.scene_with(&cue, (0, None), now_ms, Locale::En));
         }

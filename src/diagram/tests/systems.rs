@@ -40,14 +40,11 @@ fn check_systems(is_workbench: bool) {
         let mut rng = Rng::with_seed(seed);
         let mut player = Player::new(&system(&mut rng));
         let locale = Locale::ALL[rng.usize(..2)];
-        let mut cue = if is_workbench || seed % 3 == 0 {
+        let mut cue = if seed % 3 == 0 {
             player.scene((Stop::Outcome, 0), locale).1
         } else {
             player.open_playground()
         };
-        if is_workbench {
-            cue.show_details(&player.outline, false);
-        }
 
         let groups = &player.outline.world.shared.names.groups;
         let index = if rng.bool() { 0 } else { rng.usize(..groups.len()) };

@@ -84,5 +84,5 @@ impl Playground {
 /// Returns the context, or `None` outside the playground.
 #[hook]
 pub(crate) fn use_playground() -> Option<Playground> {
-    use_context::<Playground>()
+    use_context::<Option<Playground>>().flatten()
 }

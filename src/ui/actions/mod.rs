@@ -19,7 +19,7 @@ use lockstep_view::actions::ActionTarget;
 use lockstep_view::compare::Side;
 pub(crate) use long_press::use_long_press;
 pub use pointer::{asked, by_key, on_thing, run_of};
-pub(crate) use selection::{SelectionActions, TargetActions};
+pub(crate) use selection::TargetActions;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

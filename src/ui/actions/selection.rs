@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use lockstep_view::actions::{available_actions, ActionCategory, ActionTarget, AvailableAction};
-use lockstep_view::compare::Side;
 use yew::prelude::*;
 
 use super::{group, name, with_run};
@@ -11,22 +10,11 @@ use crate::i18n::actions::DeedText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::setup::SetupText;
 use crate::state::actions::{ActionMenu, MenuKind};
-use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::ui::diagram::OpenButton;
-use crate::ui::setup::Props;
 
 /// The number of actions that get a button. The menu has all of them.
 const MAX_BUTTONS: usize = 4;
-
-/// Renders nothing without a selection.
-#[component]
-pub(crate) fn SelectionActions(props: &Props) -> Html {
-    let Props { frame, on } = props;
-    let Some(subject) = frame.selection else { return Html::default() };
-    html! { <TargetActions frame={frame.clone()} target={ActionTarget::Subject(subject)} on={on.clone()} /> }
-}
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct TargetProps {
@@ -52,17 +40,12 @@ pub(crate) fn TargetActions(TargetProps { frame, target, on }: &TargetProps) -> 
     let menu = Msg::Hands(Some(ActionMenu::of(MenuKind::To(target))));
     let press = |msg: Msg| on.reform(move |_: MouseEvent| msg.clone());
 
-    // A card has this button in its header. Nodes are opened by their ids in the first run.
-    let is_in_card = use_focus_view().is_shown || !matches!(target, ActionTarget::Subject(_));
-    let can_open = !is_in_card && frame.side != Some(Side::Second);
     html! {
         <div class="selection-actions" role="group" aria-label={DeedText(frame.locale).title(name)}>
-            <b key="name" aria-hidden="true">{ name.clone() }</b>
             { for buttons.iter().map(|(label, command)| html! {
                 <button key={label.clone()} class="button small" onclick={press(Msg::Do(Rc::new([command.clone()])))}>{ label.clone() }</button>
             }) }
             <button key="more" class="button small quiet" aria-haspopup="dialog" onclick={press(menu)}>{ SetupText(frame.locale).more_actions() }</button>
-            <span key="open" class="selection-open">if can_open { <OpenButton {target} locale={frame.locale} /> }</span>
         </div>
     }
 }

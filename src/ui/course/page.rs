@@ -118,7 +118,7 @@ pub(crate) fn CoursePage(Props { frame, focuses_search, on }: &Props) -> Html {
                 <Library {lessons} filter={(*filter).clone()} {onfilter} />
             </main>
             <div class="course-notice">{ notice(frame, on) }</div>
-            <>{ lazy(Part::Dialogs, frame, on) }</>
+            <>{ lazy(Part::Dialogs(on), frame, on) }</>
         </div>
     }
 }

@@ -1,11 +1,14 @@
 //! Selection with the mouse and the arrow keys.
 
+use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
+use lockstep_view::compare::Side;
 use web_sys::Element;
 use yew::prelude::*;
 
 use crate::diagram::keyboard::{moved, Arrow};
 use crate::diagram::scene::Scene;
+use crate::state::focus_view::Request;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::actions::on_thing;
@@ -50,6 +53,21 @@ pub(super) fn use_clicks(select: Callback<Option<ActionTarget>>) -> Callback<Mou
     })
 }
 
+/// Selects an object and opens its card, or clears the selection.
+pub(crate) fn select(
+    target: Option<ActionTarget>,
+    side: Option<Side>,
+    on: &Callback<Msg>,
+    send: &Callback<Request>,
+) {
+    let subject = match target {
+        Some(ActionTarget::Subject(subject)) => Some(subject),
+        _ => None,
+    };
+    on.emit(Msg::Select(subject));
+    send.emit(Request::ShowCard(target.map(|target| (target, side))));
+}
+
 /// Moves the selection if the event is an arrow key without a modifier.
 pub(super) fn select_by_arrow(
     event: &KeyboardEvent,
@@ -66,4 +84,43 @@ pub(super) fn select_by_arrow(
             on.emit(Msg::Select(Some(subject)));
         }
     }
+}
+
+pub(crate) fn subject_at(event: &Event) -> Option<Subject> {
+    match on_thing(&event.target_dyn_into()?)? {
+        ActionTarget::Subject(subject) => Some(subject),
+        _ => None,
+    }
+}
+
+/// The handlers that connect the diagram with the timeline and the panel.
+#[derive(Clone, Default)]
+pub(super) struct WorkbenchHandlers {
+    pub onpointerover: Option<Callback<PointerEvent>>,
+    pub onpointerleave: Option<Callback<PointerEvent>>,
+    pub ondblclick: Option<Callback<MouseEvent>>,
+}
+
+impl WorkbenchHandlers {
+    pub(super) fn new(on: &Callback<Msg>) -> Self {
+        let send = on.clone();
+        let zoom = Callback::from(move |event: MouseEvent| {
+            if let Some(subject) = subject_at(&event) {
+                send.emit(Msg::Zoom(subject));
+            }
+        });
+
+        Self {
+            onpointerover: Some(on.reform(|event: PointerEvent| Msg::Hover(subject_at(&event)))),
+            onpointerleave: Some(on.reform(|_| Msg::Hover(None))),
+            ondblclick: Some(zoom),
+        }
+    }
+}
+
+pub(super) fn is_enter_on_diagram(event: &KeyboardEvent) -> bool {
+    let has_modifier = event.alt_key() || event.ctrl_key() || event.meta_key() || event.shift_key();
+    let target = event.target_dyn_into::<Element>();
+    let is_diagram = target.is_some_and(|target| target.class_list().contains("diagram-scroll"));
+    event.key() == "Enter" && is_diagram && !has_modifier
 }

@@ -7,9 +7,8 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
-use super::clicks::{select_by_arrow, use_clicks};
+use super::clicks::{is_enter_on_diagram, select, select_by_arrow, use_clicks, WorkbenchHandlers};
 use super::drawing::{draw, topic, viewport};
-use super::marker::skipping;
 use super::overlay::{locate, Overlay};
 use super::scrolling::{use_scroll_to, use_size, use_visible};
 use super::sections::Sections;
@@ -51,26 +50,18 @@ pub(crate) struct Props {
     #[prop_or_default]
     pub playground: Option<PlaygroundCue>,
     #[prop_or_default]
-    pub workbench: Option<Workbench>,
+    pub onscroll: Option<Callback<Event>>,
     pub on: Callback<Msg>,
-}
-
-/// The inputs of a diagram in the workbench, whose panel describes the selection.
-#[derive(Clone, PartialEq)]
-pub(crate) struct Workbench {
-    /// The queue to keep in view.
-    pub queue: Option<MessageQueue>,
-    pub onscroll: Callback<Event>,
-    /// Content that scrolls below the picture.
-    pub footer: Option<Html>,
 }
 
 /// The diagram, with its text alternative and the details of the selection.
 #[component]
 pub(crate) fn Diagram(
-    Props { frame, calm, stop, heading, playground, workbench, on }: &Props,
+    Props { frame, calm, stop, heading, playground, onscroll, on }: &Props,
 ) -> Html {
-    let has_panel = workbench.is_some();
+    let view = use_focus_view();
+    let is_workbench = view.is_workbench;
+    let has_panel = is_workbench && frame.shows_panel();
     let host = use_node_ref();
     use_size(&host, on);
     let run = frame.core.read();
@@ -82,8 +73,6 @@ pub(crate) fn Diagram(
         let outline = Outline::of(&run.session, frame.until_ms);
         match orders {
             Some(orders) => outline.left_open(orders),
-            // As in the playground, any queue may receive a message.
-            None if has_panel && frame.scenario.program.beats.is_empty() => outline.left_open(&[]),
             None => outline,
         }
     });
@@ -92,10 +81,13 @@ pub(crate) fn Diagram(
     let cue_stop = heading.unwrap_or(*stop);
     let topic = topic(frame);
 
-    let view = use_focus_view();
     let side = frame.side;
-    let selected_host = view.host.filter(|(_, own)| *own == side).map(|(host, _)| host);
-    let selection = calm.selection.map(ActionTarget::Subject).or(selected_host);
+    let entity = calm.selection.map(ActionTarget::Subject);
+    let clicked = view.card.filter(|(_, own)| *own == side).map(|(target, _)| target);
+    let selection = entity.or(clicked.filter(|target| !matches!(target, ActionTarget::Subject(_))));
+    // The workbench also selects from its timeline and its panel, where a card would be in the way.
+    let has_card = selection.is_some() && (selection == clicked || !is_workbench && side.is_none());
+
     let expansions = use_state_eq(|| 0);
     use_effect_with((frame.scenario.id.clone(), *stop), {
         let expansions = expansions.setter();
@@ -103,10 +95,6 @@ pub(crate) fn Diagram(
     });
 
     let selected = frame.selection.and_then(|subject| Target::Entity(subject).message());
-    let selected_route = match frame.selection {
-        Some(Subject::MessageGroup(id)) => Some(id),
-        _ => None,
-    };
     let key = (version, cue_stop, is_settled, topic, frame.locale, playground.clone());
     let cue_at = |stop, is_settled| {
         let mut cue = match playground {
@@ -117,13 +105,9 @@ pub(crate) fn Diagram(
         };
         cue.apply(&view.opened);
 
-        // A node that the step opens looks as it does in the lesson.
-        if has_panel && (cue.open.is_none() || view.opened != Opened::ByStep) {
-            cue.show_details(&outline, frame.asked.is_some());
-        }
-        Cue { selected, selected_route, keeps_scale: has_panel, expansions: *expansions, ..cue }
+        Cue { selected, expansions: *expansions, ..cue }
     };
-    let key = (key, selected, selected_route, *expansions, view.opened.clone(), frame.asked);
+    let key = (key, selected, *expansions, view.opened.clone());
     let cue = use_memo(key, |_| cue_at(cue_stop, is_settled));
 
     let open = cue.open_node(run.shown_world());
@@ -148,7 +132,7 @@ pub(crate) fn Diagram(
 
     // The workbench can step through the creation of the nodes. The first token must not
     // leave one that is still fading in.
-    let is_setting_up = has_panel && scene.now_ms == 0;
+    let is_setting_up = is_workbench && scene.now_ms == 0;
     let conditions = ViewConditions {
         title: frame.scenario.title(frame.locale).to_owned(),
         width: frame.size.0,
@@ -161,9 +145,10 @@ pub(crate) fn Diagram(
     let metrics = shown.metrics;
     let scale = f64::from(frame.size.0) / metrics.width;
 
-    let notify = workbench.as_ref().map(|workbench| workbench.onscroll.clone());
-    let (visible, onscroll) = use_visible(frame.size.1, notify);
-    let queue = workbench.as_ref().and_then(|workbench| workbench.queue);
+    let (visible, onscroll) = use_visible(frame.size.1, onscroll.clone());
+    // A comparison keeps the first queue that diverges in view.
+    let queue =
+        scene.lanes.iter().map(|lane| lane.queue).find(|queue| frame.parting.contains(queue));
     let opened = shown.at(&Anchor::Open).filter(|_| matches!(view.opened, Opened::Node(_)));
     // Following the motion would scroll the playground's controls away from the pointer.
     let followed = drawing.subject().filter(|_| playground.is_none());
@@ -185,25 +170,23 @@ pub(crate) fn Diagram(
     );
     use_scroll_to(&host, reason, subject.map(|rect| rect.y * scale..rect.bottom() * scale));
 
-    let inputs = (on.clone(), view.send.clone(), selected_host);
-    let select = use_callback(inputs, move |target, (on, send, selected_host)| {
-        let (subject, host) = match target {
-            Some(ActionTarget::Subject(subject)) => (Some(subject), None),
-            host => (None, host),
-        };
-        if host != *selected_host {
-            send.emit(Request::SelectHost(host.map(|host| (host, side))));
-        }
-
-        on.emit(Msg::Select(subject));
-        if has_panel && subject.is_some() {
-            on.emit(Msg::OpenTab(Tab::Why));
-        }
+    let opens_why = has_panel && frame.tab != Tab::Inspect;
+    let inputs = (on.clone(), view.send.clone(), side, opens_why);
+    let select =
+        use_callback(inputs, |target: Option<ActionTarget>, (on, send, side, opens_why)| {
+            select(target, *side, on, send);
+            if *opens_why && matches!(target, Some(ActionTarget::Subject(_))) {
+                on.emit(Msg::OpenTab(Tab::Why));
+            }
+        });
+    let handlers = use_memo(is_workbench.then(|| on.clone()), |on| {
+        on.as_ref().map(WorkbenchHandlers::new).unwrap_or_default()
     });
+    let WorkbenchHandlers { onpointerover, onpointerleave, ondblclick } = (*handlers).clone();
     let onclick = use_clicks(select.clone());
     // The focus may be in the lifecycle strip, which disappears with the selection.
     let has_strip = scene.inside.is_some() && selected.is_some();
-    let deselect = (selected_host.is_some() || has_strip).then(|| {
+    let deselect = (has_card && clicked.is_some() || has_strip).then(|| {
         on_escape(select.reform(|()| {
             focus::first_seen(&[".diagram-scroll"]);
             None
@@ -216,16 +199,19 @@ pub(crate) fn Diagram(
             Request::LookInside(None)
         }))
     });
-    let inputs = (on.clone(), frame.clone(), Rc::clone(&drawing));
-    let arrow = use_callback(inputs, move |event: KeyboardEvent, (on, frame, drawing)| {
-        // Without a selection, left and right move through the lesson.
-        if has_panel
-            || frame.selection.is_some()
-            || matches!(&*event.key(), "ArrowUp" | "ArrowDown")
-        {
-            select_by_arrow(&event, frame, &drawing.scene, on);
-        }
-    });
+    let inputs = (on.clone(), frame.clone(), Rc::clone(&drawing), is_workbench);
+    let arrow =
+        use_callback(inputs, move |event: KeyboardEvent, (on, frame, drawing, is_workbench)| {
+            if *is_workbench && frame.selection.is_some() && is_enter_on_diagram(&event) {
+                event.prevent_default();
+                return on.emit(Msg::OpenTab(Tab::Why));
+            }
+
+            // Without a selection, left and right move through the run.
+            if frame.selection.is_some() || matches!(&*event.key(), "ArrowUp" | "ArrowDown") {
+                select_by_arrow(&event, frame, &drawing.scene, on);
+            }
+        });
     let menu = use_callback(on.clone(), |event: MouseEvent, on| actions::asked(&event, on));
     actions::use_long_press(&host, &menu);
 
@@ -266,6 +252,7 @@ pub(crate) fn Diagram(
         cue: &cue,
         outline: &outline,
         has_panel,
+        has_card,
         picture: shown,
         scroller: &host,
         visible,
@@ -284,18 +271,21 @@ pub(crate) fn Diagram(
     let (width, height) = (num(metrics.width), num(metrics.height));
     // Until a seek has indexed its facts, a processed message looks like a skipped one.
     let class = classes!(
-        (!has_panel).then_some("stage"),
+        "stage",
         "diagram",
         is_moving.then_some("is-travelling"),
         (drawing.motion.is_some() && frame.playing).then_some("is-following"),
         (!run.is_fed()).then_some("is-incomplete")
     );
     let is_paused = drawing.motion.is_some() && !frame.playing;
-    let has_marks = has_panel || playground.is_some() && !run.trail().flow().is_empty();
+    let has_marks =
+        is_workbench || side.is_some() || playground.is_some() && !run.trail().flow().is_empty();
     let view_box = AttrValue::from(format!("0 0 {width} {height}"));
     let font = AttrValue::from(format!("font-size:{}px", num(metrics.px)));
     html! {
-        <div {class} data-detail={detail} data-dense={metrics.is_dense.then_some("")} onkeydown={deselect.or(close_node)}>
+        <div {class} data-detail={detail} data-dense={metrics.is_dense.then_some("")} onkeydown={deselect.or(close_node)}
+            {onpointerover} {onpointerleave} {ondblclick}>
+            <div key="map" class="diagram-map">if is_workbench { { lazy(Part::LagMap(queue), calm, on) } }</div>
             <div key="drawing" class="diagram-scroll" ref={&host} tabindex="0" role="group"
                 aria-label={StageText(frame.locale).arrows()} onkeydown={arrow} onmousedown={&onclick} onmouseup={&onclick} onclick={&onclick} {onscroll} oncontextmenu={menu}>
                 <div class="stage-canvas" style={format!("height:{}px", (metrics.height * scale) as u32)}>
@@ -309,9 +299,7 @@ pub(crate) fn Diagram(
                         </g>
                     </svg>
                 </div>
-                <div>{ workbench.as_ref().and_then(|workbench| workbench.footer.clone()) }</div>
             </div>
-            <div key="skipping" class="stage-viewport-end">{ skipping(frame) }</div>
             <div key="overlay">{ lazy(Part::Overlay(overlay), calm, on) }</div>
             <div key="list">{ lazy(Part::DiagramList(scene), calm, on) }</div>
         </div>
@@ -349,7 +337,7 @@ fn use_inner_legs(frame: &Frame, open: Option<Party>) {
 /// it is `queue`, or else the first fault.
 fn subject(picture: &Picture, cue: &Cue, queue: Option<MessageQueue>) -> Option<Rect> {
     let Some(playground) = &cue.playground else {
-        if !cue.is_lesson {
+        if !cue.is_lesson || queue.is_some() {
             let shelved = cue.messages().next().and_then(|msg| picture.at(&Anchor::Shelved(msg)));
             return shelved
                 .or_else(|| picture.at(&Anchor::Lane(queue?)))

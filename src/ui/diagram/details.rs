@@ -5,6 +5,7 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
+use lockstep_view::compare::Side;
 use yew::prelude::*;
 
 use super::lifecycle::LifecycleStrip;
@@ -13,10 +14,11 @@ use crate::diagram::scene::Node;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::live::LiveText;
 use crate::platform::embed::is_embedded;
+use crate::state::focus_view::{use_focus_view, Request};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::playground::context::use_playground;
-use crate::ui::actions::{SelectionActions, TargetActions};
+use crate::ui::actions::TargetActions;
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::playground::CardActions;
@@ -27,17 +29,22 @@ use crate::ui::workbench::panel::summary;
 const WIDTH: f64 = 360.0;
 const MARGIN: f64 = 10.0;
 
+/// The button that takes the focus when the keyboard opens a card.
+pub(crate) const CARD_BUTTON: &str = ".diagram .details header .icon-button";
+
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub frame: Rc<Frame>,
     pub subject: Subject,
     /// Left, top, right and bottom edge of the selection in the diagram.
     pub beside: [f64; 4],
+    /// Whether the panel explains the selection, which then outlasts the card.
+    pub has_panel: bool,
     pub on: Callback<Msg>,
 }
 
 #[component]
-pub(crate) fn Details(Props { frame, subject, beside, on }: &Props) -> Html {
+pub(crate) fn Details(Props { frame, subject, beside, has_panel, on }: &Props) -> Html {
     let is_playground = use_playground().is_some();
     let style = position(frame, *beside);
     let mut summary = summary(frame, *subject).unwrap_or_default();
@@ -46,12 +53,21 @@ pub(crate) fn Details(Props { frame, subject, beside, on }: &Props) -> Html {
         summary.title = LiveText(frame.locale).producer(&name);
     }
     let group = frame.stage.group.as_ref().map(|group| GroupId(group.index as u16));
+
+    let view = use_focus_view();
+    let close = if *has_panel {
+        view.on(Request::ShowCard(None))
+    } else {
+        on.reform(|()| Msg::Select(None))
+    };
     html! {
         <section class="details" {style} aria-live="polite">
-            { header(frame, summary.title, ActionTarget::Subject(*subject), on.reform(|()| Msg::Select(None))) }
-            <div class="details-life">if let Subject::Message(msg) = *subject { <LifecycleStrip frame={frame.clone()} {msg} {group} on={on.clone()} /> }</div>
-            <p data-testid="why">{ summary.sentence }</p>
-            <div>if is_playground { <CardActions frame={frame.clone()} target={ActionTarget::Subject(*subject)} on={on.clone()} /> } else if !is_embedded() { <SelectionActions frame={frame.clone()} on={on.clone()} /> }</div>
+            { header(frame, summary.title, ActionTarget::Subject(*subject), close) }
+            if !*has_panel {
+                <div class="details-life">if let Subject::Message(msg) = *subject { <LifecycleStrip frame={frame.clone()} {msg} {group} on={on.clone()} /> }</div>
+                <p data-testid="why">{ summary.sentence }</p>
+            }
+            <div>if is_playground { <CardActions frame={frame.clone()} target={ActionTarget::Subject(*subject)} on={on.clone()} /> } else if !is_embedded() { <TargetActions frame={frame.clone()} target={ActionTarget::Subject(*subject)} on={on.clone()} /> }</div>
         </section>
     }
 }
@@ -95,7 +111,8 @@ fn header(frame: &Frame, title: String, target: ActionTarget, close: Callback<()
     html! {
         <header>
             <h2>{ title }</h2>
-            <OpenButton {target} locale={frame.locale} {close} />
+            // Nodes are opened by their ids in the first run.
+            if frame.side != Some(Side::Second) { <OpenButton {target} locale={frame.locale} {close} /> }
             <button class="icon-button" aria-label={label} title={label} {onclick}>{ icon(Icon::Cross) }</button>
         </header>
     }

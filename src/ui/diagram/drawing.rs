@@ -52,7 +52,7 @@ pub(super) fn draw(
     drawing.with_decisions(source, run.recent().decisions().collect())
 }
 
-pub(super) fn topic(frame: &Frame) -> Option<TopicId> {
+pub(crate) fn topic(frame: &Frame) -> Option<TopicId> {
     frame.stage.lanes.first().map(|lane| lane.queue.topic)
 }
 

@@ -42,7 +42,7 @@ const ALWAYS: [State; 5] =
 const GIVEN_UP: [State; 3] = [State::DeadLetter, State::Skipped, State::Discarded];
 
 #[derive(PartialEq, Properties)]
-pub(super) struct Props {
+pub(crate) struct Props {
     pub frame: Rc<Frame>,
     pub msg: MsgId,
     pub group: Option<GroupId>,
@@ -50,7 +50,7 @@ pub(super) struct Props {
 }
 
 #[component]
-pub(super) fn LifecycleStrip(Props { frame, msg, group, on }: &Props) -> Html {
+pub(crate) fn LifecycleStrip(Props { frame, msg, group, on }: &Props) -> Html {
     // The visits that have been seen stay reachable after going back to an earlier one.
     let seen = use_memo((frame.core.clone(), frame.generation, *msg, *group), |_| {
         RefCell::new(Vec::<Visit>::new())

@@ -8,7 +8,7 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
-use super::details::{Details, HostDetails};
+use super::details::{Details, HostDetails, CARD_BUTTON};
 use super::lifecycle::{LifecycleBar, LifecycleStrip};
 use super::look_inside::{in_words, CloseButton};
 use super::scrolling;
@@ -31,8 +31,9 @@ pub(crate) struct Overlay<'a> {
     pub scene: &'a Scene,
     pub cue: &'a Cue,
     pub outline: &'a Rc<Outline>,
-    /// Whether a panel describes the selection. Only a broker or a proxy then has a card.
+    /// Whether a panel describes the selection. Its card then has only the actions.
     pub has_panel: bool,
+    pub has_card: bool,
     pub picture: &'a Picture,
     /// The element that scrolls, and its visible part in CSS px.
     pub scroller: &'a NodeRef,
@@ -50,11 +51,9 @@ impl Overlay<'_> {
         let text = DiagramText(frame.locale);
         let height = self.picture.metrics.height * self.scale;
 
-        let has_card = self.selection.is_some_and(|selection| self.has_card(selection));
-        let card = has_card.then(|| lazy(Part::Card(self), frame, on));
+        let card = self.has_card.then(|| lazy(Part::Card(self), frame, on));
 
-        // The workbench has its own timeline.
-        let has_chart = !self.has_panel && self.cue.chart.is_some();
+        let has_chart = self.cue.chart.is_some();
 
         html! {<>
             <div class="diagram-edge is-top">
@@ -141,10 +140,6 @@ impl Overlay<'_> {
         node.middle().min(node.y + self.picture.metrics.title()) * self.scale
     }
 
-    fn has_card(&self, target: ActionTarget) -> bool {
-        !self.has_panel || !matches!(target, ActionTarget::Subject(_))
-    }
-
     pub(crate) fn card(&self, frame: &Rc<Frame>, on: &Callback<Msg>) -> Option<Html> {
         let selection = self.selection?;
         let top_centre = Rect { x: self.picture.metrics.width / 2.0, ..Rect::default() };
@@ -156,7 +151,9 @@ impl Overlay<'_> {
 
         let frame = frame.clone();
         if let ActionTarget::Subject(subject) = selection {
-            return Some(html! { <Details {frame} {subject} {beside} on={on.clone()} /> });
+            return Some(
+                html! { <Details {frame} {subject} {beside} has_panel={self.has_panel} on={on.clone()} /> },
+            );
         }
 
         let nodes = self.scene.nodes(SceneText(frame.locale));
@@ -185,11 +182,8 @@ impl Overlay<'_> {
 
         let entry = |node: &Node| {
             let id = node.id;
-            let has_card = self.has_card(id);
             let onclick = self.select.reform(move |_: MouseEvent| {
-                if has_card {
-                    focus::when_drawn(".diagram .details header .icon-button");
-                }
+                focus::when_drawn(CARD_BUTTON);
                 Some(id)
             });
             html! { <li><button {onclick}>{ SceneText(text.0).about(&node.name, &node.status) }</button></li> }

@@ -13,7 +13,7 @@ use crate::state::focus_view::{use_focus_view, Request};
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, StepSize};
 use crate::ui::icon::{icon, Icon};
-use crate::ui::workbench::transport::{room, use_slider};
+use crate::ui::time_slider::{room, use_slider};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub(super) struct Props {
@@ -27,7 +27,7 @@ pub(super) struct Props {
 pub(super) fn Controls(props: &Props) -> Html {
     let Props { frame, on } = props;
     let (texts, steps) = (TransportText(frame.locale), frame.scenario.program.beats.len());
-    let slider = use_slider(frame.until_ms, true);
+    let slider = use_slider(frame.until_ms);
     let oninput = on.filter_reform(|event: InputEvent| {
         event.target_unchecked_into::<HtmlInputElement>().value().parse().ok().map(Msg::Scrub)
     });
@@ -42,11 +42,7 @@ pub(super) fn Controls(props: &Props) -> Html {
         if frame.playing { (Icon::Pause, texts.pause()) } else { (Icon::Play, texts.play()) };
     let view = use_focus_view();
     let emit = |msg: Msg| on.reform(move |_: MouseEvent| msg.clone());
-    let onward = if view.is_shown && steps > 0 {
-        view.on(Request::NextStep)
-    } else {
-        emit(Msg::StepForward(size))
-    };
+    let onward = if steps > 0 { view.on(Request::NextStep) } else { emit(Msg::StepForward(size)) };
     let button = |class: &'static str,
                   name: &'static str,
                   sign: Icon,

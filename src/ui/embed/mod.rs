@@ -1,6 +1,7 @@
 //! The compact player of embed mode: title, verdict, stage, caption and playback controls. It has
 //! no panel, dialogs or global keys, and moves neither the focus nor the host page.
 
+mod caption;
 mod controls;
 
 use std::rc::Rc;
@@ -11,7 +12,6 @@ use crate::i18n::embed::EmbedText;
 use crate::i18n::panel::PanelText;
 use crate::platform::embed::option;
 use crate::platform::media::prefers_reduced_motion;
-use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::{Msg, Notice};
@@ -19,7 +19,6 @@ use crate::ui::diagram::Diagram;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::lazy::{lazy, Part};
 use crate::ui::notice::notice;
-use crate::ui::workbench::stage::Narration;
 use controls::Controls;
 
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -45,22 +44,22 @@ pub(crate) fn Player(props: &Props) -> Html {
             on.emit(Msg::Play);
         }
     });
-    let is_focus_view = use_focus_view().is_shown;
     let texts = EmbedText(calm.locale);
     let title = match calm.scenario.title(calm.locale) {
         _ if run.is_none() => "",
         "" => PanelText(calm.locale).own_text(),
         title => title,
     };
-    let stage = run.map(|_| match &calm.pair {
-        None if is_focus_view => html! {
-            <div key="focus" class="embed-focus">
+    let stage = run.map(|_| html! {
+        <div class="embed-focus">
+            if calm.pair.is_some() {
+                { lazy(Part::Comparison { calm: calm.clone(), on_second }, frame, &on) }
+            } else {
                 <Diagram frame={frame.clone()} calm={calm.clone()} stop={frame.beat.map_or(Stop::Outcome, Stop::Step)} on={on.clone()} />
-                <>{ lazy(Part::MotionLine, frame, &on) }</>
-                <Narration frame={calm.clone()} on={on.clone()} />
-            </div>
-        },
-        _ => lazy(Part::Stage { calm: calm.clone(), on_second }, frame, &on),
+            }
+            <>{ lazy(Part::MotionLine, frame, &on) }</>
+            { caption::caption(calm) }
+        </div>
     });
     html! {
         <div class={classes!("embed", run.is_none().then_some("is-empty"))}>

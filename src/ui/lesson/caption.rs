@@ -5,6 +5,7 @@ use std::rc::Rc;
 use lockstep_scenario::{Ask, Choice};
 use yew::prelude::*;
 
+use super::answering::marks;
 use super::navigation::Navigation;
 use crate::i18n::focus_view::FocusText;
 use crate::state::focus_view::{use_focus_view, FocusView, Request};
@@ -19,10 +20,9 @@ use crate::state::teaching::context::use_teaching;
 use crate::ui::focus;
 use crate::ui::glossary::Reader;
 use crate::ui::icon::{sized, Icon};
+use crate::ui::last_event::drawn_sentence;
 use crate::ui::lazy::{lazy, Part};
 use crate::ui::prose::{chips, with_code};
-use crate::ui::workbench::panel::question::marks;
-use crate::ui::workbench::stage::drawn_sentence;
 
 /// A longer question, with its answers, fits a slide only in smaller text.
 const SHORT_QUESTION_BYTES: usize = 150;
@@ -98,6 +98,7 @@ pub(crate) fn Caption(Props { frame, line, on }: &Props) -> Html {
 
     html! {
         <section class="caption" data-kind={kind} aria-label={FocusText(frame.locale).caption()}>
+            <>if view.is_workbench { { room(frame) } }</>
             <>{ line.clone() }</>
             <div class={classes!("caption-body", is_long.then_some("is-long"))} aria-live={live} aria-atomic="true" tabindex={(!frame.presenting).then_some("0")}>
                 <key={format!("{kind}{}", view.index().unwrap_or(0))}>{ content }</>
@@ -105,6 +106,24 @@ pub(crate) fn Caption(Props { frame, line, on }: &Props) -> Html {
             <Navigation frame={frame.clone()} on={on.clone()} />
         </section>
     }
+}
+
+/// Stacks the steps and questions invisibly. A short window gives the caption only their height.
+fn room(frame: &Frame) -> Html {
+    let program = &frame.scenario.program;
+    let language = lang(frame.locale);
+
+    let steps = program.beats.iter().enumerate().map(|(index, beat)| {
+        let is_answer = (0..program.asks.len()).any(|ask| told_by(program, ask) == Some(index));
+        (is_answer.then_some("has-feedback"), beat.heading(language), beat.rest(language))
+    });
+    let asks = program.asks.iter().filter(|_| frame.pair.is_none());
+    let questions = asks.map(|ask| (Some("has-options"), ask.question.get(language), ""));
+
+    let spacer = |(class, heading, text): (Option<&'static str>, &str, &str)| {
+        html! { <i class={classes!("caption-room", class)} aria-hidden="true" data-heading={heading.to_owned()} data-text={text.to_owned()} /> }
+    };
+    steps.chain(questions).map(spacer).collect()
 }
 
 /// Renders the verdict on the question that a step answers.
@@ -132,7 +151,7 @@ fn feedback(frame: &Frame, step: usize) -> Html {
 }
 
 /// Renders a question with its options. A learner sees the result before the right one is marked.
-fn ask(frame: &Frame, view: &FocusView, index: usize, ask: &Ask) -> Html {
+pub(crate) fn ask(frame: &Frame, view: &FocusView, index: usize, ask: &Ask) -> Html {
     let language = lang(frame.locale);
     let chosen = frame.given.answer(index);
     let is_revealed = chosen.is_some() && (frame.presenting || !view.is_moving);

@@ -1,15 +1,54 @@
-//! The screen of a lesson, also called the focus view: one large diagram and one caption.
+//! A lesson's parts of the page: its header, its caption and its takeaway.
 
+pub(crate) mod answering;
+mod background;
 mod caption;
 mod exercise;
 mod header;
 mod navigation;
-mod page;
+mod notes;
 mod takeaway;
 mod timeline;
 
+pub(crate) use caption::{ask, Caption};
 pub(crate) use exercise::Exercise;
-pub(crate) use navigation::replay_icon;
-pub(crate) use page::FocusPage;
+pub(crate) use header::Header;
+pub(crate) use navigation::{replay_icon, Navigation};
+pub(crate) use notes::Notes;
 pub(crate) use takeaway::Takeaway;
 pub(crate) use timeline::Timeline;
+use yew::prelude::*;
+
+use crate::state::focus_view::FocusView;
+use crate::state::lesson::stops::Stop;
+use crate::ui::lazy::{lazy, Part};
+use crate::ui::run_page::{Parts, Props};
+use crate::ui::welcome::welcome;
+
+pub(crate) fn parts(Props { frame, calm, on, on_second }: &Props, view: &FocusView) -> Parts {
+    let is_alone = calm.pair.is_none();
+    let has_chart = is_alone && view.is_chart_open(&calm.scenario) == Some(true);
+
+    let top = html! {<>
+        <Header key="header" frame={calm.clone()} on={on.clone()} />
+        { welcome(calm, on) }
+    </>};
+    let overlay = html! {<>
+        <key="advice">if view.stop == Stop::Takeaway { { lazy(Part::Takeaway, calm, on) } }</>
+        <key="done">{ lazy(Part::LastAction(on_second), calm, on) }</>
+        <key="presenter">if calm.presenting { { lazy(Part::Presenter, frame, on) } }</>
+    </>};
+
+    Parts {
+        class: classes!(
+            has_chart.then_some("with-chart"),
+            calm.is_welcome().then_some("with-welcome")
+        ),
+        top,
+        stop: view.stop,
+        heading: view.heading(),
+        playground: None,
+        overlay,
+        footer: html! { <Caption frame={calm.clone()} line={lazy(Part::MotionLine, frame, on)} on={on.clone()} /> },
+    }
+}

@@ -22,7 +22,7 @@ use crate::state::teaching::slides::SlideKind;
 use crate::ui::icon::{sized, Icon};
 use crate::ui::lazy::{lazy, Part};
 use crate::ui::presenter::WorkshopText;
-use crate::ui::workbench::transport::use_slider;
+use crate::ui::time_slider::use_slider;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -83,7 +83,7 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
         </nav>
         <div class="caption-place">
             if has_steps {
-                <button class="icon-button framed" aria-label={play} title={play} onclick={emit(Msg::Toggle)}>{ sized(play_icon, 16) }</button>
+                <button class="icon-button framed" aria-label={play} title={play} onclick={emit(Msg::Toggle)} data-testid="play">{ sized(play_icon, 16) }</button>
                 <div class="lesson-timeline">{ lazy(Part::Timeline, frame, on) }</div>
             } else {
                 <Scrubber frame={frame.clone()} on={on.clone()} />
@@ -91,6 +91,7 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
             <span class="caption-count">{ has_steps.then(|| slide.unwrap_or_else(|| name(frame, view.stop))) }</span>
             <span class="clock" data-timed={Timed::Clock.value()}></span>
             <>{ chart_button(frame, &view) }</>
+            <>if view.is_workbench && is_lesson && !frame.presenting { { lazy(Part::LessonNotes, frame, on) } }</>
         </div>
     </>}
 }
@@ -161,7 +162,7 @@ pub(super) fn name(frame: &Frame, stop: Stop) -> String {
 /// The time slider of a run without steps.
 #[component]
 fn Scrubber(Props { frame, on }: &Props) -> Html {
-    let slider = use_slider(frame.until_ms, true);
+    let slider = use_slider(frame.until_ms);
     let on = on.clone();
     let oninput = move |event: InputEvent| {
         if let Ok(at_ms) = event.target_unchecked_into::<HtmlInputElement>().value().parse() {

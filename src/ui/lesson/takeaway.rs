@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::background::practice;
 use crate::i18n::live::ChallengeText;
 use crate::i18n::panel::PanelText;
 use crate::state::focus_view::{use_focus_view, FocusView, Request};
@@ -15,8 +16,7 @@ use crate::state::lesson::stops::Stop;
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::presenter::WorkshopText;
-use crate::ui::prose::with_code;
-use crate::ui::workbench::panel::{practice, prose};
+use crate::ui::prose::{prose, with_code};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

@@ -60,11 +60,11 @@ pub(crate) fn PageHeader(props: &Props) -> Html {
 
     html! {
         <header class={classes!("page-header", *class)} hidden={is_embedded()}>
-            <>if *has_run && !view.is_shown { <a class="button skip-link" href={content}>{ Shell(frame.locale).skip() }</a> }</>
+            <>if *has_run && view.is_workbench { <a class="button skip-link" href={content}>{ Shell(frame.locale).skip() }</a> }</>
             <span class="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span>
             <>if *has_run && !is_slide { { title::back_button(frame.locale, setup.place.as_ref(), &view.send) } }</>
             <div class="scenario-picker">
-                if *has_run && (is_slide || !view.is_shown) {
+                if *has_run && (is_slide || view.is_workbench) {
                     <button class="scenario-button" onclick={on.reform(|_| Msg::TogglePicker)} aria-expanded={frame.picker_open.to_string()} aria-haspopup="dialog">{ title }if is_slide { { icon(Icon::Chevron) } }</button>
                 } else {
                     <span class="header-title" hidden={!has_run || frame.is_welcome()}>{ title }</span>
@@ -72,7 +72,10 @@ pub(crate) fn PageHeader(props: &Props) -> Html {
                 <>{ lazy(Part::Picker, frame, on) }</>
             </div>
             <>{ props.beside_title.clone() }</>
-            <div class="header-tools">{ props.children.clone() }</div>
+            <div class="header-tools">
+                <>if !setup.shows_results { { props.children.clone() } }</>
+                <>if *has_run && (setup.shows_results || frame.pair.is_some()) { { views::compare_button(frame, on) } }</>
+            </div>
             <>if has_views {
                 { views::switch(frame.locale, &view, &setup) }
                 { menus::share(frame, &teaching, on) }

@@ -3,10 +3,13 @@
 use yew::prelude::*;
 
 use super::{HeaderText, Menu};
+use crate::i18n::compare::CompareText;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::summary::SummaryText;
 use crate::i18n::Locale;
 use crate::state::focus_view::{use_focus_view, FocusView, Request, Screen};
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
 use crate::state::setup::{self, Setup};
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
@@ -18,11 +21,11 @@ pub(super) fn switch(locale: Locale, view: &FocusView, setup: &Setup) -> Html {
     let show_results =
         focus::after_sending("#results", &setup.send, setup::Request::ShowResults(true));
     let views = [
-        (text.diagram(), view.is_shown, show(Screen::Focus)),
-        (text.results(), !view.is_shown && setup.shows_results, show_results),
+        (text.diagram(), !view.is_workbench, show(Screen::Focus)),
+        (text.results(), view.is_workbench && setup.shows_results, show_results),
         (
             HeaderText(locale).workbench(),
-            !view.is_shown && !setup.shows_results,
+            view.is_workbench && !setup.shows_results,
             show(Screen::Workbench),
         ),
     ];
@@ -39,13 +42,32 @@ pub(super) fn switch(locale: Locale, view: &FocusView, setup: &Setup) -> Html {
     }
 }
 
+/// Renders the button that starts or ends a comparison.
+pub(super) fn compare_button(frame: &Frame, on: &Callback<Msg>) -> Html {
+    let text = CompareText(frame.locale);
+    let is_pair = frame.pair.is_some();
+    let (name, sign, msg) = if is_pair {
+        (text.close(), Icon::Cross, Msg::EndCompare)
+    } else {
+        (text.open(), Icon::Pair, Msg::ToggleCompare)
+    };
+
+    html! {
+        <button class="button compare-button" onclick={on.reform(move |_| msg.clone())} aria-haspopup={(!is_pair).then_some("dialog")} aria-label={name}>
+            { icon(sign) }<span class="wide-only">{ name }</span>
+        </button>
+    }
+}
+
 /// A slide's button that opens the other screen at the same instant.
 #[component]
 pub(crate) fn ScreenButton() -> Html {
     let (view, text) = (use_focus_view(), FocusText(use_context::<Locale>().unwrap_or_default()));
-    let (screen, name, lines) = match view.is_shown {
-        true => (Screen::Workbench, text.open_workbench(), "M2.2 3h11.6v10H2.2zM10 3v10M2.2 10H10"),
-        false => (Screen::Focus, text.open_focus_view(), "M2.2 3h11.6v10H2.2zM5.4 10h5.2"),
+    let (screen, name, lines) = match view.is_workbench {
+        false => {
+            (Screen::Workbench, text.open_workbench(), "M2.2 3h11.6v10H2.2zM10 3v10M2.2 10H10")
+        }
+        true => (Screen::Focus, text.open_focus_view(), "M2.2 3h11.6v10H2.2zM5.4 10h5.2"),
     };
     let onclick = focus::after_sending("[data-testid=screen]", &view.send, Request::Show(screen));
     html! {

@@ -15,6 +15,7 @@ use crate::i18n::number;
 use crate::i18n::timeline::TransportText;
 use crate::platform::embed::is_embedded;
 use crate::platform::paint::Timed;
+use crate::state::clock::SPEEDS;
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::msg::Msg;
@@ -28,7 +29,6 @@ use crate::ui::keys::on_escape;
 use crate::ui::lesson::replay_icon;
 use crate::ui::select::{Choice, Select};
 
-const SPEEDS: [f64; 6] = [0.25, 0.5, 1.0, 2.0, 5.0, 10.0];
 /// The longest text in large type, in Latin characters.
 const MAX_LARGE_WIDTH: usize = 110;
 
@@ -67,7 +67,7 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
     let can_undo = use_setup().can_undo;
     html! {
         <section class={classes!("live-footer", fixes.is_open.then_some("has-fixes"))} onkeydown={playground.why.is_some().then(|| on_escape(close_why(&playground))).or_else(|| fixes.on_escape())} aria-label={text.consequence()}>
-            <p key="sentence" class={classes!("live-sentence", size)} tabindex={size.map(|_| "0")} data-kind={kind} data-testid="sentence">
+            <p key="sentence" class={classes!("live-sentence", size)} tabindex={if size.is_some() { "0" } else { "-1" }} data-kind={kind} data-testid="sentence">
                 <b>{ with_code(frame, lead, has_events) }</b>{ " " }<span>{ with_code(frame, sentence, has_events && playground.motion.is_none()) }</span>{ " " }
                 <small>{ " " }{ with_code(frame, note, false) }if let Some(fix) = &report.fix { { " " }{ details_button(fix, FixText(frame.locale)) } }</small>
             </p>

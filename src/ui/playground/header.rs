@@ -9,6 +9,7 @@ use crate::i18n::live::LiveText;
 use crate::i18n::Locale;
 use crate::state::playground::context::{use_playground, Playground, Request};
 use crate::state::playground::{Addition, Clients, Control, ControlText};
+use crate::state::setup::use_setup;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::page_header::{Menu, PageHeader, ScreenButton};
 
@@ -19,6 +20,7 @@ pub(super) fn Header(Props { frame, on }: &Props) -> Html {
     let name = text.add();
     let is_free = frame.scenario.presentation().allowed_controls().is_none();
 
+    let has_questions = use_setup().place.is_some() && is_free;
     let switch = is_free.then(|| client_switch(&playground, frame.locale));
     let additions =
         playground.report.board.allowed.is_all().then(|| additions(&playground, frame.locale));
@@ -35,7 +37,7 @@ pub(super) fn Header(Props { frame, on }: &Props) -> Html {
             <>if let Some(additions) = additions {
                 <Menu id="add-menu" {name} class="wide-only" face={html! { <>{ icon(Icon::Plus) }{ name }</> }}>{ additions }</Menu>
             }</>
-            <>if is_free { <QuestionsButton /> }</>
+            <>if has_questions { <QuestionsButton /> }</>
             <>if frame.presenting { <ScreenButton /> }</>
         </PageHeader>
     }

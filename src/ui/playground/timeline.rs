@@ -20,7 +20,7 @@ use crate::state::playground::ControlText;
 use crate::state::playground::Mark;
 use crate::ui::element_width::use_width;
 use crate::ui::icon::{icon, Icon};
-use crate::ui::workbench::transport::use_slider;
+use crate::ui::time_slider::use_slider;
 
 /// The font sizes of a mark, as in `live.css`.
 const FONT_PX: f64 = 16.0;
@@ -39,7 +39,7 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
     let report = &playground.report;
     let length_ms = report.timeline_ms.max(1);
     let edited = use_state_eq(Vec::new);
-    let slider = use_slider(length_ms, true);
+    let slider = use_slider(length_ms);
     let oninput = on.reform(|event: InputEvent| {
         Msg::Scrub(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as i64)
     });

@@ -1,11 +1,9 @@
-//! Presentation mode: its title bar, the slides of text, and the notes window.
+//! Presentation mode: the slides of text and the notes window.
 
 mod address;
 mod address_dialog;
-mod bar;
 mod card;
 mod countdown;
-mod fit;
 mod labels;
 mod notes;
 mod picker;
@@ -22,7 +20,6 @@ pub(crate) use address::{
     web_address,
 };
 pub(crate) use address_dialog::{AddressButton, AddressDialog};
-pub use bar::PresenterBar;
 pub(crate) use countdown::Countdown;
 pub use labels::lesson_count;
 pub(crate) use labels::{switched, track_heading};

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::card::{Card, Content};
-use super::fit::use_fit;
 use crate::i18n::presenter::PresenterText;
 use crate::state::frame::Frame;
 use crate::state::teaching::context::use_teaching;
@@ -16,10 +15,9 @@ pub struct Props {
     pub frame: Rc<Frame>,
 }
 
-/// Covers the stage with a slide of text, and fits the stage.
+/// Covers the stage with a slide of text.
 #[component]
 pub fn PresenterStage(Props { frame }: &Props) -> Html {
-    use_fit(frame);
     let teaching = use_teaching();
     // A lesson's title gives way as soon as its run plays.
     let is_at_start = frame.now_ms == 0 && !frame.playing && frame.pair.is_none();

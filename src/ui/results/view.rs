@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::figures::Figures;
 use super::finding::{finding, plan};
+use super::search::use_search;
 use super::sizing::{Sizing, SizingInput};
 use super::{use_results, Results};
 use crate::i18n::compare::CompareText;
@@ -24,6 +25,8 @@ use crate::ui::job::use_job;
 use crate::ui::notice::notice;
 use crate::ui::workbench::comparison::sign;
 use crate::ui::workbench::panel::prose;
+use crate::ui::workbench::verdicts::Guarantees;
+use crate::ui::workbench::WorkbenchText;
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub(crate) struct Props {
@@ -39,8 +42,9 @@ pub(crate) fn ResultsView(props: &Props) -> Html {
     let is_shown = setup.shows_results;
     let results = use_results(frame, is_shown);
     let (job, input) = (use_job(), use_state_eq(SizingInput::default));
+    let search = use_search(frame, on);
     if !is_shown {
-        return Html::default();
+        return html! { <div hidden=true /> };
     }
     let (text, report) = (SummaryText(frame.locale), results.report.as_ref());
     let period = setup
@@ -68,6 +72,14 @@ pub(crate) fn ResultsView(props: &Props) -> Html {
                 <key="figures">{ report.map(|report| html! { <Figures report={report.clone()} locale={frame.locale} /> }) }</>
                 <key="findings">{ report.map(|report| findings(report, frame, on)) }</>
                 <key="sizing">if report.is_some() && frame.pair.is_none() { <Sizing source={frame.text().clone()} locale={frame.locale} {input} {job} /> }</>
+                <details key="guarantees" class="results-card results-fold" hidden={frame.pair.is_some()} data-testid="guarantees">
+                    <summary>{ WorkbenchText(frame.locale).guarantees_until(&clock(frame.now_ms)) }</summary>
+                    <Guarantees frame={frame.clone()} on={on.clone()} />
+                </details>
+                <details key="search" class="results-card results-fold">
+                    <summary>{ ToolsText(frame.locale).search() }</summary>
+                    { search.render(frame, on) }
+                </details>
                 <key="notes">{ for report.iter().flat_map(|report| report.further_notes()).map(|note| html! { <p class="muted">{ note.clone() }</p> }) }</>
             </div>
         </main>

@@ -1,4 +1,4 @@
-//! The workbench: the diagram with a timeline, a side panel and comparisons.
+//! The workbench: a timeline, a side panel and comparisons, around the diagram of any run.
 
 #[cfg(target_arch = "wasm32")]
 pub mod bottom_sheet;
@@ -7,14 +7,17 @@ pub mod comparison;
 #[cfg(target_arch = "wasm32")]
 pub mod focused_queue;
 #[cfg(target_arch = "wasm32")]
-pub mod header;
-#[cfg(target_arch = "wasm32")]
 pub mod panel;
+#[cfg(target_arch = "wasm32")]
+mod regions;
 #[cfg(target_arch = "wasm32")]
 pub mod splitter;
 pub mod stage;
+#[cfg(target_arch = "wasm32")]
+mod text;
 pub mod timeline;
 #[cfg(target_arch = "wasm32")]
-pub mod transport;
-#[cfg(target_arch = "wasm32")]
 pub mod verdicts;
+
+#[cfg(target_arch = "wasm32")]
+pub(crate) use {regions::regions, text::WorkbenchText};

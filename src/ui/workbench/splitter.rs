@@ -39,15 +39,6 @@ impl Line {
         });
         px.clamp(self.min_px(), (all * 0.6).max(self.min_px())).round() as u32
     }
-
-    /// Returns the region's size for a pointer position and window size.
-    fn size(self, at: (f64, f64), window: (f64, f64)) -> f64 {
-        let (from_end, all) = match self {
-            Self::Panel => (window.0 - at.0, window.0),
-            Self::Timeline => (window.1 - at.1, window.1),
-        };
-        from_end.clamp(self.min_px(), all * 0.6)
-    }
 }
 
 /// Applies the persisted sizes.
@@ -79,9 +70,14 @@ fn page() -> Option<(f64, f64)> {
 
 /// Returns the region's size for the pointer position, in the page's CSS pixels.
 fn size_at(line: Line, event: &PointerEvent) -> Option<u32> {
-    let at = (f64::from(event.client_x()), f64::from(event.client_y()));
+    let region = viewport::client_rect(&event.target_dyn_into::<HtmlElement>()?.parent_element()?);
+    let px = match line {
+        Line::Panel => region.right() - f64::from(event.client_x()),
+        Line::Timeline => region.bottom() - f64::from(event.client_y()),
+    };
+
     let body: HtmlElement = web_sys::window()?.document()?.body()?;
-    Some((line.size(at, viewport::size()?) / viewport::zoom(&body)).round() as u32)
+    Some(line.within(px / viewport::zoom(&body)))
 }
 
 /// Properties of [`Splitter`].

@@ -179,21 +179,13 @@ fn rows_and_pitch(context: &Context<'_>, metrics: Metrics, height: f64) -> (usiz
 
 /// Returns the distance between rows. If that is too small for two lines of text, the picture changes to strips.
 fn choose_pitch(context: &Context<'_>, picture: &mut Picture, height: f64) -> f64 {
-    let extent = context.scene.extent;
     let metrics = &mut picture.metrics;
     let (rows, pitch) = rows_and_pitch(context, *metrics, height);
 
     let least = metrics.two_lines() + metrics.row_gap();
-    let has_few_queues = extent.used_queues + extent.empty_queues <= ALWAYS_ROWS;
-    let keeps_rows = context.cue.is_detailed && has_few_queues;
-    // The workbench scrolls on a phone anyway, so its rows keep their offsets.
-    if keeps_rows && metrics.is_vertical {
-        return queue::height_with_offsets(*metrics) + metrics.row_gap();
-    }
-    if pitch >= least || rows <= ALWAYS_ROWS || keeps_rows {
+    if pitch >= least || rows <= ALWAYS_ROWS {
         // Elsewhere, the room below the rows is for other parts.
         let fills = !metrics.is_vertical
-            && !context.cue.is_detailed
             && context.scene.inside.is_none()
             && context.scene.ruler.is_empty();
         let most = if fills {
@@ -254,8 +246,7 @@ fn shelves<'a>(context: &Context<'a>) -> Vec<Line<'a>> {
 }
 
 fn legend_height(context: &Context<'_>, metrics: Metrics) -> f64 {
-    // The workbench has a legend of its own.
-    if context.cue.is_lesson || context.cue.is_detailed || metrics.is_vertical {
+    if context.cue.is_lesson || metrics.is_vertical {
         0.0
     } else {
         metrics.title()
@@ -276,11 +267,8 @@ fn footer(context: &Context<'_>, picture: &mut Picture, area: &mut Rect) {
 
     let ruler_h = ruler::height(metrics, &scene.ruler, area.w);
     let has_delays = context.cue.parts.delay_levels && scene.delaying_producer.is_some();
-    if has_delays && (context.cue.is_detailed || context.cue.is_lesson && ruler_h <= area.h) {
+    if has_delays && context.cue.is_lesson && ruler_h <= area.h {
         ruler::draw(picture, &scene.ruler, area.take_top(ruler_h));
-        if context.cue.is_detailed {
-            area.take_top(SECTION_GAP);
-        }
     }
 }
 

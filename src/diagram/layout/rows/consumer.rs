@@ -13,7 +13,6 @@ use crate::diagram::scene::{Consumer, Link, Sign, Status, Task, Tone, TROUBLED};
 
 /// The part of a card that its name and status take.
 const NAME_FRACTION: f64 = 0.44;
-const DETAILS_FRACTION: f64 = 0.48;
 /// A narrower card has no text beside its tokens.
 const WITH_TEXT_EM: f64 = 17.0;
 /// Space between a card and its lines.
@@ -54,7 +53,7 @@ pub(super) fn draw(context: &Context<'_>, picture: &mut Picture, card: &Card<'_>
     let tasks = side.take_left(if card.lines.is_empty() && !(is_crossed && has_text) {
         0.0
     } else if has_text {
-        side.w * (1.0 - if context.cue.is_detailed { DETAILS_FRACTION } else { NAME_FRACTION })
+        side.w * (1.0 - NAME_FRACTION)
     } else {
         metrics.token.0 + 2.0 * metrics.gap() + LINE_INSET
     });
@@ -236,23 +235,13 @@ fn notes(
             };
             notes.push(Status::new(tone, [short]));
         }
-        if context.cue.is_detailed && task.link == Link::Refused {
-            notes.push(Status::new(tone, [context.text.lock_refused(), context.diagram.refused()]));
-        } else if context.cue.is_detailed
-            && task.note.words.iter().any(|words| words.countdown.is_some())
-        {
-            notes.push(task.note.clone());
-        }
     }
 
-    let fits = |status: &Status| {
-        status.words.iter().any(|words| metrics.measure(status.tone.into(), &words.text) <= room)
-    };
-    notes.extend(consumer.details.iter().filter(|detail| fits(detail)).cloned());
-
+    let fits =
+        status.words.iter().any(|words| metrics.measure(status.tone.into(), &words.text) <= room);
     let has_switch =
         context.cue.playground.as_ref().is_some_and(|playground| playground.has_listener);
-    if is_usual && fits(status) && !has_switch {
+    if is_usual && fits && !has_switch {
         notes.push(status.clone());
     }
     notes

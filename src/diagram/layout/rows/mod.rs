@@ -20,7 +20,7 @@ use crate::diagram::geometry::Rect;
 use sizes::{Columns, SECTION_GAP};
 
 pub(super) fn place(context: &Context<'_>, picture: &mut Picture) {
-    let event_token = sizes::event_token(context, picture.metrics);
+    let event_token = sizes::event_token(picture.metrics);
     picture.metrics = sizes::row_metrics(picture.metrics);
     if let Some(open) = &context.scene.inside {
         return inside::place(context, picture, open, event_token);
@@ -63,7 +63,7 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture) {
     };
     bottom = bottom.max(processed_bottom);
     if metrics.is_vertical
-        && context.cue.has_routes()
+        && context.cue.is_lesson
         && context.cue.parts.keys
         && !context.scene.routes.is_empty()
     {

@@ -25,10 +25,9 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture, mut column: Re
     let pitch = ((column.h - fixed) / buttons.max(1) as f64)
         .clamp(MIN_BUTTON_EM * metrics.px, MAX_BUTTON_EM * metrics.px);
 
-    let details_h = context.producer_details_height(metrics, column.w);
     for producer in all {
         let orders = orders_of(context, producer);
-        let mut card = column.take_top(header_h + details_h + orders.len() as f64 * pitch);
+        let mut card = column.take_top(header_h + orders.len() as f64 * pitch);
         column.take_top(SECTION_GAP);
         context.producer_panel(picture, producer, card);
 
@@ -37,7 +36,6 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture, mut column: Re
         let style = if is_short { Style::Title } else { Style::Strong };
         picture.label(header.take_top(metrics.title()), style, Align::Start, &producer.name);
         picture.status(header, Align::Start, &producer.status);
-        picture.lines(Rect { y: header.bottom(), h: details_h, ..header }, &producer.details);
 
         for series in orders {
             let mut button = card.take_top(pitch).inner(metrics.gap(), 0.0);

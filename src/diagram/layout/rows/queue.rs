@@ -3,7 +3,6 @@
 use lockstep_sim::world::subject::Subject;
 
 use crate::diagram::geometry::Rect;
-use crate::diagram::layout::offsets::{label_offsets, OVERHANG};
 use crate::diagram::layout::{
     strip, Align, Anchor, Area as _, Context, Detail, Metrics, Picture, Style,
 };
@@ -52,11 +51,6 @@ impl Widths {
     }
 }
 
-/// Returns the least height of a card that has the offsets below its tokens.
-pub(super) fn height_with_offsets(metrics: Metrics) -> f64 {
-    metrics.token.1 + 2.0 * OVERHANG + metrics.line()
-}
-
 fn is_narrow(metrics: Metrics, column_w: f64) -> bool {
     column_w < NARROW_COLUMN_EM * metrics.px
 }
@@ -101,17 +95,8 @@ pub(super) fn draw(
         let most = if metrics.detail == Detail::Strips { MAX_STRIP_TOKENS } else { usize::MAX };
         band.w = band.w.min(metrics.strip_width(most));
 
-        let has_offsets = context.cue.is_detailed && band.h >= height_with_offsets(metrics);
-        if has_offsets {
-            band = band.centred(band.w, height_with_offsets(metrics));
-        }
-        let line = band.take_bottom(if has_offsets { metrics.line() } else { 0.0 });
-
         let cells = strip::window(picture, &lane.strip, band, strip::ONE_LINE);
         context.stored_messages(picture, lane, &cells);
-        if has_offsets {
-            label_offsets(picture, lane, &cells, line);
-        }
     }
 
     if let Some(lock) = lane.lock.as_ref().filter(|_| widths.lock > 0.0) {

@@ -23,21 +23,15 @@ const SLIDE_TEXT_PX: f64 = 18.0;
 /// The least width at which Processed is a column. In a narrower diagram it is below the rest.
 const FOUR_COLUMNS_EM: f64 = 60.0;
 const FOUR_COLUMNS_WITH_CONTROLS_EM: f64 = 70.0;
-const FOUR_COLUMNS_WITH_DETAILS_EM: f64 = 104.0;
-/// The least width at which the workbench has room for the details of producers, and for keys.
-const WIDE_EM: f64 = 68.0;
 
 const PRODUCERS: Share = Share { fraction: 0.08, least_em: 6.0, most_em: 8.5 };
 const WIDE_PRODUCERS: Share = Share { fraction: 0.115, least_em: 9.8, most_em: 11.5 };
 const CONSUMERS: Share = Share { fraction: 0.25, least_em: 15.0, most_em: 25.0 };
-const WIDE_CONSUMERS: Share = Share { least_em: 20.5, ..CONSUMERS };
 const PHONE_CONSUMERS: Share = Share { fraction: 0.29, least_em: 7.5, most_em: 14.0 };
 const PROCESSED: Share = Share { fraction: 0.225, least_em: 12.0, most_em: 23.0 };
 const SLIDE_PROCESSED: Share = Share { fraction: 0.19, least_em: 13.4, most_em: 15.0 };
 /// Width of a route that shows its key and hash.
 pub(super) const KEY_EM: f64 = 10.2;
-/// With more queues, the rows of the workbench are too low for keys.
-const MAX_KEYED_QUEUES: usize = 6;
 /// Most letters of message groups beside a queue.
 pub(super) const MAX_LETTERS: usize = 2;
 
@@ -67,9 +61,8 @@ pub(super) fn row_metrics(tiles: Metrics) -> Metrics {
 }
 
 /// Returns the size of a token with its event in rows, unless the diagram is too narrow or projected.
-pub(super) fn event_token(context: &Context<'_>, tiles: Metrics) -> Option<(f64, f64)> {
-    let has_room =
-        tiles.width >= EVENTS_WIDTH && tiles.px < SLIDE_TEXT_PX && !context.cue.is_detailed;
+pub(super) fn event_token(tiles: Metrics) -> Option<(f64, f64)> {
+    let has_room = tiles.width >= EVENTS_WIDTH && tiles.px < SLIDE_TEXT_PX;
     (has_room && tiles.has_events)
         .then(|| ((tiles.token.0 * TEXT_PX / tiles.px).ceil(), EVENT_TOKEN_H))
 }
@@ -132,21 +125,11 @@ impl Columns {
             };
         }
 
-        let producers_share = if is_playground || context.cue.is_detailed && is_wide(metrics) {
-            WIDE_PRODUCERS
-        } else {
-            PRODUCERS
-        };
+        let producers_share = if is_playground { WIDE_PRODUCERS } else { PRODUCERS };
         let producers = rest.take_left(producers_share.of(metrics));
         let routing = rest.take_left(metrics.token.0 + routes_width(context, metrics));
 
-        let least_em = if is_playground {
-            FOUR_COLUMNS_WITH_CONTROLS_EM
-        } else if context.cue.is_detailed {
-            FOUR_COLUMNS_WITH_DETAILS_EM
-        } else {
-            FOUR_COLUMNS_EM
-        };
+        let least_em = if is_playground { FOUR_COLUMNS_WITH_CONTROLS_EM } else { FOUR_COLUMNS_EM };
         let mut processed = None;
         if metrics.width >= least_em * metrics.px {
             let share = if metrics.px >= SLIDE_TEXT_PX { SLIDE_PROCESSED } else { PROCESSED };
@@ -154,28 +137,18 @@ impl Columns {
             rest.take_right(CHANNEL);
         }
 
-        let has_details = context.cue.is_detailed && is_wide(metrics);
-        let consumers =
-            rest.take_right(if has_details { WIDE_CONSUMERS } else { CONSUMERS }.of(metrics));
+        let consumers = rest.take_right(CONSUMERS.of(metrics));
         rest.take_right(CHANNEL);
         Self { whole, producers, routing, brokers: rest, consumers, processed }
     }
 }
 
-fn is_wide(metrics: Metrics) -> bool {
-    metrics.width >= WIDE_EM * metrics.px
-}
-
 /// Returns the width of the routes beside the queues.
 fn routes_width(context: &Context<'_>, metrics: Metrics) -> f64 {
     let cue = context.cue;
-    let queues = context.scene.extent.used_queues + context.scene.extent.empty_queues;
-    let has_room_for_keys = is_wide(metrics) && queues <= MAX_KEYED_QUEUES;
-
-    if !cue.has_routes() || context.scene.routes.is_empty() || cue.is_lesson && metrics.px < TEXT_PX
-    {
+    if !cue.is_lesson || context.scene.routes.is_empty() || metrics.px < TEXT_PX {
         0.0
-    } else if cue.reserved.keys && (cue.is_lesson || has_room_for_keys) {
+    } else if cue.reserved.keys {
         KEY_EM * metrics.px
     } else {
         MAX_LETTERS as f64 * (metrics.title() + metrics.gap())

@@ -152,8 +152,7 @@ pub(super) fn sends(context: &Context<'_>, picture: &mut Picture, trunk: f64) {
 fn highlight_send(context: &Context<'_>, picture: &mut Picture, trunk: f64) {
     let scene = context.scene;
     // The highlight would cross the routes.
-    let has_routes = context.cue.is_lesson || context.cue.is_detailed && !scene.routes.is_empty();
-    let Some(path) = scene.send_path.as_ref().filter(|_| !has_routes) else { return };
+    let Some(path) = scene.send_path.as_ref().filter(|_| !context.cue.is_lesson) else { return };
     let is_cut = scene.producers.iter().any(|producer| {
         producer.id == path.producer && producer.unreachable.contains(&path.queue.broker)
     });

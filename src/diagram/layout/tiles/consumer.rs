@@ -11,8 +11,6 @@ use crate::diagram::layout::{
 };
 use crate::diagram::scene::{Consumer, Task, Tone};
 
-const DETAIL_LINES: f64 = 2.0;
-
 impl Metrics {
     pub(crate) fn task_height(&self) -> f64 {
         self.token.1.max(2.0 * self.line()) + self.gap() + 1.0
@@ -44,9 +42,6 @@ impl Context<'_> {
         let mut title = rest
             .take_top(self.consumer_title_height(metrics) + metrics.gap())
             .inner(metrics.gap(), 0.0);
-        if self.cue.is_detailed {
-            picture.lines(title.take_bottom(DETAIL_LINES * metrics.line()), &consumer.details);
-        }
 
         // The playground has a switch for the listener type.
         let has_switch =
@@ -83,7 +78,6 @@ impl Context<'_> {
         match self.cue.playground {
             Some(_) if metrics.is_vertical || metrics.is_dense => metrics.control(),
             Some(_) => metrics.control() + metrics.gap(),
-            None if self.cue.is_detailed => metrics.title() + DETAIL_LINES * metrics.line(),
             None => metrics.title(),
         }
     }

@@ -164,8 +164,6 @@ fn widths(context: &Context<'_>, metrics: Metrics) -> Widths {
             10.5
         } else if is_tight {
             4.8
-        } else if context.cue.is_detailed {
-            super::producer::DETAILS_EM
         } else {
             5.6
         };
@@ -325,10 +323,7 @@ fn producers(context: &Context<'_>, picture: &mut Picture, mut column: Rect) {
     let items: Vec<_> = all.iter().map(|producer| (producer.rank, least + metrics.gap())).collect();
     let shown = choose(&items, column.h + metrics.gap(), metrics.line());
     summary(picture, &mut column, all.len() - shown.len(), |n| context.text.more_producers(n));
-    let details_h = context.producer_details_height(metrics, column.w);
-    let most = if details_h > 0.0 {
-        least + details_h
-    } else if column.w > metrics.px * 8.0 {
+    let most = if column.w > metrics.px * 8.0 {
         column.h
     } else {
         least + metrics.px * 2.0 + 2.0 * metrics.gap()
@@ -343,10 +338,7 @@ fn producers(context: &Context<'_>, picture: &mut Picture, mut column: Rect) {
 /// takes the middle.
 fn routes(context: &Context<'_>, picture: &mut Picture, column: Rect) {
     let metrics = picture.metrics;
-    // A wire from a producer straight to a queue or a shelf would cross a wide route.
-    let is_direct = context.scene.lanes.iter().any(|lane| !lane.producers.is_empty());
-    let is_crossed = context.cue.is_detailed && (is_direct || !context.scene.shelves.is_empty());
-    let is_wide = column.w > metrics.px * 12.0 && context.cue.parts.keys && !is_crossed;
+    let is_wide = column.w > metrics.px * 12.0 && context.cue.parts.keys;
     let size = match is_wide {
         true => (metrics.px * 10.2, 2.0 * metrics.line() + 4.0),
         false => (metrics.letter(), metrics.letter()),

@@ -58,7 +58,7 @@ fn fits(context: &Context<'_>, metrics: Metrics) -> bool {
     }
 
     if metrics.is_vertical {
-        !context.cue.is_detailed && vertical::fits(context)
+        vertical::fits(context)
     } else {
         let is_player = context.cue.is_lesson && metrics.height < PLAYER_HEIGHT;
         let has_only_queues =

@@ -1,24 +1,10 @@
 //! The tile of a producer.
 
 use crate::diagram::geometry::Rect;
-use crate::diagram::layout::{
-    width, Align, Area as _, Context, Glyph, Metrics, Picture, Shape, Style,
-};
+use crate::diagram::layout::{width, Align, Area as _, Context, Glyph, Picture, Shape, Style};
 use crate::diagram::scene::{Producer, SendLine, SendState, Tone};
 
-/// The lines of a producer's details, and the width that they need.
-const DETAIL_LINES: f64 = 3.0;
-pub(super) const DETAILS_EM: f64 = 9.5;
-
 impl Context<'_> {
-    pub(crate) fn producer_details_height(&self, metrics: Metrics, card_w: f64) -> f64 {
-        if self.cue.is_detailed && card_w >= DETAILS_EM * metrics.px {
-            DETAIL_LINES * metrics.line()
-        } else {
-            0.0
-        }
-    }
-
     pub(crate) fn producer(&self, picture: &mut Picture, producer: &Producer, rect: Rect) {
         let metrics = picture.metrics;
         self.producer_panel(picture, producer, rect);
@@ -26,11 +12,6 @@ impl Context<'_> {
         let title = self.with_role(metrics, self.text.producer(), &producer.name);
         if inner.h + 0.5 < metrics.title() + metrics.line() {
             return Self::title(picture, inner, &title, &producer.status);
-        }
-        if self.producer_details_height(metrics, rect.w) > 0.0 {
-            picture.label(inner.take_top(metrics.title()), Style::Strong, Align::Start, &title);
-            picture.status(inner.take_top(metrics.line()), Align::Start, &producer.status);
-            return picture.lines(inner, &producer.details);
         }
 
         let list_h = producer.lines.len() as f64 * metrics.title();

@@ -3,7 +3,6 @@
 use lockstep_sim::world::subject::Subject;
 
 use crate::diagram::geometry::Rect;
-use crate::diagram::layout::offsets::label_offsets;
 use crate::diagram::layout::strip::Cell;
 use crate::diagram::layout::{
     strip, width, Align, Anchor, Area as _, Context, Item, Metrics, Picture, Shape, Style,
@@ -45,7 +44,7 @@ impl Context<'_> {
         let metrics = if has_room { titled } else { picture.metrics };
         let is_dense = metrics.is_dense;
 
-        let is_marked = (self.cue.is_detailed || is_dense) && lane.is_stalled;
+        let is_marked = is_dense && lane.is_stalled;
         let class = if is_marked { "card is-stalled" } else { "card" };
         self.panel(picture, class, rect, Some(Subject::Queue(lane.queue)), lane.rank);
         picture.anchor(Anchor::Lane(lane.queue), rect);
@@ -79,12 +78,7 @@ impl Context<'_> {
 
         let first_item = picture.items.len();
         self.stored_messages(picture, lane, &cells);
-        if !self.cue.is_detailed {
-            self.hand_on_retries(lane, &mut picture.items[first_item..]);
-        }
-        if self.cue.is_detailed && has_line {
-            return label_offsets(picture, lane, &cells, below);
-        }
+        self.hand_on_retries(lane, &mut picture.items[first_item..]);
 
         for Cell { position, rect, chip } in &cells {
             let line =
@@ -132,10 +126,7 @@ impl Context<'_> {
     fn lane_status(&self, lane: &Lane) -> Status {
         let consumers = &self.scene.consumers;
         let mut status = lane.status.clone();
-        if lane.is_used()
-            || status.tone != Tone::Quiet
-            || consumers.len() < 2 && !self.cue.is_detailed
-        {
+        if lane.is_used() || status.tone != Tone::Quiet || consumers.len() < 2 {
             return status;
         }
 

@@ -3,6 +3,8 @@
 use std::rc::Rc;
 
 use lockstep_view::compare::Side;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::summary::Summary;
@@ -10,9 +12,12 @@ use super::{sign, titles};
 use crate::i18n::compare::CompareText;
 use crate::state::comparison::ComparisonFrame;
 use crate::state::frame::Frame;
+use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
+use crate::ui::diagram::Diagram;
+use crate::ui::last_event::last_sentence;
+use crate::ui::lazy;
 use crate::ui::workbench::panel::prose;
-use crate::ui::workbench::stage::{last_sentence, Narration, Stage};
 use crate::ui::workbench::verdicts::checked;
 
 /// Properties of [`ComparisonView`].
@@ -41,9 +46,13 @@ impl PartialEq for Props {
 #[component]
 pub fn ComparisonView(props: &Props) -> Html {
     let Props { frame, calm, pair, on, on_second } = props;
+    // A program may mount the view without the app.
+    lazy::install();
+
     let moving = frame.pair.as_ref().unwrap_or(pair);
     let texts = CompareText(frame.locale);
     let titles = titles(frame, pair);
+    let onscroll = use_callback((), |event: Event, ()| scroll_both(&event));
     let run = |side: Side, title: &str| {
         let (frame, calm, on) = match side {
             Side::First => (frame, calm, on),
@@ -57,11 +66,10 @@ pub fn ComparisonView(props: &Props) -> Html {
                     <h2 title={title.replace('`', "")}>{ prose(title) }</h2>
                     { checked(calm, on) }
                 </header>
-                <Stage key="stage" frame={frame.clone()} calm={calm.clone()} on={on.clone()} />
+                <Diagram key="stage" frame={frame.clone()} calm={calm.clone()} stop={Stop::Outcome} onscroll={onscroll.clone()} on={on.clone()} />
             </section>
         }
     };
-    let has_beats = !frame.scenario.program.beats.is_empty();
     html! {
         <div class="pair" data-shown={(pair.shown.index() + 1).to_string()}>
             <h1 key="title" class="visually-hidden">{ texts.title() }</h1>
@@ -77,8 +85,6 @@ pub fn ComparisonView(props: &Props) -> Html {
                 }) }
             </div>
             { for Side::BOTH.into_iter().zip(&titles).map(|(side, title)| run(side, title)) }
-            // Lesson narration describes the first run, and Next advances both.
-            { has_beats.then(|| html! { <Narration key="narration" frame={calm.clone()} on={on.clone()} /> }) }
             <Summary key="told" frame={calm.clone()} calm={calm.clone()} pair={pair.clone()} on={on.clone()} on_second={on_second.clone()} />
             <p key="step" class="visually-hidden" role="status">{ step(calm, pair) }</p>
         </div>
@@ -96,4 +102,23 @@ fn step(frame: &Rc<Frame>, pair: &ComparisonFrame) -> Option<String> {
         false => (Side::Second, &pair.second),
     };
     Some(CompareText(frame.locale).side(side.index() + 1, &last_sentence(moved)?))
+}
+
+/// Synchronizes the scroll positions of the two stages in a comparison.
+fn scroll_both(event: &Event) {
+    let Some(host) = event.target_dyn_into::<Element>() else { return };
+    let Ok(Some(pair)) = host.closest(".pair") else { return };
+    let Ok(hosts) = pair.query_selector_all(".diagram-scroll") else { return };
+    let hosts =
+        (0..hosts.length()).filter_map(|index| hosts.item(index)?.dyn_into::<Element>().ok());
+    // A stage that is scrolled to its end must not pull the other one back.
+    let top = host.scroll_top();
+    let at_end = top + host.client_height() >= host.scroll_height();
+    let follows = |other: &Element| match other.scroll_top() {
+        is if is > top => !at_end,
+        is => is < top,
+    };
+    for other in hosts.filter(|other| *other != host && follows(other)) {
+        other.set_scroll_top(top);
+    }
 }

@@ -7,10 +7,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlDocument, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::lesson_intro::prose;
 use crate::i18n::reference::translate;
 use crate::i18n::tools::ToolsText;
 use crate::i18n::Locale;
+use crate::ui::prose::prose;
 
 /// Element id of the list.
 pub(super) const LIST: &str = "completions";

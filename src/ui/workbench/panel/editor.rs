@@ -11,10 +11,9 @@ use yew::prelude::*;
 
 use super::diagnostics::{problem_card, DiagnosticCallbacks};
 use super::drafts::{self, Change};
-use super::edited_lesson::reached_card;
 use super::editor_bar::{bar, Edited};
 use super::expectations::{verdict_list, Checked};
-use super::lesson_intro::prose;
+use super::goal::reached_card;
 use super::source_check::{use_source_check, SourceCheck};
 use super::syntax_highlight::{code_line, hues, wrong};
 use crate::i18n::panel::EditorText;
@@ -23,6 +22,7 @@ use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::Msg;
 use crate::state::run::RunHandle;
 use crate::ui::icon::{sized, Icon};
+use crate::ui::prose::prose;
 
 /// Edited source that has not been run yet.
 #[derive(Clone, Debug, PartialEq)]
@@ -53,14 +53,12 @@ pub struct Props {
     pub on: Callback<Msg>,
     /// The edited source; `None` while it equals the running source.
     pub draft: UseStateHandle<Option<Draft>>,
-    /// Whether the textarea takes the focus when the editor opens.
-    pub edit: UseStateHandle<bool>,
 }
 
 /// The scenario editor.
 #[component]
 pub fn Editor(props: &Props) -> Html {
-    let Props { scenario, running, offered, hint, before, locale, core, on, draft, edit } = props;
+    let Props { scenario, running, offered, hint, before, locale, core, on, draft } = props;
     let locale = *locale;
     let texts = EditorText(locale);
     let text = (**draft).as_ref().map_or_else(|| running.clone(), |d| d.text.clone());
@@ -118,16 +116,14 @@ pub fn Editor(props: &Props) -> Html {
     };
     let goto = goto(&field, &text);
     {
-        let (goto, edit) = (goto.clone(), edit.clone());
         let named = hint.as_ref().and_then(|hint| hinted_line_offset(&text, hint));
         let start = named.or_else(|| first_command(&text)).unwrap_or(0);
         let (field, text) = (field.clone(), text.clone());
         use_effect_with((), move |()| {
-            if *edit {
-                edit.set(false);
-                goto.emit((start, start));
-            } else if let Some(field) = field.cast::<HtmlTextAreaElement>() {
-                // Scroll past the lesson's prose to the part worth editing.
+            if let Some(field) = field.cast::<HtmlTextAreaElement>() {
+                // Skip the lesson's prose. Setting the caret of a text area cannot fail.
+                let caret = text[..start].encode_utf16().count() as u32;
+                let _ = field.set_selection_range(caret, caret);
                 scroll_line_to_top(&field, &text, start);
             }
         });

@@ -1,10 +1,10 @@
 //! Editor toolbar: run, format, open, save and recent scenarios.
 
 use super::drafts::Change;
-use super::lesson_intro::prose;
 use super::recent::Recent;
 use super::reference::Reference;
 use crate::i18n::input;
+use crate::ui::prose::prose;
 use lockstep_scenario::{InputError, Warning};
 use std::rc::Rc;
 

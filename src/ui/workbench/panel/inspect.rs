@@ -1,4 +1,4 @@
-//! Inspect tab: the selected entity's fields, under their RocketMQ names, and its recent events.
+//! The Fields of the Why tab: an entity's fields, under their RocketMQ names, and its recent events.
 
 use lockstep_analysis::explain::{why, About, Run};
 use lockstep_sim::base::ids::GroupId;
@@ -17,47 +17,25 @@ use crate::state::run::RunData;
 /// Number of recent facts to show.
 const MAX_RECENT: usize = 8;
 
-/// Renders the Inspect tab.
-pub fn inspect(frame: &Frame, on: &Callback<Msg>, seen: &mut FieldHistory) -> Html {
+/// Renders an entity's fields and its recent events.
+pub fn inspect(
+    frame: &Frame,
+    subject: Subject,
+    on: &Callback<Msg>,
+    seen: &mut FieldHistory,
+) -> Html {
     let texts = PanelText(frame.locale);
-    let Some(subject) = frame.selection else {
-        return nothing(texts, texts.select_hint());
-    };
     let core = frame.core.read();
     let lines = fields_of(frame, &core, subject);
     seen.update((subject, frame.generation), frame.event, &lines);
+
     // Do not mark changes during playback, when values change constantly.
     let changed = |line: &Line| !frame.playing && seen.is_new(line);
-    let table = marked(lines, &changed);
-    values(frame, &core, subject, table, texts, on)
-}
-
-/// Renders the empty state; `hint` explains what the tab is for.
-pub fn nothing(texts: PanelText, hint: &'static str) -> Html {
     html! {
-        <div key="nothing" class="nothing">
-            <p class="read">{ texts.nothing_selected() }</p>
-            <p class="muted">{ hint }</p>
-        </div>
-    }
-}
-
-/// Renders an entity's title, its fields (`table`) and its recent events.
-pub fn values(
-    frame: &Frame,
-    core: &RunData,
-    subject: Subject,
-    table: Html,
-    texts: PanelText,
-    on: &Callback<Msg>,
-) -> Html {
-    let (title, place) = title_of(frame, core, subject);
-    html! {
-        <div key="values">
-            <header key="head" class="subject"><h2>{ title }</h2><p class="small muted">{ place }</p></header>
-            <div key="fields">{ table }</div>
-            <div key="groups">{ by_group(frame, core, subject, texts) }</div>
-            <div key="lately">{ recent_events(frame, core, subject, texts, on) }</div>
+        <div class="inspect" data-testid="fields">
+            { marked(lines, &changed) }
+            <div>{ by_group(frame, &core, subject, texts) }</div>
+            { recent_events(frame, &core, subject, texts, on) }
         </div>
     }
 }

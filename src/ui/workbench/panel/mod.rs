@@ -1,4 +1,4 @@
-//! Side panel with the Lesson, Why, Inspect, Log, Charts and Scenario tabs.
+//! Side panel with the Why, Log, Charts and Scenario tabs.
 //!
 //! Only the active tab is mounted, so state that must outlive it (the editor draft, log filter and
 //! routing inputs) is kept here. The order strips and routing microscope are sub-views of Charts.
@@ -13,52 +13,51 @@ use crate::i18n::panel::PanelText;
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, Tab};
 use crate::state::setup::use_setup;
-use crate::ui::actions::SelectionActions;
 
 mod cause_chain;
 mod charts;
 mod completion;
 mod diagnostics;
 mod drafts;
-mod edited_lesson;
 mod editor;
 mod editor_bar;
 mod expectations;
 mod fields;
 pub(crate) mod files;
-mod fixes;
+mod goal;
 mod inspect;
 mod inspect_fields;
 mod inspect_pop;
-mod lesson;
-mod lesson_intro;
+mod legend;
 mod lifecycle;
 mod log;
 mod lookup;
 mod order;
-pub mod question;
+mod overview;
 mod recent;
-mod recorded;
 mod reference;
 mod routing;
-mod scroll;
 mod sequence;
 mod setup;
 mod source_check;
 mod step_view;
+mod subject;
 mod syntax_highlight;
 mod throttle;
-mod tools;
 mod views;
 mod violation;
 mod warnings;
 mod why;
 
+pub use crate::ui::prose::{breakable, prose};
 pub use editor::Draft;
-pub use lesson_intro::{breakable, prose};
 pub use log::Filter;
 pub use routing::Bench;
-pub(crate) use {expectations::goals_reached, lesson_intro::practice, setup::Field, why::summary};
+pub(crate) use {
+    expectations::{goal_states, goals_reached, GoalState},
+    setup::Field,
+    why::summary,
+};
 
 #[doc(hidden)]
 pub use crate::compat::panel::*;
@@ -73,21 +72,20 @@ pub struct Props {
 }
 
 /// Tabs in display order.
-const TABS: [Tab; 6] = [Tab::Lesson, Tab::Why, Tab::Inspect, Tab::Log, Tab::Charts, Tab::Scenario];
+const TABS: [Tab; 4] = [Tab::Why, Tab::Log, Tab::Charts, Tab::Scenario];
 
 /// Maps a sub-view to the tab whose button represents it.
 fn button(tab: Tab) -> Tab {
     match tab {
         Tab::Order | Tab::Routing => Tab::Charts,
+        Tab::Lesson | Tab::Inspect => Tab::Why,
         tab => tab,
     }
 }
 
 fn name(tab: Tab, texts: PanelText) -> &'static str {
     match tab {
-        Tab::Lesson => texts.lesson(),
-        Tab::Why => texts.why(),
-        Tab::Inspect => texts.inspect(),
+        Tab::Lesson | Tab::Why | Tab::Inspect => texts.why(),
         Tab::Log => texts.log(),
         Tab::Charts | Tab::Order | Tab::Routing => texts.charts(),
         Tab::Scenario => texts.scenario(),
@@ -99,8 +97,10 @@ fn name(tab: Tab, texts: PanelText) -> &'static str {
 pub fn Panel(props: &Props) -> Html {
     let Props { frame, on } = props;
     let texts = PanelText(frame.locale);
+    let tab = if frame.tab == Tab::Lesson { Tab::Why } else { frame.tab };
+    // Fields unfold within the same content.
+    let content = if tab == Tab::Inspect { Tab::Why } else { tab };
     let draft = use_state(|| None::<Draft>);
-    let edit = use_state(|| false);
     let view = step_view::use_step_view(frame);
     let bench = use_state(Bench::default);
     // A view that a step opens starts narrow, so that the stage keeps its size.
@@ -108,10 +108,8 @@ pub fn Panel(props: &Props) -> Html {
     let wide = if view.is_some() { step_wide } else { own_wide };
     let is_step_view = view.is_some();
     let filter = step_view::use_log_filter(view);
-    let tools = tools::use_tools(frame, on);
     let range = use_state(charts::Range::default);
     let (list, body) = (use_node_ref(), use_node_ref());
-    let seen = use_mut_ref(fields::FieldHistory::default);
     {
         // Reset the routing inputs when the scenario changes.
         let bench = bench.clone();
@@ -120,29 +118,16 @@ pub fn Panel(props: &Props) -> Html {
     use_draft(frame, on, &draft);
     let (input, on_tab) = (setup::use_input(frame), setup::use_tab_callback(on));
     {
-        // Only a new selection answers a question, not one restored on mount or with a scenario.
-        let (on, frame) = (on.clone(), frame.clone());
-        let scenario = Rc::as_ptr(&frame.scenario) as usize;
-        let last = use_mut_ref(|| None);
-        use_effect_with((scenario, frame.chosen), move |(scenario, chosen)| {
-            if last.replace(Some(*scenario)) == Some(*scenario) {
-                question::answer_by_selection(&frame, *chosen, &on);
-            }
-        });
-    }
-    {
-        // Scroll to the top when the content changes. The Lesson tab manages its own scroll
-        // position.
+        // Scroll to the top when the content changes.
         let body = body.clone();
-        let selected = frame.selection.filter(|_| matches!(frame.tab, Tab::Why | Tab::Inspect));
+        let selected = frame.selection.filter(|_| content == Tab::Why);
         let broken = frame.told.as_ref().map(|violation| Rc::as_ptr(violation) as usize);
-        use_effect_with((frame.tab, selected, broken), move |(tab, _, _)| {
-            if let Some(body) = body.cast::<HtmlElement>().filter(|_| *tab != Tab::Lesson) {
+        use_effect_with((content, selected, broken), move |_| {
+            if let Some(body) = body.cast::<HtmlElement>() {
                 body.set_scroll_top(0);
             }
         });
     }
-    let tab = frame.tab;
     // A step that opens the log refers to its lines.
     let shows_requests = use_setup().shows_requests && !is_step_view;
     use_panel_width(tab, *wide && button(tab) == Tab::Charts, shows_requests);
@@ -151,23 +136,23 @@ pub fn Panel(props: &Props) -> Html {
             { tabs(tab, texts, &list, &on_tab) }
             <div key="body" ref={body} class="panel-body" id="panel-body" role="tabpanel" aria-labelledby={format!("tab-{}", button(tab).word())} tabindex="-1">
                 <div key="views" class="views-bar" hidden={button(tab) != Tab::Charts}>{ views::bar(tab, frame.locale, &wide, &range, on) }</div>
-                <div key={tab.word()} class={classes!("panel-tab", tab.word())}>
+                <div key={content.word()} class={classes!("panel-tab", content.word())}>
                     { match tab {
-                        Tab::Lesson => html! { <lesson::Lesson frame={frame.clone()} on={on.clone()} {edit} /> },
-                        Tab::Why => tools.render(frame, on),
-                        Tab::Inspect => inspect::inspect(frame, on, &mut seen.borrow_mut()),
+                        Tab::Lesson | Tab::Why | Tab::Inspect => html! { <why::WhyTab frame={frame.clone()} on={on.clone()} /> },
                         Tab::Log => html! {<>
                             <sequence::LogSwitch locale={frame.locale} {shows_requests} />
                             if shows_requests { <sequence::Requests frame={frame.clone()} on={on.clone()} /> } else { <log::LogTab frame={frame.clone()} on={on.clone()} {filter} /> }
                         </>},
                         Tab::Charts => html! { <charts::ChartsTab frame={frame.clone()} on={on.clone()} range={*range} /> },
-                        Tab::Order => html! { <order::OrderTab frame={frame.clone()} on={on.clone()} /> },
+                        Tab::Order => html! {<>
+                            <overview::Overview frame={frame.clone()} on={on.clone()} />
+                            <order::OrderTab frame={frame.clone()} on={on.clone()} />
+                        </>},
                         Tab::Routing => html! { <routing::RoutingTab frame={frame.clone()} on={on.clone()} {bench} /> },
-                        Tab::Scenario => html! { <setup::ScenarioTab frame={frame.clone()} on={on.clone()} {input} has_draft={draft.is_some()}><editor::Editor scenario={frame.scenario.clone()} running={frame.text().clone()} offered={frame.offered.clone()} hint={lesson::last_hint(frame).map(AttrValue::from)} before={frame.previous_text.is_some()} locale={frame.locale} core={frame.core.clone()} on={on.clone()} draft={draft.clone()} {edit} /></setup::ScenarioTab> },
+                        Tab::Scenario => html! { <setup::ScenarioTab frame={frame.clone()} on={on.clone()} {input} has_draft={draft.is_some()}><editor::Editor scenario={frame.scenario.clone()} running={frame.text().clone()} offered={frame.offered.clone()} hint={goal::last_hint(frame).map(AttrValue::from)} before={frame.previous_text.is_some()} locale={frame.locale} core={frame.core.clone()} on={on.clone()} draft={draft.clone()} /></setup::ScenarioTab> },
                     } }
                 </div>
             </div>
-            <key="actions">if !frame.presenting && (frame.panel_open || !frame.has_drawer()) { <SelectionActions frame={frame.clone()} on={on.clone()} /> }</>
         </div>
     }
 }

@@ -7,12 +7,12 @@ use lockstep_scenario::{
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::lesson_intro::prose;
 use crate::i18n::reference::translate;
 use crate::i18n::tools::ToolsText;
 use crate::i18n::Locale;
 use crate::ui::dialog::use_dialog;
 use crate::ui::icon::{icon, Icon};
+use crate::ui::prose::prose;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {

@@ -1,5 +1,5 @@
 //! Violation report in the Why tab: the messages and time involved, their cause chains, the
-//! enabling condition, the rule and suggested fixes.
+//! enabling condition and the rule.
 
 use std::rc::Rc;
 
@@ -8,7 +8,6 @@ use lockstep_sim::base::ids::MsgId;
 use yew::prelude::*;
 
 use super::cause_chain::step;
-use super::fixes::{BranchPoint, FixTarget, SuggestedFixes};
 use crate::i18n::clock;
 use crate::i18n::explain::{BrokenText, RuleText};
 use crate::i18n::sentence::Speaker;
@@ -25,11 +24,6 @@ pub fn broken(frame: &Frame, violation: &Rc<SelectedViolation>, on: &Callback<Ms
     let speaker = Speaker { world: &violation.world, locale: frame.locale };
     let story = &violation.story;
     let two = !story.earlier.is_empty();
-    let at = BranchPoint {
-        generation: core.generation,
-        event: violation.event(),
-        now_ms: violation.world.now_ms(),
-    };
     let back = {
         let (on, event) = (on.clone(), violation.event());
         Callback::from(move |_: MouseEvent| on.emit(Msg::SeekEvent(event)))
@@ -59,9 +53,6 @@ pub fn broken(frame: &Frame, violation: &Rc<SelectedViolation>, on: &Callback<Ms
                 <p class="rule-head"><span class="section-label">{ RuleText(frame.locale).heading_rule() }</span><code>{ story.rule.source_in(speaker.world.shared.model.version) }</code></p>
                 <p class="rule-name">{ speaker.rule(story.rule) }</p>
             </div>
-            if !story.would_keep.is_empty() {
-                <SuggestedFixes key="moves" core={frame.core.clone()} scenario={Rc::clone(&frame.scenario)} locale={frame.locale} of={FixTarget::Told(violation.clone())} {at} side={frame.side} on={on.clone()} />
-            }
         </div>
     }
 }

@@ -3,11 +3,11 @@
 use lockstep_scenario::{Fix, Warning};
 use yew::prelude::*;
 
-use super::lesson_intro::prose;
 use crate::i18n::input::{self, InputText};
 use crate::i18n::panel::EditorText;
 use crate::i18n::Locale;
 use crate::ui::icon::{sized, Icon};
+use crate::ui::prose::prose;
 
 /// Maximum number of warnings listed.
 const MAX_LISTED: usize = 50;

@@ -1,82 +1,182 @@
-//! Why tab: explains the selected entity's state with a summary, its causes, the RocketMQ rule
-//! involved, current values and what else is blocked.
+//! Why tab: explains the selection, or else the subject of the caption or the sentence, with its
+//! causes, the RocketMQ rule involved and its fields.
 
 use std::rc::Rc;
 
 use lockstep_analysis::explain::{why, About, Amount, Explanation, Headline, Run, ValueName};
 use lockstep_sim::base::ids::{GroupId, MsgId};
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::actions::ActionTarget;
 use lockstep_view::lifecycle::Lifecycle;
 use yew::prelude::*;
 
 use super::breakable;
 use super::cause_chain::step;
-use super::fields::{table, Line};
-use super::fixes::{BranchPoint, FixTarget, SuggestedFixes};
-use super::inspect::{nothing, values};
-use super::inspect_fields::fields_of;
+use super::fields::{table, FieldHistory, Line};
+use super::inspect::{inspect, title_of};
+use super::legend::{self, Legend};
 use super::lifecycle::diagram;
-use crate::i18n::actions::DeedText;
+use super::{subject, Props};
 use crate::i18n::clock;
 use crate::i18n::explain::RuleText;
+use crate::i18n::lifecycle::LifecycleText;
 use crate::i18n::panel::PanelText;
 use crate::i18n::sentence::Speaker;
-use crate::state::actions::{ActionMenu, MenuKind};
+use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
-use crate::state::msg::Msg;
+use crate::state::msg::{Msg, Tab};
+use crate::state::playground::context::use_playground;
 use crate::state::run::RunData;
-use crate::ui::diagram::{resting, token_state};
+use crate::ui::diagram::{resting, token_state, LifecycleStrip};
+use crate::ui::icon::{icon, Icon};
 use crate::ui::token::{size, Hue, Look, Token, TokenState};
+use crate::ui::workbench::verdicts::violations;
+use crate::ui::workbench::WorkbenchText;
 
-/// Renders the Why tab.
-pub fn why_tab(frame: &Frame, on: &Callback<Msg>) -> Html {
-    let texts = PanelText(frame.locale);
-    if let Some(violation) = &frame.told {
-        return super::violation::broken(frame, violation, on);
+#[component]
+pub(super) fn WhyTab(Props { frame, on }: &Props) -> Html {
+    let stop = use_focus_view().stop;
+    let playground = use_playground();
+    let seen = use_mut_ref(FieldHistory::default);
+    let shows_states = use_state_eq(|| false);
+    let at_rest = use_mut_ref(|| None::<Html>);
+
+    // During a passage the run is ahead of the picture, so the last explanation stays.
+    let is_moving = frame.playing && frame.core.read().playhead().is_some();
+    let kept = at_rest.take().filter(|_| is_moving && frame.selection.is_none());
+    let is_kept = kept.is_some();
+
+    let content = kept.unwrap_or_else(|| {
+        if let Some(violation) = &frame.told {
+            return super::violation::broken(frame, violation, on);
+        }
+
+        let implied = || match &playground {
+            _ if frame.asked.is_some() => None,
+            _ if frame.violation_now().is_some() => subject::of_violation(frame),
+            Some(playground) => subject::of_sentence(frame, &playground.report),
+            None => subject::of_caption(frame, stop),
+        };
+        let subject = frame
+            .selection
+            .or_else(implied)
+            .filter(|one| one.is_in(frame.core.read().session.world()));
+        let body = match subject {
+            Some(subject) => explain(frame, subject, &shows_states, &mut seen.borrow_mut(), on),
+            None => nothing(frame),
+        };
+        html! { <><div class="why-violations">{ violations(frame, on) }</div>{ body }</> }
+    });
+    at_rest.replace(Some(content.clone()));
+
+    html! {<>
+        <div class="why-body" aria-busy={is_kept.to_string()}>{ content }</div>
+        <Legend ..legend::Props::of(frame) />
+    </>}
+}
+
+fn nothing(frame: &Frame) -> Html {
+    let text = PanelText(frame.locale);
+    html! {
+        <div key="nothing" class="nothing">
+            if frame.asked.is_some() {
+                <p class="read">{ WorkbenchText(frame.locale).answer_first() }</p>
+            } else {
+                <p class="read">{ text.nothing_selected() }</p>
+                <p class="muted">{ text.why_hint() }</p>
+            }
+        </div>
     }
-    let Some(subject) = frame.selection else {
-        return nothing(texts, texts.why_hint());
-    };
+}
+
+fn explain(
+    frame: &Rc<Frame>,
+    subject: Subject,
+    shows_states: &UseStateHandle<bool>,
+    seen: &mut FieldHistory,
+    on: &Callback<Msg>,
+) -> Html {
     let core = frame.core.read();
     let world = core.world_at(frame.now_ms);
-    let explanation = about(frame, subject).and_then(|about| {
-        let ledger = core.ledger();
-        why(&Run { world: &world, ..Run::of(&core.session, &ledger) }, about)
-    });
-    let Some(explanation) = explanation else {
-        let table = table(fields_of(frame, &core, subject));
-        return values(frame, &core, subject, table, texts, on);
+    let index = core.ledger();
+    let run = Run { world: &world, ..Run::of(&core.session, &index) };
+
+    let Some(explanation) = about(frame, subject).and_then(|about| why(&run, about)) else {
+        let (title, place) = title_of(frame, &core, subject);
+        return html! {
+            <div key="values">
+                <header class="subject"><h2>{ title }</h2><p class="small muted">{ place }</p></header>
+                { inspect(frame, subject, on, seen) }
+            </div>
+        };
     };
+
     let words = RuleText(frame.locale);
+    let text = WorkbenchText(frame.locale);
     let speaker = Speaker { world: &world, locale: frame.locale };
-    let shown = |value: &&lockstep_analysis::explain::Value| value.name != ValueName::Stored;
-    let now = explanation.values.iter().filter(shown).map(|value| Line {
+    let notes = speaker.notes(&core.session, &run, &explanation);
+    let collateral = speaker.collateral(&explanation.collateral);
+    let lifecycle = lifecycle(frame, &run, explanation.about, shows_states, on);
+    drop(index);
+
+    let has_fields = frame.tab == Tab::Inspect;
+    let toggle = on.reform(move |_| Msg::OpenTab(if has_fields { Tab::Why } else { Tab::Inspect }));
+    let values = explanation.values.iter().filter(|value| value.name != ValueName::Stored);
+    let values = values.map(|value| Line {
         name: speaker.value_name(value).into(),
         value: speaker.amount(value.amount).into(),
     });
-    let notes = {
-        let ledger = core.ledger();
-        let run = Run { world: &world, ..Run::of(&core.session, &ledger) };
-        speaker.notes(&core.session, &run, &explanation)
-    };
-    let with = speaker.collateral(&explanation.collateral);
+
     html! {
         <div key="why">
             { head(frame, &speaker, &explanation) }
             <p key="sentence" class="read" data-testid="why">{ speaker.said(&explanation, None) }</p>
-            <p key="notes" class="read" hidden={notes.is_empty()}>{ notes.join(" ") }</p>
-            <div key="lifecycle">{ lifecycle(&core, &speaker, explanation.about, on) }</div>
-            <div key="because">{ because(&core, &speaker, &explanation, words, on) }</div>
-            <div key="rule">{ rule_card(&speaker, &explanation, words) }</div>
-            <h3 key="values" class="section-label">{ words.heading_values() }</h3>
-            <div key="fields">{ table(now.collect()) }</div>
-            <section key="with" hidden={with.is_none()}>
-                <h3 class="section-label">{ words.heading_collateral() }</h3>
-                <p class="small">{ with }</p>
-            </section>
-            <div key="moves">{ suggested_fixes(frame, &core, &explanation, on) }</div>
-            <p key="act" class="why-act">{ act(frame, subject, on) }</p>
+            // Open fields take the place of the causes, so that they are in view.
+            <div key="causes" hidden={has_fields}>
+                <p class="read" hidden={notes.is_empty()}>{ notes.join(" ") }</p>
+                <div>{ lifecycle }</div>
+                { because(&core, &speaker, &explanation, words, on) }
+                <div>{ rule_card(&speaker, &explanation, words) }</div>
+                <section hidden={collateral.is_none()}>
+                    <h3 class="section-label">{ words.heading_collateral() }</h3>
+                    <p class="small">{ collateral }</p>
+                </section>
+            </div>
+            <button key="toggle" class="why-fold" aria-expanded={has_fields.to_string()} onclick={toggle} data-testid="show-fields">
+                { icon(Icon::Right) }{ text.fields() }<small>{ text.fields_hint() }</small>
+            </button>
+            <div key="fields">
+                if has_fields {
+                    { inspect(frame, subject, on, seen) }
+                    <h3 class="section-label values-groups">{ words.heading_values() }</h3>
+                    { table(values.collect()) }
+                }
+            </div>
+        </div>
+    }
+}
+
+/// Renders the states that a message has passed, and on request the graph of all states.
+fn lifecycle(
+    frame: &Rc<Frame>,
+    run: &Run<'_>,
+    about: About,
+    shows_states: &UseStateHandle<bool>,
+    on: &Callback<Msg>,
+) -> Html {
+    let About::Message { msg, group } = about else { return Html::default() };
+    let speaker = Speaker { world: run.world, locale: frame.locale };
+    let is_open = **shows_states;
+    let setter = shows_states.setter();
+
+    html! {
+        <div class="why-life">
+            <button class="link small" aria-expanded={is_open.to_string()} onclick={move |_| setter.set(!is_open)}>{ WorkbenchText(frame.locale).all_states() }</button>
+            if is_open {
+                { diagram(&Lifecycle::of(run, msg, group), msg, run.world.event(), &speaker, on) }
+            } else {
+                <h3 class="section-label">{ LifecycleText(frame.locale).title() }</h3>
+                <div class="details-life"><LifecycleStrip frame={frame.clone()} {msg} {group} {on} /></div>
+            }
         </div>
     }
 }
@@ -99,38 +199,6 @@ pub fn summary(frame: &Frame, subject: Subject) -> Option<Summary> {
         title: speaker.headline_title(&explanation.headline),
         sentence: speaker.said(&explanation, None),
     })
-}
-
-/// Renders the lifecycle diagram, if the subject is a message.
-fn lifecycle(core: &RunData, speaker: &Speaker<'_>, about: About, on: &Callback<Msg>) -> Html {
-    let About::Message { msg, group } = about else { return Html::default() };
-    let ledger = core.ledger();
-    let run = Run { world: speaker.world, ..Run::of(&core.session, &ledger) };
-    diagram(&Lifecycle::of(&run, msg, group), msg, core.session.event(), speaker, on)
-}
-
-/// Renders the button that opens the selected entity's action menu.
-fn act(frame: &Frame, subject: Subject, on: &Callback<Msg>) -> Html {
-    let menu = ActionMenu::of(MenuKind::To(ActionTarget::Subject(subject)));
-    let onclick = on.reform(move |_: MouseEvent| Msg::Hands(Some(menu)));
-    html! { <button class="button small" {onclick} aria-haspopup="dialog" data-testid="act">{ DeedText(frame.locale).what_to() }</button> }
-}
-
-/// Renders the suggested fixes section, if there are candidates.
-fn suggested_fixes(
-    frame: &Frame,
-    core: &RunData,
-    explanation: &Explanation,
-    on: &Callback<Msg>,
-) -> Html {
-    if explanation.counterfactuals.is_empty() {
-        return Html::default();
-    }
-    let (generation, event) = (core.generation, core.session.event());
-    let at = BranchPoint { generation, event, now_ms: frame.now_ms };
-    html! {
-        <SuggestedFixes core={frame.core.clone()} scenario={Rc::clone(&frame.scenario)} locale={frame.locale} of={FixTarget::About(explanation.about)} {at} side={frame.side} on={on.clone()} />
-    }
 }
 
 /// Maps a selection to the subject of an explanation, for the consumer group on the stage.

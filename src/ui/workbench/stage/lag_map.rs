@@ -10,7 +10,6 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::component::subject_at;
 use super::MAX_LANES;
 use crate::diagram::geometry::Rect;
 use crate::diagram::svg::{subject_id, Path};
@@ -20,6 +19,7 @@ use crate::i18n::stage::StageText;
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, Tab};
 use crate::ui::actions;
+use crate::ui::diagram::subject_at;
 use crate::ui::draw::Draw;
 use crate::ui::workbench::focused_queue::bring;
 
@@ -36,7 +36,7 @@ const STALL_HEIGHT: f64 = 1.0;
 const MIN_STALL_MS: Ms = 4_000;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct Props {
+pub(crate) struct Props {
     pub frame: Rc<Frame>,
     /// The queue to keep in view.
     pub queue: Option<MessageQueue>,
@@ -45,7 +45,7 @@ pub(super) struct Props {
 
 /// It is hidden unless there are many queues.
 #[component]
-pub(super) fn LagMap(Props { frame, queue, on }: &Props) -> Html {
+pub(crate) fn LagMap(Props { frame, queue, on }: &Props) -> Html {
     let host = use_node_ref();
     use_effect_with((host.clone(), *queue), |(host, queue)| {
         scroll_to(host, *queue);

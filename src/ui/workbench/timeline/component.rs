@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use super::comparison::PairRow;
 use super::geometry::{span_text, Px, View, PITCH};
+use super::heading::Heading;
 use super::marks::{marks, row_timers};
 use super::minimap::map;
 use super::row::{Row, Sheet};
@@ -99,8 +100,8 @@ pub fn Timeline(props: &Props) -> Html {
     use_rewind(frame, &view, &again);
     html! {
         <div class="timeline" ref={root}>
+            <Heading frame={frame.clone()} {on} zoom={zoom(window.span_ms as Ms, texts, &handlers.zoom)} rows={arrangements(arrangement, texts, &arrange)} />
             <div class="tl-area">
-                { zoom(window.span_ms as Ms, texts, &handlers.zoom) }
                 <div class="tl-ruler" aria-hidden="true" onpointerdown={handlers.down.clone()}>
                     <Ruler {sheet} divergence_x={comparison::divergence_x(frame, &sheet)} />
                 </div>
@@ -145,7 +146,6 @@ pub fn Timeline(props: &Props) -> Html {
             </div>
             <div class="tl-foot">
                 { marks(&sheet, &projection.marks, frame.bookmarks.contains(&frame.now_ms), texts, (on, &handlers.reveal)) }
-                { arrangements(arrangement, texts, &arrange) }
                 { map(frame, &window, &projection, &handlers.map) }
             </div>
         </div>

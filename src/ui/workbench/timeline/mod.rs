@@ -9,6 +9,8 @@ mod comparison;
 mod component;
 pub mod geometry;
 #[cfg(target_arch = "wasm32")]
+mod heading;
+#[cfg(target_arch = "wasm32")]
 pub mod marks;
 #[cfg(target_arch = "wasm32")]
 mod minimap;

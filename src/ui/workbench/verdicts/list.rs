@@ -1,4 +1,4 @@
-//! Popover that lists every guarantee with its verdict, unmet preconditions and a link to the
+//! The list of every guarantee with its verdict, unmet preconditions and a link to the
 //! relevant time.
 
 use std::rc::Rc;
@@ -29,7 +29,7 @@ pub struct Props {
     pub on: Callback<Msg>,
 }
 
-/// The list of guarantees, shown as a native popover.
+/// The list of guarantees.
 #[component]
 pub fn List(props: &Props) -> Html {
     let Props { verdicts, core, locale, on } = props;
@@ -39,8 +39,7 @@ pub fn List(props: &Props) -> Html {
     let mut groups: Vec<Option<GroupId>> = verdicts.iter().map(|v| v.group).collect();
     groups.dedup();
     html! {
-        <div id={LIST} class="verdict-menu" popover="auto" role="dialog" aria-label={text.guarantees()}>
-            <h2>{ text.guarantees() }</h2>
+        <div>
             <p class="small muted">{ text.until_now() }</p>
             { for groups.into_iter().map(|group| html! {
                 <section key={format!("{group:?}")}>

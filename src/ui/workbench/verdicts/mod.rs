@@ -51,9 +51,35 @@ pub fn Verdicts(props: &Props) -> Html {
         <div class="verdicts" role="group" aria-label={text.guarantees()}>
             <button class={classes!("chip", class)} popovertarget={LIST} {title}>{ icon(mark) }<span>{ words }</span>{ icon(Icon::Chevron) }</button>
             <span class="verdict-waits">{ waits(&stalled, text) }</span>
-            <list::List verdicts={Rc::clone(&status.verdicts)} core={frame.core.clone()} locale={frame.locale} on={on.clone()} />
+            <div id={LIST} class="verdict-menu" popover="auto" role="dialog" aria-label={text.guarantees()}>
+                <h2>{ text.guarantees() }</h2>
+                { list(frame, &status, on) }
+            </div>
         </div>
     }
+}
+
+/// The list without its button.
+#[component]
+pub(crate) fn Guarantees(Props { frame, on }: &Props) -> Html {
+    list(frame, &throttle::use_status(frame), on)
+}
+
+fn list(frame: &Frame, status: &Status, on: &Callback<Msg>) -> Html {
+    html! { <list::List verdicts={Rc::clone(&status.verdicts)} core={frame.core.clone()} locale={frame.locale} on={on.clone()} /> }
+}
+
+/// Renders a button for the report on each violated invariant.
+pub(super) fn violations(frame: &Frame, on: &Callback<Msg>) -> Html {
+    violation_buttons(&broken(frame, &[]), on)
+}
+
+fn violation_buttons(broken: &[(String, Breach)], on: &Callback<Msg>) -> Html {
+    let button = |(words, breach): &(String, Breach)| {
+        let breach = *breach;
+        html! { <button class="chip broken" onclick={on.reform(move |_| Msg::Tell(breach))}>{ icon(Icon::Broken) }{ words }</button> }
+    };
+    broken.iter().map(button).collect()
 }
 
 /// Renders the compact status of one run in a comparison: only the order and single-owner
@@ -70,11 +96,7 @@ fn Checked(props: &Props) -> Html {
     let kept = [Guarantee::OrderHandled, Guarantee::OneOwner].into_iter();
     html! {
         <div class="pair-verdicts" key="verdicts" role="group" aria-label={text.guarantees()}>
-            { for broken.iter().map(|(words, breach)| {
-                let (on, breach) = (on.clone(), *breach);
-                let onclick = Callback::from(move |_: MouseEvent| on.emit(Msg::Tell(breach)));
-                html! { <button class="chip broken" key={format!("{:?}", breach.guarantee)} {onclick}>{ icon(Icon::Broken) }{ words }</button> }
-            }) }
+            <>{ violation_buttons(&broken, on) }</>
             { for kept.filter(|of| !is_among(&broken, *of)).map(|of| {
                 let Chip { class, mark, words, title } = Chip::of(of, &status, text);
                 html! { <span class={classes!("chip", class)} key={format!("{of:?}")} {title}>{ icon(mark) }{ words }</span> }

@@ -17,7 +17,7 @@ use crate::state::setup_form::{Preview, TrafficFields};
 use crate::ui::focus;
 use crate::ui::icon::{sized, Icon};
 use crate::ui::workbench::panel::expectations::{goal_states, GoalState};
-use crate::ui::workbench::panel::lesson::last_hint;
+use crate::ui::workbench::panel::goal::last_hint;
 use crate::ui::workbench::panel::prose;
 use crate::ui::workbench::panel::recent::Recent;
 use crate::ui::workbench::panel::throttle::use_throttled_frame;

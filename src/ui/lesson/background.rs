@@ -1,17 +1,16 @@
-//! Opening and closing sections of a lesson, and formatting of lesson prose.
+//! The texts around a lesson: its question and sources, its advice, and further reading.
 
 use yew::prelude::*;
 
-use crate::i18n::compare::CompareText;
 use crate::i18n::panel::PanelText;
 use crate::state::frame::Frame;
-use crate::state::lesson::catalogue::{next_of, LessonPosition};
+use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::scenario::lang;
-use crate::state::msg::{Against, Msg};
+use crate::state::msg::Msg;
 use crate::ui::focus;
 use crate::ui::glossary::Reader;
 use crate::ui::icon::{sized, Icon};
-use crate::ui::workbench::comparison::{counterpart, has_before};
+use crate::ui::prose::{breakable, prose};
 
 /// Renders the motivating question, its sources and what to watch for.
 pub fn opening(frame: &Frame, texts: PanelText, reader: &Reader) -> Html {
@@ -60,14 +59,13 @@ pub(crate) fn practice(frame: &Frame, texts: PanelText, shown: bool) -> Html {
 }
 
 /// Renders the follow-up questions (twists), further reading, and links to the repaired or original
-/// version and the next lesson.
+/// version.
 pub fn closing(frame: &Frame, texts: PanelText, on: &Callback<Msg>) -> Html {
     let framing = &frame.scenario.program.framing;
     let language = lang(frame.locale);
     let id = frame.scenario.lesson_id().unwrap_or_default();
     let repaired = framing.repaired.as_deref().filter(|id| LessonPosition::of(id).is_some());
     let broken = id.strip_suffix("-repaired").filter(|id| LessonPosition::of(id).is_some());
-    let next = next_of(id).map(|place| (place.lesson.id, place.lesson.title(frame.locale)));
     html! {<>
         { for framing.twists.iter().enumerate().map(|(index, twist)| html! {
             // Key by lesson, so that an expanded answer does not stay open in the next lesson.
@@ -85,8 +83,6 @@ pub fn closing(frame: &Frame, texts: PanelText, on: &Callback<Msg>) -> Html {
         <p key="ways" class="lesson-ways">
             { repaired.map(|id| lesson_button(id, texts.repaired(), Icon::Check, on)) }
             { broken.map(|id| lesson_button(id, texts.back_to_broken(), Icon::Left, on)) }
-            { compared(frame, broken.is_some(), on) }
-            { next.map(|(id, title)| lesson_button(id, &format!("{}: {title}", texts.next_lesson()), Icon::Right, on)) }
         </p>
     </>}
 }
@@ -104,30 +100,6 @@ fn answered((question, answer): (&str, &str), texts: PanelText) -> Html {
     </>}
 }
 
-/// Renders the buttons that start a comparison with another run.
-fn compared(frame: &Frame, repaired: bool, on: &Callback<Msg>) -> Html {
-    let texts = CompareText(frame.locale);
-    if frame.side.is_some() {
-        return Html::default();
-    }
-    let against = counterpart(frame).map(|id| Against::Lesson(id.into()));
-    let text = if repaired { texts.both_back() } else { texts.both() };
-    let with = against.map(|against| (against, text));
-    let before = has_before(frame) && frame.scenario.id.is_empty();
-    let before = before.then(|| (Against::Before, texts.with_before()));
-    let direct = with.into_iter().chain(before).map(|(against, text)| {
-        let on = on.clone();
-        let onclick = Callback::from(move |_: MouseEvent| on.emit(Msg::Compare(against.clone())));
-        html! { <button key={text} class="button" {onclick} data-testid="compare">{ sized(Icon::Pair, 14) }{ text }</button> }
-    });
-    let on = on.clone();
-    let onclick = Callback::from(move |_: MouseEvent| on.emit(Msg::ToggleCompare));
-    html! {<>
-        { for direct }
-        <button key="compare-with" class="button" {onclick} aria-haspopup="dialog">{ sized(Icon::Pair, 14) }{ texts.open_menu() }</button>
-    </>}
-}
-
 /// Renders a button that opens a lesson.
 fn lesson_button(id: &str, text: &str, mark: Icon, on: &Callback<Msg>) -> Html {
     let (on, to) = (on.clone(), id.to_owned());
@@ -135,8 +107,7 @@ fn lesson_button(id: &str, text: &str, mark: Icon, on: &Callback<Msg>) -> Html {
         focus::panel();
         on.emit(Msg::OpenScenario(to.as_str().into()));
     });
-    // Key by text, not ID: the repaired version may also be the next lesson.
-    html! { <button key={text.to_owned()} class="button" {onclick} data-opens={id.to_owned()}>{ sized(mark, 14) }{ text.to_owned() }</button> }
+    html! { <button class="button" {onclick} data-opens={id.to_owned()}>{ sized(mark, 14) }{ text.to_owned() }</button> }
 }
 
 /// Renders an HTTPS URL as a link with a short label, and anything else as code.
@@ -158,21 +129,4 @@ fn short(address: &str) -> String {
         Some(format!("{repository} #{number}"))
     });
     thread.unwrap_or_else(|| address.trim_end_matches('/').to_owned())
-}
-
-/// Renders text, with spans between backticks as code.
-pub fn prose(text: &str) -> Html {
-    let pieces = text.split('`').enumerate().map(|(index, piece)| match index % 2 {
-        1 => html! { <code key={index}>{ breakable(piece) }</code> },
-        _ => html! { <span key={index}>{ piece.to_owned() }</span> },
-    });
-    pieces.collect()
-}
-
-/// Renders a path or long name with line-break opportunities after dots and slashes.
-pub fn breakable(name: &str) -> Html {
-    let pieces = name.split_inclusive(['.', '/']).enumerate();
-    pieces
-        .map(|(index, piece)| html! { <span key={index}>{ piece.to_owned() }<wbr /></span> })
-        .collect()
 }

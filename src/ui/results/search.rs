@@ -178,7 +178,7 @@ impl SearchState {
         let (opening, on) = (Rc::clone(&self.opening), on.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             let Some((source, at_ms)) = target.clone() else { return };
-            focus::panel();
+            focus::when_drawn("#panel-body");
             opening.replace(target.clone());
             for msg in [Msg::EndCompare, Msg::RunText(source), Msg::Pause, Msg::SeekTime(at_ms)] {
                 on.emit(msg);

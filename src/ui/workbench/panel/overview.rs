@@ -1,57 +1,52 @@
-//! The overview above the drawing: one card per topic and consumer group, so that their handling
+//! The overview in Message order: one card per topic and consumer group, so that their handling
 //! orders can be compared. A card switches the lanes to its topic and group.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use lockstep_view::overview::{self, Card, Verdict};
 use lockstep_view::stage::{Named, StageView};
 use yew::prelude::*;
 
-use super::{text_width, PHONE_WIDTH};
 use crate::i18n::overview::OverviewText;
 use crate::i18n::stage::StageText;
 use crate::i18n::{number, Locale};
-use crate::state::frame::Frame;
 use crate::state::msg::Msg;
+use crate::ui::element_width::use_width;
 use crate::ui::token::Hue;
+use crate::ui::workbench::stage::text_width;
 
 /// Minimum width of a card and its gap, in px.
 const MIN_CARD_W: f64 = 215.0;
-/// Width of the counts, which share a line with the messages on a phone, in px.
-const COUNTS_W: f64 = 116.0;
 
-/// Renders the overview, if the run has one. A comparison has no room for it.
-#[hook]
-pub fn use_overview(frame: &Rc<Frame>, on: &Callback<Msg>) -> Option<Html> {
-    let model = use_mut_ref(overview::Overview::default);
-    if frame.side.is_some() {
-        return None;
-    }
+/// Width of a card's padding and its gap, in px.
+const PADDING_W: f64 = 24.0;
+
+/// The overview, which is empty in a run with one topic and one consumer group.
+#[component]
+pub(super) fn Overview(super::Props { frame, on }: &super::Props) -> Html {
+    let node = use_node_ref();
+    let width = f64::from(use_width(&node)).max(MIN_CARD_W);
+    let model = use_memo(frame.core.clone(), |_| RefCell::new(overview::Overview::default()));
     let run = frame.core.read();
     let cards = model.borrow_mut().cards(&run.session, run.generation, run.shown_world());
-    if cards.is_empty() {
-        return None;
-    }
-    let width = f64::from(frame.size.0);
-    let (columns, room) = if width < PHONE_WIDTH {
-        (1, width - 42.0 - COUNTS_W)
-    } else {
-        // Balance the rows: four cards that do not fit in one row become two and two.
-        let rows = cards.len().div_ceil(((width - 34.0) / MIN_CARD_W) as usize);
-        let columns = cards.len().div_ceil(rows);
-        (columns, (width - 34.0) / columns as f64 - 24.0)
-    };
+
+    // Balance the rows: four cards that do not fit in one row become two and two.
+    let count = cards.len().max(1);
+    let columns = count.div_ceil(count.div_ceil((width / MIN_CARD_W) as usize));
+    let room = width / columns as f64 - PADDING_W;
+
     let card = |card: Card| {
         let (kind, name, shown) = group_of(&frame.stage, &card, StageText(frame.locale));
         let key = format!("{}-{}", card.topic.0, card.group.0);
         html! { <CardButton {key} {card} {name} {kind} {shown} {room} locale={frame.locale} on={on.clone()} /> }
     };
-    Some(html! {
-        <div class="overview" key="overview" role="group" aria-label={OverviewText(frame.locale).title()}
+    html! {
+        <div class="overview" ref={node} role="group" aria-label={OverviewText(frame.locale).title()}
             style={format!("--columns:{columns}")}>
             { for cards.into_iter().map(card) }
         </div>
-    })
+    }
 }
 
 /// Returns the consumption mode and name of a card's group, and whether the lanes show the card.

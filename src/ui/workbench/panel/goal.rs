@@ -1,46 +1,15 @@
-//! Lesson cards: the notice for an edited lesson and the "goal reached" card.
-
-use std::rc::Rc;
+//! A lesson's exercise in the Scenario tab: its latest hint, and the card of a reached goal.
 
 use yew::prelude::*;
 
 use crate::i18n::panel::PanelText;
-use crate::i18n::{clock, Locale};
+use crate::i18n::Locale;
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::next_of;
-use crate::state::lesson::scenario::{Changed, Scenario};
+use crate::state::lesson::scenario::{lang, Scenario};
 use crate::state::msg::Msg;
 use crate::ui::focus;
 use crate::ui::icon::{sized, Icon};
-
-/// Renders the effect of the user's edits and a button that restores the lesson. Empty for an
-/// unedited lesson.
-pub fn changed_card(frame: &Frame, texts: PanelText, on: &Callback<Msg>) -> Html {
-    let Some(changed) = frame.changed() else { return Html::default() };
-    let words = match changed.parts_ms {
-        Some(at_ms) if frame.scenario.changed.is_none() => texts.hand_parts(&clock(at_ms)),
-        Some(at_ms) => texts.change_parts(&clock(at_ms)),
-        None => texts.change_nothing().to_owned(),
-    };
-    html! {
-        <div key="changed" class="changed-card" data-testid="changed">
-            <p class="small">{ sized(Icon::Pencil, 14) }{ words }</p>
-            { back(&changed, texts, on) }
-        </div>
-    }
-}
-
-/// Renders the button that reopens the original lesson.
-fn back(changed: &Changed, texts: PanelText, on: &Callback<Msg>) -> Html {
-    let (on, id) = (on.clone(), Rc::clone(&changed.id));
-    let onclick = Callback::from(move |_: MouseEvent| {
-        focus::panel();
-        on.emit(Msg::OpenScenario(Rc::clone(&id)));
-    });
-    html! {
-        <button class="button small" {onclick} data-testid="back-to-lesson">{ sized(Icon::Left, 14) }{ texts.back_to_lesson() }</button>
-    }
-}
 
 /// Renders the "goal reached" card with a link to the next lesson. `runs` is false for a draft that
 /// has not been run.
@@ -70,4 +39,22 @@ pub fn reached_card(scenario: &Scenario, runs: bool, locale: Locale, on: &Callba
             }) }
         </div>
     }
+}
+
+/// Returns the last opened hint of the last goal that has one, or else the first goal's text.
+pub fn last_hint(frame: &Frame) -> Option<String> {
+    let goals = frame.scenario.program.goals.iter().enumerate();
+    let mut hints = goals.filter_map(|(index, goal)| {
+        let open = frame.given.hints(index).min(goal.hints.len());
+        goal.hints.get(open.checked_sub(1)?)
+    });
+    let language = lang(frame.locale);
+    hints.next_back().map(|hint| hint.get(language).to_owned()).or_else(|| {
+        let goal = frame.scenario.program.goals.first()?;
+        // The editor treats quoted text as a source line to jump to, but goals quote names.
+        Some(
+            PanelText(frame.locale).goal_before().to_owned()
+                + &goal.text.get(language).replace('`', ""),
+        )
+    })
 }

@@ -1,7 +1,5 @@
 //! The stage legend: the message states that occur in the run, and the lane markers.
 
-use std::rc::Rc;
-
 use lockstep_sim::base::ids::Ms;
 use lockstep_view::legend_states::States;
 use lockstep_view::stage::SlotState;
@@ -24,8 +22,6 @@ pub struct Props {
     pub shown: States,
     /// Whether to include skipped records.
     pub passed: bool,
-    /// Marker letter and name of each other consumer group whose offset is marked on a lane.
-    pub others: Vec<(char, Rc<str>)>,
 }
 
 impl Props {
@@ -33,29 +29,19 @@ impl Props {
     pub fn of(frame: &Frame) -> Self {
         let view = &*frame.stage;
         let mut slots = view.lanes.iter().flat_map(|lane| &lane.slots);
-        let marked = |mark: char| {
-            let mut others = view.lanes.iter().flat_map(|lane| &lane.others);
-            others.any(|(other, _)| *other == mark)
-        };
-        let groups = view.other_groups.iter().map(|other| &other.group);
-        let others = groups.filter(|group| marked(group.mark));
         Self {
             text: StageText(frame.locale),
             run: (frame.core.clone(), frame.generation, frame.until_ms),
             shown: States::of_stage(view),
             passed: slots.any(|slot| slot.state == SlotState::Passed),
-            others: others.map(|group| (group.mark, group.name.clone())).collect(),
         }
     }
 }
 
-/// Maximum number of other groups listed in the legend.
-const MAX_GROUPS: usize = 4;
-
-/// The legend below the stage's drawing.
+/// The legend below the explanation.
 #[component]
 pub fn Legend(props: &Props) -> Html {
-    let Props { text, run, shown, passed, others } = props;
+    let Props { text, run, shown, passed } = props;
     let of_run =
         use_memo(run.clone(), |(run, _, until_ms)| States::of_run(&run.read().session, *until_ms));
     let states = of_run.with(*shown);
@@ -81,10 +67,6 @@ pub fn Legend(props: &Props) -> Html {
             { passed.then(|| sign(TokenState::Passed, text.left_behind())) }
             { marker("marker", "M4 0h3v18h-3z", text.next_to_read().to_owned()) }
             { marker("marker", "M4.5 0h2v13l4 5h-10l4 -5z", DiagramText(text.0).committed_offset().to_owned()) }
-            { marker("marker is-max", "M4 0h3v18h-3z", text.next_to_write().to_owned()) }
-            { for others.iter().take(MAX_GROUPS).map(|(mark, name)| {
-                marker("marker is-other", "M5.5 12l4 -6h-8z", text.other_reads(*mark, name))
-            }) }
         </ul>
     }
 }

@@ -1,0 +1,86 @@
+//! The conditions of "Stop at".
+
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::participants::participants;
+use lockstep_sim::session::Session;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::compare::Side;
+
+use super::passage::End;
+use super::Playback;
+use crate::state::msg::StopAt;
+
+/// The position of playback before an animation frame.
+pub(in crate::app) struct Position {
+    now_ms: Ms,
+    past: (usize, usize),
+}
+
+impl Playback {
+    /// Returns the condition that applies now. Passages and the playground follow it only in the
+    /// workbench, where it can be seen and changed.
+    pub(super) fn auto_pause(&self) -> StopAt {
+        if self.passage.is_none() && !self.has_controls() {
+            return self.stop;
+        }
+
+        let is_step = self.passage.as_ref().is_some_and(|playing| playing.end == End::Destination);
+        if !self.is_in_workbench || is_step || self.stop == StopAt::Beat {
+            return StopAt::Never;
+        }
+        self.stop
+    }
+
+    /// Returns the position, if a passage may move the session in this frame.
+    pub(in crate::app) fn passage_position(&self) -> Option<Position> {
+        let is_planned = self.playhead().is_some_and(|at| at.motion().is_some());
+        let can_move = self.clock.playing() && (is_planned || self.is_live());
+        can_move.then(|| Position { now_ms: self.now(), past: past(&self.core.read().session) })
+    }
+
+    /// Pauses if a passage has met the condition since `before`.
+    pub(in crate::app) fn pause_passage(&mut self, before: &Position, selection: Option<Subject>) {
+        if self.passage.is_none() {
+            return;
+        }
+
+        let stop = self.auto_pause();
+        let run = self.core.read();
+        let is_met = stops(&run.session, before.past, stop, selection);
+        let violation = run.session.violations().first().copied();
+        drop(run);
+
+        match (stop, violation, self.bookmarks.after(before.now_ms)) {
+            (StopAt::Bookmark, _, Some(at_ms)) if at_ms <= self.now() => self.seek_time(at_ms),
+            (StopAt::FirstViolation, Some(first), _) if is_met => {
+                self.seek_event(Side::First, first.event)
+            }
+            _ if is_met => self.seek_time(self.now()),
+            _ => {}
+        }
+    }
+}
+
+/// Returns the numbers of facts and violations recorded so far.
+pub(super) fn past(run: &Session) -> (usize, usize) {
+    (run.facts().len(), run.violations().len())
+}
+
+/// Whether the last event meets the auto-pause condition. `past` holds the numbers of facts and
+/// violations before that event.
+pub(super) fn stops(
+    session: &Session,
+    past: (usize, usize),
+    stop: StopAt,
+    selection: Option<Subject>,
+) -> bool {
+    match stop {
+        StopAt::FirstViolation | StopAt::Beat => past.1 == 0 && !session.violations().is_empty(),
+        StopAt::Selected => selection.is_some_and(|subject| {
+            let new = session.facts().get(past.0..).unwrap_or_default();
+            new.iter()
+                .any(|record| participants(&record.fact).holds(subject, &session.world().shared))
+        }),
+        StopAt::Bookmark | StopAt::Never => false,
+    }
+}

@@ -1,0 +1,50 @@
+//! The caption of the embedded player.
+
+use lockstep_scenario::Beat;
+use yew::prelude::*;
+
+use crate::i18n::panel::PanelText;
+use crate::state::frame::Frame;
+use crate::state::lesson::scenario::lang;
+use crate::ui::icon::broken_mark;
+use crate::ui::last_event::{drawn_sentence, violation_sentence};
+use crate::ui::prose::prose;
+
+pub(super) fn caption(frame: &Frame) -> Html {
+    let program = &frame.scenario.program;
+    let violation = violation_sentence(frame);
+    let is_broken = violation.is_some();
+    let step =
+        frame.beat.and_then(|beat| program.beats.get(beat)).map(|beat| beat_text(beat, frame));
+
+    // The lesson's summary could reveal the answer to its question.
+    let question = &program.framing.question;
+    let opening = if question.en.is_empty() { &program.about } else { question };
+    let words = violation.or(step).or_else(|| drawn_sentence(frame));
+    let words = words.as_deref().unwrap_or(opening.get(lang(frame.locale)));
+
+    // All steps are stacked invisibly, so that the diagram keeps its size.
+    let room = program
+        .beats
+        .iter()
+        .map(|beat| html! { <i aria-hidden="true" data-words={beat_text(beat, frame)} /> });
+
+    html! {
+        <div class={classes!("narration", is_broken.then_some("is-broken"))}>
+            <span>if is_broken { { broken_mark(22) } }</span>
+            <div class="narration-words">
+                { for room }
+                <p class="narration-text" aria-live="polite" aria-atomic="true">{ prose(words) }</p>
+            </div>
+        </div>
+    }
+}
+
+/// Returns a beat's text, marked as outdated if the run has diverged from the lesson.
+fn beat_text(beat: &Beat, frame: &Frame) -> String {
+    let words = beat.text.get(lang(frame.locale));
+    match frame.told_before(beat.at_ms) {
+        true => PanelText(frame.locale).was(words),
+        false => words.to_owned(),
+    }
+}

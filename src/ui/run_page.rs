@@ -1,0 +1,88 @@
+//! The page of a run: a header, the diagram, and a text with a play bar. A lesson or the playground
+//! supplies them, and the workbench adds a timeline and a panel.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::diagram::scene::PlaygroundCue;
+use crate::state::focus_view::use_focus_view;
+use crate::state::frame::Frame;
+use crate::state::lesson::stops::Stop;
+use crate::state::msg::Msg;
+use crate::state::playground::context::use_playground;
+use crate::state::setup::use_setup;
+use crate::ui::diagram::Diagram;
+use crate::ui::keys::Keys;
+use crate::ui::lazy::{lazy, playground_parts, Part};
+use crate::ui::lesson;
+use crate::ui::notice::notice;
+use crate::ui::page_header::title;
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct Props {
+    pub frame: Rc<Frame>,
+    /// The throttled frame, for text.
+    pub calm: Rc<Frame>,
+    pub on: Callback<Msg>,
+    /// Addresses the second run of a comparison.
+    pub on_second: Callback<Msg>,
+}
+
+/// The parts in which a lesson and the playground differ.
+pub(crate) struct Parts {
+    pub class: Classes,
+    /// The header, and any bar below it.
+    pub top: Html,
+    pub stop: Stop,
+    pub heading: Option<Stop>,
+    pub playground: Option<PlaygroundCue>,
+    /// The elements over the diagram.
+    pub overlay: Html,
+    pub footer: Html,
+}
+
+#[component]
+pub(crate) fn RunPage(props: &Props) -> Html {
+    let Props { frame, calm, on, on_second } = props;
+    let view = use_focus_view();
+    let shows_results = use_setup().shows_results && view.is_workbench;
+
+    let of_playground = use_playground().and_then(|playground| playground_parts(props, playground));
+    let key = if of_playground.is_some() { "playground" } else { "lesson" };
+    let Parts { mut class, top, stop, heading, playground, overlay, footer } =
+        of_playground.unwrap_or_else(|| lesson::parts(props, &view));
+
+    class.push(classes!(
+        "focus-view",
+        calm.presenting.then_some("is-slide"),
+        view.is_workbench.then_some("workbench"),
+        calm.panel_open.then_some("panel-open"),
+        calm.panel_full.then_some("panel-full"),
+        calm.pair.is_some().then_some("is-pair"),
+        shows_results.then_some("shows-results"),
+    ));
+
+    html! {
+        <div {class}>
+            <key={format!("{key}-top")}>{ top }</>
+            <main key="stage" class="stage-region" id="stage" tabindex="-1" inert={shows_results}>
+                <div key="picture" class="stage-body">
+                    if calm.pair.is_some() {
+                        { lazy(Part::Comparison { calm: calm.clone(), on_second: on_second.clone() }, frame, on) }
+                    } else {
+                        <h1 key="title" class="visually-hidden" hidden={calm.is_welcome()}>{ title(calm) }</h1>
+                        <Diagram {key} frame={frame.clone()} calm={calm.clone()} {stop} {heading} {playground} on={on.clone()} />
+                    }
+                </div>
+                <div {key}>{ overlay }</div>
+                { notice(calm, on) }
+                <div key="end">{ lazy(Part::RunEnd, calm, on) }</div>
+            </main>
+            <div key="workbench" class="workbench-parts">if view.is_workbench { { lazy(Part::Workbench(on_second), calm, on) } }</div>
+            <key={format!("{key}-footer")}>{ footer }</>
+            <Keys key="keys" frame={frame.clone()} on={on.clone()} />
+            <key="dialogs">{ lazy(Part::Dialogs(on_second), calm, on) }</>
+        </div>
+    }
+}
