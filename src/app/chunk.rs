@@ -43,7 +43,7 @@ const STYLES: &str = concat!(
     include_str!("../../www/styles/lifecycle.css"),
     include_str!("../../www/styles/lookup.css"),
     include_str!("../../www/styles/tools.css"),
-    include_str!("../../www/styles/playground.css"),
+    include_str!("../../www/styles/setup.css"),
     include_str!("../../www/styles/notes.css"),
     include_str!("../../www/styles/workshop.css"),
     include_str!("../../www/styles/import.css"),

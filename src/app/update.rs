@@ -116,7 +116,7 @@ impl Root {
             Msg::TogglePicker if !self.has_picker() => {
                 self.go_to_course(true);
             }
-            Msg::OpenTab(Tab::Lesson) => focus::when_drawn(".caption-body, .live-sentence"),
+            Msg::OpenTab(Tab::Lesson) => focus::when_drawn(".caption-body, .playground-sentence"),
             Msg::Follow => return self.follow(),
             Msg::Stood => {
                 self.save_position();

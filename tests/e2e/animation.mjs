@@ -24,7 +24,7 @@ async function record() {
   const browser = await chromium.launch(launchOptions);
   const page = await browser.newPage({ viewport: size, locale: 'en-US', colorScheme: 'light' });
   await page.goto(`${baseURL}#playground`);
-  await page.locator('.live-send').first().waitFor();
+  await page.locator('.playground-send').first().waitFor();
   await page.evaluate(showPointer);
   // The first picture is the one that stands in a README before it plays: it has to be on the screen.
   await page.screenshot();

@@ -83,7 +83,7 @@ async function open(browser, address) {
   const page = await pageOf(browser, VIEWPORT);
   await page.addInitScript(instrument);
   await page.goto(new URL(address, baseURL).href);
-  await page.locator('.live-send').first().waitFor({ timeout: 60_000 });
+  await page.locator('.playground-send').first().waitFor({ timeout: 60_000 });
   return page;
 }
 
@@ -121,7 +121,7 @@ async function clickToMotion(browser) {
   const times = [];
   for (let click = 0; click < 21; click += 1) {
     await page.waitForTimeout(1_100);
-    const time = await page.locator('.live-send').nth(click % 3).evaluate((button) => {
+    const time = await page.locator('.playground-send').nth(click % 3).evaluate((button) => {
       const label = /[A-F]\d+/.exec(button.ariaLabel)[0];
       return window.timeClick(button, () => document.querySelector('.diagram .is-moving').textContent.includes(label));
     });
@@ -136,7 +136,7 @@ async function clickToMotion(browser) {
 const replay = (page) =>
   page
     .getByRole('button', { name: /^(Orderly|Concurrent)$/, pressed: false })
-    .evaluate((button) => window.timeClick(button, () => document.querySelector('.live-sentence').textContent.includes(`with ${button.textContent}`)));
+    .evaluate((button) => window.timeClick(button, () => document.querySelector('.playground-sentence').textContent.includes(`with ${button.textContent}`)));
 
 async function replays(browser, name, play) {
   const page = await openAfter(browser, play, 600);
@@ -155,7 +155,7 @@ async function fixes(browser) {
   const times = [];
   for (const file of readdirSync(new URL('../../www/questions', import.meta.url))) {
     const page = await open(browser, `./#what-if=${file.replace('.txt', '')}`);
-    await page.locator('.live-timeline input[type=range]').press('End');
+    await page.locator('.playground-timeline input[type=range]').press('End');
     await stands(page);
     await page.getByTestId('play').click();
     await page.waitForTimeout(500);

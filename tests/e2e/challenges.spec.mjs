@@ -51,7 +51,7 @@ test("a phone reaches the producer's settings", async ({ page }) => {
   await button(page, 'Orderly').click();
   await expect(goal(page)).toContainText('That helps');
   await button(page, 'Producer Shop').click();
-  await page.locator('.live-setting').getByRole('combobox').selectOption({ label: 'By hash (4.x)' });
+  await page.locator('.playground-setting').getByRole('combobox').selectOption({ label: 'By hash (4.x)' });
   await expect(goal(page)).toContainText('On track');
   await skipToGoal(page);
 });
@@ -70,7 +70,7 @@ allow send
   await page.goto(`./#x=${encodeURIComponent(source)}`);
   await expect(page.locator('#task-title')).toHaveText(`Challenge: ${MARKUP}`);
   await expect(button(page, 'Crash c1')).toBeHidden();
-  await page.locator('.live-send').click();
+  await page.locator('.playground-send').click();
   await expect(goal(page)).toContainText(`Goal reached: Send one. ${MARKUP}`);
 });
 
@@ -83,7 +83,7 @@ test('a slide opens its challenge, and Back returns to it', async ({ page }) => 
     await expect(open).toBeVisible({ timeout: 300 });
   }).toPass({ intervals: [0] });
   await open.click();
-  await expect(page.locator('.live.is-slide #task-title')).toHaveText('Challenge 1: Survive a slow payment');
+  await expect(page.locator('.playground.is-slide #task-title')).toHaveText('Challenge 1: Survive a slow payment');
   await page.getByRole('button', { name: /^Slide \d+$/ }).click();
   await expect(open).toBeVisible();
 });
@@ -122,7 +122,7 @@ test('a phone scrolls to the delayed message', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./#challenge=10');
   await page.getByRole('combobox', { name: 'Delay' }).selectOption({ label: 'Delay 1m' });
-  await page.locator('.live-send').click();
+  await page.locator('.playground-send').click();
   await expect(page.locator('.diagram .scene').getByText(/^Level 5/)).toBeInViewport({ ratio: 1 });
 });
 
@@ -136,7 +136,7 @@ test('a challenge plays the run that led to it', async ({ page }) => {
 
 test('a lost attempt is announced at once', async ({ page }) => {
   await page.goto('./#challenge=9');
-  await page.locator('.live-send').click();
+  await page.locator('.playground-send').click();
   await expect(goal(page)).toContainText('As it stands, this will miss it');
 });
 

@@ -19,7 +19,7 @@ async function crashDuringCall(page) {
   await page.goto('./#playground');
   await button(page, /^Send A1/).click();
   await pause(page);
-  await page.locator('.live-timeline input[type=range]').fill('3000');
+  await page.locator('.playground-timeline input[type=range]').fill('3000');
   await button(page, 'Crash c1').click();
   await expect(button(page, 'Fix it')).toBeVisible();
   await pause(page);
@@ -51,7 +51,7 @@ test('fixes replace each other, and Undo restores the run with its hash', { tag:
 
   await button(page, 'Fix it').click();
   await expect(page.locator('.fix-list span')).toHaveText(['Shut down gracefully', 'Let the lock expire sooner']);
-  expect((await new AxeBuilder({ page }).include('.live-footer').analyze()).violations).toEqual([]);
+  expect((await new AxeBuilder({ page }).include('.playground-footer').analyze()).violations).toEqual([]);
 
   await page.getByRole('radio').last().check();
   await button(page, 'Try it').click();
@@ -81,7 +81,7 @@ test('a challenge has no Fix it', async ({ page }) => {
   await fixFrameTime(page, 500);
   await page.goto('./#challenge=11');
   await button(page, 'Watch the run').click();
-  await expect(page.locator('.live-counters > .is-alert').first()).toBeVisible();
+  await expect(page.locator('.playground-counters > .is-alert').first()).toBeVisible();
   await expect(button(page, 'Fix it')).toBeHidden();
 });
 
@@ -180,14 +180,14 @@ test('acting during Try it keeps the actions that are being replayed', async ({ 
   await expect.poll(() => linkedSource(page)).toContain('sends A3');
   await pause(page);
   expect((await state(page)).time).toBeLessThan(20_000);
-  const timeline = page.locator('.live-timeline input[type=range]');
+  const timeline = page.locator('.playground-timeline input[type=range]');
   await timeline.fill('29000');
   await expect(page.getByTestId('processed')).toHaveText('5');
 
   // Now it is the user who goes back.
   await timeline.fill('22000');
   await button(page, /^Send C2/).click();
-  await expect(page.getByTestId('live-notice')).toContainText('replaced your later ones');
+  await expect(page.getByTestId('playground-notice')).toContainText('replaced your later ones');
   expect(linkedSource(page)).not.toContain('sends B1');
 });
 
@@ -195,7 +195,7 @@ test('a reload keeps the fix that is being tried', async ({ page }) => {
   await openShop(page, CRASH, 30_000);
   await tryFirstFix(page);
   await pause(page);
-  await page.locator('.live-timeline input[type=range]').fill('29000');
+  await page.locator('.playground-timeline input[type=range]').fill('29000');
   await expect(page.getByTestId('processed')).toHaveText('3 was 1');
   await expect(page).toHaveURL(/&t=29000/);
 
@@ -213,7 +213,7 @@ test('an action that an edit leaves rejected is marked, with the reason', async 
   await moveCrash(page, 15);
 
   await expect(page.getByTestId('sentence')).toContainText(/at 00:10\S* was rejected/);
-  await page.locator('.live-timeline .is-rejected > button').click();
+  await page.locator('.playground-timeline .is-rejected > button').click();
   await expect(page.getByRole('form')).toContainText(/rejected.*c1/);
 });
 

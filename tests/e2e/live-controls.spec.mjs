@@ -10,7 +10,7 @@ test.beforeEach(({ page }) => fixFrameTime(page, 100));
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: typeof name === 'string' });
 const card = (page) => page.locator('.diagram .details');
-const notice = (page) => page.getByTestId('live-notice');
+const notice = (page) => page.getByTestId('playground-notice');
 const select = (page, node) => button(page.getByRole('list', { name: 'Nodes of the diagram' }), node).first().press('Enter');
 
 async function add(page, name) {
@@ -74,7 +74,7 @@ test('a card has the recovery of its fault, and Escape closes it from a setting'
   await select(page, /^Consumer c1/);
   await button(card(page), /^Hang c1/).click();
   await select(page, /^Consumer c1/);
-  await expect(card(page).locator('.live-actions > button').first()).toHaveText('Resume c1');
+  await expect(card(page).locator('.playground-actions > button').first()).toHaveText('Resume c1');
 
   for (const node of [/^Consumer c1/, /^broker/]) {
     await select(page, node);
@@ -114,7 +114,7 @@ test('the header fits windows of any width', async ({ page }) => {
   await openAt(page, 'core-02-message-groups', 'b=2');
   await page.getByTestId('what-if').click();
 
-  const header = page.locator('.live > header');
+  const header = page.locator('.playground > header');
   for (const width of [360, 720, 860, 1200, 1260, 1280, 1366, 1560, 1600]) {
     await page.setViewportSize({ width, height: 800 });
     await expect.poll(() => header.evaluate((own) => own.scrollWidth), `${width} px`).toBeLessThanOrEqual(width);
@@ -126,7 +126,7 @@ test('skipping a wait leaves no sentence about the time before it', async ({ pag
   const sentence = page.getByTestId('sentence');
   await expect(sentence).toContainText(/A2.* must wait at least 5\d s/);
 
-  const afterSkip = await page.locator('.live-skip:not([hidden])').evaluate(async (skip) => {
+  const afterSkip = await page.locator('.playground-skip:not([hidden])').evaluate(async (skip) => {
     skip.click();
     await new Promise(requestAnimationFrame);
     return document.querySelector('[data-testid=sentence]').textContent;

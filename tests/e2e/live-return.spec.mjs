@@ -9,7 +9,7 @@ test.use({ pacing: null, chosenScreen: null, viewport: { width: 1440, height: 90
 test.beforeEach(({ page }) => fixFrameTime(page, 40));
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: typeof name === 'string' });
-const notice = (page) => page.getByTestId('live-notice');
+const notice = (page) => page.getByTestId('playground-notice');
 const expectNext = (page, label) => expect(button(page, new RegExp(`^Send ${label}`))).toBeVisible();
 
 async function sendTwo(page) {
@@ -21,7 +21,7 @@ async function sendTwo(page) {
 
 async function actInWhatIf(page) {
   await page.getByTestId('what-if').click();
-  await page.locator('.live-send').first().click();
+  await page.locator('.playground-send').first().click();
   await expect(button(page, 'Undo')).toBeEnabled();
 }
 
@@ -109,7 +109,7 @@ test('the way back to a slide survives a reload', async ({ page }) => {
 
 test('an action in the past says that it replaced the later ones', async ({ page }) => {
   await sendTwo(page);
-  await page.locator('.live-timeline > input').fill('1500');
+  await page.locator('.playground-timeline > input').fill('1500');
   await until(page, (now) => now.time === 1500);
   await button(page, /^Send B1/).click();
   await expect(notice(page)).toContainText('replaced your later ones');

@@ -7,15 +7,15 @@ import { WINDOWS, diagramFaults } from './sizes.mjs';
 const STARTS = ['playground', 'challenge=1', 'challenge=9', 'core-06-queue-ownership'];
 const SLIDE_STARTS = ['core-02-message-groups', 'core-07-consumer-crash'];
 const CLICKS = 8;
-const CONTROLS = ':is(.live-controls, .live-phone-sending) button:not([aria-disabled="true"]), .live-skip';
+const CONTROLS = ':is(.playground-controls, .playground-phone-sending) button:not([aria-disabled="true"]), .playground-skip';
 
 /** Returns a sentence for each control that is too small, cut off or covered by another. Runs in the page. */
 function controlFaults(sizes) {
   const { detail } = document.querySelector('.diagram').dataset;
   const { text, touch } = { ...sizes, ...sizes[detail === 'inside' ? 'rows' : detail] };
   const found = [];
-  const all = [...document.querySelectorAll(':is(.live-controls, .live-footer, .live-task) :is(button, .select)')];
-  const controls = all.filter((control) => control.checkVisibility() && !control.closest('.live-sentence'));
+  const all = [...document.querySelectorAll(':is(.playground-controls, .playground-footer, .playground-task) :is(button, .select)')];
+  const controls = all.filter((control) => control.checkVisibility() && !control.closest('.playground-sentence'));
   const boxes = controls.map((control) => control.getBoundingClientRect());
   const name = (index) => controls[index].ariaLabel ?? controls[index].textContent;
   boxes.forEach((box, index) => {
@@ -48,7 +48,7 @@ async function openPlayground(page, start, isSlide) {
     await page.goto(`./#${start}`);
   }
   await expect(page.getByTestId('sentence')).not.toBeEmpty();
-  await expect(page.locator('.live.is-slide')).toHaveCount(Number(isSlide));
+  await expect(page.locator('.playground.is-slide')).toHaveCount(Number(isSlide));
 }
 
 for (const [position, [name, sizes]] of Object.entries(WINDOWS).entries()) {
@@ -59,7 +59,7 @@ for (const [position, [name, sizes]] of Object.entries(WINDOWS).entries()) {
       const sends = Array.from({ length: 150 }, (_, index) => `at ${200 * (index + 1)}ms p1 sends A${index + 1}`);
       const source = ['topic t FIFO 2 queues', 'group g reads t orderly', 'producer p1', 'consumer c1 in g', ...sends].join('\n');
       await page.goto(`./#x=${encodeURIComponent(source)}&t=30000&view=playground`);
-      const marks = page.locator('.live-timeline i');
+      const marks = page.locator('.playground-timeline i');
       await expect(marks.nth(1)).toBeVisible();
 
       const boxes = await marks.evaluateAll((all) => all.map((mark) => mark.getBoundingClientRect().toJSON()));

@@ -1,4 +1,4 @@
-// The live playground: the outcomes that a first-time user can bring about, and the ways in and out.
+// The playground: the outcomes that a first-time user can bring about, and the ways in and out.
 import AxeBuilder from '@axe-core/playwright';
 
 import { caption, openAt, pauseAtRest, settled } from './focus-view.mjs';
@@ -200,7 +200,7 @@ test('What if? continues a slide, and Back restores it', async ({ page }) => {
   }).toPass();
   const [before, name] = [await state(page), await slide.getAttribute('data-slide')];
   await page.getByTestId('what-if').click();
-  await page.locator('.live-send').first().click();
+  await page.locator('.playground-send').first().click();
   await says(page, 'You sent');
   await button(page, /^Slide \d+$/).click();
   await expect(slide).toHaveAttribute('data-slide', name);
@@ -259,7 +259,7 @@ test('the first sentence after a crash is about the lock, not about the membersh
   await page.evaluate(() => {
     window.sentences = [];
     const record = () => window.sentences.push(document.querySelector('[data-testid=sentence]').textContent);
-    new MutationObserver(record).observe(document.querySelector('.live-footer'), { subtree: true, childList: true, characterData: true });
+    new MutationObserver(record).observe(document.querySelector('.playground-footer'), { subtree: true, childList: true, characterData: true });
   });
 
   await page.getByRole('button', { name: 'Crash c1' }).click();

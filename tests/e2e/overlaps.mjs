@@ -52,8 +52,8 @@ export const overlaps = (page, { inMotion = false } = {}) =>
 
       if (inMotion) {
         const labels = [...texts, ...all('.token-label, .letter-text').map(([text]) => [text, ink(text)])];
-        for (const [cover, its] of all('.sign .pill, .callout, .live-controls :is(button:not(.diagram-more), select, input)')) {
-          const kind = cover.closest('.live-controls') ? 'control' : 'card';
+        for (const [cover, its] of all('.sign .pill, .callout, .playground-controls :is(button:not(.diagram-more), select, input)')) {
+          const kind = cover.closest('.playground-controls') ? 'control' : 'card';
           for (const [text, box] of labels) {
             if (meet(box, its, 1.5) && isPaintedAfter(cover, text)) found.add(`a ${kind} covers ${called(text)}`);
           }

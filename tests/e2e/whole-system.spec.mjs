@@ -47,7 +47,7 @@ async function open(page, source) {
 test('a laptop draws an added queue and consumer, and the broker can crash', { tag: '@journey' }, async ({ page }) => {
   await page.setViewportSize(SCREENS.laptop.viewport);
   await page.goto('./#playground');
-  await expect(page.locator('.live .diagram')).toHaveAttribute('data-detail', 'tiles');
+  await expect(page.locator('.playground .diagram')).toHaveAttribute('data-detail', 'tiles');
 
   await button(page, 'One queue more').click();
   await page.getByRole('group', { name: 'Consumers' }).getByRole('button').last().click();
@@ -215,7 +215,7 @@ test('a link that is shared from the workbench opens the node there, also after 
 
 test('a new playground keeps its locks and its selected broker in the workbench', async ({ page }) => {
   await page.goto('./#playground');
-  await expect(page.locator('.live-send').first()).toBeVisible();
+  await expect(page.locator('.playground-send').first()).toBeVisible();
   await page.locator('.node-list').getByRole('button', { name: /^broker/ }).press('Enter');
   await showView(page, 'Workbench');
 

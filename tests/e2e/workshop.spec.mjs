@@ -202,7 +202,7 @@ test('a solved challenge does not get its opening caption back from a reload', a
   await page.getByTestId('open-challenge').click();
   await button(page, 'Orderly').click();
   await page.locator('.scene [data-subject=p0] > .card').click();
-  await page.locator('.live-setting').getByRole('combobox').selectOption({ label: 'By hash (4.x)' });
+  await page.locator('.playground-setting').getByRole('combobox').selectOption({ label: 'By hash (4.x)' });
   await expect(page.locator('#task')).toHaveClass(/is-reached/, { timeout: 60_000 });
 
   await page.reload();

@@ -83,7 +83,9 @@ fn document(frame: &Frame) -> Option<String> {
 
 /// Returns the text below the diagram.
 fn caption(page: &Document, frame: &Frame) -> Vec<String> {
-    for selector in [".motion-line.is-shown", ".caption-heading, .caption-text", ".live-sentence"] {
+    for selector in
+        [".motion-line.is-shown", ".caption-heading, .caption-text", ".playground-sentence"]
+    {
         let lines: Vec<String> = elements(page, selector)
             .map(|line| line.unchecked_into::<HtmlElement>().inner_text())
             .collect();

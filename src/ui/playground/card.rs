@@ -82,14 +82,14 @@ pub(crate) fn CardActions(Props { frame, target, on }: &Props) -> Html {
     let open_form = on.reform(move |_| Msg::Hands(Some(ActionMenu::of(MenuKind::Send(subject)))));
 
     html! {
-        <div class="live-card" onkeydown={on_escape(close)}>
+        <div class="playground-card" onkeydown={on_escape(close)}>
             { own }
             { section(frame, &playground, &card.common, &onuse) }
             <small hidden={card.common.settings.is_empty()}>{ LiveText(frame.locale).replays() }</small>
             <small hidden={!is_node || !card.common.is_empty()}>{ LiveText(frame.locale).no_settings() }</small>
             <details hidden={card.more.is_empty()}>
                 <summary>{ text.more() }</summary>
-                <div class="live-more">
+                <div class="playground-more">
                     <button class="button" hidden={!has_form} aria-haspopup="dialog" onclick={open_form}>{ text.send_form() }</button>
                     { section(frame, &playground, &card.more, &onuse) }
                 </div>
@@ -113,7 +113,7 @@ fn section(
     };
 
     html! {<>
-        <div class="live-actions" hidden={section.actions.is_empty()}>{ for section.actions.iter().filter_map(button) }</div>
+        <div class="playground-actions" hidden={section.actions.is_empty()}>{ for section.actions.iter().filter_map(button) }</div>
         { for section.settings.iter().map(|(item, field)| setting(frame, item, field, onuse)) }
         { for section.tunings.iter().map(|(one, value_ms)| tuning(frame, *one, *value_ms, onuse)) }
     </>}
@@ -150,10 +150,11 @@ pub(super) fn NodeButtons(super::Props { frame, on }: &super::Props) -> Html {
     let group =
         member.map(|one| (Subject::Client(one.id()), world.shared.group(one.group()).name.clone()));
     let button = |(subject, name): (Subject, String)| {
-        let onclick = focus::after_sending(".live-card select", on, Msg::Select(Some(subject)));
+        let onclick =
+            focus::after_sending(".playground-card select", on, Msg::Select(Some(subject)));
         html! { <button class="button skip-link" {onclick}>{ LiveText(frame.locale).settings_of(&name) }</button> }
     };
-    html! { <div class="live-nodes">{ for producer.into_iter().chain(group).map(button) }</div> }
+    html! { <div class="playground-nodes">{ for producer.into_iter().chain(group).map(button) }</div> }
 }
 
 fn behaviours(
@@ -180,7 +181,7 @@ fn behaviours(
     let is_allowed =
         |behaviour: &Behaviour| playground.report.board.allowed.has(behaviour.control());
     let buttons = Behaviour::ALL.into_iter().filter(is_allowed).map(button);
-    Some(html! { <div class="live-behaviours">{ for buttons }</div> })
+    Some(html! { <div class="playground-behaviours">{ for buttons }</div> })
 }
 
 fn setting(frame: &Frame, item: &SetupItem, field: &SetupField, onuse: &Callback<Control>) -> Html {
@@ -224,7 +225,7 @@ fn row(
     onchoose: Callback<usize>,
 ) -> Html {
     html! {
-        <div class="live-setting">
+        <div class="playground-setting">
             <span aria-hidden="true">{ label }</span>
             <Select class="framed" {label} {choices} {onchoose} />
             <small hidden={origin.is_empty()}>{ origin }</small>

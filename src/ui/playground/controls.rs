@@ -57,7 +57,7 @@ pub(crate) fn Controls(props: &Props) -> Html {
             event.stop_propagation();
         }
     };
-    html! { <div class="live-controls" {style} {onkeydown}>{ for slots.iter().enumerate().map(placed) }</div> }
+    html! { <div class="playground-controls" {style} {onkeydown}>{ for slots.iter().enumerate().map(placed) }</div> }
 }
 
 /// Returns a control and its key, which keeps the focus on it when its function changes.
@@ -146,7 +146,7 @@ impl Stepper {
             html! { <button aria-label={label} title={label} aria-disabled={is_disabled} {onclick}>{ icon(sign) }</button> }
         };
         html! {
-            <div class="live-stepper" role="group" aria-label={self.name}>
+            <div class="playground-stepper" role="group" aria-label={self.name}>
                 { button(Icon::Minus, self.fewer.0, self.fewer.1) }
                 <b>{ self.value }</b>
                 { button(Icon::Plus, self.more.0, self.more.1) }
@@ -170,7 +170,7 @@ fn listener_switch(frame: &Frame, playground: &Playground) -> Html {
         html! { <button aria-pressed={is_chosen.to_string()} title={text.replays()} {onclick}>{ label }</button> }
     };
     html! {
-        <div class="live-switch" role="group" aria-label={SetupText(frame.locale).label(SetupKey::Listener).0}>
+        <div class="playground-switch" role="group" aria-label={SetupText(frame.locale).label(SetupKey::Listener).0}>
             { side(ListenerKind::Orderly, "orderly", text.orderly()) }
             { side(ListenerKind::Concurrent, "concurrent", text.concurrent()) }
         </div>

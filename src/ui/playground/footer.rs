@@ -66,24 +66,24 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
     let has_events = !has_sending;
     let can_undo = use_setup().can_undo;
     html! {
-        <section class={classes!("live-footer", fixes.is_open.then_some("has-fixes"))} onkeydown={playground.why.is_some().then(|| on_escape(close_why(&playground))).or_else(|| fixes.on_escape())} aria-label={text.consequence()}>
-            <p key="sentence" class={classes!("live-sentence", size)} tabindex={if size.is_some() { "0" } else { "-1" }} data-kind={kind} data-testid="sentence">
+        <section class={classes!("playground-footer", fixes.is_open.then_some("has-fixes"))} onkeydown={playground.why.is_some().then(|| on_escape(close_why(&playground))).or_else(|| fixes.on_escape())} aria-label={text.consequence()}>
+            <p key="sentence" class={classes!("playground-sentence", size)} tabindex={if size.is_some() { "0" } else { "-1" }} data-kind={kind} data-testid="sentence">
                 <b>{ with_code(frame, lead, has_events) }</b>{ " " }<span>{ with_code(frame, sentence, has_events && playground.motion.is_none()) }</span>{ " " }
                 <small>{ " " }{ with_code(frame, note, false) }if let Some(fix) = &report.fix { { " " }{ details_button(fix, FixText(frame.locale)) } }</small>
             </p>
             <p key="status" class="visually-hidden" role="status">{ (*announced).clone() }</p>
             <div key="why" aria-live="polite">{ playground.why.as_ref().map(|why| why_card(frame, &playground, why, on)) }</div>
-            <div key="buttons" class="live-answers">
+            <div key="buttons" class="playground-answers">
                 <button class="button" hidden={!report.has_why} aria-expanded={playground.why.is_some().to_string()} onclick={playground.on(Request::ShowWhy(playground.why.is_none()))}>{ text.why() }</button>
                 { fixes.button(frame, &playground) }
             </div>
             { counters(report.counters, report.unfixed, text) }
             <key="fixes">{ fixes.panel(frame, &playground) }</>
             { transport(frame, &playground, can_undo, on) }
-            <div key="sending" class="live-phone-sending" hidden={!has_sending}>
+            <div key="sending" class="playground-phone-sending" hidden={!has_sending}>
                 if *has_sending {
                     <Sending frame={frame.clone()}>{ producer_button(frame, &playground, on) }</Sending>
-                    <div class="live-orders" hidden={report.board.orders.is_empty()}>{ for report.board.orders.iter().map(|order| order_button(frame, &playground, order)) }</div>
+                    <div class="playground-orders" hidden={report.board.orders.is_empty()}>{ for report.board.orders.iter().map(|order| order_button(frame, &playground, order)) }</div>
                 }
             </div>
         </section>
@@ -99,7 +99,7 @@ fn size_class(texts: &[&str]) -> Option<&'static str> {
 
 fn close_why(playground: &Playground) -> Callback<()> {
     playground.send.reform(|()| {
-        focus::first_seen(&[".live-answers > button"]);
+        focus::first_seen(&[".playground-answers > button"]);
         Request::ShowWhy(false)
     })
 }
@@ -114,7 +114,7 @@ fn why_card(frame: &Frame, playground: &Playground, why: &Why, on: &Callback<Msg
     });
     let hide = close_why(playground).reform(drop);
     html! {
-        <div class="details live-why" data-testid="why-card">
+        <div class="details playground-why" data-testid="why-card">
             <header>
                 <h2>{ text.why() }</h2>
                 <button class="icon-button" aria-label={close} title={close} onclick={hide}>{ icon(Icon::Cross) }</button>
@@ -148,7 +148,7 @@ fn counters(counters: Counters, unfixed: Option<Counters>, text: LiveText) -> Ht
         ("failed-sends", both(|run| run.failed_sends), failed.as_str(), true),
     ];
     let rare = rare.into_iter().filter(|(_, counts, ..)| *counts != [0, 0]);
-    let class = classes!("live-counters", (rare.clone().count() > 0).then_some("is-crowded"));
+    let class = classes!("playground-counters", (rare.clone().count() > 0).then_some("is-crowded"));
 
     let items = all.into_iter().chain(rare).map(|(id, [count, earlier], name, is_alert)| {
         let class = (count > 0).then_some(if is_alert { "is-alert" } else { "is-counted" });
@@ -185,12 +185,12 @@ fn transport(
     let skip_name = LiveText(frame.locale).skip_wait();
     let reset = LiveText(frame.locale).reset();
     html! {
-        <div key="transport" class="live-transport">
+        <div key="transport" class="playground-transport">
             <button class="button" aria-label={play} title={play} onclick={on.reform(|_| Msg::Toggle)} data-testid="play">{ sized(sign, 18) }</button>
             <Select class="framed" label={text.speed()} {choices} {onchoose} />
             <Timeline frame={frame.clone()} on={on.clone()} />
             <span class="clock" data-timed={Timed::Clock.value()}></span>
-            <button class={classes!("button", "primary", "live-skip", playground.report.wait_until_ms.is_none().then_some("is-absent"))} aria-label={skip_name} onclick={skip}>{ icon(Icon::NextDue) }<span>{ skip_name }</span></button>
+            <button class={classes!("button", "primary", "playground-skip", playground.report.wait_until_ms.is_none().then_some("is-absent"))} aria-label={skip_name} onclick={skip}>{ icon(Icon::NextDue) }<span>{ skip_name }</span></button>
             <button class="button" aria-label={undo} aria-disabled={(!can_undo).to_string()} onclick={can_undo.then(|| on.reform(|_| Msg::TakeBack))}>{ icon(Icon::Left) }<span>{ undo }</span></button>
             <button class="button" aria-label={reset} onclick={playground.on(Request::Reset)}>{ replay_icon() }<span>{ reset }</span></button>
         </div>

@@ -52,7 +52,7 @@ fn client_switch(playground: &Playground, locale: Locale) -> Html {
     };
 
     html! {
-        <div class="live-switch live-clients" role="group" aria-label={text.client_switch()}>
+        <div class="playground-switch playground-clients" role="group" aria-label={text.client_switch()}>
             { side(Clients::Remoting) }
             { side(Clients::Grpc) }
         </div>

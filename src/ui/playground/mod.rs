@@ -28,7 +28,7 @@ pub(crate) use card::CardActions;
 pub(crate) use controls::{Controls, Props as ControlsProps};
 
 const STYLE: &str = concat!(
-    include_str!("../../../www/styles/live-controls.css"),
+    include_str!("../../../www/styles/playground-controls.css"),
     include_str!("../../../www/styles/fixes.css")
 );
 
@@ -63,7 +63,7 @@ pub(crate) fn parts(page: &run_page::Props, playground: Playground) -> Parts {
     </>};
 
     Parts {
-        class: classes!("live"),
+        class: classes!("playground"),
         top,
         stop: Stop::Outcome,
         heading: None,

@@ -40,9 +40,9 @@ pub(super) fn PlaygroundNotice(Props { frame, on }: &Props) -> Html {
     let leave = |_: MouseEvent| focus::first_seen(&[".diagram-scroll"]);
 
     html! {
-        <div class="notice-region live-notice" aria-live="polite">
+        <div class="notice-region playground-notice" aria-live="polite">
             if let Some((message, action)) = content {
-                <div class="notice" data-testid="live-notice">
+                <div class="notice" data-testid="playground-notice">
                     <p>{ with_code(frame, &message, false) }</p>
                     if let Some((label, act)) = action {
                         <button class="button primary" onclick={act.reform(leave)}>{ label }</button>

@@ -47,15 +47,15 @@ pub(super) fn QuestionsButton() -> Html {
     let onkeydown = |event: KeyboardEvent| event.stop_propagation();
     html! {<>
         <button class="button what-if" aria-haspopup="dialog" onclick={set_open.reform(|_| true)}>{ icon(Icon::Branch) }{ text.what_if() }</button>
-        <dialog class="legend-dialog live-questions" ref={dialog} aria-label={text.what_if()} onclose={set_open.reform(|_| false)} {onkeydown}>
+        <dialog class="legend-dialog playground-questions" ref={dialog} aria-label={text.what_if()} onclose={set_open.reform(|_| false)} {onkeydown}>
             if *is_open {
-                <div class="live-questions-title">
+                <div class="playground-questions-title">
                     <h2>{ text.what_if() }</h2>
                     <button class="icon-button" aria-label={close} title={close} onclick={set_open.reform(|_| false)}>{ icon(Icon::Cross) }</button>
                 </div>
                 <p>{ text.questions_hint() }</p>
-                <div class="live-subjects">{ for subjects.map(subject) }</div>
-                <div class="live-challenges"><Challenges {locale} onopen={set_open.reform(|()| false)} /></div>
+                <div class="playground-subjects">{ for subjects.map(subject) }</div>
+                <div class="playground-challenges"><Challenges {locale} onopen={set_open.reform(|()| false)} /></div>
             }
         </dialog>
     </>}
@@ -89,7 +89,7 @@ pub(super) fn question_bar(frame: &Frame) -> Option<Html> {
     }
 
     Some(html! {
-        <section class="live-question" aria-label={ControlText(frame.locale).what_if()} data-testid="question">
+        <section class="playground-question" aria-label={ControlText(frame.locale).what_if()} data-testid="question">
             { icon(Icon::Branch) }<p>{ question }</p>
         </section>
     })

@@ -66,7 +66,7 @@ pub(super) fn order_button(frame: &Frame, playground: &Playground, order: &Order
     }
 
     html! {
-        <button class={classes!("live-send", Hue(order.hue).class())} aria-label={name.trim_end().to_owned()} onclick={send(playground, order.producer, series)}>
+        <button class={classes!("playground-send", Hue(order.hue).class())} aria-label={name.trim_end().to_owned()} onclick={send(playground, order.producer, series)}>
             <small><span>{ title }</span>{ icon(Icon::Send) }</small>
             <b>{ message }</b>
         </button>
@@ -84,7 +84,7 @@ pub(super) fn producer_button(
     let name = &producer_name(frame, id)?;
     let onclick = on.reform(move |_| Msg::Select(Some(Subject::Producer(id))));
     Some(
-        html! { <button class="button live-producer" aria-label={LiveText(frame.locale).producer(name)} {onclick}>{ LiveText(frame.locale).producer_short() }</button> },
+        html! { <button class="button playground-producer" aria-label={LiveText(frame.locale).producer(name)} {onclick}>{ LiveText(frame.locale).producer_short() }</button> },
     )
 }
 
@@ -108,9 +108,9 @@ pub(super) fn Sending(Props { frame, children }: &Props) -> Html {
     let onchoose = playground.send.reform(|level: usize| Request::SetDelay(level as u8));
     let new_order = board.new_order.as_ref().map(|series| send(&playground, None, series));
     html! {
-        <div class="live-sending">
+        <div class="playground-sending">
             { children.clone() }
-            <button class="button live-new" hidden={!board.allowed.has(PlaygroundControl::NewOrder)} aria-disabled={new_order.is_none().to_string()} onclick={new_order}>{ icon(Icon::Plus) }{ text.new_order() }</button>
+            <button class="button playground-new" hidden={!board.allowed.has(PlaygroundControl::NewOrder)} aria-disabled={new_order.is_none().to_string()} onclick={new_order}>{ icon(Icon::Plus) }{ text.new_order() }</button>
             <div hidden={!board.allowed.has(PlaygroundControl::Delay)}>if !board.delays_ms.is_empty() { <Select class="framed" label={DeedText(frame.locale).delay()} {choices} {onchoose} /> }</div>
             <div hidden={!board.allowed.has(PlaygroundControl::Traffic)}>if let Some(per_second) = board.traffic { <Traffic {per_second} frame={frame.clone()} /> }</div>
         </div>
@@ -148,9 +148,9 @@ fn Traffic(TrafficProps { frame, per_second }: &TrafficProps) -> Html {
     let is_over = capacity.is_some_and(|capacity| f64::from(rate) > capacity);
 
     html! {
-        <label class="live-traffic">
+        <label class="playground-traffic">
             <span><b>{ text.traffic() }</b>{ " " }<span aria-hidden="true">{ value.clone() }</span></span>
-            <span class={classes!("live-track", is_over.then_some("is-over"))}>
+            <span class={classes!("playground-track", is_over.then_some("is-over"))}>
                 <input key="slider" type="range" min="0" max={(RATES.len() - 1).to_string()} value={position.to_string()} aria-valuetext={value} {oninput} {onchange} />
                 <key="capacity">{ capacity.map(|capacity| capacity_mark(frame, capacity)) }</>
             </span>

@@ -83,21 +83,21 @@ pub(super) fn ChallengeBar(ChallengeProps { frame, challenge, on }: &ChallengePr
             focus::when_drawn("#task");
             Challenge::built_in(number + 1).into_iter().for_each(|next| send.emit(Request::OpenChallenge(next.into())));
         };
-        html! { <button class={classes!("button", "live-next", (!is_takeaway_next).then_some("primary"))} aria-label={text.next()} {onclick}><span>{ text.next() }</span>{ icon(Icon::Right) }</button> }
+        html! { <button class={classes!("button", "playground-next", (!is_takeaway_next).then_some("primary"))} aria-label={text.next()} {onclick}><span>{ text.next() }</span>{ icon(Icon::Right) }</button> }
     });
     let kind = use_setup().place.and_then(|place| place.number);
     let watch =
         challenge.replay_ms.filter(|_| !is_reached).map(|from_ms| watch_button(frame, from_ms, on));
     let onkeydown = on_escape(closing(&is_open));
     html! {
-        <section {onkeydown} class={classes!("live-task", is_reached.then_some("is-reached"))} id="task" tabindex="-1" aria-labelledby="task-title">
+        <section {onkeydown} class={classes!("playground-task", is_reached.then_some("is-reached"))} id="task" tabindex="-1" aria-labelledby="task-title">
             <h2 id="task-title" class={classes!((!is_embedded()).then_some("visually-hidden"))}><span>{ kind }</span>{ " " }{ challenge.title.get(language) }</h2>
             <p role="status" data-testid="goal">
                 <b>if is_reached { { sized(Icon::Check, 20) }{ text.reached() } } else { { text.goal() } }</b>
                 { " " }<span>{ say(&challenge.goal) }</span>{ " " }
-                <span class="live-missed">{ progress(&report, frame.locale) }</span>
+                <span class="playground-missed">{ progress(&report, frame.locale) }</span>
             </p>
-            <div class="live-task-actions">
+            <div class="playground-task-actions">
                 <>if number_in_track.is_some() && !is_reached { <Countdown locale={frame.locale} /> }</>
                 <>{ watch }</>
                 <>if has_card { { toggle(name, &is_open, is_takeaway_next, on) } }</>
@@ -132,7 +132,7 @@ fn watch_button(frame: &Frame, from_ms: Ms, on: &Callback<Msg>) -> Html {
         on.emit(Msg::SeekTime(from_ms));
         on.emit(Msg::Play);
     };
-    html! { <button class="button live-watch" aria-label={name.clone()} {onclick}>{ icon(Icon::Play) }<span>{ name }</span></button> }
+    html! { <button class="button playground-watch" aria-label={name.clone()} {onclick}>{ icon(Icon::Play) }<span>{ name }</span></button> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -147,9 +147,9 @@ pub(super) fn ExperimentBar(ExperimentProps { frame, twist, on }: &ExperimentPro
     let (text, is_open) = (ChallengeText(frame.locale), use_state_eq(|| false));
     let (question, answer) = twist.answered(lang(frame.locale));
     html! {
-        <section onkeydown={on_escape(closing(&is_open))} class="live-task" id="task" tabindex="-1" aria-labelledby="task-title">
+        <section onkeydown={on_escape(closing(&is_open))} class="playground-task" id="task" tabindex="-1" aria-labelledby="task-title">
             <p><b id="task-title">{ text.experiment() }</b>{ " " }{ with_code(frame, question, false) }</p>
-            <div class="live-task-actions">{ toggle(text.answer(), &is_open, false, on) }</div>
+            <div class="playground-task-actions">{ toggle(text.answer(), &is_open, false, on) }</div>
             { card(frame, text.answer(), &is_open, html! { <p>{ with_code(frame, answer, false) }</p> }) }
         </section>
     }
@@ -183,7 +183,7 @@ fn closing(is_open: &UseStateHandle<bool>) -> Callback<()> {
 fn card(frame: &Frame, name: &'static str, is_open: &UseStateHandle<bool>, content: Html) -> Html {
     let (onclick, close) = (closing(is_open).reform(drop), FocusText(frame.locale).close());
     html! {
-        <div class="live-task-card" aria-live="polite">
+        <div class="playground-task-card" aria-live="polite">
             if **is_open {
                 <div class="details" data-testid="task-card">
                     <header>

@@ -22,7 +22,7 @@ use crate::ui::element_width::use_width;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::time_slider::use_slider;
 
-/// The font sizes of a mark, as in `live.css`.
+/// The font sizes of a mark, as in `playground.css`.
 const FONT_PX: f64 = 16.0;
 const SLIDE_FONT_PX: f64 = 18.0;
 /// The width added to a mark's label for padding, its button and spacing.
@@ -87,7 +87,7 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
         if (to - from) * width_px >= SKIPPED_PX && to <= 1.0 && is_free {
             let time = span((skipped.end - skipped.start + 500) / 1_000 * 1_000);
             let style = format!("--at:{}", ((from + to) * 500.0) as u32);
-            marks.push(html! { <i class="live-skipped" {style}>{ LiveText(frame.locale).skipped(&time) }</i> });
+            marks.push(html! { <i class="playground-skipped" {style}>{ LiveText(frame.locale).skipped(&time) }</i> });
         }
     }
 
@@ -95,7 +95,7 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
     let actions = if is_phone(frame) { own_actions(&report.marks) } else { (*edited).clone() };
 
     html! {
-        <div class="live-timeline">
+        <div class="playground-timeline">
             <input ref={slider} class="transport-slider" type="range" min="0" max={length_ms.to_string()} step="100"
                 aria-label={LiveText(frame.locale).timeline()} {oninput} />
             <div>{ for marks }</div>
