@@ -295,21 +295,21 @@ const DRIVEN = [
   '.tl-zoom button', '.tl-name', '.tl-tracks', '.tl-mark-now', '.tl-beat', '.tl-bookmark', '.tl-rows-select select', '.splitter',
   '[role=tab]', '.beat > button', '.option', '.question .tick-link', '.question-foot button', '.hint-button', '[data-testid=change-text]',
   '.twist-answer summary',
-  // results.spec: the switch of views and the summary of a comparison.
+  // results/results.spec: the switch of views and the summary of a comparison.
   '.header-menu button', '.pair-results button',
   // lessons.spec: ways on; compare.spec: comparisons; violation.spec: causes and what would move a thing.
   '[data-opens]', '[data-testid=compare]', '.lesson-ways button', '.tick-link', '[data-testid=try]', '[data-testid=to-question]', '[data-testid=why] button',
   '.toggle', '.log-list', '.log-line button', 'input[type=search]',
-  // commit-log.spec and lifecycle.spec.
+  // diagram/commit-log.spec and workbench/lifecycle.spec.
   '.inside-open', '.life-state',
-  // whole-system.spec: the list of nodes, and the buttons that scroll.
+  // playground/large-systems.spec: the list of nodes, and the buttons that scroll.
   '.node-list button', '.diagram-edge button',
   // glossary.spec: terms.
   '.term', '.term-card .link', '.terms summary', '.terms .link',
   // panels.spec: views and their tables.
   '.segment button', '.wide-button', '.view-card button', '.panel-region select', '.panel-region .button.small', '.panel-region .link', '.table-box',
   '[data-testid=editor]', '[data-testid=run]',
-  // playground.spec and long-work.spec.
+  // setup/form.spec and workbench/long-work.spec.
   '.goal-setup', '.setup :is(input, select, button, summary)', '.selection-actions button', '.run-end button', '.delay-note button',
   '[data-testid=cancel-task]', '[data-testid=check-again]',
 ];

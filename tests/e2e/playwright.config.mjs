@@ -8,10 +8,12 @@ import { isFull } from './sampling.mjs';
  * the offline state, so a spec that uses those must not be listed. A full run shares nothing.
  */
 const SHARED = [
-  'access', 'asking', 'between', 'commit-log', 'completion', 'editor', 'export', 'focus-sizes', 'glossary', 'handout',
-  'hurried', 'input', 'journeys', 'lifecycle', 'long-work', 'lookup', 'one-clock', 'overlaps', 'overview', 'panels', 'pictures', 'playing',
-  'present', 'present-fit', 'processed', 'reaching', 'room', 'second-stack', 'step-views', 'timeline', 'violation', 'vocabulary',
-].map((name) => `**/${name}.spec.mjs`);
+  'access', 'asking', 'between', 'diagram/commit-log', 'diagram/export', 'diagram/processed', 'editor', 'glossary', 'hurried',
+  'lesson/caption-timing', 'lesson/message-paths', 'lesson/sizes', 'overlaps', 'panels', 'pictures', 'playing', 'present',
+  'reaching', 'room', 'second-stack', 'teaching/handout', 'teaching/workbench-slides', 'timeline', 'violation', 'vocabulary',
+  'workbench/completion', 'workbench/editor-input', 'workbench/lifecycle', 'workbench/long-work', 'workbench/lookup',
+  'workbench/overview', 'workbench/step-views',
+].map((name) => `**/e2e/${name}.spec.mjs`);
 
 export default defineConfig({
   testDir: '.',

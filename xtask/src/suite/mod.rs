@@ -57,7 +57,7 @@ pub fn compat() -> Result<ExitCode> {
     report.step("library, wasm32", || steps::compat_wasm(wasm));
     report.step("command line", || steps::compat_native("lockstep-cli"));
     report.step("npm package", || steps::package_tests(wasm));
-    build_and_test_page(&mut report, Ok(wasm), Profile::Dev, Scope::Full, &["compat.spec.mjs"]);
+    build_and_test_page(&mut report, Ok(wasm), Profile::Dev, Scope::Full, &["e2e/compat/"]);
     report.finish()
 }
 

@@ -1,0 +1,91 @@
+// The playground's sizes and overlaps, after random sequences of its controls.
+import { openAt, pauseAtRest } from '../focus-view.mjs';
+import { fixFrameTime } from '../frame-clock.mjs';
+import { expect, frames, test } from '../page.mjs';
+import { WINDOWS, diagramFaults } from '../sizes.mjs';
+
+const STARTS = ['playground', 'challenge=1', 'challenge=9', 'core-06-queue-ownership'];
+const SLIDE_STARTS = ['core-02-message-groups', 'core-07-consumer-crash'];
+const CLICKS = 8;
+const CONTROLS = ':is(.playground-controls, .playground-phone-sending) button:not([aria-disabled="true"]), .playground-skip';
+
+/** Returns a sentence for each control that is too small, cut off or covered by another. Runs in the page. */
+function controlFaults(sizes) {
+  const { detail } = document.querySelector('.diagram').dataset;
+  const { text, touch } = { ...sizes, ...sizes[detail === 'inside' ? 'rows' : detail] };
+  const found = [];
+  const all = [...document.querySelectorAll(':is(.playground-controls, .playground-footer, .playground-task) :is(button, .select)')];
+  const controls = all.filter((control) => control.checkVisibility() && !control.closest('.playground-sentence'));
+  const boxes = controls.map((control) => control.getBoundingClientRect());
+  const name = (index) => controls[index].ariaLabel ?? controls[index].textContent;
+  boxes.forEach((box, index) => {
+    const control = controls[index];
+    const scale = box.width / control.offsetWidth;
+    if (parseFloat(getComputedStyle(control).fontSize) * scale < text - 0.5) found.push(`"${name(index)}" has small text`);
+    if (Math.min(box.width, box.height) < touch - 0.5) found.push(`"${name(index)}" is ${box.width} x ${box.height}`);
+    if (box.left < 0 || box.right > innerWidth || control.scrollWidth > control.clientWidth + 1) found.push(`"${name(index)}" is cut off`);
+    boxes.slice(0, index).forEach((other, before) => {
+      const across = Math.min(box.right, other.right) - Math.max(box.left, other.left);
+      const down = Math.min(box.bottom, other.bottom) - Math.max(box.top, other.top);
+      // The diagram scrolls behind the area below it.
+      const isSameArea = control.closest('.diagram') === controls[before].closest('.diagram');
+      if (isSameArea && Math.min(across, down) > 1) found.push(`"${name(index)}" overlaps "${name(before)}"`);
+    });
+  });
+  return found;
+}
+
+async function openPlayground(page, start, isSlide) {
+  if (start.startsWith('core-')) {
+    await openAt(page, start, 'b=2');
+    if (isSlide && start === SLIDE_STARTS[0]) {
+      await page.keyboard.press('p');
+      await expect(page.locator('#app > [data-slide]')).toBeVisible();
+    }
+    await page.getByTestId('what-if').click();
+  } else {
+    await page.goto('about:blank');
+    await page.goto(`./#${start}`);
+  }
+  await expect(page.getByTestId('sentence')).not.toBeEmpty();
+  await expect(page.locator('.playground.is-slide')).toHaveCount(Number(isSlide));
+}
+
+for (const [position, [name, sizes]] of Object.entries(WINDOWS).entries()) {
+  test.describe(name, () => {
+    test.use({ viewport: sizes.viewport, locale: position === 1 ? 'zh-CN' : 'en-US', chosenScreen: null, pacing: null, reducedMotion: 'reduce' });
+
+    test('the marks of a crowded timeline leave room for their buttons', async ({ page }) => {
+      const sends = Array.from({ length: 150 }, (_, index) => `at ${200 * (index + 1)}ms p1 sends A${index + 1}`);
+      const source = ['topic t FIFO 2 queues', 'group g reads t orderly', 'producer p1', 'consumer c1 in g', ...sends].join('\n');
+      await page.goto(`./#x=${encodeURIComponent(source)}&t=30000&view=playground`);
+      const marks = page.locator('.playground-timeline i');
+      await expect(marks.nth(1)).toBeVisible();
+
+      const boxes = await marks.evaluateAll((all) => all.map((mark) => mark.getBoundingClientRect().toJSON()));
+      const gaps = boxes.slice(1).map((box, index) => box.left - boxes[index].right);
+      expect(Math.min(...gaps)).toBeGreaterThanOrEqual(4);
+    });
+
+    test('nothing overlaps or is too small after random actions', async ({ page }) => {
+      test.slow();
+      await fixFrameTime(page, 100);
+      const wanted = { ...sizes, area: '.stage-canvas', touch: name === 'phone' ? 44 : 24 };
+      const found = [];
+      let seed = position + 1;
+      for (const start of name === 'slide' ? SLIDE_STARTS : STARTS) {
+        await openPlayground(page, start, name === 'slide');
+        for (let click = 0; click < CLICKS; click += 1) {
+          const controls = page.locator(CONTROLS).filter({ visible: true });
+          seed = (seed * 48_271) % 2_147_483_647;
+          await controls.nth(seed % (await controls.count())).click();
+          await frames(page, 12);
+          await pauseAtRest(page);
+          const faults = [...(await page.evaluate(diagramFaults, wanted)), ...(await page.evaluate(controlFaults, wanted))];
+          found.push(...faults.map((fault) => `${start}, click ${click}: ${fault}`));
+        }
+      }
+      expect(found).toEqual([]);
+    });
+  });
+}

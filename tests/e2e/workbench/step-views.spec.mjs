@@ -1,0 +1,83 @@
+// A lesson step opens the view that its `show` line declares.
+import { readFileSync } from 'node:fs';
+import { topicTabs } from '../diagram.mjs';
+import { expect, openLesson, openText, test, until } from '../page.mjs';
+
+test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
+
+const expectTab = (page, tab) => expect(page.locator('.panel')).toHaveAttribute('data-tab', tab);
+
+async function openStep(page, id, step) {
+  await page.goto(`./#s=${id}&b=${step}`);
+  await until(page, (now) => now.scenario === id && !now.playing && Boolean(now.hash));
+}
+
+async function next(page, time) {
+  await page.keyboard.press(']');
+  await until(page, (now) => now.time === time);
+}
+
+test('a step opens its view without resizing the stage, and the next one closes it', async ({ page }) => {
+  const size = () => page.locator('.diagram-scroll').evaluate((stage) => [stage.clientWidth, stage.clientHeight]);
+  await openStep(page, '03-1-demo-concurrent', 3);
+  await expectTab(page, 'order');
+  const before = await size();
+  await next(page, 35_000);
+  await expectTab(page, 'lesson');
+  await expect.poll(size).toEqual(before);
+});
+
+test('a step selects its subject, and a question returns to the lesson', async ({ page }) => {
+  await openStep(page, '01-2-life-of-a-message', 4);
+  await expectTab(page, 'why');
+  await expect(page.locator('#panel-body h2').first()).toContainText('A2');
+  await next(page, 8_500);
+  await expectTab(page, 'lesson');
+  await expect(page.locator('.option')).toHaveCount(3);
+});
+
+test("a step's log filter does not replace the user's", async ({ page }) => {
+  await openStep(page, '06-4-push-runs-out', 4);
+  await expect(page.locator('#panel-body')).toContainText('run out of attempt times');
+  await next(page, 21_000);
+  await page.locator('#tab-log').click();
+  await expect(page.locator('#panel-body')).toContainText('A3');
+  await expect(page.locator('#panel-body')).not.toContainText('ConsumeTask');
+});
+
+test('a tab that the user chose stays open', async ({ page }) => {
+  await openStep(page, '03-1-demo-concurrent', 3);
+  await page.locator('#tab-log').click();
+  await next(page, 35_000);
+  await expectTab(page, 'log');
+});
+
+test('a link to a time opens the Lesson tab', async ({ page }) => {
+  await openLesson(page, '03-1-demo-concurrent', 33_000);
+  await expectTab(page, 'lesson');
+});
+
+test('without a declaration, the topic that the caption names is scrolled into view', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const lesson = readFileSync(new URL('../../../www/lessons/01-4-topic-types.scn', import.meta.url), 'utf8');
+  await openText(page, lesson.replace(/^(show .*|callout .*\nzh .*)\n/gm, ''), 7_000);
+  await page.getByRole('tab', { name: 'Lesson' }).click();
+  await expect(topicTabs(page).getByRole('button', { name: 'everything' })).toBeInViewport();
+});
+
+test('a tablet opens the drawer for the view and closes it again', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await openStep(page, '03-1-demo-concurrent', 3);
+  await expect(page.locator('.shell')).toHaveClass(/panel-open/);
+  await next(page, 35_000);
+  await expect(page.locator('.shell')).not.toHaveClass(/panel-open/);
+});
+
+test('on a phone a button opens the view that a step declares', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('./#s=03-8-not-my-key&b=5');
+  const button = page.getByRole('button', { name: 'Show details for this step' });
+  await button.click();
+  await expect(page.locator('.log-list')).toBeInViewport();
+  await expect(button).toHaveCount(0);
+});
