@@ -7,8 +7,8 @@ export const CONSUMER = '.diagram .scene [data-subject^="c"]:not([data-of], :has
 export const PRODUCER = '.diagram .scene [data-subject^="p"]:has(> .card)';
 export const LOCK = '.diagram .scene [data-subject^="k"]:has(> .dial)';
 export const TOKEN = '.diagram .scene .tok';
-/** Only the workbench has this element around its diagram. */
-export const WORKBENCH = '.stage-body > .diagram';
+/** The diagram, while it has the timeline and the panel. */
+export const WORKBENCH = '.workbench .diagram';
 
 /** Click options for a node, whose centre may be covered by a token. */
 export const AT_EDGE = { position: { x: 12, y: 4 } };

@@ -20,7 +20,7 @@ export const frames = (page, count) =>
     next(count);
   }), count);
 
-/** Opens lesson 5.1 in the workbench, and plays it without pausing at its steps. */
+/** Opens lesson 5.1, and plays it without pausing at its steps. */
 export async function open(page) {
   await openLesson(page, '05-1-poison-message', 0);
   // Unlike a click, this leaves the focus and the pointer where they are.
@@ -50,13 +50,10 @@ export const runUntil = (page, wanted) =>
       async () => {
         const now = await state(page);
         if (wanted(now)) return true;
-        const run = page.locator('.question-foot button');
         if (now.playing) return false;
         // The caption follows the stop by a frame.
         await frames(page, 2);
-        // Where the panel is closed, playing on passes the question over.
-        if (await page.getByTestId('to-question').isVisible()) await page.getByTestId('play').click();
-        else if ((await run.count()) > 0) await run.click();
+        if (await page.locator('.caption[data-kind=question]').isVisible()) await page.getByTestId('play').click();
         return false;
       },
       { timeout: 45_000, intervals: [20, 50, 100] },
@@ -113,11 +110,11 @@ export const test = base.extend({
   /** Without the page's own type: layout has to hold in the system's, which is wider. */
   systemType: [false, { option: true }],
   /** The pacing that the tab has chosen; `null` is the default, guided in lessons. */
-  pacing: ['fixed', { option: true }],
+  pacing: [null, { option: true }],
   /** Whether this browser has been past the welcome scene, so that a bare address opens the course page. */
   welcomed: [true, { option: true }],
   /** The screen that this browser has chosen for lessons and slides; `null` is the default, the focus view. */
-  chosenScreen: ['workbench', { option: true }],
+  chosenScreen: [null, { option: true }],
   /** Whether the page may install its service worker. */
   offlineCache: [false, { option: true }],
   page: async ({ page, systemType, pacing, welcomed, chosenScreen, offlineCache }, use) => {

@@ -4,7 +4,7 @@ import { expectRun, recorded, restoreTab } from './recordings.mjs';
 import { caption } from '../focus-view.mjs';
 import { expect, test } from '../page.mjs';
 
-test.use({ viewport: { width: 1440, height: 900 }, pacing: null, chosenScreen: null, reducedMotion: 'reduce' });
+test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 
 for (const [stop, tab] of Object.entries(recorded('c08e6805/storage').coursePages)) {
   test(`the course continues after a learner's ${stop}`, async ({ page }) => {

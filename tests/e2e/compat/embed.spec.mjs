@@ -6,7 +6,7 @@ import { playTwoSeconds } from '../embed-clock.mjs';
 import { expect, test } from '../page.mjs';
 import { serve } from '../serve.mjs';
 
-test.use({ viewport: { width: 1200, height: 600 }, welcomed: false, pacing: null });
+test.use({ viewport: { width: 1200, height: 600 }, welcomed: false });
 
 /** A part that only this view's diagram has. */
 const DIAGRAMS = { focus: '.stage.diagram .scene', workbench: `${WORKBENCH} .scene` };

@@ -4,7 +4,7 @@ import { fromMenu } from '../header.mjs';
 import { expect, test } from '../page.mjs';
 import { button } from '../teaching.mjs';
 
-test.use({ viewport: { width: 1440, height: 900 }, pacing: null, chosenScreen: null, reducedMotion: 'reduce' });
+test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 
 const challenges = [...recorded('68070456/challenges'), ...recorded('3ea264bd/challenges')];
 const links = [...recorded('68070456/links'), ...recorded('3ea264bd/links'), ...recorded('8110b70b/links')];

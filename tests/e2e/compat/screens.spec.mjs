@@ -3,7 +3,7 @@ import { expectRun, recorded, restoreTab } from './recordings.mjs';
 import { chosenGroup, WORKBENCH } from '../diagram.mjs';
 import { expect, openLesson, test } from '../page.mjs';
 
-test.use({ viewport: { width: 1440, height: 900 }, chosenScreen: null });
+test.use({ viewport: { width: 1440, height: 900 } });
 
 /** A part that only this screen has. */
 const SCREENS = {

@@ -5,7 +5,7 @@ import { bookmarkTimes, part, selection, timelineSpan } from './workbench.mjs';
 import { chosenGroup } from '../diagram.mjs';
 import { expect, test } from '../page.mjs';
 
-test.use({ viewport: { width: 1440, height: 900 }, pacing: null, chosenScreen: null, reducedMotion: 'reduce' });
+test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 
 const source = recordedText('8110b70b/workbench.scn');
 const { start, links, shortcuts, bookmarkedTabs } = recorded('8110b70b/workbench');

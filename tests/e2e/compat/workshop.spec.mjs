@@ -5,7 +5,7 @@ import { share } from '../header.mjs';
 import { expect, test } from '../page.mjs';
 import { button, download, openTrack } from '../teaching.mjs';
 
-test.use({ viewport: { width: 1440, height: 900 }, pacing: null, chosenScreen: null, reducedMotion: 'reduce' });
+test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 
 const { lessonDraft, ownLesson } = recorded('3ea264bd/storage').tabs;
 const { savedDraft } = recorded('8110b70b/storage').tabs;

@@ -7,8 +7,6 @@ import { button } from '../teaching.mjs';
 
 const ADDRESS = 'https://example.org/lockstep/';
 
-test.use({ chosenScreen: null, pacing: null });
-
 for (const locale of ['en-US', 'zh-CN']) {
   test.describe(locale, () => {
     test.use({ locale });

@@ -5,7 +5,7 @@ import { caption, next, openAt, skipToNext } from '../focus-view.mjs';
 import { expect, state, test, until } from '../page.mjs';
 import { displayVariants, lessonIds } from '../sampling.mjs';
 
-test.use({ pacing: null, chosenScreen: null, reducedMotion: 'reduce', viewport: { width: 1440, height: 900 } });
+test.use({ reducedMotion: 'reduce', viewport: { width: 1440, height: 900 } });
 
 const CORE = lessonIds.filter((id) => id.startsWith('core-'));
 const CRASH = 'core-07-consumer-crash';

@@ -1,7 +1,7 @@
 // The search of the course page. Its ranking is tested natively, in src/state/search.
 import { expect, test } from '../page.mjs';
 
-test.use({ chosenScreen: null, viewport: { width: 1366, height: 650 } });
+test.use({ viewport: { width: 1366, height: 650 } });
 
 const results = (page) => page.getByRole('search').getByRole('link');
 

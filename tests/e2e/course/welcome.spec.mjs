@@ -4,7 +4,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { fromMenu } from '../header.mjs';
 import { expect, state, test, until } from '../page.mjs';
 
-test.use({ pacing: null, welcomed: false, chosenScreen: null });
+test.use({ welcomed: false });
 
 const banner = (page) => page.getByRole('region', { name: 'Welcome' });
 

@@ -9,7 +9,7 @@ const LESSON = 'core-07-consumer-crash';
 const FRAME_MS = 80;
 const MAX_BYTES = 3_000_000;
 
-test.use({ chosenScreen: null, pacing: null, viewport: { width: 1366, height: 650 } });
+test.use({ viewport: { width: 1366, height: 650 } });
 
 async function decode(base64) {
   const decoder = new ImageDecoder({ type: 'image/gif', data: Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0)) });

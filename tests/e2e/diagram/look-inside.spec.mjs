@@ -6,7 +6,7 @@ import { share } from '../header.mjs';
 import { expect, test, until } from '../page.mjs';
 import { WINDOWS, diagramFaults } from '../sizes.mjs';
 
-test.use({ pacing: null, chosenScreen: null, viewport: WINDOWS.desktop.viewport });
+test.use({ viewport: WINDOWS.desktop.viewport });
 
 const SHOP = `run until 60s
 topic orders 2 queues

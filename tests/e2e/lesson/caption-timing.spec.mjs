@@ -4,7 +4,7 @@ import { fixFrameTime } from '../frame-clock.mjs';
 import { expect, test } from '../page.mjs';
 import { sample } from '../sampling.mjs';
 
-test.use({ pacing: null, viewport: { width: 1440, height: 900 } });
+test.use({ viewport: { width: 1440, height: 900 } });
 
 /** Records what each frame shows, after the page has drawn it. */
 function watchFrames() {

@@ -6,7 +6,7 @@ import { caption, next, settled, skipToNext } from '../focus-view.mjs';
 import { expect, state, test, until } from '../page.mjs';
 import { lessonIds, sample } from '../sampling.mjs';
 
-test.use({ welcomed: false, chosenScreen: null, pacing: null, reducedMotion: 'reduce' });
+test.use({ welcomed: false, reducedMotion: 'reduce' });
 test.describe.configure({ timeout: 600_000 });
 
 const LESSONS = lessonIds.filter((id) => id.startsWith('core-')).map((id) => {

@@ -5,7 +5,7 @@ import { fixFrameTime } from '../frame-clock.mjs';
 import { arrived, expect, state, test, until } from '../page.mjs';
 import { half, sampleLessons } from '../sampling.mjs';
 
-test.use({ pacing: null, viewport: { width: 1440, height: 900 } });
+test.use({ viewport: { width: 1440, height: 900 } });
 
 // Each frame counts as 40 ms, so the page animates as it does at 25 frames a second whatever this
 // machine's speed, and long lessons end sooner.

@@ -4,7 +4,7 @@ import { fixFrameTime } from '../frame-clock.mjs';
 import { dragTo, place, slider } from '../lesson-timeline.mjs';
 import { expect, frames, state, test, until } from '../page.mjs';
 
-test.use({ chosenScreen: null, pacing: null, viewport: { width: 1366, height: 650 } });
+test.use({ viewport: { width: 1366, height: 650 } });
 test.beforeEach(({ page }) => fixFrameTime(page, 40));
 
 const CRASH = 'core-07-consumer-crash';

@@ -8,7 +8,7 @@ import { fixFrameTime } from '../frame-clock.mjs';
 import { showView } from '../header.mjs';
 import { expect, openText, state, test, until } from '../page.mjs';
 
-test.use({ pacing: null, chosenScreen: null, viewport: { width: 1440, height: 900 } });
+test.use({ viewport: { width: 1440, height: 900 } });
 test.beforeEach(({ page }) => fixFrameTime(page, 40));
 
 const POISON = '05-1-poison-message';

@@ -4,7 +4,7 @@ import { fixFrameTime } from '../frame-clock.mjs';
 import { expect, test } from '../page.mjs';
 import { WINDOWS } from '../sizes.mjs';
 
-test.use({ pacing: null, chosenScreen: null, viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
+test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 test.beforeEach(({ page }) => fixFrameTime(page, 400));
 
 for (const [name, { viewport }] of Object.entries(WINDOWS)) {

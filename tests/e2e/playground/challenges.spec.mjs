@@ -7,7 +7,7 @@ import { fixFrameTime } from '../frame-clock.mjs';
 import { expect, test } from '../page.mjs';
 import { MARKUP, button, openTrack, present } from '../teaching.mjs';
 
-test.use({ pacing: null, chosenScreen: null, viewport: { width: 1440, height: 900 } });
+test.use({ viewport: { width: 1440, height: 900 } });
 test.beforeEach(({ page }) => fixFrameTime(page, 40));
 
 const goal = (page) => page.getByTestId('goal');

@@ -5,7 +5,7 @@ import { openAt } from '../focus-view.mjs';
 import { fixFrameTime } from '../frame-clock.mjs';
 import { expect, test } from '../page.mjs';
 
-test.use({ pacing: null, chosenScreen: null, viewport: { width: 1440, height: 900 } });
+test.use({ viewport: { width: 1440, height: 900 } });
 test.beforeEach(({ page }) => fixFrameTime(page, 100));
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: typeof name === 'string' });

@@ -7,7 +7,7 @@ import { share, showView } from '../header.mjs';
 import { arrived, expect, openLesson, openText, state, test, until } from '../page.mjs';
 import { WINDOWS, diagramFaults } from '../sizes.mjs';
 
-test.use({ pacing: null, chosenScreen: null, viewport: WINDOWS.desktop.viewport });
+test.use({ viewport: WINDOWS.desktop.viewport });
 
 const SCREENS = { ...WINDOWS, laptop: { ...WINDOWS.desktop, viewport: { width: 1366, height: 650 }, dense: { text: 14, token: [68, 44] } } };
 const NOW_MS = 29_000;

@@ -7,7 +7,7 @@ import { fromMenu, share, showView } from '../header.mjs';
 import { arrived, expect, state, test, until } from '../page.mjs';
 import { openTrack, present } from '../teaching.mjs';
 
-test.use({ pacing: null, chosenScreen: null, welcomed: false, viewport: { width: 1440, height: 900 } });
+test.use({ welcomed: false, viewport: { width: 1440, height: 900 } });
 test.beforeEach(({ page }) => fixFrameTime(page, 40));
 
 const MAX_ACTIONS = 6;

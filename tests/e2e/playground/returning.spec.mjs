@@ -5,7 +5,7 @@ import { fromMenu, share } from '../header.mjs';
 import { expect, state, test, until } from '../page.mjs';
 import { openTrack, present } from '../teaching.mjs';
 
-test.use({ pacing: null, chosenScreen: null, viewport: { width: 1440, height: 900 } });
+test.use({ viewport: { width: 1440, height: 900 } });
 test.beforeEach(({ page }) => fixFrameTime(page, 40));
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: typeof name === 'string' });

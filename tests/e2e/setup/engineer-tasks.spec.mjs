@@ -6,7 +6,7 @@ import { expect, state, test, until } from '../page.mjs';
 /** An action is one click or one field. */
 const MAX_ACTIONS = 15;
 
-test.use({ viewport: { width: 1440, height: 900 }, welcomed: false, chosenScreen: null, pacing: null });
+test.use({ viewport: { width: 1440, height: 900 }, welcomed: false });
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: typeof name === 'string' });
 const field = (page, label) => page.getByTestId('setup').getByLabel(label, { exact: true });

@@ -25,7 +25,7 @@ const test = base.extend({
   },
 });
 
-test.use({ welcomed: false, pacing: null, chosenScreen: null, reducedMotion: 'reduce' });
+test.use({ welcomed: false, reducedMotion: 'reduce' });
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: true });
 const player = (page, index) => page.locator('lockstep-player').nth(index).frameLocator('iframe');

@@ -3,8 +3,6 @@ import { openAt } from '../focus-view.mjs';
 import { fromMenu, showView } from '../header.mjs';
 import { expect, state, test } from '../page.mjs';
 
-test.use({ pacing: null, chosenScreen: null });
-
 for (const width of [390, 860, 1140]) {
   test(`at ${width} px, every view keeps the run, the title and the back button`, async ({ page }) => {
     await page.setViewportSize({ width, height: 800 });

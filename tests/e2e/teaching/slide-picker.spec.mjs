@@ -3,7 +3,7 @@ import { openAt } from '../focus-view.mjs';
 import { expect, test } from '../page.mjs';
 import { openTrack, present } from '../teaching.mjs';
 
-test.use({ chosenScreen: null, viewport: { width: 1280, height: 720 } });
+test.use({ viewport: { width: 1280, height: 720 } });
 
 const TRACK = '90-minute-workshop';
 const slide = (page) => page.locator('#app > [data-slide]');

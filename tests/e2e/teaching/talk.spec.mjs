@@ -5,7 +5,7 @@ import { ADDRESS, finishPassage, openNotes, openTrack, present, slidesOf, upload
 
 const TALK = '20-minute-talk';
 
-test.use({ viewport: { width: 1280, height: 720 }, chosenScreen: null, pacing: null });
+test.use({ viewport: { width: 1280, height: 720 } });
 
 const atSlide = (page, name) => expect(page.locator('.focus-shell')).toHaveAttribute('data-slide', name);
 

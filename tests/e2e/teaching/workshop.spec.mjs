@@ -3,7 +3,7 @@ import { settled } from '../focus-view.mjs';
 import { expect, state, test } from '../page.mjs';
 import { ADDRESS, addressDialog, button, openNotes, openTrack, present } from '../teaching.mjs';
 
-test.use({ chosenScreen: null, viewport: { width: 1280, height: 720 } });
+test.use({ viewport: { width: 1280, height: 720 } });
 
 const TRACK = '90-minute-hands-on';
 const SLIDE = { address: 2, step: 4, fix: 10, challenge: 21, break: 68 };

@@ -5,7 +5,7 @@ import { ClaimChecker } from './claims.mjs';
 import { cutOffTexts } from './cut-off.mjs';
 import { playTour } from './steps.mjs';
 
-test.use({ pacing: null, welcomed: false, chosenScreen: null, actionTimeout: 30_000 });
+test.use({ welcomed: false, actionTimeout: 30_000 });
 
 const CASES = {
   'on a laptop': { viewport: { width: 1366, height: 650 }, locale: 'en-US' },
