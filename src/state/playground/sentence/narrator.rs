@@ -444,6 +444,11 @@ fn before_changes(writer: &Writer<'_>, report: &mut Report) -> Option<Statement>
     }
 
     let has_actions = report.marks.iter().any(|mark| !mark.is_scripted);
+    // A scenario without steps has no other text that would report its problem.
+    if step.is_none() && report.goal.is_none() && !has_actions && worst.is_some() {
+        return worst.map(Statement::of);
+    }
+
     let (lead, sentence) = if has_actions && report.goal.is_none() {
         (String::new(), writer.words.actions_follow())
     } else {

@@ -20,7 +20,9 @@ pub(super) fn of_violation(frame: &Frame) -> Option<Subject> {
 }
 
 pub(super) fn of_sentence(frame: &Frame, report: &Report) -> Option<Subject> {
-    named_subject(report.sentence.as_ref()?, frame.core.read().session.world(), topic(frame))
+    let run = frame.core.read();
+    let mut texts = report.sentence.iter().chain([&report.note]);
+    texts.find_map(|text| named_subject(text, run.session.world(), topic(frame)))
 }
 
 /// Returns the subject of a step: that of its `show` line, its callout or its text.
