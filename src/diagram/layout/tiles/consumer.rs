@@ -92,17 +92,21 @@ impl Context<'_> {
         let Some(slot) = self.consumer_slot(consumer) else { return line };
         let metrics = picture.metrics;
 
-        // A status such as "stopping" needs the room more than the label Crash does.
+        // A status such as "stopping" needs the room more than the button's label does.
         let is_usual = consumer.status.tone == Tone::Quiet && !consumer.has_ended;
+        let name_w = metrics.measure(Style::Title, &consumer.name);
+        let labelled_w = metrics.px * BUTTON_EM;
+        let has_room =
+            name_w + picture.least_width(&consumer.status) + metrics.px + labelled_w <= line.w;
         let w =
-            if is_usual || consumer.has_ended { metrics.px * BUTTON_EM } else { metrics.control() };
+            if is_usual || consumer.has_ended && has_room { labelled_w } else { metrics.control() };
         let mut rest = line.take_left(line.w + metrics.gap() / 2.0 - w);
         picture.anchor(Anchor::Control(slot), Rect { w, ..line }.centred(w, metrics.control()));
         rest.take_right(metrics.gap());
 
         // The name, a fault and the count of hidden tasks come first.
         let side = metrics.control();
-        let needed = metrics.measure(Style::Title, &consumer.name) + metrics.least_target();
+        let needed = name_w + metrics.least_target();
         if is_usual && !metrics.is_vertical && needed + side <= rest.w {
             self.open_button(picture, consumer, rest.take_right(side).centred(side, side));
         }
