@@ -90,7 +90,7 @@ pub fn Keys(props: &Props) -> Html {
                 if asked && !is_popover_open() && answer_by_key(&event.key()) {
                     return event.prevent_default();
                 }
-                if let Some(target) = card_key(event, &frame).filter(|_| plain && !shows_results) {
+                if let Some(target) = card_key(event, &frame).filter(|_| plain) {
                     event.prevent_default();
                     focus::when_drawn(CARD_BUTTON);
                     let side = frame.focused().side;

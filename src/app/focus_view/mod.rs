@@ -95,6 +95,7 @@ impl Root {
                 self.focus.opened = Opened::Node(name);
             }
             Request::ShowCard(card) => {
+                self.state.shows_results &= card.is_none();
                 self.focus.card = card.map(|card| (card, Rc::clone(&self.play.scenario.id)));
             }
             Request::ShowChart(is_open) => self.focus.shows_charts = Some((is_open, self.play.run)),

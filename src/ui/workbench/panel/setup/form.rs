@@ -1,6 +1,8 @@
 //! The Setup form. Edits are collected, and then applied by a restart or to the running system.
 
 use lockstep_scenario::{live_commands, set_traffic, SetupEdit, SetupError};
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
 use super::import::ImportDialog;
@@ -9,11 +11,13 @@ use super::section::Cards;
 use super::traffic::TrafficCard;
 use super::{submit, Props};
 use crate::i18n::setup::{presets, SetupText};
+use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::playground::source_with;
 use crate::state::setup::{use_setup, Request};
 use crate::state::setup_form::{Preview, TrafficFields};
+use crate::ui::diagram::select;
 use crate::ui::focus;
 use crate::ui::icon::{sized, Icon};
 use crate::ui::workbench::panel::expectations::{goal_states, GoalState};
@@ -34,6 +38,15 @@ pub(super) fn SetupForm(props: &Props) -> Html {
     // The error of the last button press, as opposed to that of a field.
     let rejected = use_state_eq(|| None::<SetupError>);
     let is_reached = use_goals_reached(frame);
+    let view = use_focus_view();
+    let onselect = use_callback(
+        (frame.side, on.clone(), view.send),
+        |subject: Option<Subject>, (side, on, send)| {
+            // A drawer would cover the card.
+            on.emit(Msg::SetPanel(false));
+            select(subject.map(ActionTarget::Subject), *side, on, send);
+        },
+    );
     let Some(setup) = &preview.setup else { return Html::default() };
     let edit = {
         let (input, preview, rejected) = (input.clone(), preview.clone(), rejected.clone());
@@ -149,7 +162,7 @@ pub(super) fn SetupForm(props: &Props) -> Html {
                 <p class="setup-banner small">{ text.no_producer() }</p>
             }
             <form id={FORM} {onsubmit} novalidate=true>
-                { Cards { frame, on, input: &input.form, preview: &preview, setup, edit: &edit }.all() }
+                { Cards { frame, on, onselect: &onselect, input: &input.form, preview: &preview, setup, edit: &edit }.all() }
                 <div class="setup-buttons">
                     { add(text.add_topic(), SetupEdit::AddTopic) }
                     { add(text.add_group(), SetupEdit::AddGroup) }

@@ -21,6 +21,8 @@ use crate::state::setup_form::{FormInput, Preview};
 pub(super) struct Cards<'a> {
     pub frame: &'a Rc<Frame>,
     pub on: &'a Callback<Msg>,
+    /// Opens the card of a consumer, or closes it.
+    pub onselect: &'a Callback<Option<Subject>>,
     pub input: &'a FormInput,
     pub preview: &'a Preview,
     pub setup: &'a Setup,
@@ -104,7 +106,7 @@ impl Cards<'_> {
         let buttons: Vec<Html> = started
             .map(|(name, subject)| {
                 let is_selected = self.frame.selection == Some(subject);
-                let onclick = self.on.reform(move |_: MouseEvent| Msg::Select((!is_selected).then_some(subject)));
+                let onclick = self.onselect.reform(move |_: MouseEvent| (!is_selected).then_some(subject));
                 html! { <button key={name.clone()} type="button" class="button small" aria-pressed={is_selected.to_string()} {onclick}>{ name.clone() }</button> }
             })
             .collect();
