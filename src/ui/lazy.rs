@@ -6,7 +6,6 @@
 
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::MessageQueue;
 use yew::prelude::*;
 
 use crate::diagram::layout::{install_rows, Picture};
@@ -33,7 +32,6 @@ use crate::ui::setup::RunEnd;
 use crate::ui::share::{ShareCard, Shared};
 use crate::ui::workbench::comparison::{CompareMenu, ComparisonView};
 use crate::ui::workbench::regions;
-use crate::ui::workbench::stage::LagMap;
 use crate::ui::workbench::verdicts::Verdicts;
 
 /// A callback in a variant addresses the second run of a comparison.
@@ -43,8 +41,6 @@ pub(crate) enum Part<'a> {
     LastAction(&'a Callback<Msg>),
     /// The timeline, the panel and the results.
     Workbench(&'a Callback<Msg>),
-    /// The map of a large topic, with the queue to keep in view.
-    LagMap(Option<MessageQueue>),
     RunEnd,
     LessonNotes,
     MotionLine,
@@ -158,7 +154,6 @@ fn render(part: Part<'_>, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
         </>},
         Part::LastAction(on_second) => html! { <LastActionNote {frame} {on} {on_second} /> },
         Part::Workbench(on_second) => regions(&frame, &on, on_second),
-        Part::LagMap(queue) => html! { <LagMap {frame} {queue} {on} /> },
         Part::RunEnd => html! { <RunEnd {frame} {on} /> },
         Part::LessonNotes => html! { <Notes {frame} {on} /> },
         Part::MotionLine | Part::Timeline | Part::Overlay(_) | Part::DiagramList(_) => {

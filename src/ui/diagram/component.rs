@@ -285,7 +285,6 @@ pub(crate) fn Diagram(
     html! {
         <div {class} data-detail={detail} data-dense={metrics.is_dense.then_some("")} onkeydown={deselect.or(close_node)}
             {onpointerover} {onpointerleave} {ondblclick}>
-            <div key="map" class="diagram-map">if is_workbench { { lazy(Part::LagMap(queue), calm, on) } }</div>
             <div key="drawing" class="diagram-scroll" ref={&host} tabindex="0" role="group"
                 aria-label={StageText(frame.locale).arrows()} onkeydown={arrow} onmousedown={&onclick} onmouseup={&onclick} onclick={&onclick} {onscroll} oncontextmenu={menu}>
                 <div class="stage-canvas" style={format!("height:{}px", (metrics.height * scale) as u32)}>

@@ -28,6 +28,7 @@ mod goal;
 mod inspect;
 mod inspect_fields;
 mod inspect_pop;
+mod lag_map;
 mod legend;
 mod lifecycle;
 mod log;
@@ -143,7 +144,10 @@ pub fn Panel(props: &Props) -> Html {
                             <sequence::LogSwitch locale={frame.locale} {shows_requests} />
                             if shows_requests { <sequence::Requests frame={frame.clone()} on={on.clone()} /> } else { <log::LogTab frame={frame.clone()} on={on.clone()} {filter} /> }
                         </>},
-                        Tab::Charts => html! { <charts::ChartsTab frame={frame.clone()} on={on.clone()} range={*range} /> },
+                        Tab::Charts => html! {<>
+                            <lag_map::LagMap frame={frame.clone()} on={on.clone()} />
+                            <charts::ChartsTab frame={frame.clone()} on={on.clone()} range={*range} />
+                        </>},
                         Tab::Order => html! {<>
                             <overview::Overview frame={frame.clone()} on={on.clone()} />
                             <order::OrderTab frame={frame.clone()} on={on.clone()} />

@@ -6,22 +6,20 @@ use lockstep_sim::base::ids::{MessageQueue, Ms};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::history::STEPS;
 use lockstep_view::stage::{LaneView, STRIP_MS};
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::MAX_LANES;
+use super::Props;
 use crate::diagram::geometry::Rect;
 use crate::diagram::svg::{subject_id, Path};
 use crate::diagram::text::DiagramText;
 use crate::i18n::number;
 use crate::i18n::stage::StageText;
 use crate::state::frame::Frame;
-use crate::state::msg::{Msg, Tab};
+use crate::state::msg::Msg;
 use crate::ui::actions;
 use crate::ui::diagram::subject_at;
 use crate::ui::draw::Draw;
-use crate::ui::workbench::focused_queue::bring;
+use crate::ui::workbench::stage::MAX_LANES;
 
 /// The CSS class of each of [`STEPS`], followed by that of a stall.
 const SHADES: [&str; 7] =
@@ -35,26 +33,12 @@ const STALL_HEIGHT: f64 = 1.0;
 /// The drawn length of a stall that is new, or whose start is not recorded.
 const MIN_STALL_MS: Ms = 4_000;
 
-#[derive(PartialEq, Properties)]
-pub(crate) struct Props {
-    pub frame: Rc<Frame>,
-    /// The queue to keep in view.
-    pub queue: Option<MessageQueue>,
-    pub on: Callback<Msg>,
-}
-
 /// It is hidden unless there are many queues.
 #[component]
-pub(crate) fn LagMap(Props { frame, queue, on }: &Props) -> Html {
-    let host = use_node_ref();
-    use_effect_with((host.clone(), *queue), |(host, queue)| {
-        scroll_to(host, *queue);
-    });
-
+pub(super) fn LagMap(Props { frame, on }: &Props) -> Html {
     let onclick = use_callback(on.clone(), |event: MouseEvent, on| {
         if let Some(subject) = subject_at(&event) {
             on.emit(Msg::Select(Some(subject)));
-            on.emit(Msg::OpenTab(Tab::Why));
         }
     });
     let oncontextmenu =
@@ -85,22 +69,11 @@ pub(crate) fn LagMap(Props { frame, queue, on }: &Props) -> Html {
     });
 
     html! {
-        <div class="lag-map" ref={host} role="img" aria-label={title} tabindex="0" {onclick} {oncontextmenu}>
+        <div class="lag-map" role="img" aria-label={title} {onclick} {oncontextmenu}>
             <p><b>{ title }</b>{ for scale }<span>{ text.joined(&text.messages(&number(stored)), &figures) }</span></p>
             { for sections }
         </div>
     }
-}
-
-fn scroll_to(host: &NodeRef, queue: Option<MessageQueue>) -> Option<()> {
-    let host = host.cast::<Element>()?;
-    let selector = format!("[data-subject=\"{}\"]", subject_id(Subject::Queue(queue?)));
-    let cell: HtmlElement = host.query_selector(&selector).ok()??.dyn_into().ok()?;
-
-    let top = f64::from(cell.offset_top());
-    let height = f64::from(cell.offset_height());
-    bring(&host, (top, top + height), height);
-    Some(())
 }
 
 /// A period of one shade, in whole seconds from the left edge.
