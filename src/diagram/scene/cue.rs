@@ -218,6 +218,7 @@ pub(crate) struct PlaygroundCue {
     pub kind: &'static str,
     pub allowed: Allowed,
     pub has_listener: bool,
+    pub has_traffic: bool,
     /// The heading and the rows of the outcome before a replay.
     pub earlier: Option<(String, Rc<[EarlierRow]>)>,
     /// The message to scroll to, if the diagram does not fit.
@@ -237,6 +238,7 @@ impl PlaygroundCue {
             kind: report.kind,
             allowed: report.board.allowed.clone(),
             has_listener: report.board.listener.is_some(),
+            has_traffic: report.board.traffic.is_some_and(|rate| rate > 0),
             earlier: report.earlier.clone(),
             distant_message: report.distant_message,
             held_lock: report.held_lock.clone(),

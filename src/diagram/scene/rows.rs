@@ -93,6 +93,10 @@ pub(crate) fn rows(
             if row.earlier.is_some() {
                 row.rank = row.rank.min(TROUBLED + 3);
             }
+            // Among ordinary rows, those with a send button come first.
+            if source.cue.playground.as_ref().is_some_and(|one| one.orders.contains(&row.series)) {
+                row.rank = row.rank.min(IN_USE + 1);
+            }
             row.rank += u32::from(group.index() != source.group);
             if source.cue.parts.repeats {
                 mark_repeats(source, &mut row, &all);
@@ -241,8 +245,15 @@ fn fill(
     let is_troubled = found.first_anomaly.is_some() || found.is_order_broken();
     let usual = if is_troubled { TROUBLED } else { IN_USE };
     row.rank = ranks.map(|(_, rank)| rank + 2).chain([row.rank]).fold(usual + 2, u32::min);
+
+    // Traffic would carry the anomaly that the playground's sentence names out of view.
+    let has_traffic =
+        source.cue.playground.as_ref().is_some_and(|playground| playground.has_traffic);
+    let mut targets =
+        source.cue.targets.iter().filter(|_| source.cue.is_settled || has_traffic && is_troubled);
+    let named =
+        targets.find_map(|target| processed.position(world, group, found, target.message()?));
     // A stop that names no message shows the outcome, which is the first anomaly.
-    let named = source.cue.messages().find_map(|msg| processed.position(world, group, found, msg));
     let is_summary = source.cue.is_settled && source.cue.messages().next().is_none();
     let anchor =
         named.or(found.first_anomaly.filter(|_| is_summary)).unwrap_or(len.saturating_sub(1));

@@ -78,8 +78,8 @@ const PLAYGROUND_VIEWPORTS: [Viewport; 4] = [
 /// The workbench's diagram areas in windows of 1440x900 and 1366x650, in a comparison and on a phone.
 #[cfg(not(target_arch = "wasm32"))]
 const WORKBENCH_VIEWPORTS: [Viewport; 4] = [
-    Viewport { size: (1_064.0, 518.0), is_slide: false },
-    Viewport { size: (990.0, 292.0), is_slide: false },
+    Viewport { size: (1_064.0, 423.0), is_slide: false },
+    Viewport { size: (1_022.0, 341.0), is_slide: false },
     Viewport { size: (720.0, 260.0), is_slide: false },
     Viewport { size: (390.0, 500.0), is_slide: false },
 ];

@@ -6,6 +6,7 @@ use super::geometry::faults;
 use super::playground::covering_controls;
 use super::{assert_texts, texts, Player, PLAYGROUND_VIEWPORTS};
 use crate::diagram::layout::{Anchor, Area as _, Detail, Picture, Slot, Transition, Viewport};
+use crate::diagram::scene::{Cue, PlaygroundCue};
 use crate::i18n::Locale;
 use crate::state::playground::STARTER;
 
@@ -88,4 +89,43 @@ fn buttons_and_labels_stay_with_their_boxes_in_a_layout_change() {
         }
         assert!(buttons >= 2);
     }
+}
+
+/// Returns the series of each drawn row of Processed, and the position that the row keeps in view.
+fn processed_rows(source: &str, change: impl FnOnce(&mut PlaygroundCue)) -> Vec<(String, usize)> {
+    let mut player = Player::new(source);
+    let mut playground = player.open_playground().playground.unwrap();
+    change(&mut playground);
+
+    let cue = Cue::playground(&player.outline, &playground);
+    let scene = player.scene_with(&cue, (0, Some(TopicId(0))), 90_000, Locale::En);
+    let picture = Picture::of(&scene, &cue, LAPTOP, Locale::En);
+    let drawn = scene
+        .rows
+        .iter()
+        .enumerate()
+        .filter(|(index, _)| picture.at(&Anchor::Row(*index)).is_some());
+    drawn.map(|(_, row)| (row.series.clone(), row.strip.anchor)).collect()
+}
+
+#[test]
+fn processed_has_the_orders_of_the_buttons() {
+    let orders = ["D", "E", "F"].map(String::from).to_vec();
+    let source = format!("{STARTER}at 2s p1 sends A1 B1 C1 D1 E1 F1\n");
+    let rows = processed_rows(&source, |cue| cue.orders.clone_from(&orders));
+
+    assert!(orders.iter().all(|order| rows.iter().any(|(series, _)| series == order)), "{rows:?}");
+}
+
+#[test]
+fn under_traffic_processed_keeps_the_anomaly_of_the_sentence() {
+    let sends =
+        "at 2s A1 fails once\nat 2s p1 sends A1 A2\nat 30s p1 sends A3 A4 A5 A6 A7 A8, every 3s\n";
+    let source = STARTER.replace("orderly", "concurrent") + sends;
+    let rows = processed_rows(&source, |cue| {
+        cue.has_traffic = true;
+        cue.sentence = "A2 finished before A1.".to_owned();
+    });
+
+    assert_eq!(rows[0], ("A".to_owned(), 0));
 }
