@@ -12,7 +12,7 @@ use super::super::prose::with_code;
 use crate::i18n::left;
 use crate::state::frame::Frame;
 use crate::state::job::{Job, Task};
-use crate::state::playground::context::{Playground, Request};
+use crate::state::playground::context::{MotionLine, Playground, Request};
 use crate::state::playground::fix::{Fix, FixText, Rating};
 use crate::state::playground::Control;
 use crate::ui::copy::CopyButton;
@@ -232,7 +232,13 @@ fn details(frame: &Frame, fix: &Fix) -> Html {
     }
 }
 
-/// Returns the lead, the sentence and the note for a fix that is being tried.
-pub(super) fn account(fix: &Fix, text: FixText) -> [String; 3] {
-    [text.replayed(&fix.title), text.improvements(fix), text.shortcomings(fix)]
+/// Returns the lead, the sentence and the note for a fix that is being tried. The line of a passage
+/// takes the place of the whole run's figures.
+pub(super) fn account(fix: &Fix, motion: Option<&MotionLine>, text: FixText) -> [String; 3] {
+    let line = motion.map(|motion| motion.line.clone()).filter(|line| !line.is_empty());
+    [
+        text.replayed(&fix.title),
+        line.unwrap_or_else(|| text.improvements(fix)),
+        text.shortcomings(fix),
+    ]
 }

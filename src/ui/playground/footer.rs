@@ -47,7 +47,7 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
     let fixes = use_fixes(frame);
     let [lead, sentence, note] = &match (&playground.error, &report.fix) {
         (Some(error), _) => [String::new(), error.clone(), String::new()],
-        (None, Some(fix)) => account(fix, FixText(frame.locale)),
+        (None, Some(fix)) => account(fix, playground.motion.as_ref(), FixText(frame.locale)),
         (None, None) if let Some(motion) = &playground.motion => {
             [motion.lead.clone(), motion.line.clone(), String::new()]
         }
