@@ -103,7 +103,11 @@ impl Root {
                 }
             }
             Msg::Select(subject) => {
-                if self.shows_playground() && subject.is_some() != self.state.selection.is_some() {
+                // Outside the workbench, every selection has a card.
+                let opens_card = self.shows_playground()
+                    && !self.shows_workbench()
+                    && self.state.selection.is_none();
+                if subject.is_none() || opens_card {
                     self.pause_while(subject.is_some());
                 }
                 // A selection replaces the violation shown in the panel.

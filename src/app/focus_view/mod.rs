@@ -96,6 +96,9 @@ impl Root {
             }
             Request::ShowCard(card) => {
                 self.state.shows_results &= card.is_none();
+                if self.shows_playground() || self.shows_workbench() {
+                    self.pause_while(card.is_some());
+                }
                 self.focus.card = card.map(|card| (card, Rc::clone(&self.play.scenario.id)));
             }
             Request::ShowChart(is_open) => self.focus.shows_charts = Some((is_open, self.play.run)),

@@ -127,10 +127,12 @@ impl Root {
 
     /// Closes a card that `msg` leaves behind, and switches to the workbench if it opens the panel.
     pub(in crate::app) fn follow_message(&mut self, msg: &Msg) {
-        if msg.walks() || matches!(msg.inner(), Msg::Select(_) | Msg::Play | Msg::Toggle) {
+        if msg.walks()
+            || matches!(msg.inner(), Msg::Select(_) | Msg::Do(_) | Msg::Play | Msg::Toggle)
+        {
             self.focus.card = None;
         }
-        self.state.goes_on &= !msg.walks() && !matches!(msg, Msg::Pause | Msg::Toggle);
+        self.state.goes_on &= !msg.walks() && !matches!(msg, Msg::Play | Msg::Pause | Msg::Toggle);
 
         match msg {
             Msg::OpenTab(Tab::Lesson) => {}
