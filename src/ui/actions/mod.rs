@@ -52,6 +52,15 @@ pub fn ActionsDialog(props: &Props) -> Html {
     let Props { frame, on, on_second } = props;
     let dialog = use_dialog(frame.hands.is_some());
     use_focus_fallback(frame.hands.is_some());
+    // The browser applies `autofocus` only when the dialog opens, not when a menu leads to the form.
+    use_effect_with(
+        frame.hands.is_some_and(|menu| matches!(menu.what, MenuKind::Send(_))),
+        |is_form| {
+            if *is_form {
+                focus::first_seen(&[".hands [autofocus]"]);
+            }
+        },
+    );
     let oncancel = use_cancel(on, Msg::Hands(None));
     let close = use_callback(on.clone(), |_: MouseEvent, on| on.emit(Msg::Hands(None)));
     // A click on the backdrop targets the dialog element itself.

@@ -10,6 +10,7 @@ use super::panel::Panel;
 use super::splitter::{Line, Splitter};
 use super::timeline::Timeline;
 use crate::i18n::shell::Shell;
+use crate::i18n::stage::StageText;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::highlight::rules;
@@ -27,12 +28,15 @@ pub(crate) fn regions(frame: &Rc<Frame>, on: &Callback<Msg>, on_second: &Callbac
 
     // A comparison announces the events of both runs itself.
     let event = if frame.playing || frame.pair.is_some() { None } else { last_sentence(frame) };
+    let group = frame.stage.group.as_ref().filter(|_| !frame.stage.other_groups.is_empty());
+    let group = group.map(|group| StageText(frame.locale).of_group(&group.name));
 
     html! {<>
         <section class="timeline-region" aria-label={text.timeline()}>
             <Splitter line={Line::Timeline} label={text.drag_timeline()} />
             <Timeline frame={frame.clone()} {on} {on_second} />
             <p class="visually-hidden" role="status" data-testid="last-event">{ event }</p>
+            <p class="visually-hidden" role="status">{ group }</p>
         </section>
         <ResultsView frame={frame.clone()} {on} />
         <aside class="panel-region" aria-label={text.panel()}>
