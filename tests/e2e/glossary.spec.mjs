@@ -6,15 +6,13 @@ import { displayVariants } from './sampling.mjs';
 const ID = '01-3-offsets-and-lag';
 const SIZES = { wide: { width: 1440, height: 900 }, narrow: { width: 390, height: 844 } };
 
-/** The lesson at an instant, its panel open. */
+/** The lesson at an instant. */
 async function at(page, ms) {
   await page.goto(`./#s=${ID}&t=${ms}`);
   await until(page, (now) => now.scenario === ID && !now.playing && now.time === ms);
-  // On a telephone the panel is a sheet, which a tab opens.
-  if (page.viewportSize().width < 600) await page.locator('#tab-lesson').click();
 }
 
-const word = (page, name) => page.locator('.lesson .term:visible', { hasText: new RegExp(`^${name}$`, 'i') }).first();
+const word = (page, name) => page.locator('.caption .term:visible', { hasText: new RegExp(`^${name}$`, 'i') }).first();
 const card = (page, name) => page.getByRole('dialog', { name, exact: true });
 
 test('a term is told by keyboard, and its lesson is one step away', { tag: '@journey' }, async ({ page }) => {
@@ -35,7 +33,7 @@ test('a term is told by keyboard, and its lesson is one step away', { tag: '@jou
   await page.keyboard.press('Enter');
   await until(page, (now) => now.scenario === '04-1-kill-minus-nine');
   await expect(page.locator('.term-card:popover-open')).toHaveCount(0);
-  await expect(page.locator('#panel-body')).toBeFocused();
+  await expect(page.locator('#stage')).toBeFocused();
 });
 
 test('a term is told to a mouse that rests on it, and stays after a click', async ({ page }) => {
@@ -64,10 +62,10 @@ test('a term is told to a mouse that rests on it, and stays after a click', asyn
 });
 
 test('a text marks each term once, and what is told is no part of the text', async ({ page }) => {
-  await at(page, 1_000);
-  const about = page.locator('.lesson-head .read');
-  await expect(about.locator('.term')).toHaveText(['broker', 'consumer offset', 'consumer group', 'queue', 'consumer', 'offset', 'Lag']);
-  await expect(about).toContainText('The broker stores a consumer offset (the position of the next message to read) for each consumer group and queue.');
+  await at(page, 3_000);
+  const text = page.locator('.caption-text');
+  await expect(text.locator('.term')).toHaveText(['offset', 'consumer offset']);
+  await expect(text).toHaveText('The minimum offset is 0 and the maximum offset is 1, which the next message will get. The consumer offset marks the first message that is not yet consumed.');
 });
 
 test('all terms are in the list behind the question mark, with ways to their lessons', async ({ page }) => {
@@ -89,7 +87,7 @@ for (const { size, viewport, colorScheme, locale } of displayVariants(SIZES)) {
 
     test('axe finds nothing in terms, and no card is cut off', { tag: '@slow' }, async ({ page }) => {
       await at(page, 4_600);
-      const words = page.locator('.lesson .term:visible');
+      const words = page.locator('.caption .term:visible');
       expect(await words.count()).toBeGreaterThan(3);
       for (const term of await words.all()) {
         await term.click();
@@ -100,7 +98,7 @@ for (const { size, viewport, colorScheme, locale } of displayVariants(SIZES)) {
         await page.keyboard.press('Escape');
       }
       await words.first().click();
-      const told = await new AxeBuilder({ page }).include('.panel-region').analyze();
+      const told = await new AxeBuilder({ page }).include('.caption').analyze();
       expect(told.violations.map((v) => v.id)).toEqual([]);
       await page.keyboard.press('Escape');
       await page.keyboard.press('?');

@@ -2,6 +2,8 @@
 // being typed is taken away by a rendering.
 import { expect, frames, openLesson, test, until } from './page.mjs';
 
+test.use({ chosenScreen: 'workbench' });
+
 const POISON = '05-1-poison-message';
 
 /** A machine on which every rendering seems to take long, and timers come behind the next keys. */
@@ -19,7 +21,7 @@ test('on a slow machine each key meets what the key before has left', async ({ p
   const shown = [];
   for (const key of ['p', 'Escape', 'p', 'p']) {
     await page.keyboard.press(key);
-    shown.push(await page.locator('.shell.is-presenting').count());
+    shown.push(await page.locator('.is-slide').count());
   }
   expect(shown).toEqual([1, 0, 1, 0]);
 });
@@ -77,21 +79,6 @@ for (const beside of ['', '&c=concurrent']) {
     }
   });
 }
-
-test('guarantees that were judged ahead of what is read are not kept for the beginning', async ({ page }) => {
-  await openLesson(page, POISON, 4_900);
-  await overload(page);
-  // The lesson's text and its first frame are then rendered together.
-  await page.keyboard.press('Home');
-  await page.keyboard.press('Space');
-  await page.evaluate(async (id) => {
-    location.hash = `s=${id}`;
-    while (document.body.dataset.scenario !== id) await new Promise(requestAnimationFrame);
-    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'Home', bubbles: true }));
-  }, '01-3-offsets-and-lag');
-  await page.locator('.locale-button:visible').click();
-  await expect(page.locator('.verdict-menu')).not.toContainText('billing');
-});
 
 test('a link to another instant is not written over by the instant at which people stood', async ({ page }) => {
   await openLesson(page, POISON, 4_900);

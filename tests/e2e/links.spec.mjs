@@ -2,8 +2,11 @@
 import { readFileSync } from 'node:fs';
 
 import { textsOf } from './diagram.mjs';
+import { pauseAtRest } from './focus-view.mjs';
 import { share } from './header.mjs';
 import { expect, open, state, test, until } from './page.mjs';
+
+test.use({ chosenScreen: 'workbench' });
 
 const TEXT = 'title Mine\ntopic t FIFO 1 queue\ngroup g reads t orderly\nproducer p\nconsumer c in g\nat 1s p sends A1\n';
 const notice = (page) => page.getByRole('status').filter({ hasText: /link|lesson|file/ }).locator('.notice');
@@ -14,7 +17,7 @@ test('a link opens a text at an instant, and back returns to the link before', {
   await page.goto(`./#x=${encodeURIComponent(TEXT)}&t=1500`);
   await until(page, (now) => now.time === 1_500 && !now.playing);
   const there = await state(page);
-  await expect(page.locator('header.header')).toContainText('Mine');
+  await expect(page.locator('.page-header')).toContainText('Mine');
   await follow(page, 's=05-2-max-reconsume&t=3000');
   await until(page, (now) => now.scenario === '05-2-max-reconsume' && now.time === 3_000);
   await page.goBack();
@@ -69,6 +72,15 @@ for (const hash of ['#x=%E0%A4', '#x=', '#s=', '#s=../../etc/passwd']) {
     await expect(notice(page)).toHaveCount(0);
   });
 }
+
+test('the address of a damaged link stays, however long the run stands', async ({ page }) => {
+  await page.goto('./#x=%E0%A4');
+  await expect(page.locator('.notice')).toContainText('This link is invalid');
+  await page.keyboard.press('End');
+  await until(page, (now) => !now.playing && now.time === 16_000);
+  await page.waitForTimeout(700);
+  expect(page.url()).toContain('#x=%E0%A4');
+});
 
 test('a lesson that does not exist is told of', async ({ page }) => {
   await open(page);
@@ -165,34 +177,20 @@ test('a text with mistakes that came by a link keeps what was mended in it over 
   await expect(editor(page)).toHaveValue(/title Mended/);
 });
 
-/** Crashes c1 by the menu of faults. */
-async function crash(page) {
-  await page.keyboard.press('f');
-  await page.getByTestId('hands').getByRole('combobox').selectOption('c1');
-  await page.getByRole('menuitem', { name: 'Crash c1 (kill -9)', exact: true }).click();
-  await expect(page.getByTestId('done')).toContainText('c1 crashes');
-}
-
 test('what was done by hand is there after a reload, and back leads to the lesson as it was', async ({ page }) => {
   await page.goto('./#s=05-1-poison-message&t=6050');
   await until(page, (now) => now.time === 6_050 && Boolean(now.hash));
   const before = await state(page);
-  await crash(page);
-  await until(page, (now) => now.hash !== before.hash);
-  await page.keyboard.press('End');
-  await until(page, (now) => now.time === 16_000);
+  await textsOf(page, 'c0').first().click({ button: 'right', force: true });
+  await page.getByRole('menuitem', { name: 'Crash c1 (kill -9)', exact: true }).click();
+  await until(page, (now) => now.time > 6_050);
+  await pauseAtRest(page);
   const after = await state(page);
   await page.reload();
-  // It stands where it was done, and ends as it did.
-  await until(page, (now) => now.scenario === '' && now.time === 6_050);
-  await page.keyboard.press('End');
-  await until(page, (now) => now.time === 16_000);
-  expect((await state(page)).event).toBe(after.event);
-  // It is the lesson still, changed from there on.
-  await page.getByRole('tab', { name: 'Lesson' }).click();
-  await expect(page.getByTestId('changed')).toContainText('00:06.050');
+  await until(page, (now) => now.scenario === '' && now.time === after.time && now.event === after.event);
+  await expect(textsOf(page, 'c0')).toContainText(['crashed']);
   // The browser drops a pending Back if the page writes its URL at that moment.
-  await expect(page).toHaveURL(/&t=16000/);
+  await expect(page).toHaveURL(new RegExp(`&t=${after.time}`));
   await page.goBack();
   await until(page, (now) => now.scenario === '05-1-poison-message' && now.time === 6_050 && now.hash === before.hash);
 });

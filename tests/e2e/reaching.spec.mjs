@@ -1,7 +1,9 @@
 // Ways to reach everything: the list of scenarios, the keyboard, the languages, the themes.
 import { fromMenu } from './header.mjs';
-import { expect, open, pause, state, stopAfter, test, until } from './page.mjs';
+import { expect, open, openLesson, pause, state, test, until } from './page.mjs';
 import { sample } from './sampling.mjs';
+
+test.use({ chosenScreen: 'workbench' });
 
 const opener = (page) => page.locator('.scenario-picker > button').first();
 
@@ -14,6 +16,8 @@ test('the list of scenarios opens, finds, and plays what is chosen', async ({ pa
   await expect(list.locator('[aria-current=true]')).toHaveCount(1);
   const lessons = await list.locator('[data-lesson]').count();
   expect(lessons).toBeGreaterThan(5);
+  await list.getByRole('searchbox').fill('kill -9');
+  await expect(list.locator('[data-lesson]').first()).toHaveAttribute('data-lesson', /^04-/);
   await list.getByRole('searchbox').fill('graceful shutdown');
   await expect(list.locator('[data-lesson]')).not.toHaveCount(lessons);
   await page.keyboard.press('ArrowDown');
@@ -33,7 +37,8 @@ test('Escape closes the list and gives the focus back', async ({ page }) => {
 });
 
 test('everything about time works from the keyboard, and never while typing', async ({ page }) => {
-  await open(page);
+  await openLesson(page, '05-1-poison-message', 3_000);
+  await page.keyboard.press(' ');
   await until(page, (now) => now.time > 3_000);
   await page.keyboard.press(' ');
   await until(page, (now) => !now.playing);
@@ -68,16 +73,15 @@ test('the legend of keys opens by ? and closes by Escape', async ({ page }) => {
 
 test('tabs are one stop, arrows move inside', async ({ page }) => {
   await open(page);
-  await page.getByRole('tab', { name: 'Lesson' }).focus();
+  await page.getByRole('tab', { name: 'Why' }).focus();
   await page.keyboard.press('ArrowRight');
-  await expect(page.getByRole('tab', { name: 'Why' })).toBeFocused();
+  await expect(page.getByRole('tab', { name: 'Log' })).toBeFocused();
   await page.keyboard.press('End');
   await expect(page.getByRole('tab', { name: 'Scenario' })).toHaveAttribute('aria-selected', 'true');
 });
 
 test('the log filters, and a line leads to its event', { tag: '@slow' }, async ({ page }) => {
-  await open(page);
-  await stopAfter(page, 6_000);
+  await openLesson(page, '05-1-poison-message', 6_000);
   const stood = await state(page);
   await page.getByRole('tab', { name: 'Log' }).click();
   const lines = page.locator('.log-line');
@@ -93,8 +97,8 @@ test('language and theme change everywhere and are remembered', { tag: '@slow' }
   await open(page);
   await page.getByRole('button', { name: /Language|中文/ }).first().click();
   await expect(page.locator('html')).toHaveAttribute('lang', /zh/);
-  await expect(page.getByRole('tab', { name: '课程' })).toBeVisible();
-  await expect(page.locator('.transport')).toContainText('步长');
+  await expect(page.getByRole('tab', { name: '日志' })).toBeVisible();
+  await expect(page.locator('.tl-heading')).toContainText('工具');
   await pause(page);
   await fromMenu(page, '深色主题');
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
@@ -137,3 +141,13 @@ for (const [width, height] of sample([[1280, 720], [1920, 1080], [3840, 2160]], 
     await expect(dialog.locator('summary')).toBeInViewport({ ratio: 1 });
   });
 }
+
+test('Esc in an empty search closes the drawer, and the stage has the focus', async ({ page }) => {
+  await page.setViewportSize({ width: 900, height: 800 });
+  await openLesson(page, '05-1-poison-message', 8_000);
+  await page.keyboard.press('4');
+  await page.locator('.panel input[type=search]').click();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.panel')).toBeHidden();
+  await expect(page.locator('#stage')).toBeFocused();
+});

@@ -1,5 +1,5 @@
 // No caption appears before its event is drawn. Every animation frame is checked, on both screens.
-import { openAt, settled } from '../focus-view.mjs';
+import { next, openAt, settled } from '../focus-view.mjs';
 import { fixFrameTime } from '../frame-clock.mjs';
 import { expect, test } from '../page.mjs';
 import { sample } from '../sampling.mjs';
@@ -12,7 +12,7 @@ function watchFrames() {
   const sample = () => {
     const text = (selector) => document.querySelector(selector)?.textContent ?? '';
     window.seen.push({
-      caption: text('.caption-heading, .narration-text'),
+      caption: text('.caption-heading'),
       clock: text('.clock'),
       isMoving: document.querySelector('.traveller') !== null,
       isAlive: !text('.stage-canvas').includes('crashed'),
@@ -27,9 +27,7 @@ function watchFrames() {
   nextFrame();
 }
 
-const NEXT = { focus: '[data-testid=next]', workbench: '.narration > .button:last-child' };
-
-for (const [screen, next] of Object.entries(NEXT)) {
+for (const screen of ['focus', 'workbench']) {
   for (const isSlide of sample([false, true], (isSlide) => isSlide === (screen === 'focus'))) {
     test.describe(`${screen}${isSlide ? ' slide' : ''}`, () => {
       test.use({ chosenScreen: screen });
@@ -39,7 +37,7 @@ for (const [screen, next] of Object.entries(NEXT)) {
         await openAt(page, '04-1-kill-minus-nine', 'b=1');
         if (isSlide) await page.keyboard.press('p');
         await page.evaluate(watchFrames);
-        await (isSlide ? page.keyboard.press('PageDown') : page.locator(next).click());
+        await (isSlide ? page.keyboard.press('PageDown') : next(page).click());
         await page.waitForFunction(() => window.seen.some((frame) => frame.caption.includes('c1 is killed') && !frame.isAlive));
         await settled(page);
         const seen = await page.evaluate(() => window.seen);

@@ -1,9 +1,12 @@
 // Every message is drawn at every station of its path, in order. The test looks only at where tokens
 // are on the screen in each animation frame, not at what the page says about them.
-import { CONSUMER, PRODUCER, QUEUE, textsOf, token } from '../diagram.mjs';
+import { CONSUMER, PRODUCER, QUEUE, token } from '../diagram.mjs';
+import { openAt } from '../focus-view.mjs';
 import { fixFrameTime } from '../frame-clock.mjs';
+import { showView } from '../header.mjs';
 import { arrived, expect, state, test, until } from '../page.mjs';
 import { half, sampleLessons } from '../sampling.mjs';
+import { chooseInTools } from '../workbench.mjs';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
@@ -16,12 +19,8 @@ const DELIVERED = ['queue', 'consumer'];
 /** An acknowledged message travels on to Processed. */
 const CONSUMED = [...SENT, ...DELIVERED, 'processed'];
 const DELAYED = [...SENT, 'delay', ...DELIVERED, 'processed'];
-/** An orderly consumer retries the copy in its cache, so the message does not return to its queue. */
-const RETRIED_IN_CONSUMER = [...SENT, ...DELIVERED, 'dead'];
-/** A message for a topic that is not shown travels to the topic's tab. */
-const TO_OTHER_TOPIC = [...SENT, 'tab'];
-/** Next shows the topic of the coming step on the way to it, and Play only on arrival. */
-const ON_NEXT_TOPIC = { Play: TO_OTHER_TOPIC, Next: CONSUMED };
+/** An orderly consumer retries the copy in its cache, so the message does not return to its queue. Two groups each get it once. */
+const RETRIED_IN_CONSUMER = [...SENT, ...DELIVERED, ...DELIVERED, 'dead'];
 const all = (labels, stations) => Object.fromEntries(labels.split(' ').map((label) => [label, stations]));
 
 /** The stations of each message, and the time at which the last of them has been reached. */
@@ -29,7 +28,7 @@ const LESSONS = {
   '01-1-orders-on-four-queues': [5600, all('A1 B1 C1 D1 A2 B2 C2 D2 A3 B3 C3 D3', CONSUMED)],
   '05-2-max-reconsume': [6000, { ...all('A1 A3 A4 X1 X2 X3 X4', CONSUMED), A2: RETRIED_IN_CONSUMER }],
   '06-1-receive-handle-answer': [24_000, { ...all('A1 A2 A3 A4 A5', CONSUMED), A6: [...SENT, ...DELIVERED] }],
-  '07-1-unpaid-order-30m': [1_860_100, { A1: TO_OTHER_TOPIC, B1: ON_NEXT_TOPIC, A2: CONSUMED, ...all('T1 T2', [...SENT, 'delay', ...DELIVERED]) }],
+  '07-1-unpaid-order-30m': [1_860_100, { ...all('A1 B1 A2', CONSUMED), ...all('T1 T2', [...SENT, 'delay', ...DELIVERED]) }],
   '07-3-what-level-3-means': [13_000, { A1: CONSUMED, ...all('A2 A4 A5', DELAYED), A3: DELAYED.slice(0, -1), A6: [...SENT, 'delay'] }],
 };
 
@@ -46,7 +45,6 @@ const REGIONS = {
   queue: QUEUE,
   delay: '.scene [data-subject^="l"]',
   producer: PRODUCER,
-  tab: '.diagram-tabs[aria-label="Topics"]',
 };
 
 /**
@@ -91,13 +89,8 @@ function passed(seen, stations) {
 
 const CONTROLS = {
   Play: (page) => page.getByTestId('play').click(),
-  Next: (page) => page.locator('.narration > .button:last-child').click(),
+  Next: (page) => page.getByTestId('next').click(),
 };
-
-async function openAtStart(page, id) {
-  await page.goto(`./#s=${id}&t=0`);
-  await until(page, (now) => now.scenario === id && !now.playing && Boolean(now.hash));
-}
 
 /** Makes the page's clock jump at every reading, so that long steps take several time slices. */
 function slowDown() {
@@ -106,12 +99,13 @@ function slowDown() {
   performance.now = () => now() + (skipped += 6);
 }
 
-async function expectJourneys(page, id, control, [endMs, journeys] = LESSONS[id]) {
+async function expectJourneys(page, id, control) {
+  const [endMs, journeys] = LESSONS[id];
   test.setTimeout(240_000);
-  await openAtStart(page, id);
-  // The first events of a run are at time 0, which a link to that time has already passed.
-  await page.getByRole('button', { name: 'Go to the start' }).click();
-  await page.getByLabel('Stop at').selectOption({ label: control === 'Play' ? 'next lesson step' : 'end of run' });
+  // After a link to a step, Play pauses at every step. Home goes back before the events of time 0.
+  await openAt(page, id, 'b=1');
+  await page.keyboard.press('Home');
+  await until(page, (now) => now.event === 0);
   await arrived(page);
   await page.evaluate(watchTokens, REGIONS);
   for (let now = await state(page); now.time < endMs; now = await state(page)) {
@@ -122,7 +116,7 @@ async function expectJourneys(page, id, control, [endMs, journeys] = LESSONS[id]
     await arrived(page);
   }
   const visits = await page.evaluate(() => window.visits);
-  const expected = Object.entries(journeys).map(([label, stations]) => [label, stations[control] ?? stations]);
+  const expected = Object.entries(journeys);
   const found = expected.map(([label, stations]) => [label, passed(visits[label], stations)]);
   expect(Object.fromEntries(found), JSON.stringify(visits)).toEqual(Object.fromEntries(expected));
 
@@ -142,21 +136,6 @@ for (const [position, control] of Object.keys(CONTROLS).entries()) {
   });
 }
 
-/** Returns to a topic whenever a step chooses another one. */
-function keepTopic(name) {
-  const choose = () => {
-    const others = [...document.querySelectorAll('.diagram-tabs [aria-pressed="false"]')];
-    others.find((tab) => tab.textContent === name)?.click();
-    requestAnimationFrame(choose);
-  };
-  choose();
-}
-
-test('the messages of another topic pass all their stations when its tab is chosen', { tag: '@slow' }, async ({ page }) => {
-  await page.addInitScript(keepTopic, 'orders');
-  await expectJourneys(page, '07-1-unpaid-order-30m', 'Play', [300_000, all('A1 B1', CONSUMED)]);
-});
-
 test('the stage shows a state only when its token has arrived', async ({ page }) => {
   await page.goto('./#s=01-1-orders-on-four-queues&b=1');
   await until(page, (now) => now.time === 1000 && Boolean(now.hash));
@@ -166,7 +145,7 @@ test('the stage shows a state only when its token has arrived', async ({ page })
     const sample = () => {
       const token = document.querySelector('.traveller')?.getBoundingClientRect();
       const lane = document.querySelector(queue);
-      const isStored = document.querySelector('.stage-canvas').textContent.includes('lag 1');
+      const isStored = document.querySelector('.scene .tok[data-of^="q"]') !== null;
       if (token) window.frames_seen += 1;
       if (token && token.right < lane.getBoundingClientRect().left && isStored) window.early.push('stored');
       if (token && document.querySelector('.scene [data-of^="c"] .is-in-flight')) window.early.push('handled');
@@ -176,24 +155,22 @@ test('the stage shows a state only when its token has arrived', async ({ page })
   }, QUEUE);
   await CONTROLS.Next(page);
   await expect(token(page, 'A1', 'c').locator('.is-in-flight')).toBeVisible();
-  await expect(textsOf(page, 'q').filter({ hasText: 'lag 1' })).toHaveCount(1);
+  await expect(token(page, 'A1', 'q')).toBeVisible();
   expect(await page.evaluate(() => window.frames_seen)).toBeGreaterThan(20);
   expect(await page.evaluate(() => window.early)).toEqual([]);
 });
 
-test('guided pacing is the default in a lesson and marks skipped idle time', async ({ page }) => {
+test('guided pacing is the default in a lesson and skips idle time', async ({ page }) => {
   await page.goto('./#s=07-1-unpaid-order-30m&b=2');
   await until(page, (now) => now.time === 300_000 && Boolean(now.hash));
-  await expect(page.getByLabel('Speed').locator('option:checked')).toHaveText('Guided');
-  const marker = page.waitForFunction(() => document.querySelector('.skipping')?.textContent);
   await CONTROLS.Play(page);
-  expect(await (await marker).jsonValue()).toMatch(/^skipping 24\s?m/);
   await until(page, (now) => now.time === 1_790_000 && !now.playing);
 });
 
 test('a high speed shows flow on the wires instead of single tokens', async ({ page }) => {
-  await openAtStart(page, '03-2-demo-orderly');
-  await page.getByLabel('Speed').selectOption({ label: '20×' });
+  await openAt(page, '03-2-demo-orderly', 't=0');
+  await showView(page, 'Workbench');
+  await chooseInTools(page, 'Speed', { label: '20×' });
   const flow = page.waitForFunction(() => document.querySelector('.flow path') && { travellers: document.querySelectorAll('.traveller').length });
   await CONTROLS.Play(page);
   expect(await (await flow).jsonValue()).toEqual({ travellers: 0 });

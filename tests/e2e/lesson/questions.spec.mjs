@@ -1,7 +1,7 @@
 // Questions and exercises that offer a range, in the focus view.
 import { caption, next, openAt, settled, skipToNext } from '../focus-view.mjs';
 import { fixFrameTime } from '../frame-clock.mjs';
-import { expect, test } from '../page.mjs';
+import { expect, openText, test } from '../page.mjs';
 import { WINDOWS } from '../sizes.mjs';
 
 test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
@@ -38,5 +38,25 @@ test('a retry limit can be too low and too high', async ({ page }) => {
     await settled(page);
     await expect(caption(page)).toContainText(outcome);
     await expect(page.locator('.exercise-switch [aria-pressed=true]')).toHaveText(label);
+  }
+});
+
+const NUMBERS = `topic orders FIFO 1 queue
+group billing reads orders orderly
+producer p1
+consumer c1 in billing
+at 1s p1 sends A1 A2
+ask 2s What is the offset?  2 * | 1 | 0
+beat 3s It is 2.
+`;
+
+test('numeric answers are marked with letters, and a digit chooses its own number first', { tag: '@slow' }, async ({ page }) => {
+  const verdicts = { 2: 'Correct', 1: '“1” is', 0: '“0” is', 3: '“0” is', a: 'Correct', B: '“1” is', c: '“0” is' };
+  for (const [key, verdict] of Object.entries(verdicts)) {
+    await openText(page, `title Key ${key}\n${NUMBERS}`, 2_000);
+    await expect(page.locator('.option')).toHaveText(['a2', 'b1', 'c0']);
+    await page.keyboard.press(key);
+    await expect(page.getByTestId('feedback')).toContainText(verdict);
+    await settled(page);
   }
 });

@@ -44,7 +44,7 @@ for (const [name, wanted] of Object.entries(WINDOWS)) {
   for (const [position, locale] of ['en-US', 'zh-CN'].entries()) {
     const lessons = half(LESSONS, position);
     test.describe(`${name} ${locale}`, () => {
-      test.use({ viewport: wanted.viewport, locale, chosenScreen: null, pacing: null });
+      test.use({ viewport: wanted.viewport, locale });
 
       test('every stop of the lessons meets the sizes', { tag: '@slow' }, async ({ page }) => {
         test.slow();
@@ -72,7 +72,7 @@ for (const [name, wanted] of Object.entries(WINDOWS)) {
 }
 
 test.describe('a laptop at 200% zoom', () => {
-  test.use({ viewport: { width: 683, height: 325 }, chosenScreen: null, pacing: null });
+  test.use({ viewport: { width: 683, height: 325 } });
 
   test('the diagram stays readable, and the page scrolls to the caption', async ({ page }) => {
     await openAt(page, 'core-07-consumer-crash', 'b=2');

@@ -1,9 +1,10 @@
 // Presenting with Page Down and Page Up, and the notes window.
+import { fromMenu } from '../header.mjs';
 import { expect, openLesson, test, until } from '../page.mjs';
 import { sample } from '../sampling.mjs';
 import { button, finishPassage, openDialog, openNotes, openTrack, present, slidesOf } from '../teaching.mjs';
 
-const atSlide = (page, name) => expect(page.locator('.shell')).toHaveAttribute('data-slide', name);
+const atSlide = (page, name) => expect(page.locator('.focus-shell')).toHaveAttribute('data-slide', name);
 
 for (const track of sample(['20-minutes', '90-minute-workshop'], (id) => id === '20-minutes')) {
   test(`the ${track} track runs from start to end on Page Down, with the notes window in step`, async ({ page }) => {
@@ -20,13 +21,11 @@ for (const track of sample(['20-minutes', '90-minute-workshop'], (id) => id === 
       await expect(notes.locator('.notes')).toHaveAttribute('data-slide', slide.name);
       if (slide.note) await expect(notes.locator('[data-part=notes]')).toContainText(slide.note);
       if (slide.name === 'intro') await until(page, (now) => now.scenario === slide.lesson);
-      if (slide.solved) {
-        await finishPassage(button(page, 'Next slide'));
-        await until(page, (now) => !now.playing);
-      }
+      if (slide.solved) await page.keyboard.press('PageDown');
+      await finishPassage(page.getByTestId('next'));
       if (slide.answer) {
         await expect(notes.locator('[data-part=answer] p')).toHaveText(slide.answer);
-        await expect(page.locator('.option.is-chosen .option-text')).toHaveText(slide.name.startsWith('answer') ? [slide.answer] : []);
+        await expect(page.locator('.option.is-right')).toHaveText(slide.name.startsWith('answer') ? [slide.answer] : []);
       }
     }
     await page.keyboard.press('PageDown');
@@ -39,19 +38,18 @@ for (const track of sample(['20-minutes', '90-minute-workshop'], (id) => id === 
 test('a vote replaces the reveal, Page Up reopens the question, and the last slide leads to the next lesson', async ({ page }) => {
   await openLesson(page, '05-1-poison-message', 4_900);
   await page.keyboard.press('p');
-  await page.getByLabel('Speed').focus();
+  await page.locator('.page-header select').focus();
   await page.keyboard.press('PageDown');
   await atSlide(page, 'question-1');
   await page.locator('.option').nth(1).click();
   await atSlide(page, 'answer-1');
   await page.keyboard.press('PageUp');
   await expect(page.locator('.option:enabled')).toHaveCount(4);
-  await button(page, 'Previous slide').click();
+  await page.locator('.caption-back').click();
   await atSlide(page, 'step-4');
-  await expect(page.locator('.panel')).toBeHidden();
   await page.keyboard.press('End');
-  await button(page, 'Next slide').click();
-  await expect(page.locator('.goal')).toBeInViewport({ ratio: 0.99 });
+  await page.getByTestId('next').click();
+  await expect(page.locator('.exercise')).toBeInViewport({ ratio: 0.99 });
   await page.keyboard.press('PageDown');
   await until(page, (now) => now.scenario === '05-2-max-reconsume' && now.time === 0);
   await page.keyboard.press('/');
@@ -86,12 +84,15 @@ test("the notes window has the lesson's own notes, the next slide, a timer and w
 test('the arrow keys move by slide in the workbench, also with a selection, and from the notes window', { tag: '@slow' }, async ({ page }) => {
   await openLesson(page, '05-1-poison-message', 4_200);
   await page.keyboard.press('p');
+  await page.getByTestId('screen').click();
   await page.locator('.diagram .scene .token').first().click();
   await page.keyboard.press('ArrowRight');
   await atSlide(page, 'step-4');
+  await finishPassage(page.getByTestId('next'));
   const notes = await openNotes(page);
   await notes.keyboard.press('ArrowRight');
   await atSlide(page, 'question-1');
+  await finishPassage(page.getByTestId('next'));
   await notes.keyboard.press('ArrowLeft');
   await atSlide(page, 'step-4');
   await page.keyboard.press('ArrowLeft');
@@ -112,8 +113,21 @@ test('a track continues after a reload and after a detour', { tag: '@slow' }, as
   const [first, second] = (await slidesOf('20-minutes')).filter((slide) => slide.name === 'intro');
   await page.reload();
   await until(page, (now) => now.scenario === first.lesson);
-  await expect(page.locator('.present-actions')).toContainText('Lesson 1 of');
+  await expect(page.locator('.lesson-count')).toContainText('Lesson 1 of');
   await openLesson(page, '07-2-ticket-45m', 0);
   for (const key of ['End', 'PageDown', 'PageDown']) await page.keyboard.press(key);
   await until(page, (now) => now.scenario === second.lesson);
+});
+
+test('the menu starts a presentation, which survives a reload and has a button to leave it', async ({ page }) => {
+  await openLesson(page, '05-1-poison-message', 4_800);
+  await page.getByRole('button', { name: '中文' }).click();
+  await fromMenu(page, '演示');
+  await expect(page.locator('#stage')).toBeFocused();
+
+  await page.reload();
+  await atSlide(page, 'step-4');
+  await page.getByRole('button', { name: /退出演示/ }).click();
+  await expect(page.locator('.is-slide')).toHaveCount(0);
+  await expect(page.locator('#stage')).toBeFocused();
 });

@@ -34,8 +34,8 @@ test('the handout has diagrams and questions, and gives answers only on request'
   await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
 });
 
-test.describe('from the focus view', () => {
-  test.use({ chosenScreen: null, viewport: PAGE });
+test.describe('on paper', () => {
+  test.use({ viewport: PAGE });
 
   test('only the handout is printed, and each core lesson fits one page', async ({ page }) => {
     await openHandout(page, '90-minute-workshop');

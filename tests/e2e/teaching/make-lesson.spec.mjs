@@ -22,8 +22,6 @@ async function openForm(page, name = 'Make a lesson') {
 
 test.describe('on a first visit', () => {
   test.use({
-    pacing: null,
-    chosenScreen: null,
     welcomed: false,
     viewport: { width: 1440, height: 900 },
     permissions: ['clipboard-read', 'clipboard-write'],

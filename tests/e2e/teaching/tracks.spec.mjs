@@ -1,10 +1,12 @@
 // Building and sharing a track, its handout, and a learner's progress.
+import { skipToNext } from '../focus-view.mjs';
 import { expect, openLesson, openText, test, until } from '../page.mjs';
 import { button, download, MARKUP, openDialog, openNotes, openTrack, OWN_LESSON, OWN_TRACK, present, showHandout, upload } from '../teaching.mjs';
 
 const LESSON = '05-1-poison-message';
 
-test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
+// Only the workbench has the scenario picker, which leads to the tracks and the progress.
+test.use({ chosenScreen: 'workbench', permissions: ['clipboard-read', 'clipboard-write'] });
 
 test('a teacher picks, reorders and annotates lessons, and shares the track as a link and a file', { tag: '@journey' }, async ({ page }) => {
   await openText(page, OWN_LESSON, 0);
@@ -121,8 +123,8 @@ test("a learner follows a track, and a teacher's lesson counts towards it", { ta
   const dialog = await openTrack(page, '20-minutes');
   await upload(page, 'Open track file', 'own.track', `${OWN_TRACK}lesson 5.1\n`);
   await dialog.locator('.picker-item', { hasText: MARKUP }).click();
-  await until(page, (now) => now.scenario === '' && now.time === 1_200 && !now.playing);
-  await page.keyboard.press(']');
+  await until(page, (now) => now.scenario === '' && !now.playing);
+  while (!(await page.locator('.option').count())) await skipToNext(page);
   await page.locator('.option').first().click();
   await page.keyboard.press('End');
   await page.locator('.scenario-button').click();
@@ -137,8 +139,9 @@ test("a learner follows a track, and a teacher's lesson counts towards it", { ta
 test('progress is summarized, exported, and merged on import', async ({ page }) => {
   await openLesson(page, LESSON, 5_000);
   await page.locator('.option').nth(1).click();
+  await page.getByTestId('notes').click();
   await page.getByTestId('answer-again').click();
-  await page.locator('.option').first().click();
+  await page.locator('.caption-body .option').first().click();
   await page.keyboard.press('End');
   const dialog = await openDialog(page, 'My progress');
   await expect(dialog.locator('tbody tr')).toHaveText(['5.1 Poison messageCompletedCorrect on retry']);

@@ -1,7 +1,9 @@
-// In the workbench, every slide of the tracks made of library lessons fits a projector, with its title and verdict.
-import { expect, test, until } from '../page.mjs';
+// In the workbench, every slide of the tracks made of library lessons fits a projector, with its title and caption.
+import { expect, openLesson, test, until } from '../page.mjs';
 import { half, sampleLessons } from '../sampling.mjs';
 import { slidesOf } from '../teaching.mjs';
+
+test.use({ chosenScreen: 'workbench' });
 
 /** Lists what is cut off or needs scrolling, once the diagram has had some frames to adapt. */
 async function problems() {
@@ -12,17 +14,16 @@ async function problems() {
       return box?.width > 0 && box.left >= within.left - 2 && box.top >= within.top - 2 && box.right <= within.right + 2 && box.bottom <= within.bottom + 2;
     };
     const box = (selector) => document.querySelector(selector).getBoundingClientRect();
-    const title = document.querySelector('.present-bar .scenario-title');
+    const title = document.querySelector('.page-header .scenario-title');
     if (!isWhole(title) || title.scrollWidth > title.clientWidth) found.push('title');
-    if (!isWhole(document.querySelector('.verdicts > .chip'), box('.verdicts'))) found.push('verdict');
-    if (!isWhole(document.querySelector('.narration'), box('#stage'))) found.push('caption');
+    if (!isWhole(document.querySelector('.caption'))) found.push('caption');
     if (!document.querySelector('.diagram-scroll')) found.push('no diagram');
-    for (const area of document.querySelectorAll('.diagram-scroll, .overview')) {
+    for (const area of document.querySelectorAll('.diagram-scroll, .caption-body')) {
       if (area.scrollHeight > area.clientHeight + 1 || area.scrollWidth > area.clientWidth + 1) found.push(area.className);
     }
-    if (/question|answer|goals/.test(document.querySelector('.shell').dataset.slide)) {
-      const parts = [...document.querySelectorAll('#question-text, .option, .goal')].filter((part) => part.offsetParent);
-      if (parts.length === 0 || !parts.every((part) => isWhole(part, box('.panel-body')))) found.push('panel');
+    if (/question|answer|goals/.test(document.querySelector('.focus-shell').dataset.slide)) {
+      const parts = [...document.querySelectorAll('.option, .exercise')].filter((part) => part.offsetParent);
+      if (parts.length === 0 || !parts.every((part) => isWhole(part, box('.caption')))) found.push('controls');
     }
     return found;
   };
@@ -55,7 +56,7 @@ for (const [position, [width, height, locale]] of [[1280, 720, 'en-US'], [1920, 
           await page.keyboard.press('PageDown');
           // Going backwards shows each slide's final state without the animation.
           for (const name of names.toReversed()) {
-            await expect(page.locator('.shell')).toHaveAttribute('data-slide', name);
+            await expect(page.locator('.focus-shell')).toHaveAttribute('data-slide', name);
             for (const problem of await page.evaluate(problems)) failures.push(`${lesson} ${name}: ${problem}`);
             await page.keyboard.press('PageUp');
           }
@@ -65,3 +66,30 @@ for (const [position, [width, height, locale]] of [[1280, 720, 'en-US'], [1920, 
     }
   });
 }
+
+test('a slide opens the panel on request, and Escape closes it before the presentation', async ({ page }) => {
+  await openLesson(page, '05-1-poison-message', 5_800);
+  await page.keyboard.press('p');
+  await expect(page.locator('.panel')).toBeHidden();
+  await page.keyboard.press('w');
+  await expect(page.locator('.panel')).toBeInViewport();
+
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.panel')).toBeHidden();
+  await expect(page.locator('.is-slide')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.is-slide')).toHaveCount(0);
+});
+
+test('a presented comparison shows both diagrams whole', async ({ page }) => {
+  await page.goto('./#s=05-1-poison-message&t=5800&c=blocking-message-group');
+  await expect(page.locator('.pair-run')).toHaveCount(2);
+  await page.keyboard.press('p');
+  await expect(page.locator('.is-slide.is-pair')).toBeVisible();
+
+  for (const [width, height] of [[1440, 900], [1920, 1080]]) {
+    await page.setViewportSize({ width, height });
+    await expect.poll(() => page.evaluate(problems)).toEqual([]);
+    await expect(page.getByTestId('play')).toBeInViewport({ ratio: 1 });
+  }
+});

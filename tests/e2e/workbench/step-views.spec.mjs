@@ -1,9 +1,9 @@
 // A lesson step opens the view that its `show` line declares.
 import { readFileSync } from 'node:fs';
-import { topicTabs } from '../diagram.mjs';
+import { QUEUE, scene } from '../diagram.mjs';
 import { expect, openLesson, openText, test, until } from '../page.mjs';
 
-test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
+test.use({ chosenScreen: 'workbench', viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 
 const expectTab = (page, tab) => expect(page.locator('.panel')).toHaveAttribute('data-tab', tab);
 
@@ -23,16 +23,16 @@ test('a step opens its view without resizing the stage, and the next one closes 
   await expectTab(page, 'order');
   const before = await size();
   await next(page, 35_000);
-  await expectTab(page, 'lesson');
+  await expectTab(page, 'why');
   await expect.poll(size).toEqual(before);
 });
 
-test('a step selects its subject, and a question returns to the lesson', async ({ page }) => {
+test('Why explains the subject of a step, but not of a question', async ({ page }) => {
   await openStep(page, '01-2-life-of-a-message', 4);
   await expectTab(page, 'why');
   await expect(page.locator('#panel-body h2').first()).toContainText('A2');
   await next(page, 8_500);
-  await expectTab(page, 'lesson');
+  await expect(page.locator('.why-body .nothing')).toBeVisible();
   await expect(page.locator('.option')).toHaveCount(3);
 });
 
@@ -52,32 +52,36 @@ test('a tab that the user chose stays open', async ({ page }) => {
   await expectTab(page, 'log');
 });
 
-test('a link to a time opens the Lesson tab', async ({ page }) => {
+test('a link to a time opens the Why tab', async ({ page }) => {
   await openLesson(page, '03-1-demo-concurrent', 33_000);
-  await expectTab(page, 'lesson');
+  await expectTab(page, 'why');
 });
 
 test('without a declaration, the topic that the caption names is scrolled into view', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const lesson = readFileSync(new URL('../../../www/lessons/01-4-topic-types.scn', import.meta.url), 'utf8');
   await openText(page, lesson.replace(/^(show .*|callout .*\nzh .*)\n/gm, ''), 7_000);
-  await page.getByRole('tab', { name: 'Lesson' }).click();
-  await expect(topicTabs(page).getByRole('button', { name: 'everything' })).toBeInViewport();
+  await expect(scene(page).getByText('everything q3')).toBeInViewport();
 });
 
 test('a tablet opens the drawer for the view and closes it again', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await openStep(page, '03-1-demo-concurrent', 3);
-  await expect(page.locator('.shell')).toHaveClass(/panel-open/);
+  await expect(page.locator('.workbench')).toHaveClass(/panel-open/);
   await next(page, 35_000);
-  await expect(page.locator('.shell')).not.toHaveClass(/panel-open/);
+  await expect(page.locator('.workbench')).not.toHaveClass(/panel-open/);
 });
 
-test('on a phone a button opens the view that a step declares', async ({ page }) => {
+test('on a phone the sheet opens at the view that a step declares', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('./#s=03-8-not-my-key&b=5');
-  const button = page.getByRole('button', { name: 'Show details for this step' });
-  await button.click();
+  await openStep(page, '03-8-not-my-key', 5);
+  await page.locator('.sheet-handle').click();
   await expect(page.locator('.log-list')).toBeInViewport();
-  await expect(button).toHaveCount(0);
+});
+
+test("in a short window, the diagram and the timeline show the step's queue", async ({ page }) => {
+  await page.setViewportSize({ width: 844, height: 390 });
+  await openStep(page, '09-3-four-to-eight', 4);
+  await expect(page.locator(`${QUEUE}[data-subject="q4.0.6"]`)).toBeInViewport();
+  await expect(page.locator('.tl-name').filter({ hasText: /^q6/ })).toBeInViewport({ ratio: 1 });
 });
