@@ -110,12 +110,10 @@ impl Capture {
         Some((capture, Sheet::new(f64::from(canvas.offset_width()), theme)))
     }
 
-    /// Adds a stage's overview, drawing and legend, including what is scrolled out of view.
+    /// Adds a stage's drawing, time chart and lifecycle, including what is scrolled out of view.
     pub fn stage(&mut self, stage: &Element, sheet: &mut Sheet) {
         for part in
-            [".overview", ".lag-map", ".stage-canvas", ".step-chart", ".life-bar", ".legend"]
-                .iter()
-                .filter_map(|s| part(stage, s))
+            [".stage-canvas", ".step-chart", ".life-bar"].iter().filter_map(|s| part(stage, s))
         {
             let (rect, width) = (client_rect(&part), f64::from(part.offset_width()));
             (self.origin, self.bottom) = ((rect.left, rect.top), 0.0);

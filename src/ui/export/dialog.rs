@@ -13,7 +13,6 @@ use crate::i18n::clock;
 use crate::i18n::tracks::ExportText;
 use crate::platform::paint::elements;
 use crate::state::frame::Frame;
-use crate::state::lesson::scenario::lang;
 use crate::ui::download::{save, save_blob};
 
 #[derive(PartialEq, Properties)]
@@ -74,7 +73,7 @@ fn document(frame: &Frame) -> Option<String> {
         }
         capture.stage(stage, &mut sheet);
     }
-    for line in caption(&page, frame) {
+    for line in caption(&page) {
         sheet.paragraph(&line, 15.0, 400);
     }
     sheet.height += 12.0;
@@ -82,7 +81,7 @@ fn document(frame: &Frame) -> Option<String> {
 }
 
 /// Returns the text below the diagram.
-fn caption(page: &Document, frame: &Frame) -> Vec<String> {
+fn caption(page: &Document) -> Vec<String> {
     for selector in
         [".motion-line.is-shown", ".caption-heading, .caption-text", ".playground-sentence"]
     {
@@ -93,8 +92,5 @@ fn caption(page: &Document, frame: &Frame) -> Vec<String> {
             return lines;
         }
     }
-
-    let step = frame.beat.and_then(|beat| frame.scenario.program.beats.get(beat));
-    let step = step.filter(|step| frame.pair.is_none() && !frame.told_before(step.at_ms));
-    Vec::from_iter(step.map(|step| step.text.get(lang(frame.locale)).replace('`', "")))
+    Vec::new()
 }
