@@ -1,13 +1,17 @@
 // What holds for every screen: nothing serious for axe, nothing cut off, no text below 11 px.
 import AxeBuilder from '@axe-core/playwright';
-import { expect, open, stopAfter, test } from './page.mjs';
+import { expect, openLesson, test } from './page.mjs';
 import { displayVariants, sample } from './sampling.mjs';
+import { fromTools, openFields } from './workbench.mjs';
+
+test.use({ chosenScreen: 'workbench' });
 
 const SIZES = { wide: { width: 1440, height: 900 }, narrow: { width: 390, height: 844 } };
-const TABS = ['lesson', 'why', 'inspect', 'log', 'charts', 'scenario'];
+const TABS = ['why', 'fields', 'log', 'charts', 'scenario'];
 
 /** Opens a tab of the panel, through the panel's own button where it is a sheet. */
 async function openTab(page, name) {
+  if (name === 'fields') return openFields(page);
   const tab = page.locator(`#tab-${name}`);
   if (!(await tab.isVisible())) await page.locator('[data-testid=open-panel], .panel-button').first().click();
   await tab.click();
@@ -18,8 +22,7 @@ for (const { size, viewport, colorScheme, locale } of displayVariants(SIZES)) {
     test.use({ viewport, colorScheme, locale });
 
     test('axe finds nothing serious in any tab', async ({ page }) => {
-      await open(page);
-      await stopAfter(page, 5_200);
+      await openLesson(page, '05-1-poison-message', 5_200);
       for (const name of TABS) {
         await openTab(page, name);
         // The whole page once; of the other tabs only what they change.
@@ -38,8 +41,7 @@ for (const [size, viewport] of sample(Object.entries(SIZES), ([size]) => size ==
     test.use({ viewport });
 
     test('the page does not scroll sideways and no text is below 11 px', async ({ page }) => {
-      await open(page);
-      await stopAfter(page, 5_200);
+      await openLesson(page, '05-1-poison-message', 5_200);
       for (const name of TABS) {
         await openTab(page, name);
         const found = await page.evaluate(() => {
@@ -74,15 +76,15 @@ test.describe('on a telephone', () => {
   test.use({ viewport: SIZES.narrow, hasTouch: true });
 
   test('the clock is moved by a slider, and buttons are large enough for a finger', async ({ page }) => {
-    await open(page);
-    await stopAfter(page, 3_000);
-    const slider = page.getByRole('slider', { name: 'Virtual time' });
+    await openLesson(page, '05-1-poison-message', 3_000);
+    const slider = page.locator('.lesson-timeline').getByRole('slider');
     await expect(slider).toBeVisible();
-    await slider.fill('1500');
-    await expect.poll(() => page.evaluate(() => Number(document.body.dataset.time))).toBe(1500);
-    for (const button of await page.locator('.transport button').all()) {
+    // The second step.
+    await slider.fill('2000');
+    await expect.poll(() => page.evaluate(() => Number(document.body.dataset.time))).toBe(2000);
+    for (const button of await page.locator('.tl-heading button, .caption-nav button, .caption-place button').all()) {
       if (!(await button.isVisible())) continue;
-      expect((await button.boundingBox()).height).toBeGreaterThanOrEqual(44);
+      expect((await button.boundingBox()).height, await button.getAttribute('class')).toBeGreaterThanOrEqual(44);
     }
   });
 });
@@ -95,7 +97,7 @@ test.describe('without motion', () => {
     await expect(page.getByTestId('play')).toBeVisible();
     await page.waitForTimeout(300);
     expect(await page.evaluate(() => document.body.dataset.playing)).toBe('false');
-    await page.getByRole('button', { name: 'Next timer' }).click();
+    await fromTools(page, 'Next timer');
     await expect.poll(() => page.evaluate(() => Number(document.body.dataset.event))).toBeGreaterThan(0);
   });
 });

@@ -1,9 +1,12 @@
 // Two runs side by side on one clock: opened, moved, understood and shared, by mouse and keyboard.
 import AxeBuilder from '@axe-core/playwright';
-import { marksOn, QUEUE, scene, token, tokens } from './diagram.mjs';
+import { MANY_QUEUES, marksOn, QUEUE, scene, token, tokens } from './diagram.mjs';
 import { share } from './header.mjs';
 import { expect, frames, openText, state, test, until } from './page.mjs';
 import { displayVariants } from './sampling.mjs';
+import { fromTools } from './workbench.mjs';
+
+test.use({ chosenScreen: 'workbench' });
 
 const POISON = '05-1-poison-message';
 const PAYS = '05-5-neighbour-pays';
@@ -15,6 +18,11 @@ async function beside(page, hash, ms) {
   await expect(page.getByTestId('to-divergence')).toBeVisible();
 }
 
+async function compareWith(page, against) {
+  await fromTools(page, 'Compare with…');
+  await page.locator(`[data-against="${against}"]`).click();
+}
+
 const run = (page, number) => page.locator('.pair-run').nth(number - 1);
 const row = (page, message) => page.locator('.pair-table tr').filter({ has: page.locator('th', { hasText: new RegExp(`^${message}$`) }) });
 const slot = (page, number, message) => token(run(page, number), message, 'q');
@@ -22,7 +30,7 @@ const slot = (page, number, message) => token(run(page, number), message, 'q');
 test('broken and repaired are opened from the lesson, and the first divergence is named', { tag: '@journey' }, async ({ page }) => {
   await page.goto(`./#s=${PAYS}&t=2000`);
   await until(page, (now) => now.scenario === PAYS && now.time === 2_000);
-  await page.getByRole('button', { name: 'Compare with the fixed version' }).click();
+  await compareWith(page, 'lesson');
   await expect(page.locator('.pair-run')).toHaveCount(2);
   await expect(run(page, 1).locator('.pair-head h2')).toHaveText('Two message groups sharing a queue');
   await expect(run(page, 2).locator('.pair-head h2')).toHaveText('Fix: block per message group (documented)');
@@ -48,7 +56,7 @@ test('broken and repaired are opened from the lesson, and the first divergence i
 test('from the repaired run, what breaks comes first', { tag: '@slow' }, async ({ page }) => {
   await page.goto(`./#s=${PAYS}-repaired&t=2000`);
   await until(page, (now) => now.scenario === `${PAYS}-repaired` && now.time === 2_000);
-  await page.getByRole('button', { name: 'Compare with the original version' }).click();
+  await compareWith(page, 'lesson');
   await until(page, (now) => now.scenario === PAYS && now.time === 3_100);
   await expect(run(page, 2).locator('.pair-head h2')).toHaveText('Fix: block per message group (documented)');
 });
@@ -157,8 +165,7 @@ test('a text that was changed is compared with the one before', async ({ page })
   await expect(page.getByTestId('run')).toBeEnabled();
   await page.keyboard.press('Control+Enter');
   await until(page, (now) => now.scenario === '');
-  await page.getByRole('tab', { name: 'Lesson' }).click();
-  await page.getByRole('button', { name: 'Compare with the previous run' }).click();
+  await compareWith(page, 'before');
   await expect(page.locator('.pair-run')).toHaveCount(2);
   // The one before is the first: there A2 comes again after one second.
   const parting = page.locator('.pair-parting dd');
@@ -173,26 +180,16 @@ test('a text that was changed is compared with the one before', async ({ page })
   await expect(field).toHaveValue(/suspend 5s/);
 });
 
-test('a change that was tried is looked at as a whole run', { tag: '@slow' }, async ({ page }) => {
-  await page.goto(`./#s=${POISON}&t=9900`);
-  await until(page, (now) => now.scenario === POISON && now.time === 9_900);
-  await token(page, 'B2').click();
-  await page.getByTestId('try').click();
-  await page.getByTestId('moves').getByRole('button', { name: 'Compare both runs' }).first().click();
-  await expect(page.locator('.pair-run')).toHaveCount(2);
-  await expect(page.getByTestId('to-divergence')).toBeVisible();
-});
-
 test('the lesson goes on in a comparison: its captions stand below both runs, and Next moves both', { tag: '@slow' }, async ({ page }) => {
   await beside(page, `s=${PAYS}&t=3000&c=${PAYS}-repaired`, 3_000);
-  const narration = page.locator('.narration');
-  await expect(narration).toHaveCount(1);
-  await expect(narration).toContainText('Two message groups share one queue.');
-  await narration.getByRole('button', { name: 'Next' }).click();
+  const caption = page.locator('.caption');
+  await expect(caption).toHaveCount(1);
+  await expect(caption).toContainText('Two message groups share one queue');
+  await page.getByTestId('next').click();
   // No question stops two runs.
   await until(page, (now) => now.time === 3_500 && !now.playing);
-  await expect(narration).toContainText('The entire queue is blocked.');
-  await expect(narration).toBeInViewport({ ratio: 1 });
+  await expect(caption).toContainText('The entire queue is blocked');
+  await expect(caption).toBeInViewport({ ratio: 1 });
 });
 
 test('the list of what differs is cut off between two rows', async ({ page }) => {
@@ -210,31 +207,6 @@ test('the list of what differs is cut off between two rows', async ({ page }) =>
     const more = await page.locator('.pair-table').evaluate((list) => list.scrollHeight > list.clientHeight);
     expect(more, 'there are more rows than fit').toBe(true);
   }
-});
-
-/** Opens the comparison, selects a message in one of the runs and tries what would move it. */
-async function tried(page, number, message) {
-  await beside(page, `s=${POISON}&t=9900&c=blocking-message-group`, 9_900);
-  await slot(page, number, message).click();
-  await page.getByTestId('try').click();
-  await expect(page.getByTestId('moves')).toBeVisible();
-  return page.getByTestId('moves').getByRole('button', { name: 'Compare both runs' });
-}
-
-test('in a comparison a change of the first run takes the place of the second one', { tag: '@slow' }, async ({ page }) => {
-  const compare = await tried(page, 1, 'B2');
-  await expect(page.getByTestId('beside')).toContainText('replaces run 2');
-  const title = run(page, 2).locator('.pair-head h2');
-  const before = await title.textContent();
-  await compare.first().click();
-  await expect(page.locator('.pair-run')).toHaveCount(2);
-  await expect(title).not.toHaveText(before);
-});
-
-test('in a comparison it is said why a change of the second run cannot be compared', async ({ page }) => {
-  const compare = await tried(page, 2, 'A3');
-  await expect(page.getByTestId('beside')).toContainText('only changes to run 1');
-  await expect(compare).toHaveCount(0);
 });
 
 test('a link opens the comparison, and a shared link is that link', async ({ page, context }) => {
@@ -277,10 +249,11 @@ test.describe('on a telephone', () => {
     await until(page, (now) => now.scenario === PAYS && now.time === 12_000);
     const handle = page.locator('.sheet-handle');
     for (let stop = 0; stop < 2; stop += 1) await handle.press('Enter');
-    await expect(page.locator('.shell.panel-full')).toHaveCount(1);
-    await page.getByRole('button', { name: 'Compare with the fixed version' }).click();
+    await expect(page.locator('.workbench.panel-full')).toHaveCount(1);
+    await page.keyboard.press('c');
+    await page.locator('[data-against="lesson"]').click();
     await expect(run(page, 1)).toBeVisible();
-    await expect(page.locator('.shell.panel-full, .shell.panel-open')).toHaveCount(0);
+    await expect(page.locator('.workbench.panel-full, .workbench.panel-open')).toHaveCount(0);
     const covered = () =>
       page.getByTestId('to-divergence').evaluate((button) => {
         const { left, top, width, height } = button.getBoundingClientRect();
@@ -337,48 +310,33 @@ run until 12s
     const marked = run(page, number).locator('.marks .is-different[data-of^="q"]');
     await expect(marked).toHaveCount(1);
     const queue = await marked.getAttribute('data-of');
-    await expect(run(page, number).locator('.lag-cell.is-different')).toHaveAttribute('data-subject', queue);
     await expect(run(page, number).locator(`${QUEUE}[data-subject="${queue}"]`)).toBeInViewport();
   }
+  await page.keyboard.press('5');
+  await expect(page.locator('.lag-cell.is-different')).toHaveAttribute('data-subject', 'q4.0.25');
 });
 
 test('two stages that do not fit are scrolled together', { tag: '@slow' }, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await beside(page, 's=09-3-four-to-eight&t=20000&c=09-3-four-to-eight-repaired', 20_000);
-  await expect(page.locator('.pair-run')).toHaveCount(2);
+  const fewer = MANY_QUEUES.replace('64 queues', '32 queues');
+  await beside(page, `x=${encodeURIComponent(MANY_QUEUES)}&t=2000&y=${encodeURIComponent(fewer)}`, 2_000);
+  // The figures of the whole run resize the stages when they arrive, which scrolls them.
+  await expect(page.getByTestId('whole-run').locator('dl')).toBeAttached();
+  await frames(page, 2);
   const tops = () => page.locator('.diagram-scroll').evaluateAll((hosts) => hosts.map((host) => host.scrollTop));
   await expect.poll(async () => new Set(await tops()).size).toBe(1);
   for (const [run, top] of [[0, 0], [1, 60], [0, 25]]) {
     await page.locator('.diagram-scroll').nth(run).evaluate((host, to) => { host.scrollTop = to; }, top);
     await expect.poll(tops).toEqual([top, top]);
   }
-  // The repaired run has four queues before its change: where it ends, the other one goes on.
-  await page.goto('./#s=09-3-four-to-eight&t=6500&c=09-3-four-to-eight-repaired');
-  await until(page, (now) => now.time === 6_500);
-  await expect(run(page, 2).locator(QUEUE)).toHaveCount(4);
-  await expect(page.getByTestId('to-divergence')).toBeVisible();
-  // The figures of the whole run resize the stages when they arrive, which scrolls them.
-  await expect(page.getByTestId('whole-run').locator('dl')).toBeAttached();
-  await frames(page, 2);
+  // Where the shorter one ends, the other one goes on.
   const end = await page.locator('.diagram-scroll').first().evaluate((host) => {
     host.scrollTop = host.scrollHeight;
     return host.scrollTop;
   });
-  await expect.poll(async () => (await tops())[1]).toBeGreaterThan(0);
+  await expect.poll(async () => (await tops())[1]).toBeGreaterThan(25);
   await frames(page, 2);
   const [longer, shorter] = await tops();
   expect(longer).toBe(end);
   expect(shorter).toBeLessThan(end);
-});
-
-test('a change that was tried is named without the marks of its code', { tag: '@slow' }, async ({ page }) => {
-  await page.goto(`./#s=${POISON}&t=9900`);
-  await until(page, (now) => now.scenario === POISON && now.time === 9_900);
-  await token(page, 'B2').click();
-  await page.getByTestId('try').click();
-  const changes = page.getByTestId('moves').locator('.move-change');
-  await expect(changes.first()).toBeVisible();
-  expect((await changes.allTextContents()).join()).not.toContain('`');
-  await page.getByTestId('moves').getByRole('button', { name: 'Compare both runs' }).last().click();
-  await expect(run(page, 2).locator('.pair-head h2')).not.toContainText('`');
 });

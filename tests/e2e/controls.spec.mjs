@@ -3,8 +3,9 @@
 import { AT_EDGE, groupTabs, QUEUE, scene, token } from './diagram.mjs';
 import { expect, state, test, until } from './page.mjs';
 import { sample } from './sampling.mjs';
+import { openFields, openNotes } from './workbench.mjs';
 
-test.use({ reducedMotion: 'reduce', permissions: ['clipboard-read', 'clipboard-write'] });
+test.use({ chosenScreen: 'workbench', reducedMotion: 'reduce', permissions: ['clipboard-read', 'clipboard-write'] });
 
 /** The poison message, behind its first failure, with its question open. */
 async function poison(page) {
@@ -45,7 +46,7 @@ for (const [hand, { press, choose }] of sample(Object.entries(HANDS), ([hand]) =
   test.describe(`by ${hand}`, () => {
     test.beforeEach(({ page }) => poison(page));
 
-    test('the header: scenarios, guarantees, comparison, link, language, theme, keys', async ({ page }) => {
+    test('the header: scenarios, comparison, link, language, theme, keys', async ({ page }) => {
       const opens = async (control, name) => {
         await press(page, control);
         await expect(page.getByRole('dialog', { name })).toBeVisible();
@@ -53,12 +54,13 @@ for (const [hand, { press, choose }] of sample(Object.entries(HANDS), ([hand]) =
         await expect(page.getByRole('dialog', { name })).toBeHidden();
       };
       await opens(page.locator('.scenario-button'), 'Scenarios');
-      await opens(page.locator('.verdicts > .holds').first(), 'Guarantees');
-      await opens(page.locator('.compare-button'), 'Choose what to compare this run with');
+      const compare = button(page, 'Compare with…');
+      await press(page, button(page, 'Tools'));
+      await opens(compare, 'Choose what to compare this run with');
       await press(page, button(page, 'Menu'));
       await opens(button(page, 'Help'), 'Keyboard shortcuts');
-      for (const [control, name] of [[page.locator('.compare-button'), 'Choose what to compare this run with'], [button(page, 'Help'), 'Keyboard shortcuts']]) {
-        if (await control.isHidden()) await press(page, button(page, 'Menu'));
+      for (const [menu, control, name] of [['Tools', compare, 'Choose what to compare this run with'], ['Menu', button(page, 'Help'), 'Keyboard shortcuts']]) {
+        await press(page, button(page, menu));
         await press(page, control);
         const dialog = page.getByRole('dialog', { name });
         await press(page, dialog.getByRole('button', { name: 'Close' }));
@@ -79,11 +81,17 @@ for (const [hand, { press, choose }] of sample(Object.entries(HANDS), ([hand]) =
       await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
     });
 
-    test('the transport: steps of each size, next due, beginning, play, speed, where to stop', async ({ page }) => {
+    test('the tools: steps of each size, next due, play, speed, where to stop', async ({ page }) => {
       const at = await state(page);
-      for (const size of ['Event', 'Decision', 'Lesson step']) {
-        await press(page, button(page, size));
-        await expect(button(page, size)).toHaveAttribute('aria-pressed', 'true');
+      const chooseTool = async (label, index, text) => {
+        const select = page.getByLabel(label, { exact: true });
+        await press(page, button(page, 'Tools'));
+        await choose(select, index);
+        await expect(page.locator('.select', { has: select }).locator('.select-text')).toHaveText(text);
+        await press(page, button(page, 'Tools'));
+      };
+      for (const [index, size] of ['Event', 'Decision', 'Lesson step'].entries()) {
+        await chooseTool('Step by', index, size);
         await press(page, page.locator('.transport-back'));
         await until(page, (now) => now.event < at.event || now.time < at.time);
         const back = await state(page);
@@ -92,23 +100,19 @@ for (const [hand, { press, choose }] of sample(Object.entries(HANDS), ([hand]) =
         await page.goto('about:blank');
         await poison(page);
       }
+      await press(page, button(page, 'Tools'));
       await press(page, button(page, 'Next timer'));
       await until(page, (now) => now.event > at.event);
-      await press(page, button(page, 'Go to the start'));
-      await until(page, (now) => now.event === 0);
-      await choose(page.getByLabel('Speed'), 0);
-      await expect(page.locator('.speed-select .select-text')).toHaveText('Guided');
-      await choose(page.getByLabel('Speed'), 1);
-      await expect(page.locator('.speed-select .select-text')).toHaveText('1/10×');
-      await choose(page.getByLabel('Stop at'), 1);
-      await expect(page.locator('.stop-select .select-text')).toHaveText(/lesson step/);
+      await chooseTool('Speed', 0, 'Guided');
+      await chooseTool('Speed', 1, '0.1×');
+      await chooseTool('Stop at', 1, /lesson step/);
       await press(page, page.getByTestId('play'));
       await until(page, (now) => now.playing);
       await press(page, page.getByTestId('play'));
       await until(page, (now) => !now.playing);
     });
 
-    test('the timeline: zoom, bookmark, beats, rows, and the narration beside it', { tag: '@slow' }, async ({ page }) => {
+    test('the timeline: zoom, bookmark, beats, rows, and the caption below it', { tag: '@slow' }, async ({ page }) => {
       await press(page, button(page, 'Zoom in'));
       await expect(page.locator('.tl-zoom')).toContainText('8 s');
       await press(page, button(page, 'Zoom out'));
@@ -119,12 +123,14 @@ for (const [hand, { press, choose }] of sample(Object.entries(HANDS), ([hand]) =
       await until(page, (now) => now.time === 2_000);
       await press(page, page.locator('.tl-bookmark'));
       await until(page, (now) => now.time === 5_000);
+      await press(page, button(page, 'Tools'));
       await choose(page.getByLabel('Group rows by'), 1);
+      await press(page, button(page, 'Tools'));
       await expect(page.locator('.tl-name b').first()).toHaveText('A');
       await press(page, button(page, 'Previous step'));
       await until(page, (now) => now.time < 5_000);
       const before = await state(page);
-      await press(page, page.locator('.narration').getByRole('button', { name: 'Next' }));
+      await press(page, page.getByTestId('next'));
       await until(page, (now) => now.time > before.time);
     });
 
@@ -157,12 +163,12 @@ for (const [hand, { press, choose }] of sample(Object.entries(HANDS), ([hand]) =
       expect((await state(page)).time).toBe(5_000);
     });
 
-    test('the lesson: beats, the question, hints, the text, other ways to go on', { tag: '@slow' }, async ({ page }) => {
-      await press(page, page.locator('.question .tick-link'));
-      await until(page, (now) => now.time === 5_000);
+    test('the lesson: the question, hints, the text', { tag: '@slow' }, async ({ page }) => {
       await press(page, page.locator('.option').nth(1));
-      await expect(page.locator('.option').nth(1)).toHaveAttribute('aria-pressed', 'true');
-      await open(page, 'Lesson');
+      await until(page, (now) => now.time === 5_800 && !now.playing);
+      await press(page, page.getByTestId('notes'));
+      await expect(page.locator('#lesson-notes .option').nth(1)).toHaveAttribute('aria-pressed', 'true');
+      await expect(page.locator('#lesson-notes .option').first()).toBeDisabled();
       await press(page, page.locator('.hint-button'));
       await expect(page.locator('.hints li')).toHaveCount(1);
       const answer = page.locator('.twist-answer p');
@@ -171,16 +177,11 @@ for (const [hand, { press, choose }] of sample(Object.entries(HANDS), ([hand]) =
       await expect(answer).toContainText('Three times');
       await press(page, page.getByTestId('change-text'));
       await expect(page.getByTestId('editor')).toBeVisible();
-      await open(page, 'Lesson');
-      await press(page, page.locator('.question-foot button'));
-      await until(page, (now) => now.playing || now.time > 5_000);
-      await press(page, page.locator('.beat > button').nth(1));
-      await until(page, (now) => now.time === 2_000);
     });
 
     test('the tabs and the log', { tag: '@slow' }, async ({ page }) => {
-      const names = ['Lesson', 'Why', 'Inspect', 'Log', 'Charts', 'Scenario'];
-      if (hand === 'keyboard') await tab(page, 'Lesson').focus();
+      const names = ['Why', 'Log', 'Charts', 'Scenario'];
+      if (hand === 'keyboard') await tab(page, 'Why').focus();
       for (const name of names.slice(1)) {
         if (hand === 'mouse') await tab(page, name).click();
         else await page.keyboard.press('ArrowRight');
@@ -244,7 +245,7 @@ for (const [hand, { press, choose }] of sample(Object.entries(HANDS), ([hand]) =
       await expect(field).toBeFocused();
     });
 
-    test('the stage: a queue and a message are selected, and what would move it is tried', async ({ page }) => {
+    test('the stage: a queue and a message are selected', async ({ page }) => {
       await open(page, 'Why');
       if (hand === 'mouse') {
         await page.locator(QUEUE).nth(1).click(AT_EDGE);
@@ -263,8 +264,8 @@ for (const [hand, { press, choose }] of sample(Object.entries(HANDS), ([hand]) =
       const message = { mouse: page.locator('.tok', { hasText: 'B2' }), keyboard: page.locator('.twin button', { hasText: 'B2' }) };
       await press(page, message[hand].first());
       await expect(why).toContainText('B2');
-      await press(page, page.getByTestId('try'));
-      await expect(page.getByTestId('moves').locator('li').first()).toBeVisible();
+      await press(page, page.getByTestId('show-fields'));
+      await expect(page.getByTestId('fields')).toBeVisible();
     });
   });
 }
@@ -291,17 +292,19 @@ test('the group whose states the queues show is chosen by its tab and by its key
 // to be driven above, or in the spec that is named, before it can be added.
 const DRIVEN = [
   '.skip-link', '.scenario-button', '.chip', '.compare-button', '.share-button', '.locale-button', '.header-tools .icon-button', '.more-button', '.back-button',
-  '.diagram-scroll', '.twin button', '.diagram-tabs button', '.narration button', '.transport button', '.transport select',
-  '.tl-zoom button', '.tl-name', '.tl-tracks', '.tl-mark-now', '.tl-beat', '.tl-bookmark', '.tl-rows-select select', '.splitter',
-  '[role=tab]', '.beat > button', '.option', '.question .tick-link', '.question-foot button', '.hint-button', '[data-testid=change-text]',
+  '.diagram-scroll', '.twin button', '.diagram-tabs button', '.caption-nav button', '[data-testid=play]', '.tl-heading > button', '#tools-menu select',
+  '.tl-zoom button', '.tl-name', '.tl-tracks', '.tl-mark-now', '.tl-beat', '.tl-bookmark', '.splitter',
+  '[role=tab]', '.option', '[data-testid=notes]', '[data-testid=show-fields]', '.hint-button', '[data-testid=change-text]',
   '.twist-answer summary',
   // results/results.spec: the switch of views and the summary of a comparison.
   '.header-menu button', '.pair-results button',
-  // lessons.spec: ways on; compare.spec: comparisons; violation.spec: causes and what would move a thing.
-  '[data-opens]', '[data-testid=compare]', '.lesson-ways button', '.tick-link', '[data-testid=try]', '[data-testid=to-question]', '[data-testid=why] button',
+  // lessons.spec: ways on; violation.spec: causes.
+  '[data-opens]', '.lesson-ways button', '.tick-link', '[data-testid=why] button',
   '.toggle', '.log-list', '.log-line button', 'input[type=search]',
   // diagram/commit-log.spec and workbench/lifecycle.spec.
-  '.inside-open', '.life-state',
+  '.inside-open', '.life-state', '.why-life button', '.details header button',
+  // lesson/motion.spec and playground/outcomes.spec.
+  '.caption-body', '.lesson-timeline input', '.chart-toggle', '[data-testid=what-if]',
   // playground/large-systems.spec: the list of nodes, and the buttons that scroll.
   '.node-list button', '.diagram-edge button',
   // glossary.spec: terms.
@@ -323,13 +326,15 @@ test('there is no control that no test drives', async ({ page }) => {
         .map((control) => control.outerHTML.slice(0, 160));
     }, DRIVEN.join(', '));
   await poison(page);
-  for (const name of ['Lesson', 'Why', 'Inspect', 'Log', 'Charts', 'Scenario']) {
+  for (const name of ['Why', 'Log', 'Charts', 'Scenario']) {
     await open(page, name);
     expect(await strangers(), name).toEqual([]);
   }
   await open(page, 'Why');
   await token(page, 'B2').click();
   expect(await strangers(), 'a message').toEqual([]);
-  await open(page, 'Inspect');
+  await openFields(page);
   expect(await strangers(), 'its inspection').toEqual([]);
+  await expect(await openNotes(page)).toContainText('Get B2 processed');
+  expect(await strangers(), 'the notes').toEqual([]);
 });

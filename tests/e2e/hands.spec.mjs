@@ -3,10 +3,10 @@
 import AxeBuilder from '@axe-core/playwright';
 import { AT_EDGE, LOCK, PRODUCER, TOKEN, token } from './diagram.mjs';
 import { share } from './header.mjs';
-import { expect, openText, state, test, until } from './page.mjs';
+import { expect, openLesson, openText, pause, state, test, until } from './page.mjs';
 import { displayVariants } from './sampling.mjs';
 
-test.use({ reducedMotion: 'reduce' });
+test.use({ chosenScreen: 'workbench', reducedMotion: 'reduce' });
 
 const POISON = '05-1-poison-message';
 
@@ -19,6 +19,9 @@ async function poison(page, ms = 6_050) {
 const dialog = (page) => page.getByTestId('hands');
 const item = (page, name) => dialog(page).getByRole('menuitem', { name, exact: true });
 const done = (page) => page.getByTestId('done');
+const card = (page) => page.locator('.diagram .details');
+/** An action's mark on the play bar. */
+const mark = (page, action) => page.getByRole('button', { name: `Edit the action: ${action}` });
 
 /** The text in the editor. */
 async function text(page) {
@@ -37,6 +40,23 @@ const menuOf = async (page, selector) => {
   await expect(dialog(page)).toBeVisible();
 };
 
+async function seek(page, ms) {
+  await page.locator('.playground-timeline input[type=range]').fill(String(ms));
+  await until(page, (now) => now.time === ms && !now.playing);
+  return state(page);
+}
+
+async function openForm(page) {
+  await menuOf(page, PRODUCER);
+  await item(page, 'Send a message…').click();
+}
+
+/** Without a selection, the menu key offers the faults of every node. */
+async function openFaults(page) {
+  await page.locator('#stage').press('Shift+F10');
+  await expect(dialog(page).getByRole('combobox')).toBeVisible();
+}
+
 test('a right click on a consumer kills it; the text has it, and it is taken back', { tag: '@journey' }, async ({ page }) => {
   await poison(page);
   const before = await state(page);
@@ -47,53 +67,65 @@ test('a right click on a consumer kills it; the text has it, and it is taken bac
   await item(page, 'Crash c1 (kill -9)').click();
   await expect(dialog(page)).toBeHidden();
   await until(page, (now) => now.event > before.event && now.hash !== before.hash);
-  await expect(done(page)).toContainText('c1 crashes.');
+  await expect(mark(page, 'c1 crashes')).toBeVisible();
+  await pause(page);
   expect(await text(page)).toContain('at 6.05s c1 crashes\n');
   // It is another run than the lesson's now, and says so.
-  await expect(page.locator('.scenario-title')).toContainText('(edited)');
-  await page.locator('#tab-lesson').click();
-  await expect(page.getByTestId('changed')).toContainText('You performed a manual action at 00:06.050');
-  // Its card is gone; among the faults it can be started, and nothing else can be done to it.
-  await page.keyboard.press('f');
+  await expect(page.locator('.scenario-title')).toContainText('Playground');
+  // Among the faults it can be started, and nothing else can be done to it.
+  await openFaults(page);
   await dialog(page).getByRole('combobox').selectOption('c1');
   await expect(item(page, 'Restart c1')).toBeVisible();
   await expect(item(page, 'Crash c1 (kill -9)')).toHaveCount(0);
   await item(page, 'Undo: c1 crashes').click();
   await until(page, (now) => now.event === before.event && now.hash === before.hash && now.time === before.time);
-  await expect(done(page)).toContainText('Action undone');
+  await expect(mark(page, 'c1 crashes')).toHaveCount(0);
   expect(await text(page)).not.toContain('at 6.05s');
 });
 
 test('the run by hand is the run of its text', async ({ page }) => {
   await poison(page);
-  await page.keyboard.press('f');
+  await openFaults(page);
   await dialog(page).getByRole('combobox').selectOption('c2');
   await item(page, 'Crash c2\'s host (connections stay open)').click();
-  await page.keyboard.press('End');
-  await until(page, (now) => now.time >= 16_000 && !now.playing && Boolean(now.hash));
-  const byHand = await state(page);
+  const byHand = await seek(page, 16_000);
   const written = await text(page);
   expect(written).toContain('c2 vanishes');
   await page.getByTestId('run').click();
-  await until(page, (now) => now.scenario === '');
-  await page.keyboard.press('Escape');
-  await page.locator('#stage').focus();
-  await page.keyboard.press('End');
-  await until(page, (now) => !now.playing && now.time >= byHand.time && now.event === byHand.event);
+  await until(page, (now) => now.run > byHand.run);
+  expect((await seek(page, 16_000)).event).toBe(byHand.event);
 });
 
-test('a message is sent by keyboard alone, S and Enter, and taken back by Ctrl Z', async ({ page }) => {
+test('an action between two events happens at the time of the clock, and stays there', async ({ page }) => {
+  await poison(page);
+  const before = await state(page);
+  await menuOf(page, CONSUMER_NAME);
+  await item(page, 'Crash c1 (kill -9)').click();
+  await until(page, (now) => now.time > before.time);
+  const earlier = await seek(page, 6_000);
+  expect(earlier.event).toBe(before.event);
+  await page.locator('#stage').press('ArrowRight');
+  await until(page, (now) => now.event === before.event + 1 && now.time === before.time);
+  await page.keyboard.press('ArrowLeft');
+  await until(page, (now) => now.time < before.time && now.hash === earlier.hash);
+  // Replayed, it is the same run.
+  const later = await seek(page, 12_000);
+  await seek(page, 0);
+  expect(await seek(page, 12_000)).toEqual(later);
+});
+
+test('a message is sent by keyboard alone, from the card that S opens, and taken back by Ctrl Z', async ({ page }) => {
   await poison(page);
   const before = await state(page);
   await page.keyboard.press('s');
-  await expect(dialog(page)).toHaveAccessibleName('Send a message');
-  const group = dialog(page).getByLabel('Message group');
-  await expect(group).toBeFocused();
+  await expect(card(page).getByRole('button', { name: 'Close' })).toBeFocused();
+  await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  await expect(dialog(page)).toBeHidden();
-  await expect(done(page)).toContainText(/p\d sends \w+/);
-  // Nothing had the focus, and now nothing is framed: the stage has it.
-  await expect(page.locator('#stage')).toBeFocused();
+  await expect(card(page)).toBeHidden();
+  await expect(mark(page, 'p1 sends')).toBeVisible();
+  // The button is gone, so the stage has the focus.
+  await expect(page.locator('#stage:focus-within')).toHaveCount(1);
+  await pause(page);
   expect(await text(page)).toMatch(/at 6\.05s p\d sends [A-Z]\d+\n/);
   await page.locator('#stage').focus();
   await page.keyboard.press('Control+z');
@@ -107,7 +139,7 @@ test('a message is sent by keyboard alone, S and Enter, and taken back by Ctrl Z
 
 test('what is wrong in the form is told at its field, with what to write', async ({ page }) => {
   await poison(page);
-  await page.keyboard.press('s');
+  await openForm(page);
   const group = dialog(page).getByLabel('Message group');
   await group.fill('A1');
   await expect(group).toHaveAttribute('aria-invalid', 'true');
@@ -128,23 +160,25 @@ test('what is wrong in the form is told at its field, with what to write', async
   expect(await text(page)).toMatch(/sends A\d+\.\.A\d+, tag paid\n/);
 });
 
-test('what was sent moves when the run is played on, which is one click away', async ({ page }) => {
+test("a producer's card leads to the form, and what was sent moves at once", async ({ page }) => {
   await openText(page, 'topic t FIFO 1 queue\ngroup g reads t orderly\nproducer p1\nconsumer c1 in g\nat 1s p1 sends A1\nrun until 30s\n', 2_000);
   await page.keyboard.press('s');
-  await page.getByTestId('send-now').click();
-  const before = await state(page);
-  await done(page).getByTestId('play-on').click();
-  await until(page, (now) => now.playing && now.time > before.time);
-  await expect(page.getByTestId('play-on')).toHaveCount(0);
+  await card(page).getByText('More actions and settings').click();
+  await card(page).getByRole('button', { name: 'Send with a tag or key…' }).click();
+  await expect(dialog(page)).toHaveAccessibleName('Send a message');
+  await expect(dialog(page).getByLabel('Message group')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(dialog(page)).toBeHidden();
+  await expect(page.getByTestId('processed')).toHaveText('2');
 });
 
 test('a delay can be given where the topic lets messages wait, and nowhere else', { tag: '@slow' }, async ({ page }) => {
   const scenario = (kind) => `topic t ${kind} 1 queue\ngroup g reads t concurrent\nproducer p1\nconsumer c1 in g\nat 1s p1 sends A1\nrun until 30s\n`;
   await openText(page, scenario('FIFO'), 2_000);
-  await page.keyboard.press('s');
+  await openForm(page);
   await expect(dialog(page).getByLabel('Delay')).toHaveCount(0);
   await openText(page, scenario('DELAY'), 2_500);
-  await page.keyboard.press('s');
+  await openForm(page);
   const delay = dialog(page).getByLabel('Delay');
   await delay.fill('soon');
   await expect(delay).toHaveAccessibleDescription('Enter a delay level such as 3 or a duration such as 5s.');
@@ -152,7 +186,7 @@ test('a delay can be given where the topic lets messages wait, and nowhere else'
   await page.keyboard.press('Enter');
   expect(await text(page)).toMatch(/p1 sends A2, delay 5s\n/);
   await openText(page, scenario('TRANSACTION'), 2_700);
-  await page.keyboard.press('s');
+  await openForm(page);
   await dialog(page).getByRole('combobox', { name: 'Transaction' }).selectOption('roll back');
   await page.getByTestId('send-now').click();
   expect(await text(page)).toContain('in a transaction that rolls back');
@@ -187,18 +221,19 @@ test('the list of the stage has the same menus', { tag: '@slow' }, async ({ page
   await page.keyboard.press('Shift+F10');
   await expect(dialog(page)).toHaveAccessibleName('Actions for q1');
   await item(page, 'Resize orders to 8 queues').press('Enter');
-  await expect(done(page)).toContainText('orders');
+  await expect(mark(page, '')).toHaveAccessibleName(/orders/);
   expect(await text(page)).toContain('at 6.05s orders 8 queues\n');
 });
 
 test('tokens, producers, locks and the broker have menus of their own', { tag: '@slow' }, async ({ page }) => {
   await poison(page);
+  // This lesson draws no locks.
+  await page.getByTestId('what-if').click();
   for (const [selector, name] of [
     [TOKEN, /Actions for [A-D]\d/],
     [PRODUCER, 'Actions for p1'],
     [LOCK, /Actions for q\d/],
     ['.diagram .scene [data-machine="b0"]', 'Actions for broker'],
-    ['.diagram .scene [data-subject^="g"]', /Actions for [A-D]/],
   ]) {
     await menuOf(page, selector);
     await expect(dialog(page)).toHaveAccessibleName(name);
@@ -208,7 +243,11 @@ test('tokens, producers, locks and the broker have menus of their own', { tag: '
   }
   await menuOf(page, '.diagram .scene [data-machine="b0"]');
   await item(page, 'Crash broker (kill -9)').click();
-  await expect(done(page)).toContainText('broker crashes.');
+  await expect(mark(page, 'broker crashes')).toBeVisible();
+  // A smaller system draws the routes of its message groups.
+  await openLesson(page, '09-3-four-to-eight', 4_000);
+  await menuOf(page, '.diagram .scene [data-subject^="g"]');
+  await expect(dialog(page)).toHaveAccessibleName(/Actions for [A-D]$/);
 });
 
 test('calls and names on the timeline have the menus of their things, and a double click shows their time', async ({ page }) => {
@@ -241,6 +280,8 @@ test('of two runs the second is taken back by key and has its timeline menus', {
   await expect(dialog(page)).toHaveAccessibleName(/Actions for [A-D]\d/);
   await dialog(page).getByRole('menuitem').first().click();
   await expect(page.getByTestId('take-back')).toBeVisible();
+  const { violations } = await new AxeBuilder({ page }).include('.done-region').analyze();
+  expect(violations.filter((v) => ['serious', 'critical'].includes(v.impact))).toEqual([]);
   const changed = await text(page);
   expect(changed).toContain('at 6.05s ');
   await page.locator('#stage').focus();
@@ -261,7 +302,9 @@ test('of two runs each has its own menus, and the text of each has what was done
   await page.keyboard.press('Escape');
   // A key asks about the run that the panel tells of.
   await page.keyboard.press('f');
-  await dialog(page).getByRole('combobox').selectOption('c2');
+  await expect(second.locator('.details')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await menuOf(page, '.pair-run[data-run="2"] .scene [data-of="c1"] > text');
   await item(page, 'Crash c2 (kill -9)').click();
   await expect(done(page)).toContainText('c2 crashes.');
   expect(await text(page)).toContain('c2 crashes\n');
@@ -272,6 +315,8 @@ test('of two runs each has its own menus, and the text of each has what was done
 test('brokers and proxies that the stage draws have menus', { tag: '@slow' }, async ({ page }) => {
   await page.goto('./#s=06-2-invisible-time&t=8000');
   await until(page, (now) => now.time === 8_000 && !now.playing && Boolean(now.hash));
+  // This lesson draws no proxy.
+  await page.getByTestId('what-if').click();
   await menuOf(page, '.diagram .scene [data-machine="p0"]');
   await expect(dialog(page)).toHaveAccessibleName('Actions for proxy');
   await item(page, 'Shut down proxy gracefully').click();
@@ -284,12 +329,11 @@ test('brokers and proxies that the stage draws have menus', { tag: '@slow' }, as
 
 test('a run that is over goes on for what is done at its end', async ({ page }) => {
   await poison(page, 16_000);
-  await page.keyboard.press('s');
+  await openForm(page);
   await page.keyboard.press('Enter');
-  await expect(done(page)).toContainText(/p\d sends \w+/);
+  await expect(mark(page, 'p1 sends')).toBeVisible();
   const end = await state(page);
   expect(end.time).toBeGreaterThanOrEqual(16_000);
-  await page.keyboard.press(' ');
   // It may be over again by the time that somebody looks.
   await until(page, (now) => now.time > end.time + 200);
 });
@@ -299,26 +343,21 @@ test('the run stands while people choose, and goes on then', { tag: '@slow' }, a
   await openText(page, 'topic t FIFO 1 queue\ngroup g reads t orderly\nproducer p1\nconsumer c1 in g\nat 1s p1 sends A1\nrun until 60s\n', 2_000);
   await page.keyboard.press(' ');
   await until(page, (now) => now.playing);
-  await page.keyboard.press('f');
-  await until(page, (now) => !now.playing);
-  const stood = await state(page);
-  await page.waitForTimeout(300);
-  expect((await state(page)).time).toBe(stood.time);
-  await page.keyboard.press('Escape');
-  await until(page, (now) => now.playing && now.time > stood.time);
+  for (const key of ['Shift+F10', 's', 'f']) {
+    await page.keyboard.press(key);
+    await expect(page.locator('body'), key).toHaveAttribute('data-playing', 'false');
+    const stood = await state(page);
+    await page.waitForTimeout(300);
+    expect((await state(page)).time).toBe(stood.time);
+    await page.keyboard.press('Escape');
+    await expect(page.locator('body'), key).toHaveAttribute('data-playing', 'true');
+    await until(page, (now) => now.time > stood.time);
+  }
 });
 
-test('buttons of the transport: send, fault; keys: legend, branch, zoom; none of them while typing', { tag: '@slow' }, async ({ page }) => {
-  // Where it is lower the legend gives way by itself.
+test('keys: legend, zoom; none of them while typing', { tag: '@slow' }, async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await poison(page);
-  await page.locator('.transport .hands-send').click();
-  await expect(dialog(page)).toHaveAccessibleName('Send a message');
-  await dialog(page).getByRole('button', { name: 'Close' }).click();
-  await page.locator('.transport .hands-fault').click();
-  await expect(dialog(page)).toHaveAccessibleName('Inject a fault');
-  await page.keyboard.press('Escape');
-
   await expect(page.locator('.legend')).toBeVisible();
   await page.keyboard.press('l');
   await expect(page.locator('.legend')).toBeHidden();
@@ -333,13 +372,11 @@ test('buttons of the transport: send, fault; keys: legend, branch, zoom; none of
   const whole = await span.textContent();
   await page.keyboard.press('z');
   await expect(span).not.toHaveText(whole);
-  await page.keyboard.press('b');
-  await expect(page.getByTestId('moves')).toBeVisible();
 
   await page.locator('#tab-scenario').click();
   await page.getByTestId('editor').focus();
   await page.keyboard.type('sflbz');
-  await expect(dialog(page)).toBeHidden();
+  await expect(page.getByTestId('editor')).toBeFocused();
   await expect(page.getByTestId('editor')).toHaveValue(/sflbz/);
 });
 
@@ -380,22 +417,14 @@ for (const { size, viewport, colorScheme, locale } of displayVariants({ wide: { 
         await page.keyboard.press('Escape');
         await expect(dialog(page)).toBeHidden();
       };
-      if (size === 'phone') {
-        await page.locator('.act-button').click();
-        await check('both');
-      } else {
-        await menuOf(page, CONSUMER_NAME);
-        await check('menu');
-      }
-      await page.keyboard.press('s');
-      await check('form');
-      await page.keyboard.press('f');
+      await openFaults(page);
       await check('faults');
       await menuOf(page, TOKEN);
-      await dialog(page).getByRole('menuitem').nth(2).click();
-      await expect(done(page)).not.toBeEmpty();
-      const { violations } = await new AxeBuilder({ page }).include('.done-region').analyze();
-      expect(violations.filter((v) => ['serious', 'critical'].includes(v.impact))).toEqual([]);
+      await check('menu');
+      await menuOf(page, TOKEN);
+      await dialog(page).getByRole('menuitem', { name: /…$/ }).click();
+      await expect(page.getByTestId('send-now')).toBeVisible();
+      await check('form');
     });
   });
 }

@@ -2,8 +2,10 @@
 // both languages, wide and narrow.
 import AxeBuilder from '@axe-core/playwright';
 import { token } from './diagram.mjs';
-import { expect, open, openLesson, state, test, until } from './page.mjs';
+import { expect, openLesson, state, test, until } from './page.mjs';
 import { displayVariants } from './sampling.mjs';
+
+test.use({ chosenScreen: 'workbench' });
 
 const SIZES = { wide: { width: 1440, height: 900 }, narrow: { width: 390, height: 844 } };
 const VIEWS = ['charts', 'order', 'routing'];
@@ -90,7 +92,7 @@ test.describe('charts', () => {
   });
 
   test('open with their key, and make room or give it back', async ({ page }) => {
-    await page.keyboard.press('1');
+    await page.keyboard.press('2');
     await page.keyboard.press('5');
     await expect(page.getByRole('tab', { name: 'Charts' })).toHaveAttribute('aria-selected', 'true');
     const panel = page.locator('.panel-region');
@@ -108,8 +110,9 @@ test.describe('charts', () => {
 });
 
 test('while a run plays the views are drawn a few times a second, and only the open one', async ({ page }) => {
-  await open(page);
+  await openLesson(page, '05-1-poison-message', 6_000);
   await view(page, 'charts');
+  await page.getByTestId('play').click();
   await expect(page.locator('svg.plot').first()).toBeVisible();
   const drawn = await page.evaluate(async () => {
     let count = 0;

@@ -1,5 +1,8 @@
 import { MANY_QUEUES, QUEUE, textsOf } from './diagram.mjs';
-import { expect, open, openText, pause, runUntil, state, stopAfter, test, until } from './page.mjs';
+import { expect, openLesson, openText, pause, runUntil, state, test, until } from './page.mjs';
+import { chooseInTools } from './workbench.mjs';
+
+test.use({ chosenScreen: 'workbench' });
 
 test('a linked lesson plays without a click', async ({ page }) => {
   await page.goto('./#s=05-1-poison-message');
@@ -12,8 +15,7 @@ test('a linked lesson plays without a click', async ({ page }) => {
 });
 
 test('twenty events back and forward again lead to the same hash', async ({ page }) => {
-  await open(page);
-  await stopAfter(page, 5_000);
+  await openLesson(page, '05-1-poison-message', 5_000);
   const start = await state(page);
   const back = page.getByRole('button', { name: 'Previous event' });
   const forward = page.getByRole('button', { name: 'Next event' });
@@ -34,9 +36,8 @@ test('twenty events back and forward again lead to the same hash', async ({ page
 });
 
 test('a decision is a larger step than an event, and back is as fine as forward', { tag: '@slow' }, async ({ page }) => {
-  await open(page);
-  await stopAfter(page, 4_500);
-  await page.getByRole('button', { name: 'Decision', exact: true }).click();
+  await openLesson(page, '05-1-poison-message', 4_500);
+  await chooseInTools(page, 'Step by', 'Decision');
   const start = await state(page);
   await page.getByRole('button', { name: 'Next decision' }).click();
   await until(page, (now) => now.event > start.event);
@@ -47,46 +48,24 @@ test('a decision is a larger step than an event, and back is as fine as forward'
 });
 
 test('speed changes how fast virtual time passes, not where events stand', async ({ page }) => {
-  await open(page);
-  await page.getByLabel('Speed').selectOption({ label: '10×' });
+  await openLesson(page, '05-1-poison-message', 0);
+  await chooseInTools(page, 'Speed', '10×');
+  await page.getByTestId('play').click();
   await runUntil(page, (now) => now.time > 9_000);
   await pause(page);
   const fast = await state(page);
   const seen = await page.locator('.clock').textContent();
   expect(seen).toMatch(/^\d\d:\d\d\.\d{3}$/);
-  await page.getByRole('button', { name: 'Go to the start' }).click();
+  await page.keyboard.press('Home');
   await until(page, (now) => now.event === 0);
-  await page.getByLabel('Speed').selectOption({ label: '1 000×'.replace(' ', '\u2009') });
+  await chooseInTools(page, 'Speed', '1000×');
   await page.getByTestId('play').click();
   await runUntil(page, (now) => now.event >= fast.event);
   expect((await state(page)).event).toBeGreaterThanOrEqual(fast.event);
 });
 
-test('the lesson goes to its beats and keeps the first answer', async ({ page }) => {
-  await open(page);
-  await page.locator('.beat > button').nth(3).click();
-  await until(page, (now) => !now.playing && now.time === 4_800);
-  await expect(page.locator('.beat.is-now')).toHaveCount(1);
-  // A question lies on the way to the next one; asked again, it is passed.
-  await page.locator('.beat > button').nth(4).click();
-  await until(page, (now) => now.time === 5_000);
-  await page.locator('.beat > button').nth(4).click();
-  await until(page, (now) => now.time === 5_800);
-  const options = page.locator('.option');
-  await expect(options).toHaveCount(0);
-  await page.getByTestId('to-asked').click();
-  await until(page, (now) => now.time === 5_000);
-  await expect(options).toHaveCount(4);
-  await options.nth(1).click();
-  await expect(options.nth(1)).toHaveAttribute('aria-pressed', 'true');
-  await expect(options.nth(0)).toBeDisabled();
-  await page.getByRole('button', { name: 'Continue', exact: true }).click();
-  await until(page, (now) => now.playing);
-});
-
 test('nothing steps over the beginning or the end of the run', async ({ page }) => {
-  await open(page);
-  await pause(page);
+  await openLesson(page, '05-1-poison-message', 0);
   await page.keyboard.press('End');
   await until(page, (now) => now.time === 16_000);
   const end = await state(page);
@@ -211,7 +190,7 @@ test('a ring is written when it is a pixel shorter, a figure into its own text, 
             }
           }
         });
-        watcher.observe(document.querySelector('.shell'), {
+        watcher.observe(document.querySelector('.workbench'), {
           subtree: true, childList: true, characterData: true, attributes: true, attributeOldValue: true,
         });
         const timer = setInterval(() => {
@@ -269,22 +248,6 @@ test('a step brings its picture first, and what is read of it in the frame after
   expect(steps.map((step) => step.told)).toEqual(steps.map(() => 0));
   expect(steps.map((step) => step.by)).toEqual(steps.map(() => 1));
   expect(Math.max(...steps.map((step) => step.frames))).toBeLessThan(4);
-});
-
-test('the first frame of the page has the stage, and the next one everything else', async ({ page }) => {
-  await page.addInitScript(() => {
-    window.__first = null;
-    const look = () => {
-      const has = (selector) => document.querySelector(selector) !== null;
-      if (has('.diagram .scene')) window.__first ??= { timeline: has('.tl-body'), panel: has('.panel-region > *') };
-      else requestAnimationFrame(look);
-    };
-    requestAnimationFrame(look);
-  });
-  await page.goto('./#s=05-1-poison-message');
-  await expect(page.locator('.tl-body')).toBeVisible();
-  await expect(page.locator('#panel-body')).toBeAttached();
-  expect(await page.evaluate(() => window.__first)).toEqual({ timeline: false, panel: false });
 });
 
 test('of many queues only the rows of the timeline that can be seen are drawn', async ({ page }) => {

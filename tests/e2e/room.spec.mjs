@@ -4,16 +4,16 @@ import { overlaps } from './overlaps.mjs';
 import { expect, openLesson, test, until } from './page.mjs';
 import { sample } from './sampling.mjs';
 
-test.use({ reducedMotion: 'reduce' });
+test.use({ chosenScreen: 'workbench', reducedMotion: 'reduce' });
 
-// Four broken guarantees at once, and a title of some length.
+// A title of some length.
 const WIDTHS = [1920, 1440, 1200, 1024, 844, 700, 600, 390, 360];
 
 for (const locale of ['en-US', 'zh-CN']) {
-  test.describe(`the header in ${locale}`, () => {
+  test.describe(`the workbench in ${locale}`, () => {
     test.use({ locale });
 
-    test('keeps every button, and a chip whole or not at all', async ({ page }) => {
+    test('keeps every button of the header, the timeline and the play bar', async ({ page }) => {
       await openLesson(page, '06-3-gap-in-the-acks', 18_000);
       for (const width of WIDTHS) {
         await page.setViewportSize({ width, height: 800 });
@@ -21,18 +21,13 @@ for (const locale of ['en-US', 'zh-CN']) {
         await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
         const found = await page.evaluate(() => {
           const shown = (element) => element.getClientRects().length > 0 && getComputedStyle(element).visibility === 'visible';
-          const beyond = [...document.querySelectorAll('.header button')]
+          const beyond = [...document.querySelectorAll('.page-header button, .tl-heading button, .caption button')]
             .filter(shown)
             .filter((button) => button.getBoundingClientRect().right > innerWidth || button.getBoundingClientRect().left < 0);
-          const row = document.querySelector('.verdicts').getBoundingClientRect();
-          const chips = [...document.querySelectorAll('.verdicts > .chip')].filter(shown).map((chip) => chip.getBoundingClientRect());
-          return {
-            beyond: beyond.map((button) => button.outerHTML.slice(0, 80)),
-            cut: chips.filter((chip) => chip.right > row.right + 1 || chip.bottom > row.bottom + 1).length,
-            broken: [...document.querySelectorAll('.verdicts > .broken')].filter(shown).length > 0,
-          };
+          return beyond.map((button) => button.outerHTML.slice(0, 80));
         });
-        expect(found, `${width}`).toEqual({ beyond: [], cut: 0, broken: true });
+        expect(found, `${width}`).toEqual([]);
+        await expect(page.locator('.tools-button')).toBeVisible();
       }
     });
   });
@@ -103,13 +98,13 @@ for (const [width, height] of sample([[1440, 900], [1024, 768], [844, 600]], ([w
   });
 }
 
-test('a telephone has room for the clock beside the step', async ({ page }) => {
+test('a telephone has room for the clock', async ({ page }) => {
   for (const width of [390, 360]) {
     await page.setViewportSize({ width, height: 640 });
     await openLesson(page, '05-1-poison-message', 9_900);
-    const box = (selector) => page.locator(selector).boundingBox();
-    const [step, clock] = [await box('.step-select'), await box('.clock-box')];
-    expect(step.x + step.width, `${width}`).toBeLessThanOrEqual(clock.x);
-    expect(clock.x + clock.width, `${width}`).toBeLessThanOrEqual(width);
+    const clock = page.locator('.clock:visible');
+    await expect(clock).toHaveText('00:09.900');
+    await clock.scrollIntoViewIfNeeded();
+    await expect(clock).toBeInViewport({ ratio: 1 });
   }
 });

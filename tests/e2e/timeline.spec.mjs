@@ -1,10 +1,14 @@
-import { expect, open, openLesson, openText, pause, state, stopAfter, test, until } from './page.mjs';
+import { expect, openLesson, openText, pause, state, test, until } from './page.mjs';
+import { fromTools } from './workbench.mjs';
+
+test.use({ chosenScreen: 'workbench' });
 
 const tracks = (page) => page.getByRole('slider', { name: 'Timeline' });
 
 test('dragging the timeline pauses and goes to the instant under the pointer', async ({ page }) => {
-  await open(page);
-  await until(page, (now) => now.time > 4_000);
+  await openLesson(page, '05-1-poison-message', 6_000);
+  await page.getByTestId('play').click();
+  await until(page, (now) => now.playing && now.time > 6_000);
   const box = await tracks(page).boundingBox();
   const y = box.y + box.height / 2;
   const at = (seconds) => box.x + (box.width * seconds) / 16;
@@ -21,11 +25,9 @@ test('dragging the timeline pauses and goes to the instant under the pointer', a
 });
 
 test('the future is not shown: a step back hides what came after', async ({ page }) => {
-  await open(page);
-  await stopAfter(page, 6_000);
-  const before = await page.locator('.tl-bar').count();
-  expect(before).toBeGreaterThan(4);
-  await page.getByRole('button', { name: 'Go to the start' }).click();
+  await openLesson(page, '05-1-poison-message', 6_000);
+  await expect.poll(() => page.locator('.tl-bar').count()).toBeGreaterThan(4);
+  await page.keyboard.press('Home');
   await until(page, (now) => now.event === 0);
   await expect(page.locator('.tl-bar')).toHaveCount(0);
 });
@@ -42,8 +44,7 @@ test('a click on a bar selects its message and says why it waits', { tag: '@jour
 });
 
 test('zoom changes what a screen shows and keeps the playhead', { tag: '@slow' }, async ({ page }) => {
-  await open(page);
-  await stopAfter(page, 5_000);
+  await openLesson(page, '05-1-poison-message', 5_000);
   const head = page.locator('.tl-head');
   const before = (await head.boundingBox()).x;
   await expect(page.locator('.tl-zoom')).toContainText('16 s');
@@ -57,8 +58,7 @@ test('zoom changes what a screen shows and keeps the playhead', { tag: '@slow' }
 });
 
 test('the beats stand below the rows and lead to their instants', async ({ page }) => {
-  await open(page);
-  await pause(page);
+  await openLesson(page, '05-1-poison-message', 0);
   await page.locator('.tl-beat').nth(1).click();
   await until(page, (now) => now.time === 2_000);
   await expect(page.locator('.tl-beat.is-seen')).toHaveCount(2);
@@ -73,6 +73,7 @@ test.describe('rows', () => {
     const queues = await names(page);
     expect(queues.every((name) => /^q\d+$/.test(name))).toBe(true);
     const rows = page.getByLabel('Group rows by');
+    await page.locator('.tools-button').click();
     await rows.selectOption('msg group');
     await expect.poll(async () => (await names(page)).slice(0, 2)).toEqual(['A', 'B']);
     const groups = await names(page);
@@ -81,6 +82,7 @@ test.describe('rows', () => {
     await page.locator('.tl-name', { hasText: 'A' }).first().click();
     await expect(page.locator('.tl-name.is-selected')).toHaveText(/^A/);
     // By keyboard, as with any list of the browser.
+    await page.locator('.tools-button').click();
     await rows.focus();
     await page.keyboard.press('ArrowDown');
     await expect(rows).toHaveValue('consumer');
@@ -119,7 +121,7 @@ test('a strip shows the whole run where the screen shows less, and moves the win
   await expect(strip).toBeHidden();
 });
 
-test('bookmarks are set by key and button, lead back, stop the run, and are remembered', { tag: '@slow' }, async ({ page }) => {
+test('bookmarks are set by key and button, lead back, and are remembered', { tag: '@slow' }, async ({ page }) => {
   await page.goto('./#s=05-1-poison-message&t=3000');
   await until(page, (now) => now.time === 3_000 && !now.playing);
   await page.keyboard.press('m');
@@ -136,11 +138,8 @@ test('bookmarks are set by key and button, lead back, stop the run, and are reme
   await until(page, (now) => now.time === 3_000);
   await page.keyboard.press(',');
   await until(page, (now) => now.time === 1_000);
-  await page.getByLabel('Stop at').selectOption('next bookmark');
-  await page.getByTestId('play').click();
-  await until(page, (now) => now.playing);
-  await until(page, (now) => !now.playing);
-  expect((await state(page)).time).toBe(3_000);
+  await fromTools(page, 'Next bookmark');
+  await until(page, (now) => now.time === 3_000);
   await flags.first().click();
   await until(page, (now) => now.time === 1_000);
   await page.keyboard.press('M');

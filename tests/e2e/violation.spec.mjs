@@ -1,45 +1,24 @@
-import { LOCK, marksOn, QUEUE, token, tokens } from './diagram.mjs';
-import { expect, open, openText, runUntil, state, test, until } from './page.mjs';
+import { LOCK, marksOn, token, tokens } from './diagram.mjs';
+import { showView } from './header.mjs';
+import { expect, openLesson, state, test, until } from './page.mjs';
 
-test('a run stops at the first broken guarantee, and the timeline marks it', async ({ page }) => {
-  await open(page);
-  await page.locator('.scenario-picker > button').first().click();
-  await page.locator('[data-lesson="03-1-demo-concurrent"]').click();
-  await until(page, (now) => now.scenario === '03-1-demo-concurrent' && now.event > 0);
-  await expect(page.locator('.tl-broken span')).toHaveCount(0);
-  // A lesson is read from beat to beat; here it is run.
-  await page.getByLabel('Stop at').selectOption({ label: 'first violation' });
-  await page.getByLabel('Speed').selectOption({ label: '10×' });
-  // The question of 31.4 s stops it first.
-  await runUntil(page, (now) => now.time > 31_450);
-  await until(page, (now) => !now.playing);
-  const stopped = await state(page);
-  expect(stopped.time).toBeLessThan(33_000);
-  await expect(page.locator('.tl-broken span')).toHaveCount(1);
-  await expect(page.locator('header.header')).toContainText('Order broken:');
-  // One step before it, the guarantee still holds and nothing is marked.
-  await page.getByRole('button', { name: 'Previous event' }).click();
-  await until(page, (now) => now.event === stopped.event - 1);
-  await expect(page.locator('.tl-broken span')).toHaveCount(0);
-});
+test.use({ chosenScreen: 'workbench' });
 
-test('what would move a message is tried in a branch, told with what comes otherwise, and carried out', async ({ page }) => {
-  await page.goto('./#s=05-1-poison-message&t=5000');
-  await until(page, (now) => now.time === 5000 && Boolean(now.hash));
-  await page.getByRole('tab', { name: 'Why' }).click();
+test('B opens Fix it for a message that waits, and the remedy moves it', async ({ page }) => {
+  await openLesson(page, '05-1-poison-message', 9_900);
   await token(page, 'B2').click();
   await expect(page.getByTestId('why')).toContainText('A2');
   const before = await state(page);
-  await page.getByTestId('try').click();
-  const moves = page.getByTestId('moves');
-  await expect(moves.locator('li').first()).toContainText('billing starts processing B2');
-  await expect(moves).toContainText('Without this change, the wait would last at least another ten minutes.');
-  // A branch leaves the run alone.
-  expect(await state(page)).toEqual(before);
-  await moves.getByRole('button', { name: 'Apply now' }).first().click();
-  await until(page, (now) => now.hash && now.hash !== before.hash);
-  await page.getByTestId('play').click();
-  await expect(page.getByTestId('why')).toContainText('The consumer group has consumed the message', { timeout: 15_000 });
+  await page.keyboard.press('b');
+  const tryIt = page.locator('.fixes').getByRole('button', { name: 'Try it' });
+  await expect(tryIt).toBeVisible();
+  // The search leaves the run alone.
+  expect(await state(page)).toMatchObject({ time: before.time, hash: before.hash });
+  await tryIt.click();
+  await expect(page.getByTestId('sentence')).toContainText('Same actions');
+  await page.keyboard.press('End');
+  await token(page, 'B2', 'q').click();
+  await expect(page.getByTestId('why')).toContainText('The consumer group has consumed the message');
 });
 
 const CONCURRENT = './#s=03-1-demo-concurrent&t=32000';
@@ -51,11 +30,18 @@ async function behind(page) {
   await until(page, (now) => now.time === 32_000 && Boolean(now.hash));
 }
 
-test('the chips tell what is kept, broken and not promised; the list behind them has all of it', async ({ page }) => {
+async function openGuarantees(page) {
+  await showView(page, 'Results');
+  await expect(page.getByTestId('results')).toHaveAttribute('data-complete', 'true');
+  const list = page.getByTestId('guarantees');
+  await list.locator('summary').press('Enter');
+  return list;
+}
+
+test('Why names what is broken; the list in Results also has what is kept and not promised', async ({ page }) => {
   await behind(page);
-  await expect(page.locator('.verdicts > .broken')).toHaveText(['Order broken: A']);
-  await page.locator('.verdicts > .chip').click();
-  const list = page.getByRole('dialog', { name: 'Guarantees' });
+  await expect(page.locator('.why-violations > .broken')).toHaveText(['Order broken: A']);
+  const list = await openGuarantees(page);
   await expect(list.locator('.guarantee')).toHaveCount(10);
   await expect(list.locator('[data-guarantee=OneOwner]')).toHaveClass(/open/);
   await expect(list.locator('[data-guarantee=NothingLost]')).toHaveClass(/holds/);
@@ -79,8 +65,7 @@ async function expectHighlighted(scope, label) {
 
 test('a violation is told as two chains of steps, each of which leads to its instant and lights up', async ({ page }) => {
   await behind(page);
-  await page.locator('.verdicts > .broken').click();
-  await page.locator('[data-guarantee=OrderHandled] button').click();
+  await page.locator('.why-violations > .broken').click();
   await until(page, (now) => now.time === STARTED);
   const story = page.getByTestId('broken');
   await expect(page.locator('#tab-why')).toHaveAttribute('aria-selected', 'true');
@@ -92,10 +77,8 @@ test('a violation is told as two chains of steps, each of which leads to its ins
   await expectHighlighted(page, 'A1');
   await stored.getByRole('button').click();
   await until(page, (now) => now.time === 1_006);
-  // The story stays while people walk along its steps, and so does what would have kept the order.
+  // The story stays while people walk along its steps.
   await expect(story).toContainText('Processing of A1 started before A0 was fully processed.');
-  await story.getByTestId('try').click();
-  await expect(page.getByTestId('moves')).toContainText('demo consumes message group A in order.');
   await story.locator('.effect button').click();
   await until(page, (now) => now.time === STARTED);
   // Whoever selects something asks about that.
@@ -103,15 +86,9 @@ test('a violation is told as two chains of steps, each of which leads to its ins
   await expect(story).toHaveCount(0);
 });
 
-test('chips, list and steps work by keyboard', async ({ page }) => {
+test('list and steps work by keyboard', async ({ page }) => {
   await behind(page);
-  await page.locator('.verdicts > .chip').focus();
-  await page.keyboard.press('Enter');
-  const list = page.getByRole('dialog', { name: 'Guarantees' });
-  await expect(list).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(list).toBeHidden();
-  await page.locator('.verdicts > .broken').press('Enter');
+  const list = await openGuarantees(page);
   await list.locator('[data-guarantee=OrderHandled] button').focus();
   await page.keyboard.press('Enter');
   const story = page.getByTestId('broken');
@@ -127,13 +104,20 @@ test('chips, list and steps work by keyboard', async ({ page }) => {
   await expect(story).toHaveCount(0);
 });
 
+test('B opens Fix it for a violation', async ({ page }) => {
+  await behind(page);
+  await page.locator('.why-violations > .broken').click();
+  await until(page, (now) => now.time === STARTED);
+  await page.keyboard.press('b');
+  await expect(page.locator('.fix-list')).toContainText(/Consume in orderOut of order \d+ → 0/);
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 } });
 
-  test('one chip stands for what holds and opens the list', async ({ page }) => {
+  test('the list fits, and leads to a report', async ({ page }) => {
     await behind(page);
-    await page.locator('.verdicts > .chip').click();
-    const list = page.getByRole('dialog', { name: 'Guarantees' });
+    const list = await openGuarantees(page);
     await expect(list.locator('.guarantee').last()).toBeVisible();
     const box = await list.boundingBox();
     expect(box.x).toBeGreaterThanOrEqual(0);
@@ -144,8 +128,7 @@ test.describe('on a phone', () => {
 });
 
 test('a cause lights up all that it is about: lane, thread, consumer, lock, level, bands', async ({ page }) => {
-  await page.goto('./#s=05-1-poison-message&t=5000');
-  await until(page, (now) => now.time === 5000 && Boolean(now.hash));
+  await openLesson(page, '05-1-poison-message', 7_000);
   await page.getByRole('tab', { name: 'Why' }).click();
   await token(page, 'B2').click();
   const style = (selector, name) =>
@@ -158,10 +141,10 @@ test('a cause lights up all that it is about: lane, thread, consumer, lock, leve
     ['.tl-name[data-subject="q4.0.0"] b', 'textDecorationLine', 'underline'],
   ];
   // The queue that is suspended.
-  const queue = await page.locator(`${QUEUE}:has(> .is-stalled)`).first().getAttribute('data-subject');
+  const queue = await token(page, 'B2', 'q').getAttribute('data-of');
   const own = parts.map(([selector, ...rest]) => [selector.replaceAll('q4.0.0', queue), ...rest]);
   for (const [selector, name, lit] of own) expect(await style(selector, name), selector).not.toBe(lit);
-  const cause = page.locator('.lately li', { hasText: 'is suspended until' });
+  const cause = page.locator('.lately li', { hasText: 'is suspended until' }).first();
   await cause.hover();
   for (const [selector, name, lit] of own) await expect.poll(() => style(selector, name), selector).toBe(lit);
   // By keyboard as well; whoever goes away leaves nothing lit.
@@ -199,8 +182,6 @@ test('a violation of the second run has its story, with the same means', async (
   await stored.getByRole('button').click();
   await until(page, (now) => now.time === 1_006);
   await expect(story).toContainText('Processing of A1 started before A0 was fully processed.');
-  await story.getByTestId('try').click();
-  await expect(page.getByTestId('moves')).toContainText('demo consumes message group A in order.');
 });
 
 const ORDERLY = `topic t FIFO 1 queue
@@ -212,8 +193,8 @@ run until 1m
 `;
 
 test('the order chip counts the dead letters that later messages have passed', async ({ page }) => {
-  await openText(page, `${ORDERLY}at 0 A2 fails always\n`, 20_000);
-  await expect(page.locator('.verdicts > .chip').first()).toHaveText('In order, except 1 dead letter');
+  await page.goto(`./#x=${encodeURIComponent(`${ORDERLY}at 0 A2 fails always\n`)}&c=concurrent&t=20000`);
+  await expect(page.locator('.pair-verdicts > .chip').first()).toHaveText('In order, except 1 dead letter');
 });
 
 test('a comparison does not tick a guarantee that the configuration lacks', async ({ page }) => {

@@ -2,12 +2,13 @@
 import { token } from '../diagram.mjs';
 import { expect, openLesson, test, until } from '../page.mjs';
 
-test.use({ viewport: { width: 1440, height: 900 } });
+test.use({ chosenScreen: 'workbench', viewport: { width: 1440, height: 900 } });
 
 test('the diagram shows the path of a message, and a state seeks to its start', async ({ page }) => {
   await openLesson(page, '07-3-what-level-3-means', 14_000);
   await page.locator('.inside-close').click();
   await token(page, 'A3', 'q').click();
+  await page.getByRole('button', { name: 'All states' }).click();
   const visited = page.locator('.life-state:enabled .life-name');
   const current = page.locator('.life-state[aria-current] .life-name');
   await expect(visited).toHaveText(['initialized', 'scheduled', 'ready', 'in flight', 'acknowledged']);

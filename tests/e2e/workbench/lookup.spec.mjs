@@ -1,6 +1,8 @@
 // Lookup of messages by key in the Log tab.
 import { expect, openLesson, test } from '../page.mjs';
 
+test.use({ chosenScreen: 'workbench' });
+
 test('a key finds its messages, and a result selects one', async ({ page }) => {
   await openLesson(page, '03-8-not-my-key', 9_000);
   await page.getByRole('tab', { name: 'Log' }).click();
