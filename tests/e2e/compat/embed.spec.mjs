@@ -1,15 +1,14 @@
 // Iframes and <lockstep-player> elements written for the released versions show the same run.
 import { baseURL } from '../browser.mjs';
 import { recorded } from './recordings.mjs';
-import { WORKBENCH } from '../diagram.mjs';
 import { playTwoSeconds } from '../embed-clock.mjs';
 import { expect, test } from '../page.mjs';
 import { serve } from '../serve.mjs';
 
 test.use({ viewport: { width: 1200, height: 600 }, welcomed: false });
 
-/** A part that only this view's diagram has. */
-const DIAGRAMS = { focus: '.stage.diagram .scene', workbench: `${WORKBENCH} .scene` };
+/** The diagram of each recorded view. The two screens share it. */
+const DIAGRAMS = { focus: '.stage.diagram .scene', workbench: '.stage.diagram .scene' };
 
 /** Opens a page on another origin that contains `html`, and passes its frame to `check`. */
 async function inHost(page, html, check) {
@@ -37,8 +36,6 @@ for (const [index, { html, run, lang, theme, runs, title }] of recorded('b5a7f92
 }
 
 test.describe('options of commit c08e6805', () => {
-  test.use({ chosenScreen: null });
-
   for (const { name, html, run, view, playedMs } of recorded('c08e6805/embeds')) {
     test(`${name} keeps its run, view and speed`, async ({ page }) => {
       await page.clock.install();

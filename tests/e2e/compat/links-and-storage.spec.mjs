@@ -1,6 +1,7 @@
 // Links and browser storage of the released versions open whole.
 import { expectRun, recorded, restoreTab } from './recordings.mjs';
 import { expect, openLesson, test } from '../page.mjs';
+import { openNotes } from '../workbench.mjs';
 
 const links = [...recorded('links'), ...recorded('b5a7f928/links')];
 const { local, tabs } = recorded('storage');
@@ -9,9 +10,9 @@ const POISON = '05-1-poison-message';
 // The recording abbreviates the comments that make a text too long for the address.
 const PADDING = `# ${'-'.repeat(200)}\n`.repeat(170);
 
-test.use({ viewport: { width: 1440, height: 900 } });
+test.use({ viewport: { width: 1440, height: 900 }, chosenScreen: 'workbench' });
 
-const chosenOption = (page) => page.locator('.option[aria-pressed=true]');
+const chosenOption = (page) => page.locator('#lesson-notes .option[aria-pressed=true]');
 const bookmarks = (page) => page.locator('.tl-bookmark').evaluateAll((marks) => marks.map((mark) => mark.dataset.at));
 
 const restore = (page, tab) =>
@@ -49,14 +50,14 @@ test('a lesson keeps its answer, hints, selection and panel tab', async ({ page 
   await restore(page, tabs.lesson);
   await expect(page.locator('.panel')).toHaveAttribute('data-tab', 'inspect');
   await expect(page.locator('#panel-body h2').first()).toContainText('B2');
-  await page.locator('#tab-lesson').click();
+  await openNotes(page);
   await expect(chosenOption(page)).toHaveAttribute('data-option', '2');
   await expect(page.locator('.hints li')).toHaveCount(2);
 });
 
 test('an edited lesson stays tied to the lesson and its answer', async ({ page }) => {
   await restore(page, tabs.editedLesson);
-  await page.locator('#tab-lesson').click();
+  await openNotes(page);
   await expect(chosenOption(page)).toHaveAttribute('data-option', '2');
   await page.getByTestId('back-to-lesson').click();
   await expect(page.locator('body')).toHaveAttribute('data-scenario', POISON);
@@ -65,7 +66,7 @@ test('an edited lesson stays tied to the lesson and its answer', async ({ page }
 test("a user's own text keeps its answer and its draft", async ({ page }) => {
   await restore(page, tabs.ownText);
   await expect(page.getByTestId('editor')).toHaveValue('# Draft of my own text\n');
-  await page.locator('#tab-lesson').click();
+  await openNotes(page);
   await expect(chosenOption(page)).toHaveAttribute('data-option', '2');
 });
 

@@ -7,7 +7,7 @@ test.use({ viewport: { width: 1440, height: 900 } });
 
 /** A part that only this screen has. */
 const SCREENS = {
-  focus: 'html[data-focus-view] .caption',
+  focus: '.focus-view:not(.workbench) :is(.caption, .playground-footer)',
   workbench: '.timeline-region',
   results: '[data-testid=figures]',
   comparison: '.pair',

@@ -78,7 +78,7 @@ test('a link to a track that is no longer listed opens its lessons, and stores n
 });
 
 test('a progress file is imported', async ({ page }) => {
-  await page.goto('./#s=05-1-poison-message&t=0');
+  await page.goto('./#s=05-1-poison-message&t=0&view=workbench');
   const dialog = await openDialog(page, 'My progress');
   await upload(page, 'Import progress', 'progress.txt', PROGRESS);
   await expect(dialog.locator('tbody tr', { hasText: '1.1' })).toContainText('Completed');
@@ -86,10 +86,11 @@ test('a progress file is imported', async ({ page }) => {
 });
 
 test.describe('browser storage', () => {
-  test.use({ welcomed: false, pacing: null });
+  test.use({ welcomed: false });
 
   test('the stored track, the position in it and its results are restored', async ({ page }) => {
     await restoreTab(page, local, tabs.inTrack);
+    await showView(page, 'Workbench');
     const dialog = await openDialog(page, 'Tracks');
     await dialog.getByRole('button', { name: /^Onboarding/ }).click();
     await expect(dialog.locator('.picker-item[aria-current]')).toContainText('5.1');
@@ -121,6 +122,8 @@ test.describe('browser storage', () => {
 
   test('a fixed speed is restored', async ({ page }) => {
     await restoreTab(page, local, tabs.inTrack);
+    await showView(page, 'Workbench');
+    await page.locator('.tools-button').click();
     await expect(page.getByLabel('Speed').locator('option:checked')).toHaveText('1×');
   });
 

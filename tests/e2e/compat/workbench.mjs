@@ -2,13 +2,14 @@
 // follows the page: when a part moves, point its entry at the new place.
 
 const panel = (page, tab) => page.locator(`.panel[data-tab=${tab}]`);
+const cardAction = (page, name) => page.locator('.diagram .details').getByRole('button', { name }).first();
 
 /** Each is visible only while its part is shown. */
 const PARTS = {
   workbench: (page) => page.locator('.timeline-region'),
-  lesson: (page) => panel(page, 'lesson'),
-  why: (page) => page.getByTestId('why'),
-  inspect: (page) => panel(page, 'inspect'),
+  lesson: (page) => page.locator('.caption-body:focus'),
+  why: (page) => panel(page, 'why').getByTestId('why'),
+  inspect: (page) => page.getByTestId('fields'),
   log: (page) => panel(page, 'log').filter({ hasNot: page.locator('.sequence-bar') }),
   requests: (page) => page.locator('.sequence-bar'),
   charts: (page) => panel(page, 'charts'),
@@ -16,10 +17,10 @@ const PARTS = {
   routing: (page) => panel(page, 'routing'),
   scenario: (page) => page.getByTestId('editor'),
   setup: (page) => page.getByTestId('setup'),
-  sending: (page) => page.getByRole('dialog', { name: 'Send a message' }),
-  faults: (page) => page.getByRole('dialog', { name: 'Inject a fault' }),
-  fixes: (page) => page.getByTestId('moves'),
-  legend: (page) => page.locator('html:not([data-no-legend])'),
+  sending: (page) => cardAction(page, /^Send /),
+  faults: (page) => cardAction(page, /^Crash /),
+  fixes: (page) => page.locator('.fixes .fix').first(),
+  legend: (page) => page.locator('.legend'),
   'comparison choices': (page) => page.getByRole('dialog', { name: /compare/ }),
   comparison: (page) => page.locator('.pair'),
   'scenario list': (page) => page.getByRole('dialog', { name: 'Scenarios' }),
@@ -31,6 +32,9 @@ export const part = (page, name) => PARTS[name](page);
 
 /** The heading that names the selection. */
 export const selection = (page) => page.locator('#panel-body h2').first();
+
+/** The name of the consumer group whose states the queues show. */
+export const shownGroup = async (page) => (await page.locator('.node-list li', { hasText: 'seen by' }).textContent()).split('seen by ')[1];
 
 /** The length of the period that the timeline shows. */
 export const timelineSpan = (page) => page.locator('.tl-zoom > span');

@@ -1,8 +1,7 @@
 // The workbench's shortcuts, tabs in links and stored bookmarks of commit 8110b70b keep working.
 // The selectors are in compat/workbench.mjs.
 import { expectRun, recorded, recordedText, restoreTab } from './recordings.mjs';
-import { bookmarkTimes, part, selection, timelineSpan } from './workbench.mjs';
-import { chosenGroup } from '../diagram.mjs';
+import { bookmarkTimes, part, selection, shownGroup, timelineSpan } from './workbench.mjs';
 import { expect, test } from '../page.mjs';
 
 test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
@@ -21,7 +20,7 @@ async function expectOutcome(page, { run, shows, hides, selected, group, bookmar
   if (shows) await expect(part(page, shows)).toBeVisible();
   if (hides) await expect(part(page, hides)).toBeHidden();
   if (selected) await expect(selection(page)).toContainText(selected);
-  if (group) await expect(chosenGroup(page)).toHaveText(group);
+  if (group) await expect.poll(() => shownGroup(page)).toBe(group);
   if (bookmarks) await expect.poll(() => bookmarkTimes(page)).toEqual(bookmarks);
 }
 
