@@ -4,7 +4,7 @@ import { PNG } from 'pngjs';
 import { overlaps } from './overlaps.mjs';
 import { expect } from './page.mjs';
 
-const REGIONS = ['.header', '.stage-region', '.timeline-region'];
+const REGIONS = ['.page-header', '.stage-region', '.timeline-region'];
 
 /** The smallest difference in brightness, of 255, between a label and its background. */
 const LEGIBLE = 50;

@@ -134,7 +134,7 @@ const nothing = () => window.__acts(() => (document.body.dataset.nothing = Strin
 /** Points at a share of the timeline. */
 const point = (share) =>
   window.__acts(() => {
-    const slider = document.querySelector('[role="slider"]');
+    const slider = document.querySelector('.tl-tracks');
     const box = slider.getBoundingClientRect();
     const place = { bubbles: true, clientX: box.left + box.width * share, clientY: box.top + box.height / 2, pointerId: 1, button: 0 };
     slider.dispatchEvent(new PointerEvent('pointerdown', { ...place, buttons: 1 }));
@@ -185,7 +185,7 @@ async function seeks(browser, page, further, reference) {
   await page.keyboard.press('End');
   await stands(page);
   const events = await page.evaluate(() => Number(document.body.dataset.event));
-  await page.getByRole('slider').focus();
+  await page.locator('.tl-tracks').focus();
   for (let step = 0; step < further; step += 1) await page.keyboard.press('-');
   await page.keyboard.press('Home');
   await stands(page);

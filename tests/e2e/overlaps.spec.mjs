@@ -24,7 +24,7 @@ async function at(page, id, beat) {
 /** The stage is laid out anew in the browser's own next frames. */
 const frames = (page) => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done, 30)))));
 
-test.use({ reducedMotion: 'reduce', systemType: true });
+test.use({ reducedMotion: 'reduce', systemType: true, chosenScreen: 'workbench' });
 
 for (const [position, locale] of ['en-US', 'zh-CN'].entries()) {
   for (const chapter of half(chapters, position)) {
@@ -46,8 +46,8 @@ for (const [position, locale] of ['en-US', 'zh-CN'].entries()) {
               await frames(page);
               await expect.configure({ soft: true }).poll(() => overlaps(page), `${id}, beat ${beat}, ${width} wide`).toEqual([]);
               const stage = await page.locator('.diagram-scroll').evaluate((scroll) => scroll.clientHeight);
-              // Where the panel is closed, a question that waits brings a button of its own.
-              if (width !== 1024) (heights[width] ??= new Set()).add(stage);
+              // A time chart takes the room that it needs.
+              if ((await page.locator('.with-chart').count()) === 0) (heights[width] ??= new Set()).add(stage);
             }
           }
           for (const [width, all] of Object.entries(heights)) expect.soft([...all], `${id}, ${width} wide`).toHaveLength(1);

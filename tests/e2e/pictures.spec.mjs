@@ -82,7 +82,7 @@ const save = process.env.LOCKSTEP_SAVE_PICTURES;
 
 for (const { name, open, size, theme, locale } of save ? scenesToSave(save) : sample(scenes, isSampled)) {
   test.describe(name, () => {
-    test.use({ viewport: size, colorScheme: theme, locale, reducedMotion: 'reduce' });
+    test.use({ viewport: size, colorScheme: theme, locale, reducedMotion: 'reduce', chosenScreen: 'workbench' });
     test('is laid out and painted', async ({ page }) => {
       await open(page);
       const screenshot = await expectPainted(page, { theme, locale });

@@ -6,6 +6,9 @@ import { overlaps } from './overlaps.mjs';
 import { expect, openText as openAt, state, test, until } from './page.mjs';
 import { sample } from './sampling.mjs';
 import { BROKERS, ORDERED, SIMPLE } from './second-stack.mjs';
+import { openFields } from './workbench.mjs';
+
+test.use({ viewport: { width: 1440, height: 900 } });
 
 const Q0 = 'q4.0.0';
 const Q0_BLOCK = 'k4.0.0';
@@ -17,7 +20,7 @@ test('a push consumer shows its failures and its back-off, and the queue its blo
   await expect(textsOf(page, C2)).toContainText(['c2', 'retry in 1.6 s']);
   await expect(token(page, 'A2', C2).locator('.is-retry .badge-text')).toHaveText('×1');
   await expect(page.locator(`${CONSUMER} > .zone`)).toHaveCount(2);
-  await expect(textsOf(page, C1)).toContainText(['long polling', 'PushConsumer']);
+  await expect(page.locator('.node-list')).toContainText('Consumer c1: PushConsumer');
   // The block stands in place of the lock: the message that is waited for, and for how long at most.
   await expect(textsOf(page, Q0_BLOCK)).toHaveText([/^A2\b/, /^56\ss/]);
   await expect(page.locator(LOCK).first().locator('.dial-left')).toHaveAttribute('stroke-dasharray', /^[89]\d\.\d 200$/);
@@ -29,22 +32,18 @@ test('a push consumer shows its failures and its back-off, and the queue its blo
 
 test('a message with a consumer, and one that is held back, say why they wait', async ({ page }) => {
   await openAt(page, ORDERED, 8_000);
-  await page.locator('.tok', { hasText: 'A2' }).first().click();
+  await token(page, 'A2').click();
   await expect(page.getByTestId('why')).toContainText(/c2.*00:09\.600/);
   await openAt(page, SIMPLE, 8_000);
-  await page.locator('.tok', { hasText: 'D2' }).first().click();
+  await token(page, 'D2').click();
   await expect(page.getByTestId('why')).toContainText(/D1|00:43\.000/);
 });
 
-test('the other group is there, its offset is a mark, and a choice colours the lanes by it', async ({ page }) => {
-  // Lower rows have only the triangle, without the line of offsets and letters.
-  await page.setViewportSize({ width: 1440, height: 900 });
+test('the other group is there, and a choice colours the lanes by it', async ({ page }) => {
   await openAt(page, ORDERED, 5_600);
   const otherGroup = groupTabs(page).getByRole('button', { pressed: false });
   const reset = scene(page).locator('.marker.is-alert');
   await expect(otherGroup).toHaveText('audit');
-  await expect(scene(page).locator(`[data-of="${Q0}"] > .marker.is-other`)).toHaveCount(1);
-  await expect(textsOf(page, Q0)).toContainText([/^a$/]);
   await expect(reset).toHaveCount(0);
   await otherGroup.click();
   await expect(otherGroup).toHaveText('billing');
@@ -62,12 +61,12 @@ test('the other group is there, its offset is a mark, and a choice colours the l
 
 test('a SimpleConsumer holds what it has not acknowledged; what a crashed one had is invisible in its slot', async ({ page }) => {
   await openAt(page, SIMPLE, 8_000);
-  await expect(textsOf(page, C1)).toContainText(['c1', '4 unacked', '4 messages', 'expires in 14 s']);
+  await expect(textsOf(page, C1)).toContainText(['c1', '4 messages', 'expires in 14 s']);
   await expect(textsOf(page, C2)).toHaveText(['c2', 'crashed']);
   await expect(scene(page).locator('.tok[data-of^=c]')).toHaveAttribute('data-of', C1);
   const hidden = page.locator('.tok .is-invisible');
   expect(await hidden.count()).toBeGreaterThanOrEqual(4);
-  await expect(textsOf(page, 'k').filter({ hasText: /^[A-D]\d/ })).toHaveText([/^A2\b/, 'D1', 'C1']);
+  await expect(textsOf(page, 'k').filter({ hasText: /^[A-D]\d/ })).toHaveText(['A2 invisible', 'D1 invisible', 'C1 invisible']);
   // Later the handles are worth nothing any more: A2 is received again, as attempt 2.
   await openAt(page, SIMPLE, 25_000);
   await expect(textsOf(page, C1)).toContainText(['Attempt 2']);
@@ -96,11 +95,10 @@ test('the list behind the stage says the same', async ({ page }) => {
   await expect(twin).toContainText('audit, orderly');
 });
 
-test('Inspect shows the broker\'s record, the receipt handle and the receives, and marks what a step changed', async ({ page }) => {
+test('Fields shows the broker\'s record, the receipt handle and the receives, and marks what a step changed', async ({ page }) => {
   await openAt(page, ORDERED, 5_600);
   await page.locator(QUEUE).first().click(AT_EDGE);
-  await page.getByRole('tab', { name: 'Inspect' }).click();
-  const fields = page.locator('.fields').first();
+  const fields = await openFields(page);
   for (const name of ['popTime', 'invisibleTime', 'offsetList', 'attemptId', 'commitOffsetBit', 'lockFreeTimestamp']) {
     await expect(fields.locator('dt', { hasText: new RegExp(`^${name}$`) })).toHaveCount(1);
   }
@@ -112,8 +110,7 @@ test('Inspect shows the broker\'s record, the receipt handle and the receives, a
   }
   expect(await fields.locator('.is-changed').count()).toBeGreaterThan(0);
   await page.locator(CONSUMER).first().click(AT_EDGE);
-  await page.getByRole('tab', { name: 'Inspect' }).click();
-  await expect(page.locator('.fields').first()).toContainText('PUSH_CONSUMER');
+  await expect(fields).toContainText(/PUSH_CONSUMER.*receiving\s*true/);
 });
 
 for (const [locale, sizes] of [

@@ -1,10 +1,10 @@
 // What a lesson speaks of can be seen: causes on the timeline, cuts and local leases, sends side by side,
-// offsets behind what was deleted; and can be looked up in the log and in Inspect.
-import { QUEUE, chosenGroup, groupTabs, scene, textsOf } from './diagram.mjs';
+// offsets behind what was deleted; and can be looked up in the log and in Fields.
+import { QUEUE, scene, textsOf } from './diagram.mjs';
 import { overlaps } from './overlaps.mjs';
 import { arrived, expect, openLesson, openText, test, until } from './page.mjs';
 
-test.use({ viewport: { width: 1440, height: 900 } });
+test.use({ viewport: { width: 1440, height: 900 }, chosenScreen: 'workbench' });
 
 const POISON = '05-1-poison-message';
 
@@ -25,15 +25,14 @@ test('a blocked span says its cause, and a fault has its word beside the beat of
 });
 
 test('a consumer that is cut off shows how long it trusts its lock, unless that is being asked', async ({ page }) => {
-  const notes = textsOf(page, 'c0');
   await openLesson(page, '04-3-cut-off-45-s', 41_000);
-  await expect(notes).toContainText(['partitioned']);
-  await expect(scene(page)).not.toContainText('local lease');
-  await openLesson(page, '04-3-cut-off-45-s', 46_000);
-  await expect(notes).toContainText([/^local lease 5(\.0)?\ss$/]);
+  await expect(textsOf(page, 'c0')).toContainText(['partitioned']);
+  await expect(page.locator('#panel-body')).not.toContainText(/local lease/i);
+  await page.goto('./#s=04-3-cut-off-45-s&t=46000&tab=inspect&select=q.4.0.0');
+  await expect(field(page, 'Local lease expires in')).toHaveText(/^5\.0\ss$/);
   await expect(scene(page).locator('.wire.is-cut')).toHaveCount(1);
-  await openLesson(page, '04-3-cut-off-45-s', 60_000);
-  await expect(notes).toContainText(['local lease expired']);
+  await page.goto('./#s=04-3-cut-off-45-s&t=60000&tab=inspect&select=q.4.0.0');
+  await expect(field(page, 'isLockExpired')).toHaveText('true');
 });
 
 test('the list behind the stage is given to readers without having the focus', async ({ page }) => {
@@ -76,20 +75,24 @@ test('a queue marks the records that do not fit, and its lag counts them', async
   await expect(hidden).toHaveCount(0);
   await openLesson(page, '04-1-kill-minus-nine', 40_000);
   await expect(hidden).toHaveCount(2);
-  await expect(textsOf(page, 'q4.0.1')).toContainText(['lag 16']);
+  await expect(textsOf(page, 'q4.0.1')).toContainText(['16 waiting']);
 });
 
 test('a consumer offset far behind the minimum is given by its own number', async ({ page }) => {
   await openBeat(page, '08-5-old-messages-leave', 3);
-  await expect(textsOf(page, 'q')).toContainText([/offset 3 · lag 6/, 'deleted', /^6$/]);
+  await expect(textsOf(page, 'q')).toContainText([/offset 3 · lag 6/, 'deleted', /^3$/, /^6$/]);
   // No marker suggests that it is at one of the records that remain.
-  await expect(scene(page).locator('.marker')).toHaveClass(['marker is-max']);
+  const [marker] = await boxes(scene(page).locator('.marker'));
+  const [gap] = await boxes(scene(page).locator('.deleted'));
+  expect(marker.right).toBeLessThan(gap.right);
 });
 
 test('an order that another consumer group broke rings nothing', async ({ page }) => {
   await openBeat(page, '05-4-three-ways-out', 4);
-  await groupTabs(page).getByRole('button', { name: 'accept' }).click();
-  await expect(chosenGroup(page)).toContainText('accept');
+  for (const group of ['skip', 'accept']) {
+    await page.keyboard.press('g');
+    await expect(scene(page)).toContainText(`seen by ${group}`);
+  }
   await expect(page.locator('.tok').first()).toBeVisible();
   await expect(page.locator('.marks:not(:has(.is-broken))')).toHaveCount(1);
 });
@@ -111,8 +114,9 @@ test('the log is narrowed to a message group by its name or its key', async ({ p
   }
 });
 
-test('Inspect has constants under their names, and the place of a message that is out of sight', async ({ page }) => {
+test('Fields has constants under their names, and the place of a message that is out of sight', async ({ page }) => {
   await openLesson(page, '04-3-cut-off-45-s', 46_000);
+  await page.getByRole('button', { name: 'Time chart' }).click();
   await page.locator('.tl-name').first().click();
   await page.keyboard.press('3');
   await expect(field(page, 'lockMaxLiveTime')).toHaveText(/^60\s000 ms$/);
@@ -133,6 +137,7 @@ for (const width of [360, 900, 1440]) {
   test(`at ${width} px 64 queues have heat maps with their numbers in line, and a click shows the queue`, { tag: '@slow' }, async ({ page }) => {
     await page.setViewportSize({ width, height: 900 });
     await openText(page, MANY, 6_000);
+    await page.keyboard.press('5');
     const cells = page.locator('.lag-cell');
     await expect(cells).toHaveText(Array.from({ length: 64 }, (_, queue) => new RegExp(`^q${queue}\\d+ / \\d+$`)));
     for (const queue of [2, 50]) {

@@ -1,8 +1,10 @@
 // The commit log on the stage, and the path of a delayed message through it.
 import { scene, token } from '../diagram.mjs';
 import { fixFrameTime } from '../frame-clock.mjs';
+import { showView } from '../header.mjs';
 import { overlaps } from '../overlaps.mjs';
 import { arrived, expect, openLesson, test } from '../page.mjs';
+import { openFields } from '../workbench.mjs';
 
 const LEVELS = '07-3-what-level-3-means';
 
@@ -11,7 +13,8 @@ test.use({ viewport: { width: 1440, height: 900 } });
 const log = (page) => scene(page).locator('.log');
 
 async function openLog(page) {
-  await page.getByRole('button', { name: 'Look inside: broker' }).click();
+  await page.locator('.node-list').getByRole('button', { name: /^broker/ }).press('Enter');
+  await page.getByRole('button', { name: 'Look inside', exact: true }).click();
   await arrived(page);
 }
 
@@ -30,6 +33,7 @@ const lastRecord = async (page) => (await cardsIn(log(page))).at(-1);
 
 test('a delayed message has a scheduled record, an index entry and then a second record', async ({ page }) => {
   await openLesson(page, LEVELS, 3_100);
+  await showView(page, 'Workbench');
   const level = (number) => cardsIn(scene(page).locator(`[data-subject=l${number}] > .card`));
   await expect(log(page)).toBeInViewport({ ratio: 1 });
   await expect(scene(page)).toContainText('SCHEDULE_TOPIC_XXXX');
@@ -38,8 +42,7 @@ test('a delayed message has a scheduled record, an index entry and then a second
   expect(await level(3)).toEqual(['Level 3: 10 s · q2, next due in 10 s, A3, @382, due 13 s']);
 
   await scene(page).locator('g:has(> .log) ~ .tok', { hasText: 'A3' }).click();
-  await page.getByRole('tab', { name: 'Inspect' }).click();
-  await expect(page.locator('.panel-tab')).toContainText(/topic\s*SCHEDULE_TOPIC_XXXX.*queueId\s*2.*REAL_TOPIC\s*orders/);
+  await expect(await openFields(page)).toContainText(/topic\s*SCHEDULE_TOPIC_XXXX.*queueId\s*2.*REAL_TOPIC\s*orders/);
 
   await openLesson(page, LEVELS, 13_100);
   await expect.poll(() => lastRecord(page)).toBe('A3, @1719, orders q0, level cleared');
@@ -54,7 +57,7 @@ test('a delayed message has a scheduled record, an index entry and then a second
 });
 
 test('a due message travels through the commit log', async ({ page }) => {
-  // At a fixed speed a slow frame skips a part of the path.
+  // A slow frame would skip a part of the path.
   await fixFrameTime(page, 16);
   await openLesson(page, LEVELS, 8_990);
   await expect(log(page)).toBeVisible();
@@ -63,14 +66,13 @@ test('a due message travels through the commit log', async ({ page }) => {
       const log = document.querySelector('.scene .log').getBoundingClientRect();
       const token = document.querySelector('.traveller')?.getBoundingClientRect();
       if (token && token.bottom > log.top && token.top < log.bottom) done(true);
-      else if (Number(document.body.dataset.time) > 12_000) done(false);
+      else if (document.body.dataset.time === '9000' && document.body.dataset.playing === 'false') done(false);
       else requestAnimationFrame(sample);
     };
     sample();
   }));
-  await page.getByTestId('play').click();
+  await page.getByTestId('next').click();
   expect(await passes).toBe(true);
-  await page.getByTestId('play').click();
   await arrived(page);
 });
 

@@ -2,11 +2,11 @@
 import { MANY_QUEUES, scene } from '../diagram.mjs';
 import { share } from '../header.mjs';
 import { expect, openLesson, openText, test, until } from '../page.mjs';
-import { download, MARKUP, openDialog, OWN_LESSON } from '../teaching.mjs';
+import { download, MARKUP, OWN_LESSON } from '../teaching.mjs';
 
 /** Saves the diagram as SVG and parses the file. */
 async function exported(page) {
-  await openDialog(page, 'Save picture');
+  await share(page, 'Save picture');
   const file = await download(page, 'Save as SVG');
   const parsed = await page.evaluate((text) => {
     const svg = new DOMParser().parseFromString(text, 'image/svg+xml');
@@ -63,8 +63,7 @@ test('an export of 64 queues has the rows that are scrolled far out of view', as
 
   const svg = await exported(page);
   const queues = Array.from({ length: 64 }, (_, id) => `q${id}`);
-  // Each queue is named in the lag map and in its row.
-  expect(svg.texts.filter((text) => queues.includes(text))).toEqual([...queues, ...queues]);
+  expect(svg.texts.filter((text) => queues.includes(text))).toEqual(queues);
   expect(svg.texts.filter((text) => /^59\ss/.test(text)), 'the lease of each lock').toHaveLength(64);
   expect(svg.size[1]).toBeGreaterThanOrEqual(canvas.height);
 });

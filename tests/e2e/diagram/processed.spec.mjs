@@ -1,4 +1,4 @@
-// The Processed column of the workbench: its content and its place on the stage.
+// The Processed column: its content and its place on the stage.
 import AxeBuilder from '@axe-core/playwright';
 
 import { scene } from '../diagram.mjs';
@@ -29,14 +29,17 @@ const rows = (page) => page.locator('.processed-list').getByRole('listitem');
 const chips = (page) => scene(page).locator('.tok:not([data-of])');
 const early = (page) => scene(page).locator('g:has(> .outline.is-alert) + .tok:not([data-of])');
 
-const fromLeft = (tokens) =>
-  tokens.evaluateAll((all) => all.sort((a, b) => a.getBoundingClientRect().x - b.getBoundingClientRect().x).map((token) => token.textContent));
+const inReadingOrder = (tokens) =>
+  tokens.evaluateAll((all) => {
+    const box = (token) => token.querySelector('.token-body').getBoundingClientRect();
+    return all.sort((a, b) => Math.round(box(a).y - box(b).y) || box(a).x - box(b).x).map((token) => token.textContent);
+  });
 
 for (const [width, height] of sample([[1280, 720], [1440, 900], [1920, 1080]], ([width]) => width !== 1440)) {
   test(`at ${width} px it lists the events in order of completion, as of the time shown`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openText(page, ORDER, 6_000);
-    await expect.poll(() => fromLeft(chips(page))).toEqual(['A1created', 'A3shipped', 'A2paid']);
+    await expect.poll(() => inReadingOrder(chips(page))).toEqual(['A1created', 'A3shipped', 'A2paid']);
     await expect(early(page)).toHaveText('A3shipped');
     await expect(scene(page).getByText('shipped before paid')).toBeInViewport({ ratio: 1 });
     await expect(rows(page)).toHaveText('Order <1002>: A1 created, A3 shipped (out of order), A2 paid; shipped before paid');
@@ -44,7 +47,7 @@ for (const [width, height] of sample([[1280, 720], [1440, 900], [1920, 1080]], (
     expect((await new AxeBuilder({ page }).include('.stage-body').analyze()).violations).toEqual([]);
 
     await page.keyboard.press('Home');
-    await expect(rows(page)).toHaveCount(0);
+    await expect(rows(page)).toHaveText('Order <1002>: nothing yet');
     await expect(scene(page).getByText('Processed', { exact: true })).toBeVisible();
     await expect(chips(page)).toHaveCount(0);
   });
@@ -73,7 +76,7 @@ test('of many message groups, the one with a finding is shown and the rest are c
   await page.setViewportSize({ width: 1920, height: 1080 });
   await openText(page, source, 9_000);
   await expect(rows(page).last()).toHaveText('Z: Z1 (dead-lettered); 1 dead letter');
-  await expect(scene(page).getByText(/more message groups$/)).toHaveText(`${26 - (await rows(page).count())} more message groups`);
+  await expect(page.getByRole('button', { name: /more message groups$/ })).toHaveAccessibleName(`${26 - (await rows(page).count())} more message groups`);
 });
 
 /** Lists the texts that reach below the picture, and the statuses that are shortened. */
@@ -86,7 +89,7 @@ const cut = (page) =>
 
 for (const lesson of ['03-1-demo-concurrent', '03-9-broadcasting', '05-1-poison-message', '06-2-invisible-time', '07-1-unpaid-order-30m']) {
   test(`in ${lesson} it covers nothing and takes no space from the drawing`, async ({ page }) => {
-    await page.goto(`./#s=${lesson}&b=3`);
+    await page.goto(`./#s=${lesson}&b=3&view=workbench`);
     await until(page, (now) => now.scenario === lesson && !now.playing && Boolean(now.hash));
     for (const [width, height] of [[1920, 1080], [1440, 900], [1280, 720], [390, 844]]) {
       await page.setViewportSize({ width, height });

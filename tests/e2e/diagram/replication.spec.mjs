@@ -9,17 +9,13 @@ const LESSON = '11-1-master-dies';
 const source = readFileSync(new URL(`../../../www/lessons/${LESSON}.scn`, import.meta.url), 'utf8');
 const scenario = source.split('\n').filter((line) => /^(set|add|topic|group|producer|consumer|at|run) /.test(line)).join('\n');
 
-test.describe('in the focus view', () => {
-  test.use({ chosenScreen: null });
-
-  test('a slave shows its state beside its master', async ({ page }) => {
-    await openAt(page, LESSON, 'b=1');
-    await expect(page.getByText('Slave s1', { exact: true })).toBeVisible();
-    await expect(page.getByText('all copied', { exact: true })).toBeVisible();
-    await page.goto('about:blank');
-    await openAt(page, LESSON, 'b=3');
-    await expect(page.getByText('serves pulls', { exact: true })).toBeVisible();
-  });
+test('a slave shows its state beside its master', async ({ page }) => {
+  await openAt(page, LESSON, 'b=1');
+  await expect(page.getByText('Slave s1', { exact: true })).toBeVisible();
+  await expect(page.getByText('all copied', { exact: true })).toBeVisible();
+  await page.goto('about:blank');
+  await openAt(page, LESSON, 'b=3');
+  await expect(page.getByText('serves pulls', { exact: true })).toBeVisible();
 });
 
 test('the workbench names a slave, and Setup lets it act as master', async ({ page }) => {

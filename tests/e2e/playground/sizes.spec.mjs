@@ -53,7 +53,7 @@ async function openPlayground(page, start, isSlide) {
 
 for (const [position, [name, sizes]] of Object.entries(WINDOWS).entries()) {
   test.describe(name, () => {
-    test.use({ viewport: sizes.viewport, locale: position === 1 ? 'zh-CN' : 'en-US', chosenScreen: null, pacing: null, reducedMotion: 'reduce' });
+    test.use({ viewport: sizes.viewport, locale: position === 1 ? 'zh-CN' : 'en-US', reducedMotion: 'reduce' });
 
     test('the marks of a crowded timeline leave room for their buttons', async ({ page }) => {
       const sends = Array.from({ length: 150 }, (_, index) => `at ${200 * (index + 1)}ms p1 sends A${index + 1}`);

@@ -1,15 +1,22 @@
 // The overview of topics and consumer groups, thread pools, the legend, and small screens.
 import { PRODUCER, scene, textsOf } from '../diagram.mjs';
+import { showView } from '../header.mjs';
 import { overlaps } from '../overlaps.mjs';
 import { expect, openLesson, openText, test } from '../page.mjs';
 import { sample } from '../sampling.mjs';
 
-test.use({ reducedMotion: 'reduce' });
+test.use({ reducedMotion: 'reduce', chosenScreen: 'workbench' });
+
+async function openOverview(page) {
+  await page.getByRole('tab', { name: 'Charts' }).click();
+  await page.getByRole('button', { name: 'Message order' }).click();
+}
 
 for (const [width, height] of sample([[1440, 900], [1280, 720], [390, 844]], ([width]) => width !== 1440)) {
   test(`the four combinations are visible at once at ${width} x ${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openLesson(page, '03-4-four-combinations', 3_700);
+    await openOverview(page);
     const cards = page.locator('.overview-card');
     await expect(cards.locator('.overview-verdict')).toHaveText(['', 'violated', 'reordered', 'reordered']);
     for (const card of await cards.all()) {
@@ -19,12 +26,13 @@ for (const [width, height] of sample([[1440, 900], [1280, 720], [390, 844]], ([w
     await expect(cards.nth(1).locator('.overview-token.is-violated')).toHaveText('A1');
     await cards.nth(3).click();
     await expect(cards.nth(3)).toHaveAttribute('aria-pressed', 'true');
-    await expect(page.locator('.stage > [role=status]')).toHaveText('status for free');
+    await expect(page.getByRole('status').filter({ hasText: 'status for' })).toHaveText('status for free');
   });
 }
 
 test('global and partitioned order are compared side by side', async ({ page }) => {
   await openLesson(page, '09-4-global-order', 3_550);
+  await openOverview(page);
   await expect(page.locator('.overview-topic')).toHaveText(['global · 1 queue · by key', 'parted · 4 queues · by key']);
   await expect(page.locator('.overview-counts')).toHaveText(['0 processed · lag 20', '15 processed · lag 5']);
 });
@@ -45,13 +53,17 @@ test('the legend lists the states of the whole run and no others', async ({ page
   await expect(states).toHaveText([/initialized/, /ready/, /in flight/, /position/, /acknowledged/]);
   await openLesson(page, '05-1-poison-message', 1_000);
   await expect(states).toHaveText([/initialized/, /ready/, /in flight/, /position/, /retry/, /blocked/, /acknowledged/]);
-  await expect(page.locator('.overview')).toHaveCount(0);
+  await openOverview(page);
+  await expect(page.locator('.panel')).toHaveAttribute('data-tab', 'order');
+  await expect(page.locator('.overview-card')).toHaveCount(0);
 });
 
-test('the header counts lost messages even if their retention was not guaranteed', async ({ page }) => {
+test('Results counts lost messages even if their retention was not guaranteed', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await openLesson(page, '08-5-old-messages-leave', 71_500);
-  await expect(page.locator('.verdicts').getByText('3 lost')).toBeVisible();
+  await showView(page, 'Results');
+  await page.getByTestId('guarantees').locator('summary').click();
+  await expect(page.locator('[data-guarantee=NothingLost]')).toContainText(/violated 3 times.*not guaranteed/);
 });
 
 test('small screens show producers, routing, the refused consumer and the lease', async ({ page }) => {
@@ -62,7 +74,7 @@ test('small screens show producers, routing, the refused consumer and the lease'
   await expect(page.locator('.node-list li').filter({ hasText: 'hash % 4' })).toHaveCount(4);
   await page.setViewportSize({ width: 390, height: 844 });
   await openLesson(page, '04-1-kill-minus-nine', 61_000);
-  await expect(textsOf(page, 'k4.0.1')).toContainText(['c1', '20 s']);
+  await expect(textsOf(page, 'k4.0.1')).toContainText(['20 s left', 'held by c1']);
   await expect(textsOf(page, 'c1')).toContainText(['c2', 'refused']);
 });
 
