@@ -106,17 +106,21 @@ impl Root {
             self.dispatch(Msg::EndCompare);
         }
         self.set_screen(screen);
-        if self.play.is_playground() {
-            self.update_url(Entry::New, Some(self.play.now()));
-        }
     }
 
     pub(in crate::app) fn set_screen(&mut self, screen: Screen) {
+        let was_workbench = self.wants_workbench();
         if self.state.presenting {
             self.focus.slide_screen = screen;
         } else {
             self.focus.screen = screen;
             write_for_tab(TAB_SCREEN, screen.name());
+        }
+
+        // Back returns to the playground's other screen, unless a link is just opening it.
+        let is_open = self.play.is_playground() && self.playground.is_some();
+        if is_open && was_workbench != self.wants_workbench() {
+            self.update_url(Entry::New, Some(self.play.now()));
         }
     }
 
