@@ -119,6 +119,14 @@ impl Root {
         }
     }
 
+    /// Uncovers the diagram. The workbench keeps the selection for its panel.
+    pub(super) fn close_card(&mut self) {
+        self.focus.card = None;
+        if !self.shows_workbench() {
+            self.state.selection = None;
+        }
+    }
+
     /// Brings the context up to date with a new frame. `has_new_step` tells whether that frame is
     /// the first to show its step. Returns whether the context has changed.
     pub(super) fn update_focus_view(&mut self, has_new_step: bool) -> bool {

@@ -167,7 +167,7 @@ impl Root {
             self.save_position();
             self.play.clock.set_playing(false);
             self.play.set_playground(true);
-            self.state.selection = None;
+            self.close_card();
             self.update_url(Entry::New, Some(self.play.now()));
         }
     }

@@ -250,7 +250,8 @@ impl Root {
         if let Some(playground) = &mut self.playground {
             playground.known_text = Rc::clone(&self.play.scenario.text);
         }
-        (self.state.selection, self.state.goes_on) = (None, false);
+        self.close_card();
+        self.state.goes_on = false;
         self.play.clock.set_playing(true);
     }
 

@@ -62,12 +62,12 @@ pub(crate) fn Details(Props { frame, subject, beside, has_panel, on }: &Props) -
     };
     html! {
         <section class="details" {style} aria-live="polite">
-            { header(frame, summary.title, ActionTarget::Subject(*subject), close) }
+            { header(frame, summary.title, ActionTarget::Subject(*subject), close.clone()) }
             if !*has_panel {
                 <div class="details-life">if let Subject::Message(msg) = *subject { <LifecycleStrip frame={frame.clone()} {msg} {group} on={on.clone()} /> }</div>
                 <p data-testid="why">{ summary.sentence }</p>
             }
-            <div>if is_playground { <CardActions frame={frame.clone()} target={ActionTarget::Subject(*subject)} on={on.clone()} /> } else if !is_embedded() { <TargetActions frame={frame.clone()} target={ActionTarget::Subject(*subject)} on={on.clone()} /> }</div>
+            <div>if is_playground { <CardActions frame={frame.clone()} {close} target={ActionTarget::Subject(*subject)} on={on.clone()} /> } else if !is_embedded() { <TargetActions frame={frame.clone()} target={ActionTarget::Subject(*subject)} on={on.clone()} /> }</div>
         </section>
     }
 }
@@ -98,9 +98,9 @@ pub(super) fn HostDetails(HostProps { frame, node, beside, close, on }: &HostPro
 
     html! {
         <section class="details" style={position(frame, *beside)} aria-live="polite">
-            { header(frame, node.name.clone(), node.id, close) }
+            { header(frame, node.name.clone(), node.id, close.clone()) }
             <p>{ node.status.clone() }</p>
-            <div>if is_playground { <CardActions frame={frame.clone()} target={node.id} on={act} /> } else if !is_embedded() { <TargetActions frame={frame.clone()} target={node.id} on={act} /> }</div>
+            <div>if is_playground { <CardActions frame={frame.clone()} {close} target={node.id} on={act} /> } else if !is_embedded() { <TargetActions frame={frame.clone()} target={node.id} on={act} /> }</div>
         </section>
     }
 }

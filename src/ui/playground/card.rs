@@ -34,11 +34,12 @@ const GROUP_CONTROLS: [PlaygroundControl; 3] =
 pub(crate) struct Props {
     pub frame: Rc<Frame>,
     pub target: ActionTarget,
+    pub close: Callback<()>,
     pub on: Callback<Msg>,
 }
 
 #[component]
-pub(crate) fn CardActions(Props { frame, target, on }: &Props) -> Html {
+pub(crate) fn CardActions(Props { frame, target, close, on }: &Props) -> Html {
     let playground = use_playground().unwrap_or_default();
     let board = &playground.report.board;
     let text = ControlText(frame.locale);
@@ -52,10 +53,7 @@ pub(crate) fn CardActions(Props { frame, target, on }: &Props) -> Html {
         None => Card::default(),
     });
 
-    let close = on.reform(|()| {
-        focus::first_seen(&[".diagram-scroll"]);
-        Msg::Select(None)
-    });
+    let close = close.reform(|()| focus::first_seen(&[".diagram-scroll"]));
     // The card would cover the effect of a control.
     let onuse = {
         let close = close.clone();
