@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use lockstep_scenario::Goal;
+use lockstep_sim::base::ids::Ms;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
@@ -23,18 +24,35 @@ use crate::ui::glossary::Reader;
 use crate::ui::icon::{sized, Icon};
 use crate::ui::prose::prose;
 use crate::ui::setup::SetupButton;
-use crate::ui::workbench::panel::{goal_states, GoalState};
+use crate::ui::storage::use_record_solved;
+use crate::ui::workbench::panel::{goal_states, goals_reached, GoalState};
 use crate::ui::workbench::WorkbenchText;
 
 const POPOVER: &str = "lesson-notes";
+/// The simulated time between two checks of the goals.
+const GOAL_CHECK_MS: Ms = 100;
 
-/// The button in the play bar, and its popover.
+/// The button in the play bar, and its popover. The playground has it too while it continues a
+/// lesson, because a manual action can solve the exercise.
 #[component]
 pub(crate) fn Notes(Props { frame, on }: &Props) -> Html {
     let view = use_focus_view();
     let name = WorkbenchText(frame.locale).notes();
     let popover = use_node_ref();
     let is_open = use_state_eq(|| false);
+
+    let inputs = (frame.generation, frame.now_ms / GOAL_CHECK_MS, frame.playing);
+    let is_solved = *use_memo(inputs, |_| {
+        frame.changed().is_some()
+            && !frame.scenario.program.goals.is_empty()
+            && goals_reached(frame)
+    });
+    use_record_solved(frame, is_solved);
+    let (sign, label) = if is_solved {
+        (Icon::Check, PanelText(frame.locale).goal_reached())
+    } else {
+        (Icon::Help, name)
+    };
 
     let ontoggle =
         use_callback((popover.clone(), is_open.setter()), |_: Event, (popover, is_open)| {
@@ -57,7 +75,7 @@ pub(crate) fn Notes(Props { frame, on }: &Props) -> Html {
     });
 
     html! {<>
-        <button class="button small notes-button" popovertarget={POPOVER} aria-label={name} data-testid="notes">{ sized(Icon::Help, 14) }<span>{ name }</span></button>
+        <button class="button small notes-button" popovertarget={POPOVER} aria-label={label} data-testid="notes">{ sized(sign, 14) }<span>{ label }</span></button>
         <div id={POPOVER} ref={popover} class="lesson-notes" popover="auto" role="group" aria-label={name} {ontoggle}>
             if *is_open {
                 <>{ change(frame, &on) }</>

@@ -16,6 +16,7 @@ use crate::i18n::timeline::TransportText;
 use crate::platform::embed::is_embedded;
 use crate::platform::paint::Timed;
 use crate::state::clock::SPEEDS;
+use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::msg::Msg;
@@ -26,7 +27,7 @@ use crate::state::setup::use_setup;
 use crate::ui::focus;
 use crate::ui::icon::{icon, sized, Icon};
 use crate::ui::keys::on_escape;
-use crate::ui::lesson::replay_icon;
+use crate::ui::lesson::{replay_icon, Notes};
 use crate::ui::select::{Choice, Select};
 
 /// The longest text in large type, in Latin characters.
@@ -65,6 +66,8 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
     // A phone has no room for the events behind the labels.
     let has_events = !has_sending;
     let can_undo = use_setup().can_undo;
+    let has_notes =
+        use_focus_view().is_workbench && playground.lesson_stop.is_some() && !frame.presenting;
     html! {
         <section class={classes!("playground-footer", fixes.is_open.then_some("has-fixes"))} onkeydown={playground.why.is_some().then(|| on_escape(close_why(&playground))).or_else(|| fixes.on_escape())} aria-label={text.consequence()}>
             <p key="sentence" class={classes!("playground-sentence", size)} tabindex={if size.is_some() { "0" } else { "-1" }} data-kind={kind} data-testid="sentence">
@@ -79,7 +82,7 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
             </div>
             { counters(report.counters, report.unfixed, text) }
             <key="fixes">{ fixes.panel(frame, &playground) }</>
-            { transport(frame, &playground, can_undo, on) }
+            { transport(frame, &playground, can_undo, has_notes, on) }
             <div key="sending" class="playground-phone-sending" hidden={!has_sending}>
                 if *has_sending {
                     <Sending frame={frame.clone()}>{ producer_button(frame, &playground, on) }</Sending>
@@ -161,6 +164,7 @@ fn transport(
     frame: &Rc<Frame>,
     playground: &Playground,
     can_undo: bool,
+    has_notes: bool,
     on: &Callback<Msg>,
 ) -> Html {
     let text = TransportText(frame.locale);
@@ -193,6 +197,7 @@ fn transport(
             <button class={classes!("button", "primary", "playground-skip", playground.report.wait_until_ms.is_none().then_some("is-absent"))} aria-label={skip_name} onclick={skip}>{ icon(Icon::NextDue) }<span>{ skip_name }</span></button>
             <button class="button" aria-label={undo} aria-disabled={(!can_undo).to_string()} onclick={can_undo.then(|| on.reform(|_| Msg::TakeBack))}>{ icon(Icon::Left) }<span>{ undo }</span></button>
             <button class="button" aria-label={reset} onclick={playground.on(Request::Reset)}>{ replay_icon() }<span>{ reset }</span></button>
+            <>if has_notes { <Notes frame={frame.clone()} {on} /> }</>
         </div>
     }
 }
