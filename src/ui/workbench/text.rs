@@ -6,6 +6,8 @@ catalogue! {
     WorkbenchText;
     plain {
         tools = "Tools", "工具";
+        group = "Consumer group", "消费组";
+        topic = "Topic", "主题";
         panel = "Panel", "面板";
         add_bookmark = "Add a bookmark", "添加书签";
         remove_bookmark = "Remove the bookmark", "移除书签";

@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use lockstep_sim::base::ids::TopicId;
+use lockstep_sim::runtime::names::TopicUse;
 use yew::prelude::*;
 
 use crate::i18n::compare::CompareText;
@@ -10,11 +12,13 @@ use crate::i18n::shell::Shell;
 use crate::i18n::stage::StageText;
 use crate::i18n::timeline::{TimelineText, TransportText};
 use crate::i18n::Locale;
+use crate::platform::paint::Timed;
 use crate::state::clock::SPEEDS;
 use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
 use crate::state::guide::GUIDED;
 use crate::state::msg::{Msg, StepSize, StopAt};
+use crate::ui::diagram;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::page_header::Menu;
 use crate::ui::select::{Choice, Select};
@@ -51,12 +55,37 @@ pub(super) fn Heading(Props { frame, zoom, rows, on }: &Props) -> Html {
             <button class="button transport-back" aria-label={back} title={back} onclick={on.reform(move |_| Msg::StepBack(step))}>{ icon(Icon::Back) }<span>{ back }</span></button>
             <button class="button transport-forward" aria-label={forward} title={forward} onclick={on.reform(move |_| Msg::StepForward(step))}>{ icon(Icon::Forward) }<span>{ forward }</span></button>
             <span class="clock-event">{ text.event(&number(frame.event.into())) }</span>
+            <span class="tl-clock" data-timed={Timed::Clock.value()}></span>
             { zoom.clone() }
-            <Tools {locale} {step} stop={frame.stop} speed={is_lesson.then_some(speed)} {is_marked} has_bookmarks={!frame.bookmarks.is_empty()} rows={rows.clone()} {on} />
+            <Tools {locale} {step} stop={frame.stop} speed={is_lesson.then_some(speed)} {is_marked} has_bookmarks={!frame.bookmarks.is_empty()} shown={Shown::of(frame)} rows={rows.clone()} {on} />
             <button class="button panel-button" aria-expanded={is_open.to_string()} aria-label={Shell(locale).open_panel()} onclick={on.reform(move |_| Msg::SetPanel(!is_open))}>
                 { icon(Icon::Menu) }{ WorkbenchText(locale).panel() }
             </button>
         </div>
+    }
+}
+
+/// The consumer group and the topic of the timeline and the panel. A lesson's diagram has no tabs for them.
+#[derive(PartialEq)]
+struct Shown {
+    group: usize,
+    groups: Vec<(usize, Rc<str>)>,
+    topic: Option<TopicId>,
+    topics: Vec<(TopicId, String)>,
+}
+
+impl Shown {
+    fn of(frame: &Frame) -> Self {
+        let run = frame.core.read();
+        let topics = (0..).map(TopicId).zip(run.session.world().shared.names.topics.iter());
+        let topics = topics.filter(|(_, topic)| topic.usage == TopicUse::User);
+
+        Self {
+            group: frame.stage.group.as_ref().map_or(0, |group| group.index),
+            groups: frame.stage.groups.iter().cloned().enumerate().collect(),
+            topic: diagram::topic(frame),
+            topics: topics.map(|(id, topic)| (id, topic.name.clone())).collect(),
+        }
     }
 }
 
@@ -70,13 +99,14 @@ struct ToolsProps {
     speed: Option<f64>,
     is_marked: bool,
     has_bookmarks: bool,
+    shown: Shown,
     rows: Html,
     on: Callback<Msg>,
 }
 
 #[component]
 fn Tools(props: &ToolsProps) -> Html {
-    let ToolsProps { locale, step, stop, speed, is_marked, has_bookmarks, rows, on } = props;
+    let ToolsProps { locale, step, stop, speed, is_marked, has_bookmarks, shown, rows, on } = props;
     let text = TransportText(*locale);
     let own = WorkbenchText(*locale);
 
@@ -105,6 +135,8 @@ fn Tools(props: &ToolsProps) -> Html {
             { choice(text.step_by(), &steps, *step, &on.reform(Msg::SetStep)) }
             { choice(text.stop_at(), &stops, *stop, &on.reform(Msg::SetStop)) }
             { row(TimelineText(*locale).rows(), rows.clone()) }
+            <>if shown.groups.len() > 1 { { choice(own.group(), &shown.groups, shown.group, &on.reform(Msg::ChooseGroup)) } }</>
+            <>if let Some(topic) = shown.topic.filter(|_| shown.topics.len() > 1) { { choice(own.topic(), &shown.topics, topic, &on.reform(Msg::ChooseTopic)) } }</>
             <hr />
             { item(text.next_due(), "N", Msg::NextDue) }
             { item(if *is_marked { own.remove_bookmark() } else { own.add_bookmark() }, "M", Msg::Bookmark) }
