@@ -105,9 +105,14 @@ pub(crate) fn Diagram(
         };
         cue.apply(&view.opened);
 
+        // A comparison draws the queues that diverge, and dims nothing else for them.
+        cue.targets
+            .extend(frame.parting.iter().map(|queue| Target::Entity(Subject::Queue(*queue))));
+        cue.is_settled &= frame.parting.is_empty();
+
         Cue { selected, expansions: *expansions, ..cue }
     };
-    let key = (key, selected, *expansions, view.opened.clone());
+    let key = (key, selected, *expansions, view.opened.clone(), Rc::clone(&frame.parting));
     let cue = use_memo(key, |_| cue_at(cue_stop, is_settled));
 
     let open = cue.open_node(run.shown_world());

@@ -90,7 +90,7 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
             }
             <span class="caption-count">{ has_steps.then(|| slide.unwrap_or_else(|| name(frame, view.stop))) }</span>
             <span class="clock" data-timed={Timed::Clock.value()}></span>
-            <>{ chart_button(frame, &view) }</>
+            <>{ chart_button(frame, &view).filter(|_| frame.pair.is_none()) }</>
             <>if view.is_workbench && is_lesson && !frame.presenting { { lazy(Part::LessonNotes, frame, on) } }</>
         </div>
     </>}
