@@ -6,6 +6,7 @@ use lockstep_view::actions::ActionTarget;
 use super::{Chip, Route, Row, Scene, ShelfKind, Status, Tone};
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::processed::ProcessedText;
+use crate::i18n::stage::StageText;
 use crate::state::message::MessageState;
 
 /// A producer, route, proxy, broker or consumer.
@@ -41,7 +42,11 @@ impl Scene {
         }
         for route in &self.routes {
             if let Some(id) = route.message_group {
-                let path = Status::new(Tone::Quiet, [self.steps(route).join(" → ")]);
+                let mut steps = self.steps(route);
+                if route.key.is_empty() {
+                    steps[0] = StageText(text.0).no_group().into();
+                }
+                let path = Status::new(Tone::Quiet, [steps.join(" → ")]);
                 add(ActionTarget::Subject(Subject::MessageGroup(id)), route.series.clone(), &path);
             }
         }
