@@ -254,6 +254,7 @@ test.describe('on a telephone', () => {
     await page.locator('[data-against="lesson"]').click();
     await expect(run(page, 1)).toBeVisible();
     await expect(page.locator('.workbench.panel-full, .workbench.panel-open')).toHaveCount(0);
+    await page.getByTestId('to-divergence').scrollIntoViewIfNeeded();
     const covered = () =>
       page.getByTestId('to-divergence').evaluate((button) => {
         const { left, top, width, height } = button.getBoundingClientRect();

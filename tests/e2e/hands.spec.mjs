@@ -243,7 +243,7 @@ test('tokens, producers, locks and the broker have menus of their own', { tag: '
   }
   await menuOf(page, '.diagram .scene [data-machine="b0"]');
   await item(page, 'Crash broker (kill -9)').click();
-  await expect(mark(page, 'broker crashes')).toBeVisible();
+  await expect(mark(page, '')).toHaveAccessibleName(/broker crashes$/);
   // A smaller system draws the routes of its message groups.
   await openLesson(page, '09-3-four-to-eight', 4_000);
   await menuOf(page, '.diagram .scene [data-subject^="g"]');

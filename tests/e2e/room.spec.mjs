@@ -102,7 +102,7 @@ test('a telephone has room for the clock', async ({ page }) => {
   for (const width of [390, 360]) {
     await page.setViewportSize({ width, height: 640 });
     await openLesson(page, '05-1-poison-message', 9_900);
-    const clock = page.locator('.clock:visible');
+    const clock = page.locator('.tl-clock');
     await expect(clock).toHaveText('00:09.900');
     await clock.scrollIntoViewIfNeeded();
     await expect(clock).toBeInViewport({ ratio: 1 });
