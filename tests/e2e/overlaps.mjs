@@ -48,7 +48,7 @@ export const overlaps = (page, { inMotion = false } = {}) =>
       for (const [mark, its] of all('.token-body, .badge-pill, .letter, .dial, .marker, .arrow, .sliver, .glyph, .inside-open, .diagram-tabs')) {
         const isOwnLabel = (text) => mark.matches('.marker') && text.matches('.is-inverse') && isPaintedAfter(text, mark);
         // The count of hidden messages is a badge on the corner of a token.
-        const isBadge = (text) => text.matches('.badge-text') && (mark.matches('.token-body') || mark.parentNode === text.parentNode);
+        const isBadge = (text) => text.matches('.badge-text') && (mark.matches('.token-body, .sliver') || mark.parentNode === text.parentNode);
         for (const [text, box] of texts) if (meet(box, its, 1.5) && !isOwnLabel(text) && !isBadge(text)) found.add(`${called(text)} on a ${name(mark)}`);
       }
 

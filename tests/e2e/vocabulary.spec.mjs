@@ -89,7 +89,7 @@ test('a message is sent to a message group of any name, and its queue is told be
   await expect(page.getByTestId('goes-to')).toHaveText('q3');
   await page.getByTestId('send-now').click();
   await expect(scene(page).locator('.tok[data-of="q4.0.3"]')).toHaveCount(1);
-  await expect(page.getByText(/Goal (reached|achieved)/).first()).toBeVisible();
+  await expect(page.getByTestId('notes')).toContainText('Goal achieved');
 });
 
 test('before a message has failed no caption tells of retry topics', { tag: '@slow' }, async ({ page }) => {

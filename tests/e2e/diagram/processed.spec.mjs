@@ -41,7 +41,8 @@ for (const [width, height] of sample([[1280, 720], [1440, 900], [1920, 1080]], (
     await openText(page, ORDER, 6_000);
     await expect.poll(() => inReadingOrder(chips(page))).toEqual(['A1created', 'A3shipped', 'A2paid']);
     await expect(early(page)).toHaveText('A3shipped');
-    await expect(scene(page).getByText('shipped before paid')).toBeInViewport({ ratio: 1 });
+    // A narrow column has the short form.
+    await expect(scene(page).getByText(/^(shipped before paid|A3 before A2)$/)).toBeInViewport({ ratio: 1 });
     await expect(rows(page)).toHaveText('Order <1002>: A1 created, A3 shipped (out of order), A2 paid; shipped before paid');
     for (const chip of await chips(page).all()) await expect(chip).toBeInViewport({ ratio: 1 });
     expect((await new AxeBuilder({ page }).include('.stage-body').analyze()).violations).toEqual([]);
