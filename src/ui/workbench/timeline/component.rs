@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::ids::{Ms, TopicId};
+use lockstep_sim::runtime::names::TopicUse;
 use lockstep_view::compare::Side;
 use lockstep_view::timeline::RowKey;
 use web_sys::Element;
@@ -30,6 +31,9 @@ use crate::ui::workbench::focused_queue::{bring, use_concern};
 
 /// Storage key of the row arrangement.
 const ROWS: &str = "lockstep.rows";
+
+/// A single queue often gets a second row, for its retries.
+const MIN_ROWS: usize = 2;
 
 /// Row arrangements in display order.
 const ARRANGEMENTS: [Arrangement; 3] =
@@ -105,7 +109,7 @@ pub fn Timeline(props: &Props) -> Html {
                 <div class="tl-ruler" aria-hidden="true" onpointerdown={handlers.down.clone()}>
                     <Ruler {sheet} divergence_x={comparison::divergence_x(frame, &sheet)} />
                 </div>
-                <div class="tl-body" ref={body} {onscroll} ondblclick={handlers.twice.clone()} oncontextmenu={handlers.menu.clone()}>
+                <div class="tl-body" style={format!("height:{}px", reserved_rows(frame) as f64 * PITCH)} ref={body} {onscroll} ondblclick={handlers.twice.clone()} oncontextmenu={handlers.menu.clone()}>
                     <div class="tl-labels" style={format!("{height};padding-top:{top}px")}>
                         { for rows.iter().map(|row| {
                             name(row, if row.side == Some(Side::Second) { on_second } else { on })
@@ -149,6 +153,23 @@ pub fn Timeline(props: &Props) -> Html {
                 { map(frame, &window, &projection, &handlers.map) }
             </div>
         </div>
+    }
+}
+
+/// Returns the number of rows that have room without scrolling. It is the same for every topic and
+/// arrangement, so that the diagram keeps its size.
+fn reserved_rows(frame: &Frame) -> usize {
+    let run = frame.core.read();
+    let names = &run.session.world().shared.names;
+    let topics = (0..)
+        .map(TopicId)
+        .zip(names.topics.iter())
+        .filter(|(_, topic)| topic.usage == TopicUse::User);
+    let queues = topics.map(|(id, _)| names.read_queues(id).len()).fold(MIN_ROWS, usize::max);
+    if frame.pair.is_some() {
+        2 * queues
+    } else {
+        queues
     }
 }
 
