@@ -8,8 +8,8 @@ import { isFull } from './sampling.mjs';
  * the offline state, so a spec that uses those must not be listed. A full run shares nothing.
  */
 const SHARED = [
-  'access', 'asking', 'between', 'diagram/commit-log', 'diagram/export', 'diagram/processed', 'editor', 'glossary', 'hurried',
-  'lesson/caption-timing', 'lesson/message-paths', 'lesson/sizes', 'overlaps', 'panels', 'pictures', 'playing', 'present',
+  'access', 'diagram/commit-log', 'diagram/export', 'diagram/processed', 'editor', 'glossary', 'hurried',
+  'lesson/caption-timing', 'lesson/message-paths', 'lesson/sizes', 'overlaps', 'panels', 'pictures', 'playing',
   'reaching', 'room', 'second-stack', 'teaching/handout', 'teaching/workbench-slides', 'timeline', 'violation', 'vocabulary',
   'workbench/completion', 'workbench/editor-input', 'workbench/lifecycle', 'workbench/long-work', 'workbench/lookup',
   'workbench/overview', 'workbench/step-views',
