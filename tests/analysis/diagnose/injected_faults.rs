@@ -43,27 +43,38 @@ pub(super) fn without_fixes(text: &str) -> Diagnosis {
 
 /// Whether an issue names the fault: in its cause or, for a mechanism that many faults set off, in
 /// the check that removes the fault.
-fn names(fault: &Fault, setup: &Setup, issue: &Issue) -> bool {
-    let problem = match issue.cause {
-        Cause::Problem { problem, .. } => Some(problem),
-        _ => None,
-    };
-    let is_capacity = matches!(problem, Some(Problem::FallsBehind { .. }))
-        || matches!(issue.cause, Cause::ConsumersBusy { .. });
-    if is_capacity && setup.is_overloaded_by(fault) {
-        return true;
-    }
-
+fn names(fault: &Fault, issue: &Issue) -> bool {
     let is_mechanism = matches!(
         issue.cause,
         Cause::QueueReassigned { .. } | Cause::Status { .. } | Cause::AckMissed { .. }
-    ) || matches!(
-        problem,
-        Some(Problem::TwoOwners { .. } | Problem::Held { by: Held::Lost { .. }, .. })
-    );
+    ) || issue.code() == "two-owners";
     let cause = format!("{:?}", issue.cause);
     fault.causes.iter().any(|name| cause.contains(&format!("{name} ")))
         || is_mechanism && matches!(issue.checks[..], [Change::Without(_)])
+}
+
+fn is_about_capacity(issue: &Issue) -> bool {
+    matches!(
+        issue.cause,
+        Cause::Problem { problem: Problem::FallsBehind { .. }, .. } | Cause::ConsumersBusy { .. }
+    )
+}
+
+/// Whether an issue is a true consequence of the fault. It may only accompany one that names it.
+fn is_consequence(fault: &Fault, setup: &Setup, issue: &Issue) -> bool {
+    match fault.name {
+        "kill" | "host failure" => setup.needs_every_consumer() && is_about_capacity(issue),
+        "partition" => matches!(
+            issue.cause,
+            Cause::Problem { problem: Problem::Held { by: Held::Lost { .. }, .. }, .. }
+        ),
+        // Without renewal, the retries outlast the invisible time of the whole batch.
+        "poison message" if setup.client == Client::Push && setup.model == "5.3" => {
+            let cause = format!("{:?}", issue.cause);
+            cause.contains("NotRenewed ") || cause.contains("doing: BackOff ")
+        }
+        _ => false,
+    }
 }
 
 /// Applies each fix and the plan to the source and compares the run with the stated effects.
@@ -133,11 +144,24 @@ fn diagnosis_names_the_injected_fault() {
             trace_count::assert_equals(&session, &diagnosis.summary, &text);
             assert_eq!(account::check(&session, &diagnosis.summary), Ok(()), "{text}");
             fixes += check_fixes(&text, &diagnosis);
-            let mut others =
-                diagnosis.issues.iter().filter(|issue| !names(fault, &setup, issue)).peekable();
-            with_symptoms += usize::from(!diagnosis.issues.is_empty());
-            named += usize::from(!diagnosis.issues.is_empty() && others.peek().is_none());
-            let guesses = others
+
+            // The traffic that shows a resize overloads its queue even without the resize.
+            let mut issues: Vec<&Issue> = diagnosis.issues.iter().collect();
+            issues.retain(|issue| fault.name != "resize" || !is_about_capacity(issue));
+            if issues.is_empty() {
+                continue;
+            }
+
+            let is_named = issues.iter().any(|issue| names(fault, issue));
+            issues.retain(|issue| !names(fault, issue));
+            if is_named {
+                issues.retain(|issue| !is_consequence(fault, &setup, issue));
+            }
+            with_symptoms += 1;
+            named += usize::from(issues.is_empty());
+
+            let guesses = issues
+                .iter()
                 .filter(|issue| !matches!(issue.cause, Cause::Unknown | Cause::InjectedFault));
             wrong.extend(guesses.map(|issue| format!("{}: {:?}\n{text}", fault.name, issue.cause)));
         }

@@ -39,18 +39,10 @@ impl Setup {
         }
     }
 
-    /// Whether the traffic exceeds what the consumers can process after a fault.
-    pub fn is_overloaded_by(&self, fault: &Fault) -> bool {
-        match fault.name {
-            // A `SimpleConsumer` in a loop has one thread.
-            "kill" | "host failure" => {
-                self.client == Simple
-                    && self.per_second * self.call_ms > 1_000 * (self.consumers - 1)
-            }
-            // Its message group gets 250 ms of work every 200 ms.
-            "resize" => true,
-            _ => false,
-        }
+    /// Whether the traffic exceeds what one consumer fewer can process. A `SimpleConsumer` in a loop
+    /// has one thread.
+    pub fn needs_every_consumer(&self) -> bool {
+        self.client == Simple && self.per_second * self.call_ms > 1_000 * (self.consumers - 1)
     }
 
     /// Two minutes of traffic, and enough time afterwards to recover from any fault.
@@ -122,7 +114,7 @@ pub const FAULTS: &[Fault] = &[
     Fault { name: "broker crash", clients: ALL, inject: |s, text| s.during(text, "broker crashes", "broker starts"), causes: &["BrokerCrashed", "SendsFailed", "Down", "Forgotten"] },
     Fault { name: "proxy outage", clients: &[Push, Simple], inject: |s, text| s.during(text, "proxy stops", "proxy starts"), causes: &["SendsFailed", "Down"] },
     Fault { name: "partition", clients: ALL, inject: |s, text| s.during(text, &format!("cut c1 from {}", s.peer()), &format!("heal c1 and {}", s.peer())), causes: &["Cut"] },
-    Fault { name: "poison message", clients: ORDERED, inject: |s, text| s.with_series(text, "ZZ2 fails always"), causes: &["Poison", "GivenUp", "RetriesExhausted", "RetriesBlockQueue", "doing: BackOff", "NotRenewed"] },
+    Fault { name: "poison message", clients: ORDERED, inject: |s, text| s.with_series(text, "ZZ2 fails always"), causes: &["Poison", "GivenUp", "RetriesExhausted", "RetriesBlockQueue"] },
     Fault { name: "low retry limit", clients: CLASSIC, inject: |s, text| s.with_series(text.replace(", handles", ", max-reconsume-times 1, handles"), "ZZ2 fails 3 times"), causes: &["GivenUp", "RetriesExhausted"] },
     Fault { name: "slow call", clients: CLASSIC, inject: |s, text| s.with_series(text, "ZZ1 takes 150s"), causes: &["Slow", "CallHoldsOffset"] },
     Fault { name: "round robin", clients: &[Orderly], inject: |_, text| text.replace("by hash", "by round-robin") + "series ZZ message-group z\nat 30s p sends ZZ1..ZZ8\n", causes: &["RoundRobin"] },
