@@ -4,6 +4,7 @@ use lockstep_analysis::diagnose::{Cause, Issue, Problem, Remedy, RemedyKind as K
 use lockstep_analysis::explain::Reason;
 use lockstep_analysis::violation::RootCause;
 use lockstep_sim::model::Version;
+use lockstep_sim::nodes::consumer::status::Status;
 
 use super::remedy_table::SLAVE_FAULTS;
 use super::IssueText;
@@ -53,6 +54,12 @@ impl Speaker<'_> {
                 | Problem::Stands { reason: Reason::Hangs { .. }, .. } => Some(text.hang()),
                 Problem::Broken { guilt: RootCause::Reset { .. }, .. } => Some(text.reset()),
                 Problem::Slow { runs: true, .. } => Some(text.stuck_call()),
+                // Stopping the consumer ends a stuck call, but does not remove its cause.
+                Problem::Slow { client, .. }
+                    if matches!(self.world.clients[client.index()].status(), Status::Ended(_)) =>
+                {
+                    Some(text.stuck_call())
+                }
                 _ => None,
             },
             Cause::SkippedByReset { .. } => Some(text.reset()),

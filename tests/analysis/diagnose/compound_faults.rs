@@ -29,7 +29,8 @@ fn messages_in_removed_queues_are_blamed_on_the_removal() {
 fn a_long_call_during_a_partition_gets_no_invented_cause() {
     let (_, report) = diagnosed(&case("partition-during-long-call"));
     let stall = report.split("\n\n").find(|part| part.contains("stuck at Z1")).expect(&report);
-    assert!(stall.starts_with("Cause not identified"), "{report}");
+    assert!(stall.starts_with("A slow listener call blocks its queue"), "{report}");
+    assert_eq!(report.matches("stuck at Z1").count(), 1, "{report}");
 }
 
 #[test]

@@ -289,14 +289,13 @@ impl<'a> Observer<'a> {
         self.duration_ms(call) > self.run.world.shared.group(self.group_of(call.client)).handle_ms.1
     }
 
-    /// Returns the time for which a call has executed; 0 if it was interrupted.
+    /// Returns the time for which a call has executed, until it ended or was abandoned.
     pub(crate) fn duration_ms(&self, call: &Call) -> Ms {
-        let has_duration = call.end.is_some() || self.is_running(call);
-        if has_duration {
-            self.end_ms(call.end) - self.at_ms(call.start)
-        } else {
-            0
+        let mut end = call.end;
+        if end.is_none() && !self.is_running(call) {
+            end = self.stop_of(call.client, call.start, u32::MAX).map(|(stop, _)| stop);
         }
+        self.end_ms(end) - self.at_ms(call.start)
     }
 
     /// Iterates over the starts and stops of consumers and brokers, the clock changes and the offset

@@ -3,7 +3,7 @@
 //!
 //! Each symptom has one definition. Duplicates, losses and dead letters are the entries of
 //! [`crate::processed`]; reordering and two owners are the violations that the simulation's monitors
-//! record; stalls are defined in `stalls.rs`.
+//! record; stalls are those of the queues in [`crate::processed`], as `stalls.rs` selects them.
 
 mod account;
 mod backlog;
@@ -43,14 +43,15 @@ pub(crate) use outcomes::is_obstacle;
 pub(crate) use periods::Period;
 pub(crate) use scan::{thread_count, Scan, Work};
 pub use stalls::is_blocking;
-pub(crate) use stalls::{later_messages, LONG_STALL_MS, MIN_STALL_MS, POISON};
+pub(crate) use stalls::{later_messages, POISON};
 pub use throughput::{Bottleneck, Throughput};
 pub(crate) use transactions::mismatched_transactions;
 pub(crate) use unfinished::blocks_queue;
 pub use waits::{WaitKind, Waits};
 
 use crate::index::FactIndex;
-use crate::processed::Tally;
+use crate::processed::{Processed, Tally};
+pub(crate) use crate::processed::{LONG_STALL_MS, MIN_STALL_MS};
 use crate::status::Run;
 
 /// Everything that is measured in a run.
@@ -69,7 +70,10 @@ impl<'a> Measurement<'a> {
     pub(crate) fn of(session: &'a Session, index: &'a FactIndex, until_ms: Ms) -> Self {
         let run = Run::of(session, index);
         let observer = Observer::new(run, until_ms.max(run.now_ms()));
-        let (scan, tallies) = (Scan::of(&observer, session.violations()), Tally::all(session));
+        let scan = Scan::of(&observer, session.violations());
+        let processed = Processed::of(session);
+        let tallies = Tally::all(&processed, run.world);
+
         let mut found = order::violations(&observer, session, &scan);
         found.extend(outcomes::of_sends(&observer, &scan));
         for tally in &tallies {
@@ -81,7 +85,7 @@ impl<'a> Measurement<'a> {
             found.extend(stalls::blocking(&observer, &history));
             found.extend(outcomes::attempts(&observer, &history));
         }
-        let (idle, mut longest_stalls_ms) = idle_queues::stalls(&observer);
+        let (idle, mut longest_stalls_ms) = idle_queues::stalls(&observer, &processed);
         stalls::add_idle(&observer, &idle, &mut found);
         found.extend(unfinished::failing(&observer, &scan, &tallies, &found));
         for one in found.iter().filter(|one| one.is_stall()) {

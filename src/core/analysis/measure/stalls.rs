@@ -1,6 +1,5 @@
-//! Measures stalls. A queue is stalled while a message waits in it and its consumer group makes no
-//! progress there: no listener call is running, or an earlier message is being retried in order, or
-//! one call has run for [`BLOCKING_MS`], or for [`LONG_STALL_MS`] if the listener is usually faster.
+//! Makes symptoms of stalls: of the unserved queues, and of the messages that hold up later ones.
+//! The latter come from a message's own facts, so that an explanation needs no pass over the run.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
@@ -11,15 +10,9 @@ use lockstep_sim::protocol::fact::Fact;
 
 use super::idle_queues::active_since;
 use super::{Call, Detail, History, Observer, Occurrence, Stall, SymptomKind};
+use crate::processed::{BLOCKING_MS, LONG_STALL_MS, MIN_STALL_MS};
 use crate::status::{config_history, message, ownership, Reason};
 
-/// The shortest idle stall that is a symptom: if it is ongoing, or else if it has a known cause.
-pub(crate) const MIN_STALL_MS: Ms = 10_000;
-/// The length from which every idle stall is a symptom. Shorter ones are normal recovery, such as a
-/// handover or a short invisible time.
-pub(crate) const LONG_STALL_MS: Ms = 30_000;
-/// Time for which one message may hold up later ones.
-const BLOCKING_MS: Ms = 60_000;
 /// Number of failures that makes a message a poison message.
 pub(crate) const POISON: u32 = 5;
 /// Number of offsets after a message that are searched for one that it holds up.
@@ -55,10 +48,10 @@ pub(super) fn add_idle(observer: &Observer<'_>, stalls: &[Stall], found: &mut Ve
         idle.iter().filter(|one| one.is_ongoing).map(|one| (one.group, status(one))).collect();
     found.retain(|one| match &one.detail {
         // A message is not the obstacle while nothing is being processed.
-        Detail::Blocking { failures, is_ordered, .. } => {
+        Detail::Blocking { failures, is_ordered, longest, .. } => {
             let has_waited =
                 waiting.contains(&(one.group, one.msg)) || *is_ordered && includes_wait(one);
-            *failures >= POISON || !has_waited
+            *failures >= POISON || !has_waited || is_abandoned(observer, longest)
         }
         Detail::Waiting(reason) => !ongoing.contains(&(one.group, discriminant(reason))),
         _ => true,
@@ -75,7 +68,16 @@ pub(super) fn add_idle(observer: &Observer<'_>, stalls: &[Stall], found: &mut Ve
         let since_ms = blocked.get(&(one.group, one.msg));
         !one.is_ongoing && since_ms.is_some_and(|ms| one.from_ms - ms >= MIN_STALL_MS)
     };
-    found.extend(idle.into_iter().filter(|one| !is_within_block(one)));
+
+    // Nor does the time until another consumer repeats a call that is a stall itself.
+    let stuck: BTreeSet<_> = found
+        .iter()
+        .filter(|one| !one.is_minor)
+        .filter(|one| matches!(&one.detail, Detail::Blocking { longest, .. } if is_abandoned(observer, longest)))
+        .map(|one| (one.group, one.msg, one.from_ms))
+        .collect();
+    let is_stuck = |one: &Occurrence| stuck.contains(&(one.group, one.msg, one.from_ms));
+    found.extend(idle.into_iter().filter(|one| !is_within_block(one) && !is_stuck(one)));
 }
 
 fn idle(observer: &Observer<'_>, stall: &Stall) -> Occurrence {
@@ -128,8 +130,11 @@ pub(super) fn blocking(observer: &Observer<'_>, history: &History) -> Option<Occ
     if end.is_none() && !is_open {
         return None;
     }
+
+    // A restart of the whole group does not undo the time for which a call was stuck.
+    let as_of = if is_abandoned(observer, &longest) { Some(longest.start) } else { end };
     let from_ms =
-        observer.at_ms(start).max(active_since(observer, group, end.unwrap_or(u32::MAX))?);
+        observer.at_ms(start).max(active_since(observer, group, as_of.unwrap_or(u32::MAX))?);
     let time = (from_ms, observer.end_ms(end));
     let held_for = |least_ms| holds_up(observer, group, (first, is_ordered), time, least_ms);
     let is_slow_call =
@@ -142,6 +147,23 @@ pub(super) fn blocking(observer: &Observer<'_>, history: &History) -> Option<Occ
     let detail = Detail::Blocking { longest, failures, is_ordered, held };
     let one = Occurrence::new(SymptomKind::Stalled, history, time, evidence, detail);
     Some(Occurrence { is_ongoing: end.is_none(), is_minor: long.is_none(), ..one })
+}
+
+/// Whether a call was already slow when its consumer stopped, hung or discarded its result.
+fn is_abandoned(observer: &Observer<'_>, call: &Call) -> bool {
+    // An interrupted call ends just before its consumer stops.
+    let until = observer.first_at(observer.end_ms(call.end) + 1);
+    let stop = observer.stop_of(call.client, call.start, until).map(|(stop, _)| stop);
+    let discarded = || {
+        let is_own = |fact: &Fact| matches!(*fact, Fact::ResultDiscarded { client, msg, .. } if client == call.client && msg == call.msg);
+        observer.facts(call.end?, until).find(|(_, fact)| is_own(fact)).map(|(index, _)| index)
+    };
+
+    let is_slow = |call: &Call| {
+        observer.duration_ms(call) >= LONG_STALL_MS && observer.is_slower_than_usual(call)
+    };
+    is_slow(call)
+        && stop.or_else(discarded).is_some_and(|end| is_slow(&Call { end: Some(end), ..*call }))
 }
 
 /// Iterates over the next messages in the queue of a call that a consumer group subscribes to.

@@ -9,7 +9,6 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, FactRecord, ResetHow, StopKind};
 use lockstep_sim::protocol::pop::{ActKind, GrpcKind, PopFact, SimpleMode};
 use lockstep_sim::runtime::names::TopicUse;
-use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
 use super::order_key::{Stream, StreamOrder};
@@ -19,10 +18,10 @@ use super::Mark;
 
 /// A message that has been stored in its topic.
 #[derive(Clone, Debug)]
-struct Stored {
+pub(super) struct Stored {
     known: Known,
     /// Its copies in the store, including those in retry and dead-letter topics.
-    copies: Vec<(MessageQueue, u32)>,
+    pub copies: Vec<(MessageQueue, u32)>,
 }
 
 /// A consumer's hold on a message.
@@ -48,11 +47,11 @@ pub(super) struct Source<'a> {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Feed {
-    readers: Vec<Reader>,
+    pub(super) readers: Vec<Reader>,
     subscriptions: Subscriptions,
     orders: BTreeMap<Stream, StreamOrder>,
     /// By message id.
-    stored: Vec<Option<Stored>>,
+    pub(super) stored: Vec<Option<Stored>>,
     holds: Vec<Hold>,
     /// For each queue that a classic consumer owns: the end of the offsets that it has pulled.
     pulled: Vec<(ClientId, MessageQueue, u32)>,
@@ -73,19 +72,18 @@ impl Feed {
         &self.readers
     }
 
-    /// Reads the next fact. The session's world is that of the fact's event or a later one.
-    pub(crate) fn observe(&mut self, session: &Session, record: &FactRecord) {
-        let source = Source {
-            world: session.world(),
-            journal: session.journal(),
-            facts: Some(session.facts()),
-            violations: session.recorded_violations(),
-        };
-        self.observe_in(source, record);
+    /// Takes the subscriptions from the world, for a run whose journal is not known.
+    pub(super) fn adopt_subscriptions(&mut self, world: &World, event: u32) {
+        let names = &world.shared.names;
+        self.subscriptions.adopt(names);
+        for group in (0..names.groups.len() as u16).map(GroupId) {
+            self.reader((group, None));
+        }
+        self.resubscribe(world, event);
     }
 
-    /// Like [`Self::observe`], for a run without a session.
-    pub(super) fn observe_in(&mut self, source: Source<'_>, record: &FactRecord) {
+    /// Reads the next fact.
+    pub(super) fn observe(&mut self, source: Source<'_>, record: &FactRecord) {
         let (world, event) = (source.world, record.event);
         match record.fact {
             Fact::CommandApplied { index } => self.on_command(source, event, index),
@@ -541,7 +539,7 @@ impl Hold {
     }
 }
 
-fn reader_of(world: &World, client: ClientId) -> ReaderId {
+pub(super) fn reader_of(world: &World, client: ClientId) -> ReaderId {
     (world.clients[client.index()].group(), broadcast_consumer(world, client))
 }
 
@@ -555,7 +553,7 @@ pub(crate) fn broadcast_consumer(world: &World, client: ClientId) -> Option<Clie
     names.broadcasts(client).then(|| (0..=client.0).map(ClientId).find(is_same))?
 }
 
-fn is_scripted(world: &World, client: ClientId) -> bool {
+pub(super) fn is_scripted(world: &World, client: ClientId) -> bool {
     grpc_kind(world, client) == Some(GrpcKind::Simple(SimpleMode::Scripted))
 }
 
@@ -564,7 +562,7 @@ fn grpc_kind(world: &World, client: ClientId) -> Option<GrpcKind> {
 }
 
 /// Returns the consumer group whose retry topic a queue belongs to.
-fn retry_group(world: &World, queue: MessageQueue) -> Option<GroupId> {
+pub(super) fn retry_group(world: &World, queue: MessageQueue) -> Option<GroupId> {
     match world.shared.names.topics[queue.topic.index()].usage {
         TopicUse::Retry(group) | TopicUse::PopRetry(group, _) => Some(group),
         _ => None,

@@ -18,7 +18,7 @@ pub(crate) struct Repeat {
     pub previous_event: u32,
 }
 
-/// Duplicates and missing messages, read while a world runs. Order is not tracked.
+/// Duplicates and missing messages, read while a world runs. Order and queues are not tracked.
 #[derive(Default)]
 pub(crate) struct LiveOutcomes(Processed);
 
@@ -31,7 +31,7 @@ impl LiveOutcomes {
         record: &FactRecord,
     ) -> Option<Repeat> {
         let feed = &mut self.0.state;
-        feed.observe_in(Source { world, journal, facts: None, violations: &[] }, record);
+        feed.observe(Source { world, journal, facts: None, violations: &[] }, record);
         let (id, msg) = feed.completed.take()?;
         let reader = feed.readers().iter().find(|reader| reader.id == id)?;
         let message = world.shared.message(msg);

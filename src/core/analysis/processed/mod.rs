@@ -1,5 +1,6 @@
 //! The outcomes of a run: for each message group, the messages in the order in which the application
 //! finished them. The Processed column shows them, and the summary and the diagnosis count them.
+//! [`Processed::queue`] gives the lag and the stalls of each queue.
 //!
 //! A message is processed when a listener call succeeds or, for a `SimpleConsumer` without a loop,
 //! when its ack is answered. A failed call adds no entry.
@@ -23,6 +24,7 @@ mod disorder;
 mod feed;
 mod live;
 mod order_key;
+mod queues;
 mod reader;
 mod row_log;
 mod subscriptions;
@@ -31,14 +33,18 @@ mod tally;
 mod tests;
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, Ms, MsgId, TopicId};
+use lockstep_sim::protocol::fact::FactRecord;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
 pub use disorder::Disorder;
 pub(crate) use feed::broadcast_consumer;
-use feed::Feed;
+use feed::{Feed, Source};
 pub(crate) use live::LiveOutcomes;
-use reader::Reader;
+use queues::Dispatcher;
+pub use queues::{QueueHistory, QueueStall, StallKind};
+pub(crate) use queues::{Queues, BLOCKING_MS, LONG_STALL_MS, MIN_STALL_MS};
+use reader::{Reader, ReaderId};
 use row_log::RowLog;
 pub(crate) use tally::Tally;
 
@@ -49,6 +55,7 @@ pub struct Processed {
     /// Number of facts read.
     seen: usize,
     state: Feed,
+    dispatcher: Dispatcher,
 }
 
 /// The outcomes of one message group, or of one series of messages without a message group.
@@ -159,11 +166,41 @@ impl Processed {
         if session.generation() != self.generation {
             *self = Self { generation: session.generation(), ..Self::default() };
         }
-        let facts = session.facts();
+        let source = Source {
+            world: session.world(),
+            journal: session.journal(),
+            facts: Some(session.facts()),
+            violations: session.recorded_violations(),
+        };
+        self.read(source, count);
+    }
+
+    /// Reads the new facts of a run without its session. Order is not tracked, and the subscriptions
+    /// and settings in `world` apply to all of these facts.
+    pub fn feed_facts(&mut self, world: &World, facts: &[FactRecord]) {
+        let Some(first) = facts.get(self.seen) else { return };
+        self.state.adopt_subscriptions(world, first.event);
+        self.read(Source { world, journal: &[], facts: Some(facts), violations: &[] }, facts.len());
+    }
+
+    fn read(&mut self, source: Source<'_>, count: usize) {
+        let facts = source.facts.unwrap_or_default();
         for record in facts.get(self.seen..count.min(facts.len())).unwrap_or_default() {
-            self.state.observe(session, record);
+            self.state.observe(source, record);
+            self.dispatcher.observe(&mut self.state, source, self.seen as u32, record);
             self.seen += 1;
         }
+    }
+
+    pub(crate) fn of(session: &Session) -> Self {
+        let mut processed = Self::default();
+        processed.feed(session);
+        processed
+    }
+
+    /// Iterates over the queues of each consumer group and each broadcasting consumer.
+    pub(crate) fn queues(&self) -> impl Iterator<Item = (ReaderId, &Queues)> {
+        self.state.readers().iter().map(|reader| (reader.id, &reader.queues))
     }
 
     /// Returns the rows of a consumer group in the state `world`, by series, topic and consumer.

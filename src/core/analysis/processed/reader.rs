@@ -7,7 +7,9 @@ use lockstep_sim::protocol::event::Subscribed;
 use lockstep_sim::protocol::fact::FactRecord;
 
 use super::disorder::{Disorder, Order};
+use super::feed::Stored;
 use super::order_key::{OrderKey, Stream};
+use super::queues::{Moment, Queues};
 use super::row_log::{Logged, RowLog};
 use super::Mark;
 
@@ -60,6 +62,9 @@ pub(super) struct Reader {
     pub subscriptions: Vec<Subscribed>,
     /// The number of duplicates that followed a later message of their message group.
     pub stale_duplicates: u32,
+    pub queues: Queues,
+    /// The messages that have started or stopped waiting, until `queues` has them.
+    pub lag_changes: Vec<MsgId>,
     rows: Vec<RowLog>,
     row_of: BTreeMap<Stream, u32>,
     /// By message id.
@@ -75,6 +80,8 @@ impl Reader {
             started: None,
             subscriptions: Vec::new(),
             stale_duplicates: 0,
+            queues: Queues::default(),
+            lag_changes: Vec::new(),
             rows: Vec::new(),
             row_of: BTreeMap::new(),
             progress: Vec::new(),
@@ -160,6 +167,7 @@ impl Reader {
             let row = &mut self.rows[progress.row as usize];
             row.waiting.insert(known.key);
             row.totals(event).waiting += 1;
+            self.lag_changes.push(known.key.msg);
         }
         is_new
     }
@@ -171,6 +179,22 @@ impl Reader {
             row.waiting.remove(progress.known.key);
             row.started.remove(progress.known.key);
             row.totals(event).waiting -= 1;
+            self.lag_changes.push(msg);
+        }
+    }
+
+    pub(super) fn apply_lag_changes(&mut self, now: Moment, stored: &[Option<Stored>]) {
+        for msg in self.lag_changes.drain(..) {
+            let Some(progress) = self.progress[msg.index()] else { continue };
+            if !progress.is_waiting {
+                self.queues.release(now, msg, progress.is_processed);
+                continue;
+            }
+
+            let message = stored.get(msg.index()).and_then(Option::as_ref);
+            let mut copies = message.into_iter().flat_map(|message| &message.copies);
+            let is_read = |topic| self.subscriptions.iter().any(|one| one.topic == topic);
+            self.queues.admit(now, msg, copies.find(|(queue, _)| is_read(queue.topic)).copied());
         }
     }
 

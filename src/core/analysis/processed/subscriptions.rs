@@ -4,7 +4,7 @@
 use lockstep_sim::base::ids::{GroupId, TopicId};
 use lockstep_sim::protocol::command::Subscription;
 use lockstep_sim::protocol::event::Subscribed;
-use lockstep_sim::runtime::names::Names;
+use lockstep_sim::runtime::names::{Names, TopicUse};
 
 use super::reader::ReaderId;
 
@@ -25,6 +25,20 @@ impl Subscriptions {
     pub(crate) fn set_consumer(&mut self, names: &Names, consumer: &str, all: &[Subscription]) {
         self.own.retain(|(name, _)| name != consumer);
         self.own.push((consumer.to_owned(), resolve(names, all)));
+    }
+
+    /// Replaces all subscriptions with the present ones, except those to retry topics.
+    pub(crate) fn adopt(&mut self, names: &Names) {
+        let declared = |all: &[Subscribed]| {
+            let mut all = all.to_vec();
+            all.retain(|one| !matches!(names.topics[one.topic.index()].usage, TopicUse::Retry(_)));
+            all
+        };
+
+        let groups = (0..).map(GroupId).zip(names.groups.iter());
+        self.groups = groups.map(|(id, group)| (id, declared(&group.subscriptions))).collect();
+        let own = names.own_subscriptions.iter();
+        self.own = own.map(|(name, all)| (name.clone(), declared(all))).collect();
     }
 
     pub(crate) fn add_member(&mut self, reader: ReaderId, consumer: &str) {

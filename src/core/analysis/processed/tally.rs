@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MsgId, TopicId};
 use lockstep_sim::protocol::event::Subscribed;
-use lockstep_sim::session::Session;
+use lockstep_sim::world::World;
 
 use super::reader::Reader;
 use super::{Disorder, Entry, Mark, Processed};
@@ -31,11 +31,8 @@ pub(crate) struct Tally {
 }
 
 impl Tally {
-    /// Returns the tallies of a session at its current event, by consumer group.
-    pub(crate) fn all(session: &Session) -> Vec<Self> {
-        let mut processed = Processed::default();
-        processed.feed(session);
-        let world = session.world();
+    /// Returns the tallies of a run that has been fed up to the state `world`, by consumer group.
+    pub(crate) fn all(processed: &Processed, world: &World) -> Vec<Self> {
         let groups = (0..world.shared.names.groups.len() as u16).map(GroupId);
         let readers = groups.flat_map(|group| processed.shown_readers(world, group));
         readers.map(Self::of).collect()

@@ -5,12 +5,12 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
+use lockstep_sim::base::ids::{ClientId, GroupId, MsgId};
 use lockstep_sim::model::Model;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::command::{Command, Subscription};
 use lockstep_sim::protocol::event::Subscribed;
-use lockstep_sim::runtime::names::{Group, TopicUse};
+use lockstep_sim::runtime::names::Group;
 use lockstep_sim::runtime::shared::Shared;
 
 use super::{ownership, Run};
@@ -134,33 +134,6 @@ pub(crate) fn wants_at(run: &Run<'_>, client: ClientId, msg: MsgId, count: usize
     let all = subscriptions_at(run, client, count);
     let own = all.iter().find(|s| s.topic == message.topic);
     own.is_none_or(|s| s.tags.is_empty() || s.tags.contains(&message.tag))
-}
-
-/// Whether the tag filters of all group members matched a message after the first `count` facts;
-/// see [`ownership::wants`].
-pub(crate) fn group_wants_at(
-    run: &Run<'_>,
-    group: GroupId,
-    (queue, msg): (MessageQueue, MsgId),
-    count: usize,
-) -> bool {
-    let names = &run.world.shared.names;
-    // No consumer has changed its subscription, so the journal need not be searched.
-    if names.own_subscriptions.is_empty() {
-        return ownership::wants(run.world, group, queue, msg);
-    }
-    let members = || run.world.clients.iter().filter(|p| p.group() == group);
-    let key =
-        |member: &Process| CommandKey::Subscriptions(names.clients[member.id().index()].clone());
-    let changed = members().any(|member| changed_since(run, &key(member), count));
-    if !changed || names.topics[queue.topic.index()].usage != TopicUse::User {
-        return ownership::wants(run.world, group, queue, msg);
-    }
-    let tag = run.world.shared.message(msg).tag;
-    let of_group = run.world.shared.group(group).subscriptions.iter();
-    let mut of_group = of_group.filter(|s| s.topic == queue.topic);
-    of_group.all(|s| s.tags.is_empty() || s.tags.contains(&tag))
-        && members().all(|p| wants_at(run, p.id(), msg, count))
 }
 
 /// Whether the started members of a consumer group had inconsistent subscriptions after the first

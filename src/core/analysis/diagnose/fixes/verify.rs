@@ -30,7 +30,7 @@ use crate::diagnose::{Cause, Issue, Remedy, RemedyKind, RootFactor, SymptomKind}
 use crate::explain::{why, About};
 use crate::guarantee::Missing;
 use crate::measure::{Detail, Measurement, Proof, Throughput};
-use crate::processed::{Mark, Tally};
+use crate::processed::{Mark, Processed, Tally};
 use crate::summary::Summary;
 
 /// The part of a finding's stalls that may remain without the consumer that it names, in percent.
@@ -387,7 +387,7 @@ impl<'a> Verifier<'a> {
     /// Compares the duplicates of a longer replay with those of the run, continued for as long.
     fn added_duplicates(&self, longer: &Session, end_ms: Ms) -> Option<u32> {
         let count = |session: &Session| {
-            Tally::all(session)
+            Tally::all(&Processed::of(session), session.world())
                 .iter()
                 .map(|tally| tally.marked(Mark::Repeated).count() as u32)
                 .sum::<u32>()

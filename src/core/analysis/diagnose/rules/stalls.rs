@@ -474,8 +474,8 @@ pub(super) fn obstacle_facts(run: &Run<'_>, msg: MsgId, group: GroupId) -> Vec<u
 /// One call held up the queue or its consumer offset. Source: `ProcessQueue.removeMessage`.
 fn long_call(stalled: &Stalled<'_>) -> Option<Attribution> {
     let Stalled { case, observer, stall, .. } = *stalled;
-    let running_ms =
-        |call: &Call| stall.within((observer.at_ms(call.start), observer.end_ms(call.end)));
+    let end_ms = |call: &Call| observer.at_ms(call.start) + observer.duration_ms(call);
+    let running_ms = |call: &Call| stall.within((observer.at_ms(call.start), end_ms(call)));
     let call = case.history.calls.iter().max_by_key(|call| running_ms(call))?;
     let client = call.client;
 
@@ -496,9 +496,9 @@ fn long_call(stalled: &Stalled<'_>) -> Option<Attribution> {
                 client,
                 msg: stall.msg,
                 took_ms: observer.duration_ms(call),
-                runs: call.end.is_none(),
+                runs: observer.is_running(call),
                 waited: held,
-                waited_ms: until_ms.min(observer.end_ms(call.end)) - from_ms,
+                waited_ms: until_ms.min(end_ms(call)) - from_ms,
             };
             Cause::Problem { symptom: Symptom::StandsStill, problem }
         }
