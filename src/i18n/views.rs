@@ -28,7 +28,7 @@ crate::catalogue! {
     plain {
         nothing = "No data yet. Start playback to populate the charts.", "暂无数据。开始播放后将显示图表。";
         lag = "Lag per queue", "各队列堆积";
-        lag_note = "Messages stored but not yet acknowledged", "已存储，尚未确认";
+        lag_note = "Messages stored but not yet processed", "已存储，尚未处理";
         group_lag = "Lag per consumer group", "各消费组堆积";
         group_lag_note = "Total across all queues", "所有队列之和";
         latency = "Latency from storage to processing", "从存储到处理的延迟";
@@ -49,8 +49,8 @@ crate::catalogue! {
         stored_so_far = "total stored", "累计存储";
         handled_so_far = "total processed", "累计处理";
         handling = "processing", "处理中";
-        suspended = "suspended", "挂起";
-        unowned = "no owner", "无持有者";
+        suspended = "blocked", "被阻塞";
+        unowned = "not served", "无人处理";
         idle = "idle", "空闲";
         max = "max", "最大";
         calls = "listener p50", "监听器 p50";
@@ -68,8 +68,8 @@ crate::catalogue! {
     with {
         last_minutes(count: i64) = "last {count} min", "最近 {count} 分钟";
         last_seconds(count: i64) = "last {count} s", "最近 {count} 秒";
-        stood(queue: &str) = "{queue} suspended", "{queue} 挂起";
-        time_note(total: &str) = "Measured over {total}. Labels show how long each queue was suspended or had no owner.", "统计时长为 {total}；图中数值表示各队列处于挂起或无持有者状态的时长";
+        stood(queue: &str) = "{queue} stalled", "{queue} 停滞";
+        time_note(total: &str) = "Measured over {total}. Labels show how long each queue was stalled: blocked by one message, or not served.", "统计时长为 {total}；图中数值表示各队列停滞（被一条消息阻塞或无人处理）的时长";
         load_note(mean: &str) = "Messages stored; dotted line: mean ({mean})", "已存储的消息数；虚线表示平均值（{mean}）";
         hot(group: &str, part: u32, queue: &str) = "{group} alone accounts for {part} % of the messages in {queue}.", "仅 {group} 一个消息组就占 {queue} 消息量的 {part}%。";
         at_instant(clock: &str) = "At {clock}:", "{clock}：";

@@ -10,6 +10,7 @@ use std::rc::Rc;
 
 pub use buckets::{Bucket, Quantiles, MAX_POINTS};
 pub use ingest::Charts;
+use lockstep_analysis::processed::Processed;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageGroupId, MessageQueue, Ms};
 use lockstep_sim::world::World;
@@ -45,7 +46,7 @@ pub struct QueueLag {
 pub struct GroupLag {
     /// The consumer group.
     pub name: Rc<str>,
-    /// Sum over its queues.
+    /// Sum over its queues, and the messages on their way to a retry queue.
     pub points: Points,
     /// Current lag.
     pub now: i64,
@@ -133,6 +134,19 @@ impl Charts {
     /// Builds the charts of `queues` at `now_ms`, the current time of `world`. See
     /// [`Charts::update`].
     pub fn view(&self, world: &World, queues: &[MessageQueue], now_ms: Ms) -> ChartsView {
+        self.view_with(&self.processed, world, queues, now_ms)
+    }
+
+    /// Like [`Self::view`], with the lag and the stalls of `processed`.
+    pub fn view_with(
+        &self,
+        processed: &Processed,
+        world: &World,
+        queues: &[MessageQueue],
+        now_ms: Ms,
+    ) -> ChartsView {
+        let from_ms = self.begins_ms();
+        let history = |queue| processed.queue(world, self.group(), queue);
         let names = &world.shared.names;
         let brokers = world.shared.names.master_count();
         let name = |queue: MessageQueue| -> Rc<str> {
@@ -145,7 +159,8 @@ impl Charts {
             (names.series[id.index()].name.as_str().into(), hue(names, id))
         };
         let lag = |queue: &MessageQueue| {
-            let points = self.points(|group, q| group == self.group() && q == *queue, now_ms);
+            let history = history(*queue);
+            let points = self.points(|at_ms| history.lag_before(at_ms), now_ms);
             let now = points.last().map_or(0, |(_, value)| *value);
             let peak = points.iter().map(|(_, value)| *value).max().unwrap_or(0);
             QueueLag {
@@ -154,18 +169,19 @@ impl Charts {
                 points,
                 now,
                 peak,
-                stood: self.stood(*queue, now_ms),
+                stood: queue_time::stall_intervals(history, from_ms, now_ms),
             }
         };
         let group = |(index, group): (usize, &lockstep_sim::runtime::names::Group)| {
-            let points = self.points(|g, _| g == GroupId(index as u16), now_ms);
+            let points = self
+                .points(|at_ms| processed.lag_before(world, GroupId(index as u16), at_ms), now_ms);
             let now = points.last().map_or(0, |(_, value)| *value);
             GroupLag { name: group.name.as_str().into(), points, now }
         };
         let (waiting, waiting_hidden) = self.waiting(world, now_ms, &series);
         let buckets = self.buckets(now_ms);
         ChartsView {
-            from_ms: self.begins_ms(),
+            from_ms,
             now_ms,
             bucket_ms: self.bucket_ms(),
             lag: queues.iter().map(lag).collect(),
@@ -174,7 +190,11 @@ impl Charts {
             latencies: buckets.pooled(now_ms),
             time: queues
                 .iter()
-                .map(|q| QueueTime { queue: *q, name: name(*q), spent: self.spent(*q, now_ms) })
+                .map(|q| QueueTime {
+                    queue: *q,
+                    name: name(*q),
+                    spent: Spent::of(history(*q), from_ms, now_ms),
+                })
                 .collect(),
             load: queues
                 .iter()

@@ -45,8 +45,8 @@ fn failed_message_raises_lag_and_suspended_time() {
     assert_eq!((&*a.name, a.now, &*b.name, b.now), ("q1", 5, "q0", 0));
     assert_eq!(now.ranked(None), [1, 0]);
     assert_eq!(now.ranked(Some(b.queue)), [0, 1]);
-    assert!(a.stood.iter().any(|(from, to)| *from > 3_000 && to - from == 1_000), "{:?}", a.stood);
-    assert!(now.time[1].spent.suspended_ms > 500);
+    assert_eq!(a.stood, [(3_200, 5_000)]);
+    assert_eq!(now.time[1].spent.suspended_ms, 1_800);
     assert_eq!(now.time[0].spent.suspended_ms, 0);
     for time in &now.time {
         let Spent { handling_ms, suspended_ms, unowned_ms, idle_ms } = time.spent;
@@ -170,6 +170,7 @@ fn range_shows_its_events_and_initial_state() {
 fn a_queue_behind_an_invisible_message_is_not_idle() {
     let text = include_str!("../../../../www/lessons/06-2-invisible-time.scn");
     let (session, charts) = run(text, 25_000);
-    // From 1 s to 11 s, from 11.1 s to 19 s, from 19.1 s to 22 s.
-    assert_eq!(view(&session, &charts, 25_000).time[0].spent.suspended_ms, 20_800);
+    // A consumer holds a message from 1 s to 19 s and from 19.1 s to 22 s.
+    let expected = Spent { handling_ms: 20_900, idle_ms: 4_100, ..Spent::default() };
+    assert_eq!(view(&session, &charts, 25_000).time[0].spent, expected);
 }
