@@ -2,6 +2,7 @@
 
 use lockstep_analysis::diagnose::{Diagnosis, SymptomKind};
 use lockstep_analysis::guarantee::{can_await_termination, Missing, Promise, Verdict};
+use lockstep_analysis::processed::Disorder;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
 use crate::deployment::DeploymentText;
@@ -185,6 +186,13 @@ impl Speaker<'_> {
         self.verdict_with(verdict, None)
     }
 
+    /// Like [`Self::verdict`], with the consumer group's `disorder` as the outcome of "Processed in
+    /// order". Its check counts pairs of calls, and sees only the stored order.
+    pub fn counted_verdict(&self, verdict: &Verdict, disorder: Disorder) -> String {
+        let is_counted = verdict.guarantee == Guarantee::OrderHandled && !disorder.is_empty();
+        self.verdict_with(verdict, is_counted.then(|| self.disorder_total(disorder)))
+    }
+
     /// Like [`Self::verdict`], for one of `all` verdicts on a diagnosed run. A check that has found
     /// no violation gives way to the findings that it does not cover.
     pub fn diagnosed_verdict(
@@ -193,6 +201,13 @@ impl Speaker<'_> {
         all: &[Verdict],
         diagnosis: &Diagnosis,
     ) -> String {
+        let name = verdict.group.map(|group| self.group(group));
+        let own = diagnosis.summary.groups.iter().filter(|one| Some(one.group.as_str()) == name);
+        let disorder = own.fold(Disorder::default(), |sum, one| sum + one.figures.disorder);
+        if verdict.guarantee == Guarantee::OrderHandled && !disorder.is_empty() {
+            return self.counted_verdict(verdict, disorder);
+        }
+
         let count = |kinds: &[SymptomKind]| {
             let own = diagnosis.symptoms().filter(|one| one.group == verdict.group);
             let total: u32 = own.filter(|one| kinds.contains(&one.kind)).map(|one| one.total).sum();
@@ -219,10 +234,10 @@ impl Speaker<'_> {
         self.verdict_with(verdict, uncovered)
     }
 
-    fn verdict_with(&self, verdict: &Verdict, uncovered: Option<String>) -> String {
+    fn verdict_with(&self, verdict: &Verdict, outcome: Option<String>) -> String {
         let text = GuaranteeText(self.locale);
         let mut parts = match (verdict.promise, verdict.breaches) {
-            _ if uncovered.is_some() => Vec::from_iter(uncovered),
+            _ if outcome.is_some() => Vec::from_iter(outcome),
             (Promise::Given, 0) => vec![text.kept().to_owned()],
             // No run of finite length shows whether a message blocks its queue forever.
             (_, 0) if verdict.guarantee == Guarantee::Progress => Vec::new(),

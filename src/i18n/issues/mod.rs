@@ -109,10 +109,8 @@ impl Speaker<'_> {
         }
         amounts.retain(|(_, total)| *total > 0);
 
-        let describe = |([_, unit], total): (AmountWords, u32)| {
-            resolve_plurals(format!("{} {}", number(total.into()), self.either(unit)))
-        };
-        let mut parts: Vec<String> = amounts.into_iter().map(describe).collect();
+        let mut parts: Vec<String> =
+            amounts.into_iter().map(|amount| self.counted(amount)).collect();
         let groups: std::collections::BTreeSet<GroupId> =
             issue.symptoms.iter().filter_map(|one| one.group).collect();
         parts.extend(
@@ -120,6 +118,16 @@ impl Speaker<'_> {
                 .then(|| IssueText(self.locale).in_groups(&number(groups.len() as i64))),
         );
         (!parts.is_empty()).then(|| parts.join(self.comma()))
+    }
+
+    pub(crate) fn disorder_total(&self, disorder: Disorder) -> String {
+        let amounts = [(OVERTAKEN, disorder.overtaken), (OVERLAPPED, disorder.overlapped)];
+        let amounts = amounts.into_iter().filter(|(_, total)| *total > 0);
+        amounts.map(|amount| self.counted(amount)).collect::<Vec<_>>().join(self.comma())
+    }
+
+    fn counted(&self, ([_, unit], total): (AmountWords, u32)) -> String {
+        resolve_plurals(format!("{} {}", number(total.into()), self.either(unit)))
     }
 
     /// Describes the cause of an issue.

@@ -1,6 +1,8 @@
 //! The guarantee list keeps what happened apart from what the configuration cannot rule out.
 
+use lockstep_analysis::diagnose::Diagnosis;
 use lockstep_analysis::guarantee::verdicts;
+use lockstep_analysis::index::FactIndex;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
 use lockstep_sim::monitor::guarantee::Guarantee;
@@ -50,6 +52,21 @@ fn violation_is_stated_apart_from_the_missing_precondition() {
              {because}"
         )
     );
+}
+
+#[test]
+fn processing_order_has_the_names_and_figures_of_the_counters() {
+    let session = played(
+        "group billing reads orders concurrent, handles in 1s\nconsumer c1 in billing\n\
+         at 1s A1 takes 5s\nat 3s p1 sends A1..A4, every 600ms\nrun until 20s",
+    );
+    let diagnosis = Diagnosis::without_fixes(&session, &FactIndex::of(session.facts()), 20_000);
+    let all = verdicts(&session);
+    let verdict = all.iter().find(|one| one.guarantee == Guarantee::OrderHandled).unwrap();
+
+    let speaker = Speaker { world: session.world(), locale: Locale::En };
+    let line = speaker.diagnosed_verdict(verdict, &all, &diagnosis);
+    assert!(line.starts_with("1 message out of order, 2 messages overlapped;"), "{line}");
 }
 
 #[test]
