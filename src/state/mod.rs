@@ -62,4 +62,6 @@ pub(crate) mod system;
 #[cfg(any(target_arch = "wasm32", test, fuzzing))]
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
 pub(crate) mod teaching;
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod timeline_stalls;
 pub mod trail;

@@ -11,11 +11,12 @@ use std::rc::Rc;
 
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
-use lockstep_analysis::processed::Processed;
-use lockstep_sim::base::ids::{ClientId, Ms};
+use lockstep_analysis::processed::{Processed, QueueStall};
+use lockstep_sim::base::ids::{ClientId, GroupId, Ms};
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 use lockstep_view::history::History;
+use lockstep_view::stage::{LaneView, StageView};
 use lockstep_view::timeline::Timeline;
 
 /// At a higher speed, a sign would outlast the state that it explains.
@@ -71,6 +72,19 @@ impl RunData {
             self.ledger.borrow_mut().update(facts, self.generation);
             self.indexed.set((self.generation, count));
         }
+    }
+
+    /// Returns the lag and the ongoing stall of a lane of `stage`, in the state that the stage shows.
+    pub(crate) fn progress(
+        &self,
+        stage: &StageView,
+        lane: &LaneView,
+        now_ms: Ms,
+    ) -> (i64, Option<QueueStall>) {
+        let Some(group) = &stage.group else { return (lane.lag(), None) };
+        let history =
+            self.processed.queue(self.shown_world(), GroupId(group.index as u16), lane.queue);
+        (history.lag().into(), history.stall(self.stage_ms().unwrap_or(now_ms)))
     }
 
     /// Returns a copy of the world advanced to `now_ms`, which is at or after the current event.

@@ -1,12 +1,13 @@
 //! The broker's side of a scene: queues and their locks.
 
+use lockstep_analysis::processed::StallKind;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party, ProducerId};
 use lockstep_sim::protocol::fact::SendFailure;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::itinerary::{Leg, Station};
-use lockstep_view::stage::{LaneView, LockView, SlotState, SlotView, StageView, StallCause};
+use lockstep_view::stage::{LaneView, LockView, SlotState, SlotView, StageView};
 
 use super::inside::InsideText;
 use super::{
@@ -16,7 +17,6 @@ use super::{
 use crate::diagram::text::type_name;
 use crate::state::activity::{is_rejection, Unstored};
 use crate::state::message::MessageState;
-use crate::state::system::Liveness;
 
 /// Returns the queues of all views. One that several groups read has the states of the first.
 pub(crate) fn lanes(source: &Source<'_>, views: &[StageView], unstored: &[Unstored]) -> Vec<Lane> {
@@ -234,7 +234,7 @@ fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
         _ if source.cue.playground.is_some() => false,
         _ => target.message().and_then(|msg| strip.position(msg)).is_some(),
     });
-    let is_stalled = lane.stands.is_some() || !lane.up || waits_for_hung_owner(source, lane);
+    let is_stalled = source.stall(group, queue).is_some();
     let usual = if final_len > 0 { IN_USE } else { UNUSED };
     let has_routes = !view.ports.is_empty() && view.lanes.iter().filter(|l| !l.retry).count() > 1;
     let writes = |producer: &&lockstep_view::stage::ProducerView| {
@@ -275,7 +275,7 @@ fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
             None
         },
         other_owners: Vec::new(),
-        rank: rank.unwrap_or(if is_stalled { TROUBLED } else { usual }),
+        rank: rank.unwrap_or(if is_stalled || !lane.up { TROUBLED } else { usual }),
     }
 }
 
@@ -297,15 +297,16 @@ fn lag(
         return Status::new(Tone::Alert, [stage.reset(&offset.to_string())]);
     }
 
-    // While a master is down, a consumer without a local offset continues from that of the slave.
-    let uses_slave = !lane.up && lane.rows.is_empty();
-    let offset = if uses_slave { committed.unwrap_or(lane.min) } else { lane.next };
-    let lag = source.text().lag((lane.max - offset).max(0));
+    let unprocessed = source.lag(group, lane.queue);
+    let lag = source.text().lag(unprocessed);
 
     // Broadcasting consumers keep their offsets themselves.
     let broadcasts = source.world.shared.names.group_broadcasts(group);
-    let uncommitted = if broadcasts { 0 } else { offset - committed.unwrap_or(lane.min) };
-    let tone = if lane.stands.is_some() { Tone::Waiting } else { Tone::Quiet };
+    let broker_lag = lane.max - committed.unwrap_or(0).max(lane.min);
+    let uncommitted = if broadcasts { 0 } else { broker_lag - unprocessed };
+
+    let is_stalled = source.stall(Some(group), lane.queue).is_some();
+    let tone = if is_stalled { Tone::Waiting } else { Tone::Quiet };
     match stage.limits(lane) {
         Some(note) => Status::new(tone, [stage.joined(note, &lag), note.to_owned()]),
         None if uncommitted > 0 => Status::new(
@@ -339,18 +340,10 @@ fn has_offset(source: &Source<'_>, group: GroupId, lane: &LaneView) -> bool {
         || lane.min == 0 && source.system().members(group).next().is_some()
 }
 
-/// Whether a queue has messages and only hung consumers. The released `StallCause` lacks this case.
-pub(super) fn waits_for_hung_owner(source: &Source<'_>, lane: &LaneView) -> bool {
-    let is_hung = |id| source.system().consumer(id).liveness == Liveness::Hung;
-    lane.lag() > 0 && !lane.rows.is_empty() && lane.rows.iter().all(|row| is_hung(row.client))
-}
-
 /// Whether a queue delivers nothing.
-fn is_stopped(source: &Source<'_>, lane: &LaneView) -> bool {
-    waits_for_hung_owner(source, lane)
-        || lane.stands.as_ref().is_some_and(|cause| {
-            source.blocks_queue() || matches!(cause, StallCause::OwnerGone | StallCause::NoOwner)
-        })
+fn is_stopped(source: &Source<'_>, group: Option<GroupId>, lane: &LaneView) -> bool {
+    let stall = source.stall(group, lane.queue);
+    stall.is_some_and(|kind| source.blocks_queue() || kind == StallKind::Unserved)
 }
 
 fn status(
@@ -390,12 +383,12 @@ fn status(
         _ if is_unassigned => (Tone::Waiting, vec![source.diagram_text().unassigned().to_owned()]),
         _ if lane.max == 0 => (Tone::Quiet, vec![text.empty().to_owned()]),
         _ if group.is_none() => (Tone::Quiet, vec![stage.stored(&lane.max.to_string())]),
-        (.., 0) if is_busy && is_stopped(source, lane) => {
+        (.., 0) if is_busy && is_stopped(source, group, lane) => {
             (Tone::Waiting, vec![text.stalled_briefly().to_owned()])
         }
         (.., 0) if is_busy => (Tone::Quiet, Vec::new()),
         (.., 0) => (Tone::Quiet, vec![text.up_to_date().to_owned()]),
-        _ if is_stopped(source, lane) => {
+        _ if is_stopped(source, group, lane) => {
             (Tone::Waiting, vec![text.stalled_with(waiting), text.waiting(waiting)])
         }
         _ => (Tone::Quiet, vec![text.waiting(waiting)]),
@@ -476,8 +469,12 @@ fn offsets(source: &Source<'_>, group: GroupId, lane: &LaneView, pull: Option<i6
     } else {
         vec![text.no_consumer_offset().to_owned(), text.no_offset().to_owned()]
     };
-    let lag = text.lag(lane.lag());
-    let stalled = is_stopped(source, lane).then(|| stage.joined(&lag, text.stalled_briefly()));
+
+    // The lessons about offsets teach the lag as the distance to the maximum offset.
+    let lag =
+        text.lag(if source.cue.is_lesson { lane.lag() } else { source.lag(group, lane.queue) });
+    let stalled =
+        is_stopped(source, Some(group), lane).then(|| stage.joined(&lag, text.stalled_briefly()));
     let notes = match pull {
         Some(offset) => vec![text.next_pull(offset), text.next_pull_briefly(offset)],
         None if has_offset => stalled.into_iter().chain(committed).chain([lag]).collect(),

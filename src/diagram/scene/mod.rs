@@ -26,7 +26,7 @@ mod views;
 use std::rc::Rc;
 
 use lockstep_analysis::processed::Processed;
-use lockstep_sim::base::ids::{BrokerId, Ms, MsgId, Party, TopicId};
+use lockstep_sim::base::ids::{BrokerId, GroupId, MessageQueue, Ms, MsgId, Party, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::Blocking;
 use lockstep_sim::session::Session;
@@ -196,6 +196,10 @@ impl Source<'_> {
 
     fn stage_text(&self) -> StageText {
         StageText(self.locale)
+    }
+
+    fn lag(&self, group: GroupId, queue: MessageQueue) -> i64 {
+        self.processed.queue(self.world, group, queue).lag().into()
     }
 
     /// Whether a message blocks its whole queue, and not only its message group.

@@ -1,12 +1,12 @@
 //! States that end within their millisecond. A travelling token stretches that millisecond, so a word
 //! such as "idle" or "stalled" would describe a wait that never takes place.
 
+use lockstep_analysis::processed::StallKind;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue};
 use lockstep_view::itinerary::Station;
 use lockstep_view::pool::Pool;
-use lockstep_view::stage::{StageView, StallCause};
 
-use super::{group_of, Source};
+use super::Source;
 use crate::state::activity::Transfer;
 
 impl Source<'_> {
@@ -23,31 +23,23 @@ impl Source<'_> {
         }
     }
 
-    /// Removes the stalls that end at the shown instant.
-    pub(super) fn without_passing_stalls(&self, mut view: StageView) -> StageView {
-        let group = group_of(&view);
+    /// Returns the way in which a queue is stalled, unless that ends at the shown instant.
+    pub(super) fn stall(&self, group: Option<GroupId>, queue: MessageQueue) -> Option<StallKind> {
+        let kind = self.processed.queue(self.world, group?, queue).stall(self.now_ms)?.kind;
         let is_member =
             |client: ClientId| self.after_travel().started(client).map(|own| own.group) == group;
 
-        for lane in &mut view.lanes {
-            let mut transfers =
-                self.transfers().filter(|one| one.queue == lane.queue && is_member(one.client));
-            let has_ended = match lane.stands {
-                None | Some(StallCause::Suspended { .. } | StallCause::BackOff { .. }) => false,
-                // The attempts of a failing message belong to its stall.
-                Some(StallCause::Retrying { .. }) => {
-                    self.blocks_queue() && self.legs.iter().any(|leg| {
-                        leg.group == group
-                            && matches!(leg.to, Station::Acked { queue, .. } if queue == lane.queue)
-                    })
-                }
-                Some(_) => transfers.next().is_some(),
-            };
-            if has_ended {
-                lane.stands = None;
-            }
-        }
-        view
+        let has_ended = if kind == StallKind::Unserved {
+            self.transfers().any(|one| one.queue == queue && is_member(one.client))
+        } else {
+            // The attempts of a failing message belong to its stall.
+            self.blocks_queue()
+                && self.legs.iter().any(|leg| {
+                    leg.group == group
+                        && matches!(leg.to, Station::Acked { queue: of, .. } if of == queue)
+                })
+        };
+        (!has_ended).then_some(kind)
     }
 
     /// Returns the transfers in the rest of this instant.

@@ -1,14 +1,13 @@
 //! The Processed column of a scene.
 
-use lockstep_analysis::processed::{self, Entry, Mark};
+use lockstep_analysis::processed::{self, Entry, Mark, StallKind};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MsgId, Party};
 use lockstep_view::itinerary::{Leg, Station};
 use lockstep_view::stage::{
-    hue, LaneView, Named, SlotState, SlotView, StageView, StallCause, TokenLocation, TokenView,
+    hue, LaneView, Named, SlotState, SlotView, StageView, TokenLocation, TokenView,
 };
 
-use super::broker::waits_for_hung_owner;
 use super::gaps::{self, Absent};
 use super::{
     by_group, group_of, Chip, Cue, Earlier, Lane, Row, Source, Status, Strip, Tone, IN_USE,
@@ -315,22 +314,18 @@ fn fill(
     let absent: Vec<Absent> = unstored.chain(skipped).collect();
     let gap =
         gaps::place(source, &mut row.strip, found.missing, if count > 0 { &absent } else { &[] });
-    // A consumer works through its cache while the broker is down.
-    let is_busy = |lane: &LaneView| lane.slots.iter().any(|slot| slot.state == SlotState::Away);
-    let is_stalled = unfinished.clone().any(|(lane, slot)| {
-        let is_held_up = source.blocks_queue()
-            || !matches!(
-                lane.stands,
-                Some(StallCause::Suspended { .. } | StallCause::Retrying { .. })
-            )
-            || matches!(slot.state, SlotState::Blocked | SlotState::Retry(_));
-        // The message group still moves in its old queue, while its new one awaits an owner.
-        let moves_elsewhere = matches!(lane.stands, Some(StallCause::NoOwner))
-            && unfinished.clone().any(|(_, slot)| slot.state == SlotState::Away);
-        lane.stands.is_some() && is_held_up && !moves_elsewhere
-            || !lane.up && !is_busy(lane)
-            || waits_for_hung_owner(source, lane)
-    });
+    let is_stalled =
+        unfinished.clone().any(|(lane, slot)| match source.stall(Some(group), lane.queue) {
+            None => false,
+            // The message group may still move in its old queue, while its new one awaits an owner.
+            Some(StallKind::Unserved) => !unfinished.clone().any(|(other, slot)| {
+                slot.state == SlotState::Away && source.stall(Some(group), other.queue).is_none()
+            }),
+            Some(_) => {
+                source.blocks_queue()
+                    || matches!(slot.state, SlotState::Blocked | SlotState::Retry(_))
+            }
+        });
     let latest = found.entries.last().map(|entry| world.shared.message(entry.msg));
     let is_open = |name: &&Named| processed.position(world, group, found, name.msg).is_none();
     let outside = outside.iter().copied().filter(|name| is_own(name.msg)).filter(is_open);

@@ -63,7 +63,14 @@ impl Source<'_> {
                 opened: None,
                 history: self.history,
             };
-            self.without_passing_stalls(project(self.world, &options).without_departures(self.legs))
+            let mut view = project(self.world, &options).without_departures(self.legs);
+
+            // The projection only names the cause of a stall.
+            let group = group_of(&view);
+            for lane in &mut view.lanes {
+                lane.stands.take_if(|_| self.stall(group, lane.queue).is_none());
+            }
+            view
         };
         let count = if self.shows_all() { MAX_VIEWS } else { 1 };
         pairs.into_iter().take(count).map(view).collect()

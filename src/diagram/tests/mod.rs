@@ -24,6 +24,8 @@ mod rows;
 #[cfg(not(target_arch = "wasm32"))]
 mod screens;
 mod small_systems;
+#[cfg(not(target_arch = "wasm32"))]
+mod stalls;
 mod states;
 mod subjects;
 #[cfg(not(target_arch = "wasm32"))]

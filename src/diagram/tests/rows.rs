@@ -150,6 +150,6 @@ fn a_master_that_is_down_says_whose_offsets_its_lag_uses() {
     );
 
     let (scene, _) = player.scene((Stop::Outcome, 17_000), Locale::En);
-    assert_eq!(scene.lanes[0].lag.words[0].text, "lag 3");
+    assert_eq!(scene.lanes[0].lag.words[0].text, "lag 0 · 3 uncommitted");
     assert_eq!(scene.brokers[0].status.words[0].text, "down · offsets of s1");
 }

@@ -1,6 +1,7 @@
 //! The diagrams of generated systems are complete, agree with the engine, and have no overlaps.
 
 use fastrand::Rng;
+use lockstep_analysis::processed::Processed;
 use lockstep_sim::base::ids::{BrokerId, GroupId, MessageQueue, TopicId};
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::world::World;
@@ -57,6 +58,9 @@ fn check_systems(is_workbench: bool) {
         let mut first_details = vec![None; viewports.len()];
         for now_ms in [rng.i64(2_000..END_MS / 2), rng.i64(END_MS / 3..END_MS)] {
             let scene = player.scene_with(&cue, (index, Some(topic)), now_ms, locale);
+            let mut processed = Processed::default();
+            processed.feed(&player.session);
+
             for (viewport, first_detail) in viewports.iter().zip(&mut first_details) {
                 let picture = Picture::of(&scene, &cue, *viewport, locale);
                 let detail = picture.metrics.detail;
@@ -64,6 +68,7 @@ fn check_systems(is_workbench: bool) {
 
                 let mut check = Check {
                     world: player.session.world(),
+                    processed: &processed,
                     group: GroupId(index as u16),
                     picture: &picture,
                     locale,
@@ -101,6 +106,7 @@ fn check_systems(is_workbench: bool) {
 /// Compares a picture with the state of the engine.
 struct Check<'a> {
     world: &'a World,
+    processed: &'a Processed,
     group: GroupId,
     picture: &'a Picture,
     locale: Locale,
@@ -177,9 +183,8 @@ impl Check<'_> {
                 continue;
             }
 
-            let (min, max) = world.brokers[queue.broker.index()].store.range(queue);
-            let offset = self.local_offset(queue).or(committed).unwrap_or(min);
-            let lag = SceneText(self.locale).lag((max - offset).max(0));
+            let unprocessed = self.processed.queue(world, self.group, queue).lag();
+            let lag = SceneText(self.locale).lag(unprocessed.into());
             self.that(
                 self.has_text(row, |text| text.split(" · ").next() == Some(&lag)),
                 &format!("q{} has {lag}", queue.id),
@@ -194,17 +199,6 @@ impl Check<'_> {
                 );
             }
         }
-    }
-
-    /// Returns the offset in the consumer that has a queue.
-    fn local_offset(&self, queue: MessageQueue) -> Option<i64> {
-        let clients = self.world.clients.iter().filter_map(|process| process.classic());
-        let members = clients.filter(|client| {
-            client.group == self.group && !matches!(client.status, Status::Ended(_))
-        });
-        let holders = members.filter_map(|client| Some((client, client.process_queue(queue)?)));
-        let (holder, _) = holders.min_by_key(|(_, cache)| cache.dropped)?;
-        holder.offsets.get(&queue).copied().filter(|offset| *offset >= 0)
     }
 
     /// Each token is the record at its offset, and the marker separates those before the committed one.

@@ -74,6 +74,18 @@ impl<'a> Observed<'a> {
         self.world.shared.names.topics[queue.topic.index()].usage == TopicUse::User
     }
 
+    /// Returns the queue of a consumer group that has been stalled the longest.
+    pub(super) fn stalled_queue(&self, group: GroupId) -> Option<MessageQueue> {
+        let shared = &self.world.shared;
+        let subscriptions = shared.group(group).subscriptions.iter();
+        let queues = subscriptions.flat_map(|one| shared.names.read_queues(one.topic));
+        let stalls = queues.filter_map(|queue| {
+            let stall = self.processed.queue(&self.world, group, queue).stall(self.now_ms())?;
+            Some((stall.from_ms, queue))
+        });
+        stalls.min().map(|(_, queue)| queue)
+    }
+
     /// Iterates over all messages, oldest first.
     pub(super) fn messages(&self) -> impl DoubleEndedIterator<Item = MsgId> {
         (0..self.world.shared.messages.len() as u32).map(MsgId)

@@ -207,6 +207,30 @@ impl<'a> Writer<'a> {
         (!stranded.is_empty()).then(|| self.words.stranded(&self.messages(&stranded)))
     }
 
+    /// Names an ongoing stall, unless one of the `stated` claims is about a stall.
+    fn ongoing_stall<'c>(&self, mut stated: impl Iterator<Item = &'c Claim>) -> Option<String> {
+        let is_about_stall = |claim: &Claim| match claim.consequence {
+            Consequence::Stalled {
+                reason: Reason::Scheduled { .. } | Reason::Wheel { .. },
+                ..
+            } => false,
+            Consequence::Stalled { .. }
+            | Consequence::Failing { .. }
+            | Consequence::LockHeld { .. } => true,
+            _ => false,
+        };
+        if stated.any(is_about_stall) {
+            return None;
+        }
+
+        let queue = self.run.stalled_queue(self.shown)?;
+        let sentence = self.words.is_stalled(&self.speaker.queue(queue));
+        if self.run.groups().count() == 1 {
+            return Some(sentence);
+        }
+        Some(self.text.in_group(self.name(self.speaker.group(self.shown)), &sentence))
+    }
+
     fn next_call(&self, claim: &Claim, at_ms: Ms) -> Option<String> {
         let Consequence::Stalled { messages, .. } = &claim.consequence else { return None };
         Some(self.words.next_call(&self.speaker.msg(messages[0]), &self.time_until(at_ms)))

@@ -272,7 +272,14 @@ impl Reader<'_> {
             shelf: shared.names.dead_letters_of(queue.topic).map(|_| ShelfKind::Dead),
             names: source.queue_names(queue),
             status: next
-                .map(|next| quiet(source.text().lag((max - next).max(0))))
+                .zip(lane)
+                .map(|(next, lane)| {
+                    if source.cue.is_lesson {
+                        quiet(source.text().lag((max - next).max(0)))
+                    } else {
+                        lane.lag.clone()
+                    }
+                })
                 .or_else(|| (min > 0).then(|| quiet(format!("{} {min}", text.minimum()))))
                 .unwrap_or_default(),
             wait: None,

@@ -360,6 +360,7 @@ impl Narrator {
             writer.cause(main, findings.issue.as_ref()),
             writer.gap(main),
             writer.stranded(main),
+            writer.ongoing_stall([main].into_iter().chain(&statement.other)),
             writer.setting_at_work(main),
             findings.next_call_ms.and_then(|at_ms| writer.next_call(main, at_ms)),
         ];
@@ -458,7 +459,8 @@ fn before_changes(writer: &Writer<'_>, report: &mut Report) -> Option<Statement>
     report.sentence = Some(sentence);
     report.kind = "invitation";
     if let (None, Some(worst)) = (report.goal, worst) {
-        report.note = writer.sentence(&worst).1;
+        let stall = writer.stranded(&worst).or_else(|| writer.ongoing_stall([&worst].into_iter()));
+        report.note = writer.join([writer.sentence(&worst).1].into_iter().chain(stall));
         report.board.concern = Concern::of(&worst.consequence);
     }
     None

@@ -57,7 +57,7 @@ fn start(text: &str, at_ms: Ms) -> (Scenario, Session) {
 }
 
 impl Player {
-    fn new(text: &str, now_ms: Ms) -> Self {
+    pub(crate) fn new(text: &str, now_ms: Ms) -> Self {
         let ((scenario, session), experiment) = (start(text, now_ms), Experiment::new(text));
         let (source, locale) = (text.to_owned(), Locale::En);
         Self { scenario, session, now_ms, locale, pause_ms: 300, source, generation: 0, experiment }
