@@ -60,7 +60,9 @@ fn List(props: &Props) -> Html {
     };
     let queues = view.lanes.iter().map(|lane| {
         let is_open = view.lanes.len() <= MAX_OPEN_QUEUES || is_selected(lane);
-        queue(lane, is_open, &view.consumers, text)
+        let (lag, stall) = frame.core.read().progress(view, lane, frame.now_ms);
+        let words = queue_words(lane, lag, stall.is_some(), &view.consumers, text);
+        queue(lane, is_open, words, text)
     });
 
     let choose = use_callback(on.clone(), |event: MouseEvent, on| {
@@ -96,7 +98,13 @@ fn List(props: &Props) -> Html {
 }
 
 /// Describes a queue: its owner, its offsets and the cause of a stall.
-fn queue_words(lane: &LaneView, consumers: &[ConsumerView], text: StageText) -> String {
+fn queue_words(
+    lane: &LaneView,
+    lag: i64,
+    is_stalled: bool,
+    consumers: &[ConsumerView],
+    text: StageText,
+) -> String {
     let owner = match &lane.lock {
         LockView::Held { name, gone: false, .. } => text.owned_by(name),
         LockView::Held { name, gone: true, .. } => text.owned_by_gone(name),
@@ -113,7 +121,7 @@ fn queue_words(lane: &LaneView, consumers: &[ConsumerView], text: StageText) -> 
             text.read_by(&names.join(", "))
         }
     };
-    let [next, max, lag] = [lane.next, lane.max, lane.lag()].map(crate::i18n::number);
+    let [next, max, lag] = [lane.next, lane.max, lag].map(crate::i18n::number);
     let mut words = vec![format!("{}: {owner}", lane.name), text.offsets(&next, &max, &lag)];
     words.extend((lane.min > 0).then(|| text.first_stored(&crate::i18n::number(lane.min))));
     words.extend(lane.reset.map(|offset| text.reset_waits(&crate::i18n::number(offset))));
@@ -125,16 +133,20 @@ fn queue_words(lane: &LaneView, consumers: &[ConsumerView], text: StageText) -> 
         consumers.iter().filter(|c| lane.rows.iter().any(|row| row.cut && row.client == c.id));
     words.extend(cut.map(|consumer| format!("{} {}", consumer.name, text.cut_off())));
     words.extend(text.limits(lane).map(str::to_owned));
-    words.extend(lane.stands.as_ref().map(|stands| text.stands(stands)));
+    match &lane.stands {
+        Some(cause) => words.push(text.stands(cause)),
+        None if is_stalled => words.push(text.stands_still().to_owned()),
+        None => {}
+    }
     words.join(", ")
 }
 
-fn queue(lane: &LaneView, is_open: bool, consumers: &[ConsumerView], text: StageText) -> Html {
+fn queue(lane: &LaneView, is_open: bool, words: String, text: StageText) -> Html {
     let id = subject_id(Subject::Queue(lane.queue));
     let slots = if is_open { &lane.slots[..] } else { &[] };
     html! {
         <li key={id.clone()}>
-            { line(id, queue_words(lane, consumers, text)) }
+            { line(id, words) }
             <ol>
                 { for slots.iter().map(|slot| {
                     let id = subject_id(Subject::Message(slot.name.msg));

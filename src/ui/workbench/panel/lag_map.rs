@@ -110,18 +110,19 @@ impl CellProps {
             .history
             .iter()
             .map(|run| Span::new(run.step, now_ms - run.from_ms, now_ms - run.until_ms));
-        let stalled_ms = lane.since_ms.map_or(0, |since_ms| now_ms - since_ms).max(MIN_STALL_MS);
-        let stall = lane.stands.as_ref().map(|_| Span::new(STALL, stalled_ms, 0));
+        let (lag, stall) = frame.core.read().progress(&frame.stage, lane, now_ms);
+        let underline =
+            stall.map(|stall| Span::new(STALL, (now_ms - stall.from_ms).max(MIN_STALL_MS), 0));
 
         Self {
             queue: lane.queue,
             name: StageText(frame.locale).lane(lane).into(),
-            spans: levels.chain(stall).collect(),
-            lag: lane.lag(),
+            spans: levels.chain(underline).collect(),
+            lag,
             stored: lane.max - lane.min,
             class: classes!(
                 "lag-cell",
-                lane.stands.is_some().then_some("is-stalled"),
+                stall.is_some().then_some("is-stalled"),
                 frame.parting.contains(&lane.queue).then_some("is-different"),
                 (frame.selection == Some(Subject::Queue(lane.queue))).then_some("is-selected"),
             ),

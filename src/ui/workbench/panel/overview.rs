@@ -36,7 +36,11 @@ pub(super) fn Overview(super::Props { frame, on }: &super::Props) -> Html {
     let columns = count.div_ceil(count.div_ceil((width / MIN_CARD_W) as usize));
     let room = width / columns as f64 - PADDING_W;
 
-    let card = |card: Card| {
+    let card = |mut card: Card| {
+        let world = run.shown_world();
+        let lag = |queue| i64::from(run.processed.queue(world, card.group, queue).lag());
+        card.lag = world.shared.names.read_queues(card.topic).into_iter().map(lag).sum();
+
         let (kind, name, shown) = group_of(&frame.stage, &card, StageText(frame.locale));
         let key = format!("{}-{}", card.topic.0, card.group.0);
         html! { <CardButton {key} {card} {name} {kind} {shown} {room} locale={frame.locale} on={on.clone()} /> }

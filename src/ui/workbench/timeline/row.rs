@@ -38,6 +38,9 @@ pub struct Named {
     pub owners: Vec<AttrValue>,
     /// Description of each gap's cause.
     pub causes: Vec<AttrValue>,
+    /// The intervals in which the queue was stalled, and their tooltip.
+    pub stalls: Vec<(Ms, Ms)>,
+    pub stall_title: &'static str,
 }
 
 /// Properties of [`Row`].
@@ -102,6 +105,12 @@ pub fn Row(props: &Props) -> Html {
                 { for row.gaps.iter().zip(&named.causes).map(|(g, cause)| gap(view, g, cause)) }
                 { for row.renewals.iter().map(|at_ms| html! {
                     <i key={*at_ms} class="tl-renewal" style={format!("left:{}px", Px(view.x(*at_ms) - 1.0))}></i>
+                }) }
+            </div>
+            <div key="stalls">
+                { for named.stalls.iter().map(|&(from_ms, to_ms)| {
+                    let (x, width) = view.span(from_ms, to_ms);
+                    html! { <div key={from_ms} class="tl-stall" title={named.stall_title} style={across(x, width)}></div> }
                 }) }
             </div>
             <div key="pauses" class="tl-pauses">

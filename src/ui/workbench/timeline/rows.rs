@@ -6,7 +6,6 @@ use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, Ms, MsgId};
 use lockstep_sim::runtime::shared::Shared;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::stage;
-use lockstep_view::stage::LaneView;
 use lockstep_view::timeline::{GapCause, GapView, Mark, RowKey, RowView, Timer, TimerKind, Window};
 use yew::AttrValue;
 
@@ -16,9 +15,11 @@ use super::minimap;
 use super::row::Named;
 use crate::i18n::number;
 use crate::i18n::sentence::{queue_name, Speaker};
+use crate::i18n::stage::StageText;
 use crate::i18n::timeline::TimelineText;
 use crate::state::frame::Frame;
 use crate::state::run::RunData;
+use crate::state::timeline_stalls::timeline_stalls;
 use crate::ui::token::Hue;
 
 /// Maximum number of timers considered; more would not fit on the screen.
@@ -121,7 +122,8 @@ impl Projection {
         };
         let old = std::mem::take(&mut self.rows);
         let keep = |row: RowView| {
-            let named = named(shared, row, TimelineText(frame.locale));
+            let stalls = timeline_stalls(&core.processed, core.session.world(), row.key, &window);
+            let named = named(shared, row, stalls, TimelineText(frame.locale));
             // Reuse the `Rc` of an unchanged row, so that Yew's comparison is cheap.
             let kept = old.iter().find(|old| ***old == named).cloned();
             kept.unwrap_or_else(|| Rc::new(named))
@@ -209,7 +211,7 @@ fn group_of(core: &RunData, client: ClientId) -> Option<GroupId> {
     core.session.world().clients.get(client.index()).map(|c| c.group())
 }
 
-fn named(shared: &Shared, row: RowView, texts: TimelineText) -> Named {
+fn named(shared: &Shared, row: RowView, stalls: Vec<(Ms, Ms)>, texts: TimelineText) -> Named {
     let cause = |gap: &GapView| match gap.cause {
         GapCause::NoOwner => texts.no_owner().into(),
         GapCause::LockOf(owner) => texts.lock_of(&shared.names.clients[owner.index()]).into(),
@@ -229,6 +231,8 @@ fn named(shared: &Shared, row: RowView, texts: TimelineText) -> Named {
             .map(|b| shared.names.clients[b.client.index()].clone().into())
             .collect(),
         causes: row.gaps.iter().map(cause).collect(),
+        stalls,
+        stall_title: StageText(texts.0).stands_still(),
         row,
     }
 }
@@ -272,7 +276,8 @@ fn label(frame: &Frame, shared: &Shared, key: RowKey) -> Label {
         RowKey::Queue(queue) => {
             let lane = frame.stage.lanes.iter().find(|lane| lane.queue == queue);
             let name = lane.map(|lane| AttrValue::from(&*lane.name)).unwrap_or_default();
-            let lag = lane.map(LaneView::lag);
+            let lag =
+                lane.map(|lane| frame.core.read().progress(&frame.stage, lane, frame.now_ms).0);
             (Subject::Queue(queue), name, queue_name(shared, queue), lag)
         }
         RowKey::MessageGroup(group) => {

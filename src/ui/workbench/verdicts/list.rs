@@ -4,7 +4,9 @@
 use std::rc::Rc;
 
 use lockstep_analysis::guarantee::{Promise, Verdict};
+use lockstep_analysis::processed::Disorder;
 use lockstep_sim::base::ids::{GroupId, Ms};
+use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 
@@ -38,13 +40,19 @@ pub fn List(props: &Props) -> Html {
     let speaker = Speaker { world: core.session.world(), locale: *locale };
     let mut groups: Vec<Option<GroupId>> = verdicts.iter().map(|v| v.group).collect();
     groups.dedup();
+    let disorder = |verdict: &Verdict| {
+        let group = verdict.group.filter(|_| verdict.guarantee == Guarantee::OrderHandled);
+        let rows = group.into_iter().flat_map(|group| core.processed.rows(speaker.world, group, 0));
+        rows.fold(Disorder::default(), |sum, row| sum + row.disorder)
+    };
+
     html! {
         <div>
             <p class="small muted">{ text.until_now() }</p>
             { for groups.into_iter().map(|group| html! {
                 <section key={format!("{group:?}")}>
                     <h3 class="section-label">{ group.map_or(text.to_the_broker(), |group| speaker.group(group)).to_owned() }</h3>
-                    <ul>{ for verdicts.iter().filter(|v| v.group == group).map(|v| row(&speaker, v, on)) }</ul>
+                    <ul>{ for verdicts.iter().filter(|v| v.group == group).map(|v| row(&speaker, v, disorder(v), on)) }</ul>
                 </section>
             }) }
         </div>
@@ -52,8 +60,9 @@ pub fn List(props: &Props) -> Html {
 }
 
 /// Renders one guarantee.
-fn row(speaker: &Speaker<'_>, verdict: &Verdict, on: &Callback<Msg>) -> Html {
+fn row(speaker: &Speaker<'_>, verdict: &Verdict, disorder: Disorder, on: &Callback<Msg>) -> Html {
     let (class, mark) = match (verdict.promise, verdict.breaches) {
+        (_, 0) if !disorder.is_empty() => ("open", Icon::Minus),
         (Promise::Given, 0) => ("holds", Icon::Check),
         // As in the header, invariant violations are red even if the guarantee did not apply.
         (Promise::Given, _) => ("broken", Icon::Broken),
@@ -65,7 +74,7 @@ fn row(speaker: &Speaker<'_>, verdict: &Verdict, on: &Callback<Msg>) -> Html {
             { icon(mark) }
             <div>
                 <p class="guarantee-name">{ speaker.guarantee(verdict.guarantee) }</p>
-                <p class="small muted">{ speaker.verdict(verdict) }</p>
+                <p class="small muted">{ speaker.counted_verdict(verdict, disorder) }</p>
             </div>
             { link(speaker, verdict, on) }
         </li>

@@ -26,7 +26,7 @@ pub fn selected_queue(frame: &Frame) -> Option<MessageQueue> {
     }
 }
 
-/// Returns the time a queue spent suspended or without an owner.
+/// Returns the time for which a queue was stalled.
 pub fn without_progress(spent: Spent) -> Ms {
     spent.suspended_ms + spent.unowned_ms
 }
