@@ -183,7 +183,7 @@ fn idle_consumers(run: &Observed<'_>, group: GroupId) -> Vec<Consequence> {
 }
 
 /// Returns the latest change of ownership of each of a consumer group's queues since a time.
-fn handovers(run: &Observed<'_>, own_group: GroupId, since_ms: Ms) -> Vec<Consequence> {
+pub(super) fn handovers(run: &Observed<'_>, own_group: GroupId, since_ms: Ms) -> Vec<Consequence> {
     // Broadcasting consumers all read every queue.
     if run.world.shared.names.group_broadcasts(own_group) {
         return Vec::new();

@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::protocol::fact::Fact;
 
-use super::{waits, Claim, Consequence};
+use super::{comparison, waits, Claim, Consequence};
 use crate::state::playground::{outcomes, Observed};
 
 /// Returns the most important problem. Of several alike, it is the first since the last of
@@ -35,6 +35,17 @@ pub(in crate::state::playground) fn worst(
     let since_ms = changes_ms.iter().copied().rfind(|ms| Some(*ms) <= latest_ms);
     all.retain(|claim| claim.consequence.at_ms() >= since_ms);
     all.into_iter().min_by_key(|claim| claim.consequence.at_ms())
+}
+
+/// Returns a lock that a dead consumer still holds, and that another was refused since a time.
+pub(in crate::state::playground) fn held_lock(
+    run: &Observed<'_>,
+    group: GroupId,
+    since_ms: Ms,
+) -> Option<Claim> {
+    let is_held = |one: &Consequence| matches!(*one, Consequence::LockHeld { until_ms, .. } if until_ms > run.now_ms());
+    let held = comparison::handovers(run, group, since_ms).into_iter().find(is_held)?;
+    Some(Claim::of_group(held, group))
 }
 
 fn waits(run: &Observed<'_>) -> Vec<Claim> {

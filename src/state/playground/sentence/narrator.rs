@@ -220,12 +220,13 @@ impl Narrator {
         let changes_ms: Vec<Ms> = suspects.iter().map(|index| journal[*index].0).collect();
         let first_ms =
             actions.first().map_or(Ms::MAX, |index| journal[*index].0).min(last.since_ms);
-        let mut statement = Statement::choose(
-            effect,
-            problems::worst(run, &changes_ms, writer.shown),
-            last,
-            first_ms,
-        );
+
+        // A send to another queue must not hide that one still awaits its takeover.
+        let mut worst = problems::worst(run, &changes_ms, writer.shown);
+        if worst.is_none() && last.is_routine() {
+            worst = changes_ms.first().and_then(|ms| problems::held_lock(run, writer.shown, *ms));
+        }
+        let mut statement = Statement::choose(effect, worst, last, first_ms);
 
         let until_ms = statement.main.consequence.at_ms().unwrap_or(Ms::MAX);
         suspects.retain(|index| journal[*index].0 <= until_ms);

@@ -310,3 +310,18 @@ fn later_traffic_in_another_queue_does_not_hide_a_failing_message() {
     let said = report.sentence.unwrap_or_default() + &report.note;
     assert!(said.contains("A1") && said.contains("fail"), "{said}");
 }
+
+#[test]
+fn a_later_send_does_not_hide_the_lock_of_a_dead_consumer() {
+    let mut player = Player::starter();
+    player.send("A");
+    player.wait(2_000);
+    player.use_control(&Control::Crash(player.client("c1")));
+    player.send("B");
+    player.wait(5_000);
+
+    let report = player.report();
+    assert!(report.held_lock.is_some(), "{:?} {}", report.sentence, report.note);
+    assert!(report.has_why && report.board.concern.is_some());
+    assert!(!report.note.contains("Every message"), "{}", report.note);
+}
