@@ -12,8 +12,8 @@ use lockstep_sim::session::Session;
 use crate::index::FactIndex;
 pub use crate::measure::Account;
 use crate::measure::{
-    blocks_queue, broker_lags, mismatched_transactions, thread_count, Backlog, BrokerLag, Detail,
-    Measurement, Occurrence, SymptomKind, Unstored, MIN_STALL_MS, POISON,
+    blocks_queue, broker_lags, is_retrying, mismatched_transactions, thread_count, Backlog,
+    BrokerLag, Detail, Measurement, Occurrence, SymptomKind, Unstored, MIN_STALL_MS, POISON,
 };
 use crate::processed::{Disorder, Mark, Tally};
 use crate::status::config_history;
@@ -107,7 +107,8 @@ pub struct Figures {
     pub is_lag_growing: bool,
     /// Whether many messages waited long, whatever the cause.
     pub has_backlog: bool,
-    /// Whether a message is unfinished or pending for another reason than that it was just sent.
+    /// Whether a message is unfinished or pending for another reason than that it was just sent, or a
+    /// consumer is still retrying one.
     pub is_held_up: bool,
     /// Whether a queue is blocked at the end: by a failing message, or because nothing consumes it.
     pub is_blocked: bool,
@@ -277,7 +278,8 @@ impl GroupSummary {
             is_lag_growing: own.iter().any(|one| one.kind == SymptomKind::GrowingLag),
             has_backlog: Backlog::exists(measurement, tally),
             is_held_up: account.unfinished + account.pending > 0
-                && unstored.holds_up(measurement, tally),
+                && unstored.holds_up(measurement, tally)
+                || is_retrying(observer, tally.group),
             is_blocked: own.iter().any(|one| blocks_queue(observer, one)),
             latency: latency(measurement, tally),
             utilisation_percent: utilisation(measurement, tally, &lag),

@@ -46,7 +46,7 @@ pub use stalls::is_blocking;
 pub(crate) use stalls::{later_messages, POISON};
 pub use throughput::{Bottleneck, Throughput};
 pub(crate) use transactions::mismatched_transactions;
-pub(crate) use unfinished::blocks_queue;
+pub(crate) use unfinished::{blocks_queue, is_retrying};
 pub use waits::{WaitKind, Waits};
 
 use crate::index::FactIndex;

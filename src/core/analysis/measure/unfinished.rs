@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 
 use lockstep_sim::base::ids::{GroupId, MsgId};
+use lockstep_sim::nodes::consumer::grpc::LaneState;
+use lockstep_sim::nodes::consumer::status::Status;
 
 use super::{
     Detail, Measurement, Observer, Occurrence, Scan, SymptomKind, LONG_STALL_MS, MIN_STALL_MS,
@@ -92,6 +94,18 @@ pub(super) fn is_in_flight(measurement: &Measurement<'_>, msg: MsgId, group: Gro
                 ..
             }
     )
+}
+
+/// Whether a gRPC consumer of a group is retrying a message. It does so even after its copy has expired
+/// and the message has an outcome, and then processes the rest of its batch again.
+pub(crate) fn is_retrying(observer: &Observer<'_>, group: GroupId) -> bool {
+    let consumers = observer.run.world.clients.iter().filter_map(|process| process.grpc());
+    let live =
+        consumers.filter(|one| one.group == group && !matches!(one.status, Status::Ended(_)));
+    live.flat_map(|one| one.lanes.iter()).any(|lane| match lane.state {
+        LaneState::BackOff { .. } => true,
+        _ => lane.attempt > 1,
+    })
 }
 
 /// Whether an occurrence shows a queue that is blocked at the end, whatever the capacity.
