@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lockstep_analysis::diagnose::{Diagnosis, Issue, RemedyKind, RootFactor};
+use lockstep_analysis::diagnose::{Cause, Diagnosis, Issue, RemedyKind, RootFactor};
 use lockstep_sim::session::Session;
 
 use super::{IssueText, RemedyText};
@@ -28,11 +28,13 @@ impl Speaker<'_> {
         for issue in &diagnosis.issues[1..] {
             lines.push(format!("  {}", self.issue_heading(issue)));
 
-            // A title does not say which consumer or message group it means.
+            // A title does not say which consumer, message group or status it means.
             if let Some(consumer) = issue.bad_consumer {
                 lines.push(format!("    {}", self.bad_consumer(consumer)));
             } else if let Some(RootFactor::Limit(limit)) = &issue.factor {
                 lines.push(format!("    {}", SweepText(self.locale).why(limit)));
+            } else if matches!(issue.cause, Cause::Status { .. }) {
+                lines.push(format!("    {}", self.first_cause(issue)));
             }
         }
         lines.extend(notes.iter().map(|note| format!("  {note}")));

@@ -73,7 +73,7 @@ crate::catalogue! {
         overtaking_calls(count: &str) = "In the replay, {count} more listener calls start before an earlier message of their message group has finished.", "重放中，在同组更早的消息处理完成之前就开始的监听器调用增加了 {count} 次。";
         hindered_sends(count: &str) = "In the replay, {count} more ‹send fails or waits|sends fail or wait› in the producer.", "重放中，失败或积压在生产者中的发送增加了 {count} 次。";
         with_limit(retries: u32) = "Also set the retry limit to {retries}.", "同时把重试上限设为 {retries}。";
-        outlasts(time: &str) = "This limit outlasts an outage of about {time}, plus the time of its calls; a longer one dead-letters good messages.", "该上限可以撑过约 {time}（另加各次调用的耗时）的故障；故障持续更久时，正常的消息也会进入死信队列。";
+        outlasts(time: &str) = "This limit outlasts an outage of about {time}, plus the time of its calls; a longer outage dead-letters good messages.", "该上限可以撑过约 {time}（另加各次调用的耗时）的故障；故障持续更久时，正常的消息也会进入死信队列。";
         given_up(at: &str) = "In a longer run, the failing message is given up at {at}.", "延长运行后，持续失败的消息在 {at} 被放弃。";
         resumes(at: &str) = "The waiting message goes on at {at}.", "等待中的消息将在 {at} 继续处理。";
         confirms(change: &str) = "Check: {change}, and this finding shrinks by half or more. That shows what brings it about here, but is not a fix.", "验证：{change}后，该问题减少一半以上。这说明了它在本次运行中由什么引发，但不是修复方案。";

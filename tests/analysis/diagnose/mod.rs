@@ -1,6 +1,7 @@
 //! Diagnosis: the problems found in a whole run, with their evidence and fixes.
 
 mod account;
+mod answers;
 mod blame;
 mod completeness;
 mod compound_faults;

@@ -1,0 +1,79 @@
+//! The short answer says what applies to the run, and no more.
+
+use lockstep_analysis::diagnose::Diagnosis;
+use lockstep_analysis::index::FactIndex;
+use lockstep_i18n::sentence::Speaker;
+use lockstep_i18n::Locale;
+use lockstep_scenario::{load, play};
+
+fn answer(source: &str) -> String {
+    let program = load(source).unwrap();
+    let session = play(&program);
+    let diagnosis = Diagnosis::of(&session, &FactIndex::of(session.facts()), program.until_ms);
+
+    let speaker = Speaker { world: session.world(), locale: Locale::En };
+    speaker.diagnosis_answer(&session, &diagnosis).join("\n")
+}
+
+fn classic(model: &str, listener: &str, actions: &str) -> String {
+    answer(&format!(
+        "model {model}\ntopic t 4 queues\ngroup g reads t {listener}, handles in 20ms\n\
+         producer p selects by hash\nconsumer c1 in g\n{actions}\nrun until 5m\n"
+    ))
+}
+
+#[test]
+fn a_restart_does_not_hide_a_stuck_call() {
+    for end in ["c1 crashes", "c1 stops\non-interrupt of g is fail"] {
+        let actions = format!(
+            "at 9s A1 takes 1h\nat 10s p sends A1 A2\nat 190s {end}\nat 195s A1 takes 20ms\nat 200s c1 starts"
+        );
+        let answer = classic("5.3", "orderly", &actions);
+
+        assert!(answer.contains("Why:\n  A slow listener call blocks its queue"), "{answer}");
+        assert!(answer.contains("What to do:\n  Take a thread dump"), "{answer}");
+    }
+}
+
+#[test]
+fn the_verdict_is_provisional_while_a_consumer_retries_an_expired_copy() {
+    for (model, is_provisional) in [("5.3", true), ("5.5", false)] {
+        let answer = answer(&format!(
+            "model {model}\ntopic t FIFO 1 queue\ngroup g reads t fifo, retry-max-times 7\nproducer p\n\
+             consumer c1 in g grpc push\nat 5s A1 fails always\nat 5s p sends A1\n\
+             at 8m p sends A2\nrun until 490s\n"
+        ));
+        assert_eq!(answer.starts_with("So far"), is_provisional, "{answer}");
+    }
+}
+
+#[test]
+fn shrinking_starts_with_the_write_queues() {
+    let traffic = "at 10s p sends 100 messages over 20 groups, 2 a second";
+    let at_once = classic("5.3", "orderly", &format!("{traffic}\nat 40s t 2 queues"));
+    assert!(at_once.contains("What to do:\n  To remove queues, lower the write"), "{at_once}");
+
+    let steps = "at 40s t 4 read queues, 2 write queues\nat 2m t 2 queues";
+    let in_steps = classic("5.3", "orderly", &format!("{traffic}\n{steps}"));
+    assert!(!in_steps.contains("fail"), "{in_steps}");
+}
+
+#[test]
+fn a_dead_letter_is_said_to_wait_only_where_it_can() {
+    for (model, listener, can_wait) in
+        [("4.9", "concurrent", false), ("4.9", "orderly", true), ("4.7.1", "concurrent", true)]
+    {
+        let listener = format!("{listener}, max-reconsume-times 1");
+        let answer = classic(model, &listener, "at 5s A1 fails always\nat 5s p sends A1");
+        assert_eq!(answer.contains("up to 2 h"), can_wait, "{model} {listener}: {answer}");
+    }
+}
+
+#[test]
+fn the_faults_of_5_x_slaves_are_no_warning_for_4_x() {
+    let outage = "at 10s p sends A1..A30, every 1s\nat 20s broker stops\nat 30s broker starts";
+    for (model, has_warning) in [("4.9", false), ("5.3", true)] {
+        let answer = classic(model, "orderly", outage);
+        assert_eq!(answer.contains("5.3.3 slave"), has_warning, "{answer}");
+    }
+}
