@@ -74,7 +74,7 @@ mod tests {
                 let declared = declared.into_iter().filter(|is_some| *is_some).count();
                 assert_eq!(subjects(focus, world).count(), declared, "{place}");
                 assert_eq!(topic(focus, world).is_some(), focus.topic.is_some(), "{place}");
-                // The Lesson tab has the introduction at the first step and the goal at the last.
+                // A lesson begins and ends without a view.
                 let is_inner = index > 0 && index + 1 < program.beats.len();
                 assert!(is_inner || focus.view.is_none(), "{place}");
                 checked += 1;

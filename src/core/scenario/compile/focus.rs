@@ -98,7 +98,7 @@ pub(super) fn shows(scenario: &Scenario, problems: &mut Vec<Diagnostic>) -> Vec<
                     Above::Step { line: step_line, is_question },
                     Ok(Show { focus, parts, inside, chart }),
                 ) => {
-                    // A question needs the Lesson tab for its options.
+                    // A view could reveal the answer to a question.
                     if let Some(view) = focus.view.as_ref().filter(|_| is_question) {
                         let word = view.value.word();
                         let kind = DiagnosticKind::DoesNotApply { word, event: "ask" };

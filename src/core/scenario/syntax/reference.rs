@@ -76,7 +76,7 @@ Syntax notation: plain words are keywords, `<...>` is a value, `[...]` is option
 const SHOW: &str = r#"
 ### The focus of a step
 
-A `show` line below a `beat` or an `ask` declares the subject of the step and the view it opens, as in `show group billing, message A2, why`. The parts may come in any order, each at most once. Without a declared subject, the page infers one from the English text. A step opens at most one view; a question opens none, because its options are in the Lesson tab.
+A `show` line below a `beat` or an `ask` declares the subject of the step and the view it opens, as in `show group billing, message A2, why`. The parts may come in any order, each at most once. Without a declared subject, the page infers one from the English text. A step opens at most one view; a question opens none, because that could reveal its answer.
 
 | Part | Effect |
 |---|---|
@@ -85,7 +85,7 @@ A `show` line below a `beat` or an `ask` declares the subject of the step and th
 | `queue q0` | Scrolls to this queue of the first broker. Needs `topic` if the scenario has several. |
 | `consumer <consumer>` | Shows the group of this consumer and scrolls to its queue. |
 | `message <label>` | Shows a group that consumes this message and scrolls to it. |
-| `why`, `inspect` | Selects the message, or else the queue, or else the consumer, and opens the Why or Inspect tab. |
+| `why`, `inspect` | Explains the message, or else the queue, or else the consumer, in the Why tab; `inspect` unfolds its fields. |
 | `log ["<text>"]` | Opens the Log tab, filtered by the text. Names work in both languages. |
 | `client-log ["<text>"]` | Like `log`, but shows only client log lines. |
 | `charts`, `order-strips`, `routing` | Opens that view of the Charts tab. |

@@ -189,7 +189,7 @@ pub fn Editor(props: &Props) -> Html {
         is_replaced: *is_replaced,
         chosen: &chosen,
     };
-    // For an unedited lesson, a reached goal is reported only in the Lesson tab.
+    // For an unedited lesson, a reached goal is reported only in its notes.
     let own = scenario.changed.is_some() || draft.is_some() || *running != scenario.text;
     let reached = own && known.as_ref().is_some_and(|checked| checked.reached);
     let judged = shown.as_ref().filter(|c| c.problems.is_empty());
