@@ -112,6 +112,10 @@ impl Speaker<'_> {
                 titled(&self.queue(queue), moves)
             }
             Headline::Lock { queue, .. } => text.title_lock(&self.queue(queue)),
+            Headline::Consumer { client, state: WorkState::Ended { .. } } => {
+                let state = self.locale.pick("is offline", "已下线");
+                format!("{} {state}", self.client(client))
+            }
             Headline::Consumer { client, state } => {
                 let moves = match state {
                     WorkState::Handles { .. } | WorkState::InVain { .. } => Some(true),
