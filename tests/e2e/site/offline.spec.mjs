@@ -76,6 +76,7 @@ test('an update replaces all files at once and keeps progress and drafts', async
   await page.waitForFunction((id) => localStorage.getItem('lockstep.progress')?.includes(id), begun);
   await page.evaluate((id) => (location.hash = `s=${id}&t=1000`), POISON);
   await opened(page, POISON);
+  await showView(page, 'Workbench');
   await page.getByRole('tab', { name: 'Scenario' }).click();
   const draft = `${await page.getByTestId('editor').inputValue()}# my draft\n`;
   await page.getByTestId('editor').fill(draft);
@@ -126,7 +127,7 @@ test('`trunk serve` at the same address removes the offline copy and installs no
   const hosted = (pattern) => [...site.files].find(([path]) => pattern.test(path))[1];
   const served = {
     'index.html': `<!doctype html><html data-build="served"><meta charset="utf-8"><title>Lockstep</title><link rel="icon" href="data:,">
-      <script type="module">import init from '../page.js'; await init('./page.wasm');</script>
+      <script type="module">import init from './page.js'; await init('./page.wasm');</script>
       <div id="app"></div><noscript></noscript><script>/* {{__TRUNK_ADDRESS__}} */</script>`,
     'page.js': hosted(/^lockstep-page.*\.js$/),
     'page.wasm': hosted(/_bg\.wasm$/),
@@ -153,7 +154,6 @@ test('the single file plays and diagnoses from file:// and requests nothing', as
   page.context().on('request', (sent) => /^(blob|data):/.test(sent.url()) || requests.push(sent.url()));
   await page.goto(`${href}#s=${POISON}&t=1000`);
   await opened(page, POISON);
-  await showView(page, 'Workbench');
   await diagnose(page);
   await playUnvisitedLesson(page);
   expect(await page.evaluate(() => [...document.fonts].filter((font) => !font.family.includes('fallback')).map((font) => font.status))).toEqual(['loaded']);
