@@ -1,6 +1,8 @@
 import { END_OF_TEXT } from './keys.mjs';
 import { expect, open, state, test, until } from './page.mjs';
 
+test.use({ chosenScreen: 'workbench' });
+
 const field = (page) => page.getByTestId('editor');
 
 async function edit(page) {
@@ -61,9 +63,9 @@ test('a changed text runs as a new run, and the text before is one click away', 
   await expect(page.getByTestId('run')).toBeEnabled();
   await page.getByTestId('run').click();
   await until(page, (now) => now.run > before.run && now.event > 0);
-  await expect(page.locator('header.header')).toContainText('A milder poison');
+  await expect(page.locator('.scenario-title')).toContainText('A milder poison');
   await page.getByTestId('before').click();
-  await expect(page.locator('header.header')).toContainText('Poison message');
+  await expect(page.locator('.scenario-title')).toContainText('Poison message');
 });
 
 test('expectations are judged while typing, and a failed one says what happened instead', { tag: '@slow' }, async ({ page }) => {
@@ -85,5 +87,5 @@ test('a file of one\'s own can be opened', async ({ page }) => {
   await page.locator('input[type=file]').setInputFiles({ name: 'mine.scn', mimeType: 'text/plain', buffer: Buffer.from(text) });
   await expect(field(page)).toHaveValue(text);
   await page.getByTestId('run').click();
-  await expect(page.locator('header.header')).toContainText('Mine');
+  await expect(page.locator('.scenario-title')).toContainText('Mine');
 });

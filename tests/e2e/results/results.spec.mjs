@@ -5,6 +5,7 @@ import { fromMenu, share } from '../header.mjs';
 import { expect, openLesson, openText, state, test, until } from '../page.mjs';
 import { displayVariants } from '../sampling.mjs';
 import { download, MARKUP } from '../teaching.mjs';
+import { fromTools } from '../workbench.mjs';
 
 const POISON = '05-1-poison-message';
 
@@ -45,7 +46,8 @@ async function showResults(page) {
 }
 
 async function compareWith(page, name) {
-  await page.getByRole('button', { name: 'Compare', exact: true }).click();
+  await viewButton(page, 'Workbench').click();
+  await fromTools(page, 'Compare');
   await page.locator(`[data-against="${name}"]`).click();
 }
 
@@ -206,7 +208,7 @@ for (const { size, viewport, colorScheme, locale } of displayVariants(SIZES)) {
       test(`the results of ${name} pass axe and fit the width`, { tag: '@slow' }, async ({ page }) => {
         await page.goto(`./#${link}&t=0&view=results`);
         await complete(page);
-        for (const summary of await results(page).locator('summary').all()) await summary.click();
+        for (const summary of await results(page).locator('details:not([hidden]) > summary').all()) await summary.click();
         const { violations } = await new AxeBuilder({ page }).analyze();
         expect(violations.map((one) => `${one.id}: ${one.nodes.map((node) => node.target).join(' ')}`)).toEqual([]);
         expect(await results(page).evaluate((view) => view.scrollWidth - view.clientWidth)).toBe(0);
@@ -233,7 +235,7 @@ run until 10m
   await expect(page.getByTestId('lag')).toContainText('10 m');
 });
 
-test("the workbench's header counts the failed sends", async ({ page }) => {
+test('the workbench counts the failed sends', async ({ page }) => {
   await openText(page, `topic orders 1 queue
 group billing reads orders orderly
 producer p1
@@ -242,5 +244,5 @@ at 2s broker crashes
 at 3s p1 sends A1 B1
 run until 1m
 `, 50_000);
-  await expect(page.locator('.verdicts > .chip')).toHaveText('2 sends failed');
+  await expect(page.getByTestId('failed-sends')).toHaveText('2');
 });

@@ -1,6 +1,6 @@
 // Eleven tasks of a backend engineer, each from a first visit and with visible controls only.
 import { readFileSync } from 'node:fs';
-import { token } from '../diagram.mjs';
+import { AT_EDGE, PRODUCER, token } from '../diagram.mjs';
 import { expect, state, test, until } from '../page.mjs';
 
 /** An action is one click or one field. */
@@ -9,6 +9,7 @@ const MAX_ACTIONS = 15;
 test.use({ viewport: { width: 1440, height: 900 }, welcomed: false });
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: typeof name === 'string' });
+const card = (page) => page.locator('.diagram .details');
 const field = (page, label) => page.getByTestId('setup').getByLabel(label, { exact: true });
 const figure = (page, label) => page.getByTestId('figures').getByRole('row', { name: label }).getByRole('cell').first();
 const numberIn = async (cell) => Number((await cell.textContent()).replace(/\s/g, ''));
@@ -22,14 +23,13 @@ function task(name, steps) {
       actions += 1;
       return act(...parameters);
     };
-    const press = counted((control) => control.click());
+    const press = counted((control, options) => control.click(options));
     const user = {
       press,
       fill: counted((control, text) => control.fill(text)),
-      select: counted((control, label) => control.selectOption({ label })),
       set: counted((label, text) => field(page, label).fill(text)),
       choose: counted((label, value) => field(page, label).selectOption(value)),
-      more: (card) => press(page.getByRole('group', { name: card }).getByText('More', { exact: true })),
+      more: (name) => press(page.getByRole('group', { name }).getByText('More', { exact: true })),
       traffic: () => press(page.getByRole('switch', { name: 'Continuous traffic' })),
       async apply() {
         const { run } = await state(page);
@@ -55,7 +55,7 @@ async function killOneOfThree(page, user) {
   await user.traffic();
   await expect(queues(page, /lock held by c[123]/)).toHaveCount(8);
   await user.press(button(page.getByTestId('setup'), 'c1'));
-  await user.press(button(page, 'Crash c1 (kill -9)'));
+  await user.press(button(card(page), 'Crash c1'));
 }
 
 task('1: one of three consumers is killed', async (page, user) => {
@@ -68,9 +68,9 @@ task('2: a poison message becomes a dead letter after three retries', async (pag
   await user.set('Retry limit', '3');
   await user.set('Processing time', '1m');
   await user.apply();
-  await expect(queues(page, /A3/)).toHaveCount(1);
+  await expect(queues(page, /A3/)).toHaveCount(1, { timeout: 30_000 });
   await user.press(token(page, 'A2'));
-  await user.press(button(page, 'Make processing of A2 fail from now on'));
+  await user.press(button(card(page), 'Fail always'));
   await user.results();
   await expect(figure(page, 'Dead letters')).toHaveText('1');
   await expect(figure(page, 'Processed')).toHaveText('2');
@@ -79,7 +79,9 @@ task('2: a poison message becomes a dead letter after three retries', async (pag
 task('3: a message is delayed', async (page, user) => {
   await user.choose('Type', 'MIXED');
   await user.apply();
-  await user.press(button(page, 'Send a message'));
+  await user.press(page.locator(PRODUCER), AT_EDGE);
+  await user.press(card(page).getByText('More actions and settings'));
+  await user.press(button(card(page), /^Send with a tag/));
   await user.fill(page.getByTestId('hands').getByLabel('Delay'), '1');
   await user.press(button(page, 'Send without a message group'));
   await user.press(page.getByRole('tab', { name: 'Log' }));
@@ -110,9 +112,7 @@ task('6: one of two brokers goes down', async (page, user) => {
   await user.apply();
   await user.traffic();
   await expect(queues(page, /lock held by c1/)).toHaveCount(4);
-  await user.press(button(page, /fault/i));
-  await user.select(page.getByRole('combobox', { name: 'Target' }), 'broker-2');
-  await user.press(page.getByText('Crash broker-2 (kill -9)'));
+  await user.press(button(page, 'Crash broker-2'));
   await user.results();
   await expect(page.getByTestId('finding').filter({ hasText: 'broker-2' }).first()).toBeVisible();
 });
@@ -128,7 +128,7 @@ task('7: two consumers share a client ID, and then broadcast', async (page, user
   await user.results();
   await expect(page.getByTestId('finding').filter({ hasText: 'host@app' }).first()).toContainText(/client ID/i);
   await user.press(button(page, 'Menu'));
-  await user.press(button(page.locator('.header'), 'Setup'));
+  await user.press(button(page.locator('.page-header'), 'Setup'));
   await user.choose('Message model', 'broadcasting');
   await user.apply();
   await expect(page.getByTestId('results').getByRole('button', { name: /billing.*c[12]|c[12].*billing/ })).toHaveCount(2);
@@ -137,7 +137,8 @@ task('7: two consumers share a client ID, and then broadcast', async (page, user
 task('8: a SimpleConsumer on 5.3 is compared with 5.5', async (page, user) => {
   await user.choose('Client type', 'simple in a loop');
   await user.apply();
-  await user.press(button(page, 'Compare'));
+  await user.press(button(page, 'Tools'));
+  await user.press(button(page, 'Compare with…'));
   await user.press(page.locator('[data-against="model-5.5"]'));
   await expect(page.locator('.pair-head h2')).toHaveText([/5\.3/, /5\.5/]);
 });

@@ -1,10 +1,13 @@
-// The playground: the Setup form, traffic, the selected item's actions, undo and open-ended runs.
+// The Setup form, traffic, the selected item's actions, undo and open-ended runs.
+import { AT_EDGE, PRODUCER } from '../diagram.mjs';
 import { fromMenu } from '../header.mjs';
 import { expect, open, openLesson, openText, state, test, until } from '../page.mjs';
 import { sample } from '../sampling.mjs';
+import { fromTools } from '../workbench.mjs';
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: typeof name === 'string' });
 const setup = (page) => page.getByTestId('setup');
+const card = (page) => page.locator('.diagram .details');
 const field = (page, label) => setup(page).getByLabel(label, { exact: true });
 const openSetup = (page) => fromMenu(page, 'Setup');
 const queues = (page, text) => page.locator('.twin > ul > li').filter({ hasText: text });
@@ -32,13 +35,15 @@ async function tabTo(page, control) {
   throw new Error(`Tab does not reach ${control}`);
 }
 
-const pointer = (press) => () => ({
+const pointer = (press, producer) => (page) => ({
   press,
+  openProducer: () => press(page.locator(producer), AT_EDGE),
   type: (control, text) => control.fill(text),
   choose: (control, label) => control.selectOption({ label }),
 });
 
 const keyboard = (page) => ({
+  openProducer: () => keyboard(page).press(page.locator('.node-list').getByRole('button', { name: /p1/ })),
   async press(control) {
     await tabTo(page, control);
     await page.keyboard.press('Enter');
@@ -57,14 +62,14 @@ const keyboard = (page) => ({
 
 const DESKTOP = { viewport: { width: 1440, height: 900 } };
 const WAYS = [
-  ['with the mouse', DESKTOP, pointer((control) => control.click())],
+  ['with the mouse', DESKTOP, pointer((control, options) => control.click(options), PRODUCER)],
   ['with the keyboard', DESKTOP, keyboard],
-  ['on a phone', { viewport: { width: 390, height: 844 }, hasTouch: true }, pointer((control) => control.tap())],
+  ['on a phone', { viewport: { width: 390, height: 844 }, hasTouch: true }, pointer((control) => control.tap(), '.playground-producer')],
 ];
 
 for (const [name, options, input] of sample(WAYS, ([name]) => name === 'with the keyboard')) {
   test.describe(name, () => {
-    test.use(options);
+    test.use({ ...options, chosenScreen: 'workbench' });
 
     test('seven basic tasks take at most 20 actions, and the link replays them', { tag: '@slow' }, async ({ page, context }) => {
       test.slow();
@@ -88,30 +93,22 @@ for (const [name, options, input] of sample(WAYS, ([name]) => name === 'with the
       await act('press', page.getByRole('switch', { name: 'Continuous traffic' }));
       await expect(page.getByRole('switch')).toBeChecked();
 
-      await act('press', button(setup(page), 'c1'));
-      await act('press', button(page, 'Add c4 to billing'));
+      await act('press', button(page, 'One consumer more'));
       await expect(field(page, 'Consumers')).toHaveValue('4');
-      await act('press', button(page, 'Crash c1 (kill -9)'));
+      await act('press', button(setup(page), 'c1'));
+      await act('press', button(card(page), 'Crash c1'));
       await expect(queues(page, 'lock still held by c1').first()).toBeAttached();
-      if (options.hasTouch) {
-        // A phone has no speed control. The middle of the slider is five minutes into the run.
-        await act('press', page.locator('.transport-slider'));
-        await act('press', page.getByTestId('play'));
-      } else {
-        await act('choose', page.getByRole('combobox', { name: 'Speed' }), '10×');
-      }
-      await expect(queues(page, /lock held by c[234]/)).toHaveCount(8, { timeout: 60_000 });
 
-      if (options.hasTouch) {
-        await act('press', button(page, 'Send a message or inject a fault'));
-        await act('press', page.getByRole('menuitem', { name: 'Send a message…' }));
-      } else {
-        await act('press', button(page, 'Send a message'));
-      }
+      await act('openProducer');
+      await act('press', card(page).getByText('More actions and settings'));
+      await act('press', button(card(page), /^Send with a tag/));
       await act('type', page.getByTestId('hands').getByLabel('Delay'), '2');
       await act('press', button(page, 'Send without a message group'));
-      const sent = await state(page);
-      await until(page, (now) => now.time > sent.time + 7_000);
+
+      await act('choose', page.getByRole('combobox', { name: 'Speed' }), '10×');
+      await expect(queues(page, /lock held by c[234]/)).toHaveCount(8, { timeout: 60_000 });
+      const takenOver = await state(page);
+      await until(page, (now) => now.time > takenOver.time + 7_000);
 
       await act('press', page.getByTestId('play'));
       await until(page, (now) => !now.playing);
@@ -188,7 +185,7 @@ test.describe('on a wide screen', () => {
     await page.getByRole('switch').click();
     await changed();
     await button(setup(page), 'c1').click();
-    await button(page, 'Crash c1 (kill -9)').click();
+    await button(card(page), 'Crash c1').click();
     await changed();
     for (const version of versions.toReversed().slice(1)) {
       await page.getByTestId('undo').click();
@@ -228,14 +225,14 @@ test.describe('on a wide screen', () => {
     await button(page, 'Keep running').click();
     await expect(queues(page, 'held by c2')).toHaveCount(0, { timeout: 40_000 });
     await expect(queues(page, 'not locked')).toHaveCount(0);
-    await expect(page.locator('.scenario-title')).toContainText('5.1');
+    await expect(page.getByTestId('leave-playground')).toContainText('5.1');
   });
 
   test('a manual fault extends a custom run to the takeover', async ({ page }) => {
     await openText(page, `${SMALL}consumer c2 in billing\n`, 5_000);
     await openSetup(page);
     await button(setup(page), 'c1').click();
-    await button(page, 'Crash c1 (kill -9)').click();
+    await button(card(page), 'Crash c1').click();
     await page.locator('#stage').focus();
     await page.keyboard.press('End');
     await expect(queues(page, 'lock held by c2')).toHaveCount(2);
@@ -245,7 +242,7 @@ test.describe('on a wide screen', () => {
     await openText(page, SMALL, 9_000);
     const times = [9_000];
     for (let presses = 0; presses < 4; presses += 1) {
-      await page.locator('.transport-due').click();
+      await fromTools(page, 'Next timer');
       times.push((await state(page)).time);
     }
     expect(times).toEqual(times.toSorted((a, b) => a - b));
@@ -267,6 +264,8 @@ test.describe('on a wide screen', () => {
   test('the send form explains a missing delay and shows no queue for an invalid count', async ({ page }) => {
     await openText(page, SMALL, 5_000);
     await page.keyboard.press('s');
+    await card(page).getByText('More actions and settings').click();
+    await button(card(page), /^Send with a tag/).click();
     await expect(page.getByTestId('goes-to')).toHaveText(/^q\d$/);
     await page.getByTestId('hands').getByLabel('Count').fill('10000');
     await expect(page.getByTestId('goes-to')).toBeHidden();
@@ -278,6 +277,8 @@ test.describe('on a wide screen', () => {
   test('a producer that sends straight to the broker can delay on any topic', async ({ page }) => {
     await openLesson(page, '07-3-what-level-3-means', 0);
     await page.keyboard.press('s');
+    await button(card(page), 'More…').click();
+    await page.getByRole('menuitem', { name: 'Send a message…' }).click();
     await expect(page.getByTestId('hands').getByLabel('Delay')).toBeVisible();
   });
 });

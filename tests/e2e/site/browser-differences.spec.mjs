@@ -4,7 +4,7 @@ import { expect, frames, openLesson, state, test } from '../page.mjs';
 
 const POISON = '05-1-poison-message';
 
-test.use({ viewport: { width: 1440, height: 900 } });
+test.use({ chosenScreen: 'workbench', viewport: { width: 1440, height: 900 } });
 
 test.describe('a long press without a contextmenu event, as on iOS', () => {
   const touch = { bubbles: true, isPrimary: true, pointerType: 'touch', pointerId: 1, clientX: 400, clientY: 300 };

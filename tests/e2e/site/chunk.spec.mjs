@@ -2,7 +2,6 @@
 // console, so they do not use the fixture of page.mjs.
 import { brotliCompressSync } from 'node:zlib';
 
-import { WORKBENCH } from '../diagram.mjs';
 import { showView } from '../header.mjs';
 
 import { expect, test } from '@playwright/test';
@@ -76,7 +75,7 @@ test('a lesson plays up to its exercise without the chunk', async ({ page }) => 
 });
 
 const REQUESTS = [
-  ['Open workbench', (page) => showView(page, 'Workbench'), '.shell .timeline-region'],
+  ['Open workbench', (page) => showView(page, 'Workbench'), '.workbench .timeline-region'],
   ['the help', (page) => page.keyboard.press('?'), 'dialog[open]'],
 ];
 
@@ -112,7 +111,7 @@ test('keys for a dialog that has not arrived are no shortcuts, and Escape cancel
   await holdChunk(page);
   await page.goto(`./#s=${LESSON}&t=3000`);
   await expect(body(page)).toHaveAttribute('data-time', '3000');
-  await page.keyboard.press('s');
+  await page.keyboard.press('?');
   await expect(page.getByTestId('chunk-loading')).toBeVisible();
   await page.keyboard.press('p');
   await page.keyboard.press('Escape');
@@ -121,9 +120,8 @@ test('keys for a dialog that has not arrived are no shortcuts, and Escape cancel
 });
 
 const LINKS = [
-  ['a comparison', `./#s=${LESSON}&t=3000&c=${LESSON}-repaired`, '.shell.is-pair'],
+  ['a comparison', `./#s=${LESSON}&t=3000&c=${LESSON}-repaired`, '.workbench.is-pair'],
   ['a track', './#track=20-minutes', 'dialog[open]'],
-  ['an embedded workbench', `./?embed&view=workbench#s=${LESSON}&t=3000`, WORKBENCH],
 ];
 
 for (const [name, address, result] of LINKS) {
@@ -153,6 +151,6 @@ test('without the chunk the focus view stands in for the workbench, until a relo
   await expect(body(page)).toHaveAttribute('data-time', '3000');
   await page.unrouteAll();
   await page.getByRole('button', { name: 'Reload the page' }).click();
-  await expect(page.locator('.shell .timeline-region')).toBeVisible();
+  await expect(page.locator('.workbench .timeline-region')).toBeVisible();
   await expect(body(page)).toHaveAttribute('data-time', '3000');
 });

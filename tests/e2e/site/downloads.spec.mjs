@@ -3,7 +3,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, openLesson, state, test } from '../page.mjs';
 import { button, download, MARKUP, openTrack } from '../teaching.mjs';
 
-test.use({ viewport: { width: 1440, height: 900 } });
+test.use({ chosenScreen: 'workbench', viewport: { width: 1440, height: 900 } });
 
 const failure = (page) => page.getByRole('dialog', { name: 'Download failed' });
 

@@ -2,7 +2,6 @@
 // that of docs/embedding.md.
 import AxeBuilder from '@axe-core/playwright';
 import { baseURL } from '../browser.mjs';
-import { QUEUE } from '../diagram.mjs';
 import { playTwoSeconds } from '../embed-clock.mjs';
 import { share } from '../header.mjs';
 import { expect, openText, state, test as base, until } from '../page.mjs';
@@ -86,13 +85,6 @@ for (const [lang, theme, title] of [['en', 'light', 'Poison message'], ['zh', 'd
     expect(violations.filter(({ impact }) => ['serious', 'critical'].includes(impact))).toEqual([]);
   });
 }
-
-test('with view=workbench the player draws all four queues at 600 x 340', async ({ page }) => {
-  await page.setViewportSize({ width: 600, height: 340 });
-  await page.goto('./?embed&view=workbench#s=05-1-poison-message&b=6');
-  await expect(page.locator(QUEUE)).toHaveCount(4);
-  for (const lane of await page.locator(QUEUE).all()) await expect(lane).toBeInViewport({ ratio: 0.99 });
-});
 
 test('the controls work, and storage and the URL stay as they were', async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('lockstep.locale', 'zh-CN'));

@@ -1,5 +1,5 @@
 // Copying to the clipboard, with and without access to it, and the detection of truncated links.
-import { share } from '../header.mjs';
+import { share, showView } from '../header.mjs';
 import { expect, openLesson, openText, state, test, until } from '../page.mjs';
 
 const SOURCE = 'title 订单\ntopic t FIFO 1 queue\ngroup g reads t orderly\nproducer p\nconsumer c in g\nat 1s p sends A1\nat 2s p sends A2\n';
@@ -28,6 +28,7 @@ for (const [name, breakClipboard] of Object.entries(FAILURES)) {
     await page.locator('.share-card').getByRole('button', { name: 'Close' }).click();
     await expect(page.locator('.share-card')).toBeHidden();
 
+    await showView(page, 'Workbench');
     await page.locator('#tab-charts').click();
     await page.locator('.views-bar .segment button').nth(2).click();
     await button(page, 'Copy as scenario source').click();

@@ -10,7 +10,7 @@ const LESSON = '05-1-poison-message';
 const TRACK = `track 1\ntitle Team\n\nlesson ${LESSON}\n`;
 const DRAFT = 'title My draft\ntopic unfinished';
 
-test.use({ viewport: { width: 1440, height: 900 } });
+test.use({ chosenScreen: 'workbench', viewport: { width: 1440, height: 900 } });
 
 const warning = (within) => within.getByRole('region', { name: 'Unsaved changes' });
 const saved = async (page, label) => String((await download(page, label)).bytes);
@@ -311,7 +311,7 @@ test('the warning ends when another tab makes room', { tag: '@slow' }, async ({ 
 });
 
 test.describe('the focus view on a phone', () => {
-  test.use({ chosenScreen: null, pacing: null, welcomed: false, viewport: { width: 390, height: 800 } });
+  test.use({ chosenScreen: null, welcomed: false, viewport: { width: 390, height: 800 } });
 
   test('blocked storage is reported after the first answer, below the controls', { tag: '@slow' }, async ({ page }) => {
     await page.addInitScript(block);

@@ -89,12 +89,12 @@ test.describe('the zoomed workbench in WebKit', () => {
     await expect.poll(async () => Number((await state(webkit)).time)).toBeCloseTo(4_000, -2);
   });
 
-  test('a glossary term is underlined, and its card opens below it', { tag: '@slow' }, async ({ webkit }) => {
-    const term = await find(webkit, '.lesson .term');
+  test('a glossary term is underlined, and its card opens above it', { tag: '@slow' }, async ({ webkit }) => {
+    const term = await find(webkit, '.caption .term');
     expect.soft([await term.getCssValue('text-decoration-line'), await term.getCssValue('text-decoration-style')]).toEqual(['underline', 'dotted']);
-    const word = await box(webkit, '.lesson .term');
+    const word = await box(webkit, '.caption .term');
     await clickAt(webkit, word.x + word.width / 2, word.y + word.height / 2);
-    await expect.poll(() => box(webkit, '.term-card:popover-open')).toMatchObject({ top: about(word.bottom + 4) });
+    await expect.poll(() => box(webkit, '.term-card:popover-open')).toMatchObject({ bottom: about(word.top - 4) });
   });
 
   test('an exported diagram has the font sizes and line widths that Chromium exports', { tag: '@slow' }, async ({ webkit, page: chromium }) => {

@@ -1,9 +1,10 @@
 // Scenario input in the editor: file encodings, foreign files, warnings and full-width punctuation.
 // Also the "In practice" section of a lesson and keyword search.
+import { caption, next } from '../focus-view.mjs';
 import { expect, openLesson, test, until } from '../page.mjs';
 import { openDialog, upload } from '../teaching.mjs';
 
-test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
+test.use({ chosenScreen: 'workbench', viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 
 const POISON = '05-1-poison-message';
 const NODES = 'topic t FIFO 1 queue\ngroup g reads t orderly\nproducer p\n';
@@ -146,11 +147,16 @@ test('"In practice" and its code appear only at the end of a lesson', async ({ p
   await openLesson(page, POISON, 5_000);
   const practice = page.locator('[data-part=practice]');
   await page.locator('.option').first().click();
-  await expect(page.getByTestId('explained')).toBeVisible();
-  await expect(practice).toBeAttached();
+  await expect(page.getByTestId('feedback')).toBeVisible();
   await expect(practice).toBeHidden();
 
   await page.keyboard.press('End');
+  await expect(next(page)).toHaveText('Try it');
+  await next(page).click();
+  await expect(caption(page)).toHaveAttribute('data-kind', 'exercise');
+  await expect(practice).toBeHidden();
+
+  await next(page).click();
   await expect(practice.getByRole('heading')).toHaveText('In practice');
   await expect(practice).toContainText('An orderly listener retries forever by default.');
   await expect(practice.locator('pre')).toBeVisible();

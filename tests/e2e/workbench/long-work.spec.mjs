@@ -64,9 +64,11 @@ test('Escape stops a seek where it is, and the address follows', async ({ page }
 });
 
 test('a newer seek replaces a pending one', async ({ page }) => {
+  await openText(page, SOURCE, 0);
+  const start = await state(page);
   await seekToEnd(page);
   await page.keyboard.press('Home');
-  await until(page, (now) => now.event === 0 && now.time === 0);
+  await until(page, (now) => now.event === start.event && now.time === 0);
   await expect(seeking(page)).toHaveCount(0);
 });
 
@@ -82,9 +84,9 @@ test('steps back that take several slices add up', async ({ page }) => {
 test('undo in slices restores the run at the same time', async ({ page }) => {
   await page.goto(`./${link(3_000)}`);
   await until(page, (now) => now.time === 3_000 && !now.playing);
-  await page.keyboard.press('s');
-  await page.keyboard.press('Enter');
-  await expect(page.getByTestId('take-back')).toBeVisible();
+  await page.locator('.playground-send').first().click();
+  await expect(page.locator('.playground-transport').getByRole('button', { name: 'Undo' })).toBeEnabled();
+  await page.locator('#stage').focus();
   await page.keyboard.press('End');
   await expect(page).toHaveURL(/&t=\d{5,}$/, { timeout: 50_000 });
   const changed = await state(page);
@@ -114,11 +116,11 @@ test('Cancel stops the opening of a link', async ({ page }) => {
 test('a link with a comparison seeks both runs, and its search can be cancelled', async ({ page }) => {
   await page.goto(`./?slow${link(1_200, '&c=concurrent')}`);
   await expect(seeking(page)).toBeVisible();
-  await expect(page.locator('.shell.is-pair')).toBeVisible();
+  await expect(page.locator('.workbench.is-pair')).toBeVisible();
   await expect(page.getByTestId('progress-compare')).toBeVisible({ timeout: 40_000 });
   expect((await state(page)).time).toBe(1_200);
   await page.keyboard.press('Escape');
-  await expect(page.locator('.shell.is-pair')).toHaveCount(0);
+  await expect(page.locator('.workbench.is-pair')).toHaveCount(0);
   await expect(page).toHaveURL(/&t=1200$/);
 });
 
