@@ -12,6 +12,7 @@ use std::rc::Rc;
 
 use lockstep_sim::base::ids::{GroupId, Ms, TopicId};
 use lockstep_sim::protocol::command::Command;
+use lockstep_view::actions::ActionTarget;
 use lockstep_view::compare::Side;
 use yew::prelude::*;
 
@@ -27,7 +28,7 @@ use crate::state::playground::{
     Addition, Control, Conversion, Edit, Experiment, Observed, Origin, Present,
 };
 use crate::state::playground::{ControlText, ManualRun};
-use crate::state::setup;
+use crate::state::{focus_view, setup};
 
 /// Without a passage, "Skip the wait" stops this long before the change, so that the user sees it.
 const LEAD_IN_MS: Ms = 400;
@@ -122,6 +123,13 @@ impl Root {
             Request::DismissNotice => playground.notice = None,
             Request::SetDelay(level) => playground.shared.delay_level = level,
             Request::SetSpeed(speed) => self.play.clock.set_speed(speed),
+            Request::OpenCard(subject) => {
+                self.act(Msg::Select(Some(subject)));
+                self.handle_focus(focus_view::Request::ShowCard(Some((
+                    ActionTarget::Subject(subject),
+                    None,
+                ))));
+            }
             Request::SkipWait => self.skip_wait(),
             Request::ShowWhy(is_shown) => self.show_why(is_shown),
             Request::Reset => {

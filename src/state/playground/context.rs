@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use lockstep_scenario::Text;
 use lockstep_sim::base::ids::Ms;
+use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 
 use super::{Challenge, Control, Difference, Question, Report, Why};
@@ -17,6 +18,8 @@ pub(crate) enum Request {
     /// Chooses the delay level of the next sends; 0 is none.
     SetDelay(u8),
     SetSpeed(f64),
+    /// Selects a node and opens its card.
+    OpenCard(Subject),
     SkipWait,
     /// Opens or closes the answer to "Why?".
     ShowWhy(bool),

@@ -136,8 +136,9 @@ fn challenge_power_button(frame: &Frame, playground: &Playground, id: ClientId) 
 /// Buttons that open the cards of the producer and the consumer group, which the diagram's arrow keys
 /// do not reach. They show only while they have the focus.
 #[component]
-pub(super) fn NodeButtons(super::Props { frame, on }: &super::Props) -> Html {
-    let board = &use_playground().unwrap_or_default().report.board;
+pub(super) fn NodeButtons(super::Props { frame, .. }: &super::Props) -> Html {
+    let playground = use_playground().unwrap_or_default();
+    let board = &playground.report.board;
     let producer = board.producer.filter(|_| board.allowed.has(PlaygroundControl::Selector));
     let producer = producer.and_then(|id| Some((Subject::Producer(id), producer_name(frame, id)?)));
     let run = frame.core.read();
@@ -148,8 +149,11 @@ pub(super) fn NodeButtons(super::Props { frame, on }: &super::Props) -> Html {
     let group =
         member.map(|one| (Subject::Client(one.id()), world.shared.group(one.group()).name.clone()));
     let button = |(subject, name): (Subject, String)| {
-        let onclick =
-            focus::after_sending(".playground-card select", on, Msg::Select(Some(subject)));
+        let onclick = focus::after_sending(
+            ".playground-card select",
+            &playground.send,
+            Request::OpenCard(subject),
+        );
         html! { <button class="button skip-link" {onclick}>{ LiveText(frame.locale).settings_of(&name) }</button> }
     };
     html! { <div class="playground-nodes">{ for producer.into_iter().chain(group).map(button) }</div> }

@@ -85,7 +85,7 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
             { transport(frame, &playground, can_undo, has_notes, on) }
             <div key="sending" class="playground-phone-sending" hidden={!has_sending}>
                 if *has_sending {
-                    <Sending frame={frame.clone()}>{ producer_button(frame, &playground, on) }</Sending>
+                    <Sending frame={frame.clone()}>{ producer_button(frame, &playground) }</Sending>
                     <div class="playground-orders" hidden={report.board.orders.is_empty()}>{ for report.board.orders.iter().map(|order| order_button(frame, &playground, order)) }</div>
                 }
             </div>

@@ -13,7 +13,6 @@ use crate::i18n::actions::DeedText;
 use crate::i18n::live::LiveText;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
-use crate::state::msg::Msg;
 use crate::state::playground::context::{use_playground, Playground, Request};
 use crate::state::playground::{order_title, Control, ControlText, Order, SendStyle};
 use crate::ui::icon::{icon, Icon};
@@ -74,15 +73,11 @@ pub(super) fn order_button(frame: &Frame, playground: &Playground, order: &Order
 }
 
 /// Renders the button that selects the producer on a phone, whose diagram leaves it out.
-pub(super) fn producer_button(
-    frame: &Frame,
-    playground: &Playground,
-    on: &Callback<Msg>,
-) -> Option<Html> {
+pub(super) fn producer_button(frame: &Frame, playground: &Playground) -> Option<Html> {
     let board = &playground.report.board;
     let id = board.producer.filter(|_| board.allowed.has(PlaygroundControl::Selector))?;
     let name = &producer_name(frame, id)?;
-    let onclick = on.reform(move |_| Msg::Select(Some(Subject::Producer(id))));
+    let onclick = playground.on(Request::OpenCard(Subject::Producer(id)));
     Some(
         html! { <button class="button playground-producer" aria-label={LiveText(frame.locale).producer(name)} {onclick}>{ LiveText(frame.locale).producer_short() }</button> },
     )
