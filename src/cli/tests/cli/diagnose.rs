@@ -117,7 +117,8 @@ fn no_guarantee_holds_for_a_message_that_is_overtaken_in_a_removed_queue() {
     let folder = Folder::new(&[("a.scn", source)]);
 
     let text = folder.run("diagnose --guarantees a.scn").exits(1).out;
-    for name in ["Processed in order", "No message loss", "At-least-once delivery"] {
+    assert!(text.contains("g: Processed in order: 5 messages out of order"), "{text}");
+    for name in ["Delivered in order", "No message loss", "At-least-once delivery"] {
         assert!(text.contains(&format!("g: {name}: see the findings")), "{text}");
     }
     let json = folder.run("diagnose --guarantees --json a.scn").exits(1).out;

@@ -4,7 +4,7 @@
 use serde_json::Value;
 
 /// Recorded findings and symptoms that were wrong: the file, the code or kind, and the reason.
-const CORRECTIONS: [(&str, &str, &str); 13] = [
+const CORRECTIONS: [(&str, &str, &str); 14] = [
     ("consume-timeout.scn", "duplicated", "The second call had not succeeded when the run ended."),
     ("consume-timeout.scn", "consume-timeout", "It cited the calls of that duplicate."),
     ("handle-renewal.scn", "duplicated", "The second call had not succeeded when the run ended."),
@@ -17,6 +17,7 @@ const CORRECTIONS: [(&str, &str, &str); 13] = [
     ("offset-correction.scn", "order-violated", "An offset reset only discarded A1's result."),
     ("pop-revive.scn", "invisible-time-too-short", "It repeated `invisible-time-not-renewed`."),
     ("pop-revive.scn", "invisible-time-not-renewed", "It now cites the calls of its duplicate."),
+    ("pop-revive.scn", "stalled", "It lasted to the end, although A2 was processed at 02:06."),
     ("pop-revive.scn", "stalled-queue", "It repeated `invisible-time-not-renewed`."),
 ];
 
