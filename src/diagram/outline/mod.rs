@@ -136,7 +136,10 @@ impl Outline {
         }
         for _ in 0..MAX_EVENTS {
             let world = &mut outline.world;
-            if world.next_event_at().is_none_or(|ms| ms > until_ms)
+            // Only the session knows of a later manual action.
+            if session.injected().iter().any(|action| action.after_event == world.event()) {
+                *world = session.world_at(world.event() + 1, Some(world.clone()));
+            } else if world.next_event_at().is_none_or(|ms| ms > until_ms)
                 || !world.step(session.journal())
             {
                 break;

@@ -1,6 +1,7 @@
 //! The playground's tiles, up to four queues and three consumers.
 
 use lockstep_sim::base::ids::TopicId;
+use lockstep_sim::protocol::command::Command;
 
 use super::geometry::faults;
 use super::playground::covering_controls;
@@ -128,4 +129,18 @@ fn under_traffic_processed_keeps_the_anomaly_of_the_sentence() {
     });
 
     assert_eq!(rows[0], ("A".to_owned(), 0));
+}
+
+#[test]
+fn a_consumer_added_by_hand_is_drawn_after_a_rewind() {
+    let mut player = Player::new(STARTER);
+    let start =
+        Command::StartConsumer { name: "c3".into(), group: "billing".into(), threads: None };
+    player.session.seek_time(5_000);
+    player.session.inject_at(5_000, start);
+    player.session.seek_time(2_000);
+
+    let cue = player.open_playground();
+    let scene = player.scene_with(&cue, (0, Some(TopicId(0))), 9_000, Locale::En);
+    assert_eq!(scene.consumers.len(), 3);
 }
