@@ -72,6 +72,7 @@ const COURSE: &str = "course";
 const SUMMARY: &str = "summary";
 pub(super) const PLAYGROUND: &str = "playground";
 pub(super) const PLAYGROUND_PARAMETER: &str = "&view=playground";
+pub(super) const WORKBENCH_PARAMETER: &str = "&view=workbench";
 
 impl Link {
     const DAMAGED: Self = Self { what: What::Damaged, at: None, with: None };
@@ -220,24 +221,25 @@ impl Link {
         self.keep_for(entry, false, "");
     }
 
-    /// Like [`Self::keep`], for a run that may be shown in the playground. `inside` has the
+    /// Like [`Self::keep`], for a run that may be shown in the playground. `view` has the
     /// parameters of an open node.
-    pub(super) fn keep_for(&self, entry: Entry, is_playground: bool, inside: &str) {
+    pub(super) fn keep_for(&self, entry: Entry, is_playground: bool, view: &str) {
         let written = Self::written();
         let was_playground = written.contains(PLAYGROUND_PARAMETER);
-        let is_same_node = if inside.is_empty() {
-            !written.contains("&inside=")
+        let was_workbench = written.contains(WORKBENCH_PARAMETER);
+        let is_same_view = if view.is_empty() {
+            !(written.contains("&inside=") || is_playground && was_workbench)
         } else {
-            written.ends_with(inside)
+            written.ends_with(view) && was_workbench == view.contains(WORKBENCH_PARAMETER)
         };
 
         if Self::of_page() != Some(self.clone().stood())
             || was_playground != is_playground
-            || !is_same_node
+            || !is_same_view
         {
             write(
                 entry,
-                &(self.print() + if is_playground { PLAYGROUND_PARAMETER } else { "" } + inside),
+                &(self.print() + if is_playground { PLAYGROUND_PARAMETER } else { "" } + view),
             );
         }
     }

@@ -1,6 +1,6 @@
 //! The link parameters for what the sender was looking at: `tab`, `select`, `group` and `inside`.
 
-use super::link::{decode, Link, PLAYGROUND_PARAMETER};
+use super::link::{decode, Link, PLAYGROUND_PARAMETER, WORKBENCH_PARAMETER};
 use super::persistence::{subject, word};
 use super::Root;
 use crate::platform::embed::is_embedded;
@@ -41,7 +41,7 @@ impl Root {
 
         // Without a screen, an open node and the playground ask for the focus view.
         let needs_screen = !inside.is_empty() || self.play.is_playground();
-        let screen = if needs_screen && self.wants_workbench() { "&view=workbench" } else { "" };
+        let screen = if needs_screen && self.wants_workbench() { WORKBENCH_PARAMETER } else { "" };
         format!("{screen}{inside}")
     }
 
