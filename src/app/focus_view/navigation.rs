@@ -151,7 +151,9 @@ impl Root {
         }
 
         let (all, current, now_ms) = (self.stops(), self.current_stop(), self.play.now());
-        let index = all.iter().position(|(stop, _)| *stop == current);
+        // In an edited run, the exercise's caption stands for all later steps.
+        let goes_by_time = current == Stop::Exercise && self.keeps_edits();
+        let index = all.iter().position(|(stop, _)| *stop == current).filter(|_| !goes_by_time);
         let first_closing = all.iter().position(|(stop, _)| stop.is_closing());
         if index.is_some() && index == first_closing && self.play.written.is_some() {
             // Return to the outcome of the manual actions, which a step would discard.
@@ -168,9 +170,15 @@ impl Root {
         }
     }
 
+    /// Whether the learner works on their own edit of the lesson, which no step may discard.
+    fn keeps_edits(&self) -> bool {
+        let is_edited = self.play.scenario.changed.is_some() && self.open_attempt().is_none();
+        is_edited && self.shows_workbench() && !self.state.presenting
+    }
+
     /// Goes to a stop without animation. Steps and questions belong to the unchanged lesson.
     pub(in crate::app) fn go_to(&mut self, stop: Stop) {
-        if !stop.is_closing() && self.current_stop().is_closing() {
+        if !stop.is_closing() && self.current_stop().is_closing() && !self.keeps_edits() {
             self.restore_lesson();
         }
         if self.state.presenting {

@@ -68,8 +68,15 @@ impl Playback {
     pub(in crate::app) fn play_stretch(&mut self, may_continue: bool) {
         let asks = self.asks_questions() && self.stop != StopAt::Never;
         let all = stops(&self.scenario.program, asks);
-        let end_ms = self.stretch_end_ms();
-        let [from, to] = [self.now(), end_ms].map(|at_ms| locate(&all, at_ms, &self.given, None));
+        let mut end_ms = self.stretch_end_ms();
+        let [mut from, mut to] =
+            [self.now(), end_ms].map(|at_ms| locate(&all, at_ms, &self.given, None));
+
+        // Once an edited lesson diverges, its steps no longer apply.
+        let has_exercise = !self.scenario.program.goals.is_empty() && self.second.is_none();
+        if has_exercise && self.scenario.told_before(end_ms) {
+            (from, to, end_ms) = (Stop::Exercise, Stop::Exercise, self.until_ms());
+        }
 
         let pauses = self.stop == StopAt::Beat
             || matches!(to, Stop::Question(_))
