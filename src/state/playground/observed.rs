@@ -74,16 +74,13 @@ impl<'a> Observed<'a> {
         self.world.shared.names.topics[queue.topic.index()].usage == TopicUse::User
     }
 
-    /// Returns the queue of a consumer group that has been stalled the longest.
-    pub(super) fn stalled_queue(&self, group: GroupId) -> Option<MessageQueue> {
+    /// Returns the stalled queues of a consumer group.
+    pub(super) fn stalled_queues(&self, group: GroupId) -> Vec<MessageQueue> {
         let shared = &self.world.shared;
         let subscriptions = shared.group(group).subscriptions.iter();
         let queues = subscriptions.flat_map(|one| shared.names.read_queues(one.topic));
-        let stalls = queues.filter_map(|queue| {
-            let stall = self.processed.queue(&self.world, group, queue).stall(self.now_ms())?;
-            Some((stall.from_ms, queue))
-        });
-        stalls.min().map(|(_, queue)| queue)
+        let stall = |queue| self.processed.queue(&self.world, group, queue).stall(self.now_ms());
+        queues.filter(|queue| stall(*queue).is_some()).collect()
     }
 
     /// Iterates over all messages, oldest first.

@@ -223,8 +223,11 @@ impl<'a> Writer<'a> {
             return None;
         }
 
-        let queue = self.run.stalled_queue(self.shown)?;
-        let sentence = self.words.is_stalled(&self.speaker.queue(queue));
+        let sentence = match &self.run.stalled_queues(self.shown)[..] {
+            [] => return None,
+            [queue] => self.words.is_stalled(&self.speaker.queue(*queue)),
+            several => self.words.are_stalled(several.len()),
+        };
         if self.run.groups().count() == 1 {
             return Some(sentence);
         }
