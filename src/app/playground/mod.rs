@@ -356,6 +356,11 @@ impl Root {
             notice: notice.map(|(notice, _)| notice.clone()),
             lesson_stop: has_steps
                 .then(|| playground.origin.as_ref().map_or(Stop::Outcome, |origin| origin.stop)),
+            timeline_ms: if self.play.is_playground() {
+                playground.shared.report.timeline_ms
+            } else {
+                self.play.until_ms()
+            },
             ..playground.shared.clone()
         })
     }

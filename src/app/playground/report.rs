@@ -39,13 +39,9 @@ impl Root {
         });
 
         let motion_ms = self.motion_ms();
-        let Some(((mut report, motion), playground)) = next.zip(self.playground.as_deref_mut())
-        else {
+        let Some(((report, motion), playground)) = next.zip(self.playground.as_deref_mut()) else {
             return false;
         };
-        if !self.play.is_playground() {
-            report.timeline_ms = self.play.until_ms().max(1);
-        }
         playground.reported_real_ms = self.real_ms;
         playground.reported_motion_ms = motion_ms;
         self.play.has_traffic = report.board.traffic.is_some_and(|rate| rate > 0);

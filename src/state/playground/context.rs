@@ -73,6 +73,8 @@ pub(crate) struct Playground {
     pub notice: Option<Notice>,
     /// The stop of the lesson that the run continues.
     pub lesson_stop: Option<Stop>,
+    /// The length of the timeline: that of the report, unless the run has an end of its own.
+    pub timeline_ms: Ms,
     pub delay_level: u8,
     pub send: Callback<Request>,
 }

@@ -37,7 +37,7 @@ const SKIPPED_PX: f64 = 190.0;
 pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
     let playground = use_playground().unwrap_or_default();
     let report = &playground.report;
-    let length_ms = report.timeline_ms.max(1);
+    let length_ms = playground.timeline_ms.max(1);
     let edited = use_state_eq(Vec::new);
     let slider = use_slider(length_ms);
     let oninput = on.reform(|event: InputEvent| {
