@@ -17,7 +17,7 @@ use crate::i18n::{clock, Locale};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::playground::ControlText;
-use crate::state::setup::use_setup;
+use crate::state::setup::{use_setup, Request};
 use crate::ui::download::save;
 use crate::ui::export::file_stem;
 use crate::ui::icon::{icon, Icon};
@@ -52,6 +52,15 @@ pub(crate) fn ResultsView(props: &Props) -> Html {
         .is_some()
         .then(|| ControlText(frame.locale).period(&clock(frame.now_ms), &clock(frame.until_ms)));
     let is_complete = report.is_some() && results.job.is_done();
+
+    let end_ms = frame.until_ms;
+    let seek = on.reform(Msg::SeekTime);
+    let to_end = setup.send.reform(move |_| {
+        // A seek returns to the diagram.
+        seek.emit(end_ms);
+        Request::ShowResults(true)
+    });
+
     html! {
         <main id="results" class="results" tabindex="0" aria-label={text.results()} data-testid="results" data-complete={is_complete.to_string()}>
             { notice(frame, on) }
@@ -74,6 +83,7 @@ pub(crate) fn ResultsView(props: &Props) -> Html {
                 <key="sizing">if report.is_some() && frame.pair.is_none() { <Sizing source={frame.text().clone()} locale={frame.locale} {input} {job} /> }</>
                 <details key="guarantees" class="results-card results-fold" hidden={frame.pair.is_some()} data-testid="guarantees">
                     <summary>{ WorkbenchText(frame.locale).guarantees_until(&clock(frame.now_ms)) }</summary>
+                    <button class="button" hidden={frame.now_ms >= end_ms} onclick={to_end}>{ WorkbenchText(frame.locale).check_to_end() }</button>
                     <Guarantees frame={frame.clone()} on={on.clone()} />
                 </details>
                 <details key="search" class="results-card results-fold">

@@ -14,6 +14,7 @@ catalogue! {
         previous_bookmark = "Previous bookmark", "上一个书签";
         next_bookmark = "Next bookmark", "下一个书签";
         notes = "Hints and notes", "提示与说明";
+        check_to_end = "Check to the end of the run", "检查到运行结束";
         all_states = "All states", "全部状态";
         fields = "Fields", "字段";
         fields_hint = "under RocketMQ's names", "使用 RocketMQ 中的名称";

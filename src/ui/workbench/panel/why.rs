@@ -66,7 +66,7 @@ pub(super) fn WhyTab(Props { frame, on }: &Props) -> Html {
         };
         html! { <><div class="why-violations">{ violations(frame, on) }</div>{ body }</> }
     });
-    at_rest.replace(Some(content.clone()));
+    at_rest.replace(frame.asked.is_none().then(|| content.clone()));
 
     html! {<>
         <div class="why-body" aria-busy={is_kept.to_string()}>{ content }</div>

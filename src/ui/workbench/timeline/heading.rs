@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use crate::i18n::compare::CompareText;
 use crate::i18n::number;
+use crate::i18n::sentence::Speaker;
 use crate::i18n::shell::Shell;
 use crate::i18n::stage::StageText;
 use crate::i18n::timeline::{TimelineText, TransportText};
@@ -44,6 +45,7 @@ pub(super) fn Heading(Props { frame, zoom, rows, on }: &Props) -> Html {
         StepSize::Beat => (text.back_beat(), text.forward_beat()),
     };
 
+    let event = event_sentence(frame);
     let is_lesson = !use_focus_view().is_playground;
     let speed = if frame.core.read().is_guided { GUIDED } else { frame.speed };
     let is_marked = frame.bookmarks.contains(&frame.now_ms);
@@ -55,6 +57,7 @@ pub(super) fn Heading(Props { frame, zoom, rows, on }: &Props) -> Html {
             <button class="button transport-back" aria-label={back} title={back} onclick={on.reform(move |_| Msg::StepBack(step))}>{ icon(Icon::Back) }<span>{ back }</span></button>
             <button class="button transport-forward" aria-label={forward} title={forward} onclick={on.reform(move |_| Msg::StepForward(step))}>{ icon(Icon::Forward) }<span>{ forward }</span></button>
             <span class="clock-event">{ text.event(&number(frame.event.into())) }</span>
+            <span class="tl-event" title={event.clone()}>{ event }</span>
             <span class="tl-clock" data-timed={Timed::Clock.value()}></span>
             { zoom.clone() }
             <Tools {locale} {step} stop={frame.stop} speed={is_lesson.then_some(speed)} {is_marked} has_bookmarks={!frame.bookmarks.is_empty()} shown={Shown::of(frame)} rows={rows.clone()} {on} />
@@ -63,6 +66,21 @@ pub(super) fn Heading(Props { frame, zoom, rows, on }: &Props) -> Html {
             </button>
         </div>
     }
+}
+
+/// Describes the event at which a single run is paused. A request on its way records no fact.
+fn event_sentence(frame: &Frame) -> Option<String> {
+    if frame.playing || frame.pair.is_some() || frame.asked.is_some() {
+        return None;
+    }
+
+    let run = frame.core.read();
+    let record = run
+        .session
+        .facts()
+        .last()
+        .filter(|last| last.event == frame.event && last.at_ms == frame.now_ms)?;
+    Some(Speaker { world: run.session.world(), locale: frame.locale }.record(record, None))
 }
 
 /// The consumer group and the topic of the timeline and the panel. A lesson's diagram has no tabs for them.
