@@ -133,6 +133,6 @@ pub fn bar(
             <p key="status" class="small muted" role="status">{ status }if is_replaced { { StorageText(texts.0).draft_in_recent() } }</p>
             <div key="chosen" role="alert">{ file_message }</div>
             // Most of a lesson's source is prose that does not affect the run.
-            <p key="told" class="small muted" hidden={!text.lines().any(is_told)}>{ texts.told_lines() }</p>
+            <p key="told" class="small muted editor-note" hidden={!text.lines().any(is_told)}>{ texts.told_lines() }</p>
     </>}
 }
