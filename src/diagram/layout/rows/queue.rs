@@ -146,6 +146,9 @@ fn labels(
     let unused = rest.w - metrics.strip_width(lane.strip.final_len);
     let mut cell = rest.take_right((wanted + metrics.pad()).max(unused).min(room - name.w));
     cell.take_right(metrics.pad());
+
+    // Rather than lose a digit, it reaches into the padding on both sides.
+    let cell = cell.inner(-((needed - cell.w) / 2.0).clamp(0.0, metrics.pad() / 2.0), 0.0);
     picture.status(cell, Align::End, status);
     rest
 }
