@@ -110,7 +110,6 @@ impl Queues {
     fn set_aside(&mut self, now: Moment, msg: MsgId) {
         for (queue, lane) in &mut self.lanes {
             if lane.unfinished.contains_key(&msg) {
-                lane.interrupt(now, msg);
                 lane.end_call(now, msg);
                 lane.finish(now, msg);
                 self.changed.push(*queue);
