@@ -127,6 +127,13 @@ impl Playback {
         play
     }
 
+    /// Starts playing and runs the events at time 0 at once, instead of in the first animation
+    /// frame.
+    pub fn begin(&mut self) {
+        self.clock.set_playing(true);
+        self.runs(|runs| runs.seek_time(0));
+    }
+
     /// Replaces the run with the start of another scenario.
     pub fn open(&mut self, scenario: Rc<Scenario>) {
         self.run += 1;

@@ -8,6 +8,8 @@ pub mod alternatives;
 pub mod layout;
 pub mod route;
 
+#[cfg(target_arch = "wasm32")]
+pub use super::components::{narration::Narration, stage::Stage};
 pub use crate::diagram::{keyboard, svg};
 #[cfg(target_arch = "wasm32")]
 pub use crate::ui::diagram::{resting, token_state};

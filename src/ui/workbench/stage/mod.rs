@@ -7,8 +7,6 @@
 pub(crate) mod text_width;
 
 #[cfg(target_arch = "wasm32")]
-pub use crate::compat::components::{narration::Narration, stage::Stage};
-#[cfg(target_arch = "wasm32")]
 pub use crate::ui::last_event::last_sentence;
 
 #[doc(hidden)]
