@@ -64,7 +64,7 @@ catalogue! {
         discarded(client: &str, labels: &str) = "{client} is still processing {labels}, but has stopped consuming that queue, so it will not commit the result.", "{client} 仍在处理 {labels}，但已停止消费该队列，因此不会提交处理结果。";
         next_call(label: &str, time: &str) = "The next delivery of {label} is in {time}.", "{label} 的下一次投递在 {time} 后。";
         was_discarded(label: &str) = "The call for {label} has ended, but its offset was not committed.", "{label} 的处理已结束，但位点没有提交。";
-        are_stalled(count: usize) = "{count} queues are stalled.", "{count} 个队列处于停滞状态。";
+        are_stalled(count: usize) = "{count} ‹queue is|queues are› stalled.", "{count} 个队列处于停滞状态。";
         is_stalled(queue: &str) = "{queue} is stalled.", "{queue} 处于停滞状态。";
         stranded(labels: &str) = "No consumer reads the queue of {labels} any more.", "{labels} 所在的队列已不再被任何消费者读取。";
         no_retry_limit() = "The consumer group has no retry limit.", "该消费组没有重试上限。";
