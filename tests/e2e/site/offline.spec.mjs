@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
-import { serviceWorker } from '../../xtask/src/site/service-worker.mjs';
+import { serviceWorker } from '../../../xtask/src/site/service-worker.mjs';
 import { showView } from '../header.mjs';
 import { expect, test as base, until } from '../page.mjs';
 import { downloadSite, serve } from '../site.mjs';
