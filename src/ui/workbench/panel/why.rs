@@ -7,6 +7,7 @@ use lockstep_analysis::explain::{why, About, Amount, Explanation, Headline, Run,
 use lockstep_sim::base::ids::{GroupId, MsgId};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::lifecycle::Lifecycle;
+use lockstep_view::stage::hue;
 use yew::prelude::*;
 
 use super::breakable;
@@ -224,20 +225,22 @@ fn head(frame: &Frame, speaker: &Speaker<'_>, explanation: &Explanation) -> Html
         }
         _ => None,
     });
-    let Headline::Message { msg, .. } = explanation.headline else {
+    let Headline::Message { msg, reason, .. } = explanation.headline else {
         return html! { <header key="head" class="subject"><h2>{ title }</h2></header> };
     };
     html! {
         <header key="head" class="subject with-token">
-            <Token look={look(frame, speaker, msg)} />
+            <Token look={look(frame, speaker, msg, reason.is_over())} />
             <div><h2>{ title }</h2><p class="small muted">{ stored }</p></div>
         </header>
     }
 }
 
-/// Returns a message's current appearance from its stage token or queue slot, defaulting to
-/// acknowledged.
-fn look(frame: &Frame, speaker: &Speaker<'_>, msg: MsgId) -> Look {
+/// Returns a message's current appearance from its stage token or queue slot. Without either, it
+/// only tells whether the message is finished.
+fn look(frame: &Frame, speaker: &Speaker<'_>, msg: MsgId, is_over: bool) -> Look {
+    let shared = &speaker.world.shared;
+    let fallback = if is_over { TokenState::Acknowledged } else { TokenState::Ready };
     let token = frame.stage.tokens.iter().find(|token| token.name.msg == msg);
     let slot = || {
         let slots = frame.stage.lanes.iter().flat_map(|lane| &lane.slots);
@@ -246,10 +249,10 @@ fn look(frame: &Frame, speaker: &Speaker<'_>, msg: MsgId) -> Look {
     let slot = slot();
     Look {
         label: AttrValue::from(speaker.msg(msg)),
-        hue: Hue(token.map(|t| t.name.hue).or(slot.map(|s| s.name.hue)).unwrap_or_default()),
-        state: token.map(|token| token_state(token.state)).unwrap_or_else(|| {
-            slot.and_then(|slot| resting(slot.state)).unwrap_or(TokenState::Acknowledged)
-        }),
+        hue: Hue(hue(&shared.names, shared.message(msg).series)),
+        state: token
+            .map(|token| token_state(token.state))
+            .unwrap_or_else(|| slot.and_then(|slot| resting(slot.state)).unwrap_or(fallback)),
         size: size::HEAD,
         again: false,
     }
