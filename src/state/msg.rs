@@ -142,7 +142,7 @@ pub enum Msg {
     NextStop,
     /// Opens or closes the scenario picker.
     TogglePicker,
-    /// Turns presentation mode (enlarged stage, narration and playback controls) on or off.
+    /// Turns presentation mode on or off.
     Present(bool),
     /// Opens or closes the keyboard help.
     ToggleHelp,

@@ -64,7 +64,7 @@ fn row(speaker: &Speaker<'_>, verdict: &Verdict, disorder: Disorder, on: &Callba
     let (class, mark) = match (verdict.promise, verdict.breaches) {
         (_, 0) if !disorder.is_empty() => ("open", Icon::Minus),
         (Promise::Given, 0) => ("holds", Icon::Check),
-        // As in the header, invariant violations are red even if the guarantee did not apply.
+        // Invariant violations are red even if the guarantee did not apply.
         (Promise::Given, _) => ("broken", Icon::Broken),
         (_, 1..) if is_checked(verdict.guarantee) => ("broken", Icon::Broken),
         _ => ("open", Icon::Minus),
