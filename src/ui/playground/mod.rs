@@ -56,11 +56,9 @@ pub(crate) fn parts(page: &run_page::Props, playground: Playground) -> Parts {
         <style key="style">{ STYLE }</style>
         <header::Header key="header" frame={calm.clone()} on={on.clone()} />
         <key="task">{ for task.or_else(|| questions::question_bar(calm)) }</>
-    </>};
-    let overlay = html! {<>
         <card::NodeButtons key="nodes" frame={calm.clone()} on={on.clone()} />
-        <notice::PlaygroundNotice key="notice" frame={calm.clone()} on={on.clone()} />
     </>};
+    let overlay = html! { <notice::PlaygroundNotice frame={calm.clone()} on={on.clone()} /> };
 
     Parts {
         class: classes!("playground"),
