@@ -73,6 +73,7 @@ test('a right click on a consumer kills it; the text has it, and it is taken bac
   // It is another run than the lesson's now, and says so.
   await expect(page.locator('.scenario-title')).toContainText('Playground');
   // Among the faults it can be started, and nothing else can be done to it.
+  await page.locator('#stage').press('Escape');
   await openFaults(page);
   await dialog(page).getByRole('combobox').selectOption('c1');
   await expect(item(page, 'Restart c1')).toBeVisible();

@@ -106,7 +106,7 @@ fn add_screens(
     let mut shots = Vec::new();
     for &(stop, now_ms) in stops {
         for &locale in locales {
-            let (scene, mut cue) = player.scene((stop, now_ms), locale);
+            let (scene, cue) = player.scene((stop, now_ms), locale);
             let place = format!("{name} {stop:?} {locale:?}");
             let group = scene.group.map_or(0, |group| group.index());
             let shot = Shot { place, group, now_ms, locale };

@@ -41,7 +41,7 @@ fn check_systems(is_workbench: bool) {
         let mut rng = Rng::with_seed(seed);
         let mut player = Player::new(&system(&mut rng));
         let locale = Locale::ALL[rng.usize(..2)];
-        let mut cue = if seed % 3 == 0 {
+        let cue = if seed % 3 == 0 {
             player.scene((Stop::Outcome, 0), locale).1
         } else {
             player.open_playground()
