@@ -77,7 +77,9 @@ impl<'a> Observed<'a> {
     /// Returns the stalled queues of a consumer group.
     pub(super) fn stalled_queues(&self, group: GroupId) -> Vec<MessageQueue> {
         let shared = &self.world.shared;
-        let subscriptions = shared.group(group).subscriptions.iter();
+        // A scenario may have no consumer group.
+        let subscriptions =
+            shared.names.groups.get(group.index()).into_iter().flat_map(|one| &one.subscriptions);
         let queues = subscriptions.flat_map(|one| shared.names.read_queues(one.topic));
         let stall = |queue| self.processed.queue(&self.world, group, queue).stall(self.now_ms());
         queues.filter(|queue| stall(*queue).is_some()).collect()
