@@ -147,8 +147,10 @@ fn labels(
     let mut cell = rest.take_right((wanted + metrics.pad()).max(unused).min(room - name.w));
     cell.take_right(metrics.pad());
 
-    // Rather than lose a digit, it reaches into the padding on both sides.
-    let cell = cell.inner(-((needed - cell.w) / 2.0).clamp(0.0, metrics.pad() / 2.0), 0.0);
+    // Rather than lose a digit, the lag reaches into the padding on both sides.
+    if !context.cue.is_lesson {
+        cell = cell.inner(-((needed - cell.w) / 2.0).clamp(0.0, metrics.pad() / 2.0), 0.0);
+    }
     picture.status(cell, Align::End, status);
     rest
 }

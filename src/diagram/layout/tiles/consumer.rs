@@ -97,7 +97,7 @@ impl Context<'_> {
         let name_w = metrics.measure(Style::Title, &consumer.name);
         let labelled_w = metrics.px * BUTTON_EM;
         let has_room =
-            name_w + picture.least_width(&consumer.status) + metrics.px + labelled_w <= line.w;
+            name_w + picture.least_width(&consumer.status) + metrics.gap() + labelled_w <= line.w;
         let w =
             if is_usual || consumer.has_ended && has_room { labelled_w } else { metrics.control() };
         let mut rest = line.take_left(line.w + metrics.gap() / 2.0 - w);
