@@ -100,12 +100,14 @@ impl Root {
         self.play.core.write().feed(usize::MAX);
         let core = self.play.core.read();
         let index = core.ledger();
+        // A link or an earlier version may name a consumer group that the run lacks.
+        let last_group = core.session.world().shared.names.groups.len().saturating_sub(1);
         let present = Present {
             run: Observed::new(&core.session, &index, &core.processed, self.play.now()),
             generation: core.generation,
             scenario: &self.play.scenario,
             text: self.play.text(),
-            group: GroupId(self.state.group as u16),
+            group: GroupId(self.state.group.min(last_group) as u16),
             topic: self.state.topic,
             locale: self.settings.locale,
         };

@@ -42,6 +42,7 @@ impl Root {
         let Some(((report, motion), playground)) = next.zip(self.playground.as_deref_mut()) else {
             return false;
         };
+        playground.reported_choice = (self.state.group, self.state.topic);
         playground.reported_real_ms = self.real_ms;
         playground.reported_motion_ms = motion_ms;
         self.play.has_traffic = report.board.traffic.is_some_and(|rate| rate > 0);
@@ -99,7 +100,6 @@ impl PlaygroundState {
         let now_ms = present.run.world.now_ms();
         self.reported =
             report.sentence.is_some().then_some((present.generation, now_ms, present.locale));
-        self.reported_choice = (present.group.index(), present.topic);
 
         let last = &self.shared.report;
         let is_recent = (now_ms - self.sentence_ms).abs() <= MAX_SENTENCE_AGE_MS;

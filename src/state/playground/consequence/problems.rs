@@ -43,6 +43,7 @@ pub(in crate::state::playground) fn held_lock(
     group: GroupId,
     since_ms: Ms,
 ) -> Option<Claim> {
+    let group = run.groups().find(|one| *one == group)?;
     let is_held = |one: &Consequence| matches!(*one, Consequence::LockHeld { until_ms, .. } if until_ms > run.now_ms());
     let held = comparison::handovers(run, group, since_ms).into_iter().find(is_held)?;
     Some(Claim::of_group(held, group))
