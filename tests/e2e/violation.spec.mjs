@@ -46,7 +46,7 @@ test('Why names what is broken; the list in Results also has what is kept and no
   await expect(list.locator('[data-guarantee=OneOwner]')).toHaveClass(/open/);
   await expect(list.locator('[data-guarantee=NothingLost]')).toHaveClass(/holds/);
   const handled = list.locator('[data-guarantee=OrderHandled]');
-  await expect(handled).toContainText(/violated .+; in any case not guaranteed, because/);
+  await expect(handled).toContainText(/\d+ messages out of order, \d+ messages overlapped; first violation: .+; in any case not guaranteed, because/);
   await expect(handled).toContainText('demo uses a concurrent listener instead of MessageListenerOrderly');
   await expect(list).not.toContainText(/longest stall|Required change/);
   // Its instant leads there, and the list is out of the way.
