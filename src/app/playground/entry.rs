@@ -111,7 +111,7 @@ impl Root {
     }
 
     /// Leaves the playground for another scenario that the user has run in the editor. A challenge
-    /// starts anew, with the open source as its own.
+    /// restarts, with the edited source as its script.
     pub(in crate::app) fn follow_edited_source(&mut self, replaced: &str) {
         let is_challenge = self.is_challenge();
         if is_challenge {

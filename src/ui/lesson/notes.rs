@@ -87,7 +87,7 @@ pub(crate) fn Notes(Props { frame, on }: &Props) -> Html {
     </>}
 }
 
-/// Renders the effect of the user's edits, with the way back to the lesson.
+/// Renders the effect of the user's edits, and the button that restores the lesson.
 fn change(frame: &Frame, on: &Callback<Msg>) -> Option<Html> {
     let text = PanelText(frame.locale);
     let changed = frame.changed()?;
