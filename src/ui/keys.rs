@@ -97,6 +97,10 @@ pub fn Keys(props: &Props) -> Html {
                     let on = on.reform(move |msg| for_focused_run(&frame, msg));
                     return select(Some(target), side, &on, &view.send);
                 }
+                if plain && closes_card(event, &frame, &view) {
+                    event.prevent_default();
+                    return select(None, None, &on, &view.send);
+                }
                 if let Some(request) = request_key(event, &frame, &view) {
                     event.prevent_default();
                     return view.send.emit(request);
@@ -195,6 +199,13 @@ fn card_key(event: &KeyboardEvent, frame: &Rc<Frame>) -> Option<ActionTarget> {
     Some(ActionTarget::Subject(subject))
 }
 
+/// Whether the key is Escape while a card is the topmost layer of the workbench. The diagram does the
+/// same with it while it has the focus.
+fn closes_card(event: &KeyboardEvent, frame: &Frame, view: &FocusView) -> bool {
+    let is_covered = has_dialog(frame) || frame.hands.is_some() || is_popover_open();
+    event.key() == "Escape" && view.is_workbench && view.card.is_some() && !is_covered
+}
+
 /// Maps a key press to Fix it, or to a move between the stops of a lesson. In the workbench, the
 /// arrow keys step by event instead.
 fn request_key(event: &KeyboardEvent, frame: &Frame, view: &FocusView) -> Option<Request> {
@@ -203,14 +214,6 @@ fn request_key(event: &KeyboardEvent, frame: &Frame, view: &FocusView) -> Option
     }
 
     match event.key().as_str() {
-        "Escape"
-            if view.is_workbench
-                && view.card.is_some()
-                && frame.hands.is_none()
-                && !is_popover_open() =>
-        {
-            Some(Request::ShowCard(None))
-        }
         // Clickers send B to blank the screen, and it is an answer to some questions.
         "b" | "B"
             if view.is_playground

@@ -62,3 +62,18 @@ test("an error is in view, and going back in a lesson keeps the learner's edit",
   await until(page, (now) => now.time < end.time);
   await expect(editor).toHaveValue(edited);
 });
+
+test('Escape closes a card and clears its selection, wherever the focus is', async ({ page }) => {
+  await openText(page, OWN, 3_000);
+  const card = page.locator('.diagram .details');
+
+  await page.keyboard.press('s');
+  const close = card.getByRole('button', { name: 'Close' });
+  await expect(close).toBeFocused();
+  await close.blur();
+  await page.keyboard.press('Escape');
+  await expect(card).toBeHidden();
+
+  await page.keyboard.press('f');
+  await expect(card.getByRole('heading')).toHaveText('broker');
+});
