@@ -14,7 +14,7 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{Fact, StoredKind};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::runtime::names::TopicUse;
-pub use waves::{is_movement, waves, waves_inside, Wave};
+pub use waves::{is_movement, waves, waves_inside, waves_until_processed, Wave};
 
 /// A stop on a message's path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,10 +67,23 @@ pub struct Leg {
 
 /// Returns the legs of a message up to the present of a run, for all consumer groups, in order.
 pub fn itinerary(run: &Run<'_>, msg: MsgId) -> Vec<Leg> {
+    legs(run, msg, Ending::Acknowledged)
+}
+
+/// The fact with which a delivery reaches [`Station::Acked`].
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Ending {
+    Acknowledged,
+    /// The listener has succeeded, whether or not that is acknowledged later.
+    Processed,
+}
+
+fn legs(run: &Run<'_>, msg: MsgId, ending: Ending) -> Vec<Leg> {
     let producer = run.world.shared.message(msg).producer;
     let mut builder = Builder {
         run,
         producer,
+        ending,
         legs: Vec::new(),
         failed: Vec::new(),
         has_endpoint: false,
@@ -93,6 +106,7 @@ type Move = (Option<GroupId>, Station, Station);
 struct Builder<'a> {
     run: &'a Run<'a>,
     producer: ProducerId,
+    ending: Ending,
     legs: Vec<Leg>,
     /// Groups whose classic consumer failed the message and still has it.
     /// The broker's fact does not name the group.
@@ -133,7 +147,9 @@ impl Builder<'_> {
             Fact::Pop(PopFact::Received { client, queue, offset, .. }) => {
                 Some(self.delivered(client, queue, offset))
             }
-            Fact::MessageAcknowledged { client, queue, offset, .. } => {
+            Fact::MessageAcknowledged { client, queue, offset, .. }
+                if self.ending == Ending::Acknowledged =>
+            {
                 let (group, offset) = (Some(self.group_of(client)), i64::from(offset));
                 // A consumer also counts a message as consumed once it has sent it back to the
                 // broker, but that message has already moved on.
@@ -151,6 +167,9 @@ impl Builder<'_> {
                 self.note_failure(client);
                 // Only the first message of a failed batch is named in the suspension.
                 self.suspends(index, queue).then(|| self.returned(client))?
+            }
+            Fact::HandlingEnded { client, .. } if self.ending == Ending::Processed => {
+                self.processed(client)
             }
             Fact::Pop(PopFact::ForwardedToDeadLetter { client, .. }) => {
                 self.forwarder = Some(client);
@@ -213,6 +232,18 @@ impl Builder<'_> {
         let offset = i64::from(offset);
         let to = Station::Consumer { client, queue, offset };
         (Some(self.group_of(client)), Station::Queue { queue, offset }, to)
+    }
+
+    /// Returns the end of a consumer's latest delivery. A script may acknowledge that more than once.
+    fn processed(&self, client: ClientId) -> Option<Move> {
+        let is_own =
+            |station| matches!(station, Station::Consumer { client: own, .. } if own == client);
+        let last = self.legs.iter().rfind(|leg| {
+            is_own(leg.to) || is_own(leg.from) && matches!(leg.to, Station::Acked { .. })
+        })?;
+
+        let Station::Consumer { queue, offset, .. } = last.to else { return None };
+        Some((last.group, last.to, Station::Acked { queue, offset }))
     }
 
     /// Returns the move from a consumer back to the queue, if that consumer has the message.

@@ -9,7 +9,7 @@ use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::protocol::pop::PopFact;
 
-use super::{inner, itinerary, Leg, Station};
+use super::{inner, legs, Ending, Leg, Station};
 
 /// One animation step.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,7 +25,7 @@ pub struct Wave {
     pub after_event: u32,
 }
 
-/// Whether a fact can end a leg. This is a cheap upper bound; [`itinerary`] decides.
+/// Whether a fact can end a leg. This is a cheap upper bound; [`super::itinerary`] decides.
 pub fn is_movement(fact: &Fact) -> bool {
     matches!(
         fact,
@@ -50,10 +50,25 @@ pub fn waves(run: &Run<'_>, shown_event: u32) -> Vec<Wave> {
 
 /// Like [`waves`], with the pulls and the commits of the consumer whose inside is drawn.
 pub fn waves_inside(run: &Run<'_>, shown_event: u32, open: Option<ClientId>) -> Vec<Wave> {
+    waves_with(run, shown_event, open, Ending::Acknowledged)
+}
+
+/// Like [`waves_inside`], but a message leaves for [`Station::Acked`] as soon as its listener succeeds.
+/// That is before its acknowledgement, and also happens if none follows.
+pub fn waves_until_processed(run: &Run<'_>, shown_event: u32, open: Option<ClientId>) -> Vec<Wave> {
+    waves_with(run, shown_event, open, Ending::Processed)
+}
+
+fn waves_with(
+    run: &Run<'_>,
+    shown_event: u32,
+    open: Option<ClientId>,
+    ending: Ending,
+) -> Vec<Wave> {
     let first = run.facts.partition_point(|record| record.event <= shown_event);
     let new = &run.facts[first..];
     let messages: BTreeSet<_> = new.iter().filter_map(|r| participants(&r.fact).msg).collect();
-    let legs = messages.into_iter().flat_map(|msg| itinerary(run, msg));
+    let legs = messages.into_iter().flat_map(|msg| legs(run, msg, ending));
     let mut legs: Vec<Leg> = legs.filter(|leg| leg.event > shown_event).collect();
     if let Some(client) = open {
         for index in first..run.facts.len() {
@@ -123,6 +138,7 @@ fn is_cause(fact: Fact, leg: &Leg) -> bool {
         Fact::SendCompleted { producer, .. } => leg.to == Station::Routing(producer),
         Fact::QueueAdded { queue, .. }
         | Fact::OffsetCorrected { queue, .. }
+        | Fact::Pop(PopFact::Acked { queue, .. })
         | Fact::ResetConsumed { queue, .. } => queue_of(leg.from) == Some(queue),
         Fact::LockGranted { client, queue, .. }
         | Fact::MessageAcknowledged { client, queue, .. } => {
