@@ -10,9 +10,13 @@ use std::collections::VecDeque;
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::ClientId;
+use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
-use lockstep_view::itinerary::{is_inner_movement, is_movement, waves_inside, Leg, Station, Wave};
+use lockstep_view::itinerary::{
+    is_inner_movement, is_movement, waves_until_processed, Leg, Station, Wave,
+};
 
 use super::flow::Flow;
 
@@ -159,8 +163,15 @@ impl Trail {
         let open = self.open_consumer.get();
         let is_inner =
             |fact| open.is_some_and(|client| is_inner_movement(fact, session.world(), client));
-        let movements =
-            new.iter().filter(|record| is_movement(&record.fact) || is_inner(&record.fact)).count();
+        // A processed message sets out when its call ends, and not with its acknowledgement.
+        let movements = new.iter().filter(|record| match &record.fact {
+            Fact::HandlingEnded { outcome, .. } => {
+                matches!(outcome, Outcome::Success | Outcome::Commit)
+            }
+            Fact::MessageAcknowledged { .. } => false,
+            fact => is_movement(fact) || is_inner(fact),
+        });
+        let movements = movements.count();
         if movements == 0 {
             return;
         }
@@ -192,7 +203,7 @@ impl Trail {
             Pace::Fixed(_) => self.relaxed_until_ms.max(self.real_ms + MAX_LAG_MS),
             _ => f64::INFINITY,
         };
-        let waves = waves_inside(&Run::of(session, &index()), shown, open);
+        let waves = waves_until_processed(&Run::of(session, &index()), shown, open);
         if is_manual && self.travel.is_some() {
             let mut legs = waves.iter().flat_map(|wave| &wave.legs);
             if let Some(leg) = legs.find(|leg| matches!(leg.from, Station::Producer(_))) {

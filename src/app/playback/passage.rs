@@ -101,9 +101,12 @@ impl Playback {
         let ahead = Lookahead::of(session, self.now(), to_ms, &is_late)?;
 
         let outline = Outline::of(session, self.until_ms());
-        let mut cue = Cue::new(&self.scenario, &outline, (to, false), None, Locale::En);
-        cue.apply(&self.opened);
-        Some(Passage::plan(&ahead, from, to, &interest(&cue, &outline)))
+        let cues = [from, to].map(|stop| {
+            let mut cue = Cue::new(&self.scenario, &outline, (stop, false), None, Locale::En);
+            cue.apply(&self.opened);
+            cue
+        });
+        Some(Passage::plan(&ahead, from, to, &interest(cues.each_ref(), to, &outline)))
     }
 
     /// Pauses at a part of the current passage, from 0 to 1.

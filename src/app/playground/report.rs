@@ -145,17 +145,12 @@ impl PlaygroundState {
 
         let text = MotionText(present.locale);
         let narrator = Narrator { scenario: present.scenario, world: &present.run.world, text };
-        let line = match narrator.decision_line(playhead) {
-            None if is_outdated || self.shared.motion.is_some() && has_arrival => {
-                narrator.motion_line(playhead)
-            }
-            line => line,
-        };
+        let line = narrator.sentence(playhead);
         let lead = if report.last_change != last.last_change {
             report.last_change.clone()
         } else if let Some(motion) = &self.shared.motion {
             motion.lead.clone()
-        } else if line.is_some() {
+        } else if line.is_some() || is_outdated {
             String::new()
         } else {
             return None;

@@ -92,6 +92,13 @@ impl Sprite {
     fn new(class: &'static str, items: &Look, at: Point, opacity: f64) -> Self {
         Self { class, items: Rc::clone(items), at, scale: 1.0, opacity }
     }
+
+    /// Returns the place of its first shape.
+    #[cfg(test)]
+    pub(crate) fn rect(&self) -> Rect {
+        let Rect { w, h, .. } = self.items[0].rect;
+        moved(Rect::default().centred(w * self.scale, h * self.scale), self.at)
+    }
 }
 
 pub(super) fn ring(rect: Rect, radius: f64) -> Item {
@@ -164,6 +171,12 @@ impl Animation {
         let rect = moved(token.item.rect, token.place(progress));
         let scale = if token.ends_small { token.wire_scale } else { 1.0 };
         Some(Item { rect: rect.centred(rect.w * scale, rect.h * scale), ..token.item.clone() })
+    }
+
+    /// Whether it is a token or a pill.
+    #[cfg(test)]
+    pub(crate) fn travels(&self) -> bool {
+        matches!(self.effect, Effect::Token(_) | Effect::Pill { .. })
     }
 
     pub(super) fn is_token(&self) -> bool {

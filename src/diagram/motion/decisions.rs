@@ -160,7 +160,7 @@ impl SignBuilder<'_> {
 
         // The token of a failing message has its own count.
         if let Some((decision, count @ 1..)) =
-            wait.repeated.filter(|(one, _)| one.kind != Kind::Failed)
+            wait.repeated.filter(|(one, _)| !matches!(one.kind, Kind::Failed | Kind::Retried))
         {
             if let Some(card) = decision.client.and_then(|id| picture.at(&Anchor::Consumer(id))) {
                 self.animations.push(add(
@@ -177,7 +177,7 @@ impl SignBuilder<'_> {
     fn countdown(&self, decision: Decision) -> Option<Rect> {
         let drawing = self.drawing;
         match decision.kind {
-            Kind::Failed => self.task(decision.client?, decision.queue?),
+            Kind::Failed | Kind::Retried => self.task(decision.client?, decision.queue?),
             Kind::Due => {
                 let msg = decision.msg?;
                 let shelf = drawing
@@ -227,7 +227,7 @@ impl SignBuilder<'_> {
                 drawing.at(Anchor::Shelved(msg?))
             }
             Kind::Due | Kind::GivenUp => message(),
-            Kind::Failed | Kind::Repeated | Kind::ResultDiscarded => {
+            Kind::Failed | Kind::Retried | Kind::Repeated | Kind::ResultDiscarded => {
                 drawing.at(Anchor::Held(client?, msg?)).or_else(consumer)
             }
             Kind::QueueTaken | Kind::QueueGivenUp => self.task(client?, lane?.queue),
@@ -235,7 +235,12 @@ impl SignBuilder<'_> {
                 let host = ActionTarget::Broker(id);
                 drawing.at(Anchor::Zone(host)).or_else(|| drawing.at(Anchor::Host(host)))
             }
-            Kind::Unanswered
+            Kind::Deleted => row(),
+            // The queues that come or go are its sign.
+            Kind::Resized(..) => None,
+            Kind::Partitioned(..)
+            | Kind::Healed(..)
+            | Kind::Unanswered
             | Kind::ReceivedNothing
             | Kind::Started
             | Kind::Stopped(_)

@@ -10,7 +10,7 @@ mod passage;
 mod text;
 mod travellers;
 
-use lockstep_sim::base::ids::{Ms, Party};
+use lockstep_sim::base::ids::{Ms, MsgId, Party};
 use lockstep_sim::world::World;
 use lockstep_view::itinerary::{Leg, Station};
 
@@ -20,6 +20,7 @@ use super::outline::Outline;
 use super::scene::{Cue, Scene, Source};
 use crate::state::activity::LegKind;
 use crate::state::deferred::Deferred;
+use crate::state::lesson::stops::Stop;
 use crate::state::motion::{Action, Decision, Interest, Motion};
 
 pub(crate) use animation::{Animation, Cause, Sprite};
@@ -45,21 +46,29 @@ fn transition(from: &Picture, to: &Picture) -> Option<Transition> {
     Some((CODE.get()?.transition)(from, to))
 }
 
-/// Returns what the passage to a step animates: the parts that the step shows.
-pub(crate) fn interest(cue: &Cue, outline: &Outline) -> Interest {
-    let open = cue.open_node(&outline.world);
-    let open_consumer = match open {
+/// Returns what the passage between two cues animates: the parts that its destination shows.
+pub(crate) fn interest([last, cue]: [&Cue; 2], to: Stop, outline: &Outline) -> Interest {
+    let open_consumer = |cue: &Cue| match cue.open_node(&outline.world) {
         Some(Party::Client(id)) => Some(id),
         _ => None,
     };
+
+    // The queues beside an open consumer have the offsets and locks of its own group.
+    let group = |cue| open_consumer(cue).map(|id| outline.world.clients[id.index()].group());
+    let has_groups = outline.world.shared.names.groups.len() > 1;
+    let named: Vec<MsgId> = cue.targets.iter().filter_map(|target| target.message()).collect();
+
     Interest {
-        routing: cue.parts.hash && open.is_none(),
+        routing: cue.parts.hash && cue.open_node(&outline.world).is_none(),
         locks: cue.parts.locks,
         offsets: cue.parts.offsets && cue.shows_commits(outline),
         receives: cue.parts.receives,
         queues: outline.queues().filter(|queue| outline.depth(*queue) > 0).collect(),
-        subject: cue.targets.iter().find_map(|target| target.message()),
-        open_consumer,
+        subject: named.first().copied(),
+        named,
+        ends_at_step: matches!(to, Stop::Step(_)),
+        new_group: group(cue).filter(|new| has_groups && group(last) != Some(*new)),
+        open_consumer: open_consumer(cue),
         is_live: false,
     }
 }
@@ -118,11 +127,11 @@ impl Drawing {
         let keeps_place =
             |leg: &Leg| matches!(leg.from, Station::Producer(_) | Station::Queue { .. });
         let has_all_starts = drawing.scene.inside.is_none() && legs.iter().all(keeps_place);
-        let at_rest = |world| Self::still(&source.at(world, source.now_ms), viewport).picture;
-        let before = (!has_all_starts).then(|| at_rest(source.world));
+        let before = (!has_all_starts)
+            .then(|| Self::still(&Source { legs: &[], ..*source }, viewport).picture);
         let before = before.as_ref().unwrap_or(&drawing.picture);
 
-        let mut after = at_rest(after);
+        let mut after = Self::still(&source.at(after, source.now_ms), viewport).picture;
         drawing.animations = travellers::animations(source, moving, before, &after);
 
         // A retry queue is drawn from its first message on, and has to be there before that arrives.
@@ -166,6 +175,6 @@ impl Drawing {
 impl<'a> Source<'a> {
     /// Returns the same inputs for another state, at rest.
     fn at(&self, world: &'a World, now_ms: Ms) -> Self {
-        Self { world, now_ms, past: self.past.at(world.event()), legs: &[], ..*self }
+        Self { world, now_ms, past: self.past.at(world.event()), legs: &[], nodes: &[], ..*self }
     }
 }

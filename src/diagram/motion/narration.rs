@@ -9,12 +9,12 @@ use lockstep_sim::world::World;
 use lockstep_view::itinerary::{Leg, Station};
 
 use super::MotionText;
+use crate::diagram::scene::Callout;
+use crate::diagram::text::DiagramText;
 use crate::i18n::focus_view::SceneText;
 use crate::state::lesson::scenario::{lang, Scenario};
 use crate::state::motion::{Action, Decision, Kind, Motion, Playhead, Request};
 
-/// A shorter travel ends before its line could be read.
-const READABLE_MS: f64 = 450.0;
 /// Most messages or queues that a line names.
 const MAX_NAMES: usize = 3;
 
@@ -26,27 +26,26 @@ pub(crate) struct Narrator<'a> {
 }
 
 impl Narrator<'_> {
-    /// Returns the line of the latest motion that has one.
+    /// Returns the latest line that has begun. Before the first, it says what to watch.
     pub(crate) fn line(&self, playhead: &Playhead) -> Option<String> {
-        playhead.played().find_map(|motion| self.describe(motion))
+        if let Some(motion) = playhead.played().find(|motion| motion.is_narrated) {
+            return self.describe(motion);
+        }
+        if !playhead.passage.has_time_for_hint() {
+            return None;
+        }
+
+        let locale = self.text.0;
+        Some(match Callout::subject_name(self.scenario, playhead.passage.to.0, locale) {
+            Some(name) => DiagramText(locale).watch(&name),
+            None => self.text.time_passes().to_owned(),
+        })
     }
 
-    /// Returns a sentence for the latest decision or fast-forward since the picture was at rest.
-    pub(crate) fn decision_line(&self, playhead: &Playhead) -> Option<String> {
+    /// Returns the latest line since the picture was at rest, as a sentence.
+    pub(crate) fn sentence(&self, playhead: &Playhead) -> Option<String> {
         let mut moving = playhead.played().take_while(|motion| !motion.is_at_rest());
-        let motion = moving.find(|motion| motion.legs().is_empty())?;
-        let line = match motion.decisions() {
-            [Decision { kind: Kind::Routed, msg: Some(msg), queue: Some(queue), .. }] => {
-                self.selection(*msg, *queue)
-            }
-            _ => self.describe(motion)?,
-        };
-        Some(self.text.sentence(&line))
-    }
-
-    /// Returns a sentence for the current motion.
-    pub(crate) fn motion_line(&self, playhead: &Playhead) -> Option<String> {
-        Some(self.text.sentence(&self.describe(playhead.motion()?)?))
+        Some(self.text.sentence(&self.describe(moving.find(|motion| motion.is_narrated)?)?))
     }
 
     /// Says which node has selected the queue of a message.
@@ -64,26 +63,23 @@ impl Narrator<'_> {
     fn describe(&self, motion: &Motion) -> Option<String> {
         let text = self.text;
         match &motion.action {
-            Action::Travel { .. } if motion.duration_ms < READABLE_MS => {
-                Some(text.messages_move().to_owned())
+            Action::Depart(group) => {
+                Some(text.shows_group(&self.name(&self.world.shared.group((*group)?).name)))
             }
-            Action::Travel { legs, .. } => self.travel(legs),
-            Action::Decide(decisions) => Some(self.decisions(decisions, motion.part.end == 1.0)),
-            Action::Wait(wait) => Some(match (wait.skipped_ms?, wait.repeated) {
-                (_, Some((decision, 1..))) => {
-                    SceneText(text.0).about(text.fast_forward(), &self.decisions(&[decision], true))
-                }
-                (0, _) => text.fast_forward().to_owned(),
-                (ms, _) => text.skips(&text.skipped(ms)),
-            }),
-            Action::Depart | Action::Arrive => None,
+            Action::Travel { legs, subject, .. } => self.travel(legs, (*subject)?),
+            Action::Decide(decisions) => self.decisions(decisions),
+            Action::Wait(_) => {
+                let (decision, _) = motion.repeated()?;
+                Some(SceneText(text.0).about(text.fast_forward(), &self.decisions(&[decision])?))
+            }
+            Action::Arrive => None,
         }
     }
 
-    /// Describes the first leg, together with the rest of its batch.
-    fn travel(&self, legs: &[Leg]) -> Option<String> {
+    /// Describes the leg of a message, together with the rest of its batch.
+    fn travel(&self, legs: &[Leg], subject: MsgId) -> Option<String> {
         let text = self.text;
-        let first = legs.first()?;
+        let first = legs.iter().find(|leg| leg.msg == subject)?;
         let batch = legs.iter().filter(|leg| {
             leg.event == first.event && discriminant(&leg.to) == discriminant(&first.to)
         });
@@ -113,7 +109,7 @@ impl Narrator<'_> {
     }
 
     /// Describes decisions of one kind, as far as they concern the consumer of the first.
-    fn decisions(&self, all: &[Decision], has_result: bool) -> String {
+    fn decisions(&self, all: &[Decision]) -> Option<String> {
         let text = self.text;
         let first = all[0];
         let own = all.iter().filter(|one| one.client == first.client);
@@ -122,22 +118,20 @@ impl Narrator<'_> {
             &self.list(own.clone().filter_map(|one| Some(self.queue(one.queue?))).collect());
         let msg = &self.list(own.filter_map(|one| Some(self.message(one.msg?))).collect());
 
-        match first.kind {
-            Kind::Routed => text.routes(msg),
-            Kind::Request(Request::Lock | Request::LockRefused) if !has_result => {
-                text.asks_for_lock(consumer, queue)
-            }
+        Some(match first.kind {
+            Kind::Routed => self.selection(first.msg?, first.queue?),
             Kind::Request(Request::Lock) => text.gets_lock(consumer, queue),
             Kind::Request(Request::LockRefused) => text.is_refused(consumer, queue),
             Kind::Request(Request::Renew) => text.renews(consumer, queue),
             Kind::Request(Request::Unlock) => text.unlocks(consumer, queue),
             Kind::Request(Request::Commit(_)) => text.commits(consumer, queue),
             Kind::Request(Request::Receive) => text.receives(consumer),
-            Kind::Request(Request::AckRejected) if has_result => text.ack_is_rejected(msg),
-            Kind::Request(Request::Ack | Request::AckRejected) => text.acknowledges(consumer, msg),
+            Kind::Request(Request::AckRejected) => text.ack_is_rejected(msg),
+            Kind::Request(Request::Ack) => text.acknowledges(consumer, msg),
             Kind::Unanswered => text.is_unanswered(consumer),
             Kind::SendFailed => text.send_fails(msg),
             Kind::Failed => text.fails(consumer, msg),
+            Kind::Retried => text.retries(consumer, msg),
             Kind::GivenUp => text.is_given_up(msg),
             Kind::Due => text.is_due(msg),
             Kind::Repeated => text.repeats(consumer, msg),
@@ -159,7 +153,20 @@ impl Narrator<'_> {
             Kind::Resumed => text.resumes(consumer),
             Kind::BrokerStopped(id) => text.goes_down(&self.node(Party::Broker(id))),
             Kind::BrokerStarted(id) => text.starts(&self.node(Party::Broker(id))),
-        }
+            Kind::Deleted => text.deletes(msg),
+            Kind::Partitioned(one, other) => {
+                text.is_partitioned(&self.node(one), &self.node(other))
+            }
+            Kind::Healed(one, other) => text.is_healed(&self.node(one), &self.node(other)),
+            Kind::Resized(topic, reads, writes) => {
+                let topic = &self.world.shared.names.topics[topic.index()].name;
+                if reads == writes {
+                    text.is_resized(topic, reads)
+                } else {
+                    text.is_resized_unevenly(topic, reads, writes)
+                }
+            }
+        })
     }
 
     fn list(&self, mut names: Vec<String>) -> String {
@@ -174,7 +181,10 @@ impl Narrator<'_> {
     }
 
     fn node(&self, node: Party) -> String {
-        let name = self.world.shared.names.party_name(node);
+        self.name(self.world.shared.names.party_name(node))
+    }
+
+    fn name(&self, name: &str) -> String {
         self.scenario
             .presentation()
             .label(name)

@@ -11,7 +11,7 @@ use crate::diagram::geometry::share_of;
 use crate::diagram::layout::{Picture, Transition, Viewport};
 use crate::diagram::scene::{Cue, Source};
 use crate::state::lesson::stops::Stop;
-use crate::state::motion::{Action, Motion, Passage, Playhead};
+use crate::state::motion::{Action, Motion, Node, Passage, Playhead};
 
 /// A transition, and the positions in a passage during which it plays.
 pub(super) struct Entry {
@@ -90,9 +90,20 @@ impl Drawing {
     }
 
     fn of_motion(source: &Source<'_>, viewport: Viewport, motion: &Motion, world: &World) -> Self {
-        let source = Source { legs: motion.legs(), ..source.at(world, motion.time.start) };
+        let mut nodes: Vec<(Vec<Node>, World)> = Vec::new();
+        for &(node, event) in &motion.nodes {
+            match nodes.iter_mut().find(|(_, state)| state.event() == event) {
+                Some((same, _)) => same.push(node),
+                None => {
+                    nodes.push((vec![node], source.session.world_at(event, Some(world.clone()))))
+                }
+            }
+        }
+
+        let source =
+            Source { legs: motion.legs(), nodes: &nodes, ..source.at(world, motion.time.start) };
         let drawing = match &motion.action {
-            Action::Travel { legs, arrival_event } => {
+            Action::Travel { legs, arrival_event, .. } => {
                 let after = source.session.world_at(*arrival_event, Some(world.clone()));
                 Self::travelling(&source, viewport, &after, legs)
             }

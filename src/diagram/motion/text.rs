@@ -25,6 +25,8 @@ catalogue! {
         no_response = "no response", "无响应";
         send_failed = "send failed", "发送失败";
         failed = "failed", "失败";
+        retry = "retry", "重试";
+        reconnected = "reconnected", "已恢复连接";
         given_up = "given up", "已放弃";
         due = "due", "已到期";
         result_discarded = "result discarded", "结果被丢弃";
@@ -36,7 +38,6 @@ catalogue! {
         resumed = "resumed", "已恢复";
         fast_forward = "Fast-forward", "快进";
         time_passes = "The run goes on", "继续运行";
-        messages_move = "Messages are on their way", "消息正在流转";
         timeline = "Position in the lesson", "课程进度";
         the_proxy = "The proxy", "Proxy";
         separator = ", ", "、";
@@ -51,7 +52,7 @@ catalogue! {
         and_more(names: &str, count: usize) = "{names} and {count} more", "{names} 及另外 {count} 项";
         sentence(line: &str) = "{line}.", "{line}。";
         later(time: &str) = "{time} later", "{time} 之后";
-        skips(time: &str) = "Fast-forward by {time}", "快进 {time}";
+        shows_group(group: &str) = "The diagram now shows consumer group {group}", "图中现在显示消费组 {group}";
 
         sends(producer: &str, msg: &str) = "{producer} sends {msg}", "{producer} 发送 {msg}";
         selects(node: &str, queue: &str, msg: &str) = "{node} selects {queue} for {msg}", "{node} 为 {msg} 选择 {queue}";
@@ -60,12 +61,10 @@ catalogue! {
         prepares(msg: &str) = "The broker holds {msg} until the transaction ends", "Broker 暂存 {msg}，等待事务结束";
         gets(consumer: &str, msg: &str) = "{consumer} gets {msg}", "{consumer} 拿到 {msg}";
         pulls(consumer: &str, msg: &str) = "{consumer} pulls {msg}", "{consumer} 拉取 {msg}";
-        finishes(consumer: &str, msg: &str) = "{consumer} marks {msg} as processed", "{consumer} 将 {msg} 记为已处理";
+        finishes(consumer: &str, msg: &str) = "{consumer} finishes {msg}", "{consumer} 处理完 {msg}";
         sends_back(consumer: &str, msg: &str) = "{consumer} sends {msg} back to the broker", "{consumer} 将 {msg} 发回 Broker";
         dead_letters(msg: &str) = "The dead-letter queue gets {msg}", "{msg} 进入死信队列";
 
-        routes(msg: &str) = "A queue is selected for {msg}", "为 {msg} 选择队列";
-        asks_for_lock(consumer: &str, queue: &str) = "{consumer} asks for the lock on {queue}", "{consumer} 申请 {queue} 的锁";
         gets_lock(consumer: &str, queue: &str) = "{consumer} gets the lock on {queue}", "{consumer} 获得 {queue} 的锁";
         is_refused(consumer: &str, queue: &str) = "The broker refuses {consumer} the lock on {queue}", "Broker 拒绝把 {queue} 的锁交给 {consumer}";
         renews(consumer: &str, queue: &str) = "{consumer} renews its lease on {queue}", "{consumer} 为 {queue} 的锁续期";
@@ -78,6 +77,7 @@ catalogue! {
         is_unanswered(consumer: &str) = "A request from {consumer} gets no response", "{consumer} 的请求没有得到响应";
         send_fails(msg: &str) = "The send of {msg} fails", "{msg} 发送失败";
         fails(consumer: &str, msg: &str) = "{consumer} fails to process {msg}", "{consumer} 处理 {msg} 失败";
+        retries(consumer: &str, msg: &str) = "{consumer} retries {msg}", "{consumer} 重试 {msg}";
         is_given_up(msg: &str) = "No more retries for {msg}", "{msg} 不再重试";
         is_due(msg: &str) = "The delay of {msg} is over", "{msg} 的延迟已到期";
         repeats(consumer: &str, msg: &str) = "{consumer} gets {msg}, already processed before", "{consumer} 拿到此前已处理过的 {msg}";
@@ -97,6 +97,13 @@ catalogue! {
         hangs(node: &str) = "{node} hangs", "{node} 假死";
         resumes(node: &str) = "{node} resumes", "{node} 恢复运行";
         goes_down(node: &str) = "{node} goes down", "{node} 停机";
+        deletes(msg: &str) = "The broker deletes {msg}", "Broker 删除 {msg}";
+        is_partitioned(one: &str, other: &str) = "A network partition separates {one} from {other}", "{one} 与 {other} 之间发生网络分区";
+        is_healed(one: &str, other: &str) = "The partition between {one} and {other} ends", "{one} 与 {other} 之间的网络恢复";
+        is_resized(topic: &str, count: u16) = "Topic {topic} now has {count} ‹queue|queues›", "主题 {topic} 现在有 {count} 个队列";
+        is_resized_unevenly(topic: &str, reads: u16, writes: u16) =
+            "Topic {topic} now has {reads} read and {writes} write queues",
+            "主题 {topic} 现在有 {reads} 个读队列和 {writes} 个写队列";
     }
 }
 
@@ -122,7 +129,11 @@ impl MotionText {
             Kind::QueueTaken => return self.takes(queue),
             Kind::QueueGivenUp => return self.gives_up(queue),
             Kind::Request(request) => self.request(request),
-            Kind::Routed => self.queue(),
+            Kind::Routed | Kind::Resized(..) => self.queue(),
+            Kind::Retried => self.retry(),
+            Kind::Deleted => SceneText(self.0).slot_deleted(),
+            Kind::Partitioned(..) => StageText(self.0).cut_off(),
+            Kind::Healed(..) => self.reconnected(),
             Kind::Unanswered => self.no_response(),
             Kind::SendFailed => self.send_failed(),
             Kind::Failed => self.failed(),

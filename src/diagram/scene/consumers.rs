@@ -2,6 +2,7 @@
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, Party};
 use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::protocol::pop::ActKind;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::itinerary::Station;
@@ -96,7 +97,12 @@ impl Builder<'_> {
                 tasks.iter_mut().for_each(|task| self.halt(task));
             }
 
-            tasks.extend(self.pool(id));
+            // A message enters the thread pool when its token leaves its task.
+            let mut pool = self.pool(id);
+            let message = |task: &Task| task.chip().map(|chip| chip.name.msg);
+            pool.retain(|work| tasks.iter().all(|task| message(task) != message(work)));
+            tasks.extend(pool);
+
             let view = self.views[0].consumers.iter().find(|view| view.id == id && is_pop);
             if let Some(view) = view.filter(|_| !has_ended) {
                 receives::add_tasks(source, view, &mut tasks);
@@ -515,6 +521,11 @@ impl Builder<'_> {
                 (task.title, task.link) = (text.failed().to_owned(), Link::Stopped);
                 let words = [stage.in_again_before(), stage.again_after()];
                 task.note = source.countdown(Tone::Waiting, words, until_ms);
+            }
+            // Its token has gone on to the Processed column.
+            HoldState::Acting(ActKind::Ack) if nth == 0 => {
+                task.title = held.name.label.to_string();
+                task.sign = Sign::Waiting;
             }
             HoldState::InHand => {
                 let words = [text.expires_before(), text.expires_after()];

@@ -10,6 +10,7 @@ mod gaps;
 mod hosts;
 pub(crate) mod inside;
 mod model;
+mod node_states;
 mod nodes;
 mod passing;
 mod producers;
@@ -56,6 +57,7 @@ use crate::i18n::{left, left_seconds, Locale};
 use crate::state::activity::{Past, Unstored};
 use crate::state::lesson::scenario::{lang, Scenario};
 use crate::state::message::MessageState;
+use crate::state::motion;
 use crate::state::system::SystemState;
 
 /// Most failed sends to one topic that are followed.
@@ -80,6 +82,8 @@ pub(crate) struct Source<'a> {
     pub topic: Option<TopicId>,
     /// The legs in progress, whose tokens have left their stations.
     pub legs: &'a [Leg],
+    /// The nodes that show another state of the same millisecond.
+    pub nodes: &'a [(Vec<motion::Node>, World)],
     pub locale: Locale,
 }
 
@@ -88,8 +92,9 @@ impl Scene {
         let source = &source.with_group_of_open_consumer();
         let views = source.views();
         let unstored = source.unstored();
-        let lanes = broker::lanes(source, &views, &unstored);
-        let consumers = consumers::consumers(source, &views, &lanes);
+        let states = node_states::NodeStates::of(source, &views);
+        let lanes = states.lanes(&unstored);
+        let consumers = states.consumers(&lanes);
         let routes = producers::routes(source, &views, &unstored);
         let program = &source.scenario.program;
         let beats = program.beats.iter().map(|beat| beat.at_ms);
@@ -146,7 +151,7 @@ impl Scene {
             consumers,
         };
         rows::mark_unfinished(source, &groups, &mut scene.rows);
-        scene.inside = inside::Inside::of(source, &views, &scene);
+        scene.inside = states.inside(&scene);
         scene.stage = Rc::new(views.into_iter().next().unwrap_or_default());
         scene
     }

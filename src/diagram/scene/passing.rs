@@ -17,10 +17,7 @@ impl Source<'_> {
 
     /// Returns a group's work that outlives its acknowledgement, even while that is on its way.
     pub(super) fn pools(&self, group: GroupId) -> Vec<Pool> {
-        match self.legs.iter().rfind(|leg| matches!(leg.to, Station::Acked { .. })) {
-            Some(ack) => self.past.including(ack).pools(self.session.world(), group, self.now_ms),
-            None => self.past.pools(self.world, group, self.now_ms),
-        }
+        self.past.through(self.now_ms).pools(self.session.world(), group, self.now_ms)
     }
 
     /// Returns the way in which a queue is stalled, unless that ends at the shown instant.

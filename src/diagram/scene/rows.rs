@@ -224,16 +224,7 @@ fn fill(
 ) {
     let Surroundings { queued, outside, unstored } = surroundings;
     let (world, processed, group) = (source.world, source.processed, row.group);
-
-    // A script's result counts from its command, before the token has brought it.
-    let is_landing = |entry: &&Entry| {
-        source.legs.iter().any(|leg| {
-            matches!(leg.to, Station::Acked { .. })
-                && (leg.group, leg.msg, leg.at_ms) == (Some(group), entry.msg, entry.at_ms)
-        })
-    };
-    let landing = found.entries.iter().rev().take_while(is_landing).count();
-    let len = found.earlier + found.entries.len() - landing;
+    let len = found.earlier + found.entries.len();
 
     let is_own = |msg| {
         let message = world.shared.message(msg);

@@ -11,7 +11,7 @@ use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::hash::StableHasher;
 use lockstep_sim::base::ids::Ms;
-use lockstep_view::itinerary::waves;
+use lockstep_view::itinerary::waves_until_processed;
 
 use super::generated::{system, END_MS};
 use super::inside::opened;
@@ -161,7 +161,7 @@ fn add_paths(out: &mut String, name: &str, player: &mut Player) {
     let session = &player.session;
     let index = FactIndex::of(session.facts());
 
-    for wave in waves(&Run::of(session, &index), 0).into_iter().take(WAVES) {
+    for wave in waves_until_processed(&Run::of(session, &index), 0, None).into_iter().take(WAVES) {
         let [before, after] = [wave.before_event, wave.after_event].map(|event| {
             let world = session.world_at(event, None);
             let scene = player.scene_of(&world, &cue, (0, None), wave.at_ms, Locale::En);

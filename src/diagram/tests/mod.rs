@@ -190,6 +190,7 @@ impl Player {
             group,
             topic,
             legs,
+            nodes: &[],
             locale,
         };
         Scene::of(&source)

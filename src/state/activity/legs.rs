@@ -7,9 +7,10 @@ use lockstep_sim::protocol::fact::{Fact, FactRecord, SendFailure};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::World;
-use lockstep_view::itinerary::{Leg, Station};
+use lockstep_view::itinerary::Leg;
 
 use super::Past;
+use crate::state::message::is_failure;
 
 /// How a message gets from the start of a leg to its end.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -27,7 +28,7 @@ impl LegKind {
             return Self::Travelling;
         };
 
-        if is_unanswered(fact) || is_in_sent_batch(world, fact) || is_late_ack(leg, facts) {
+        if is_unanswered(fact) || is_in_sent_batch(world, fact) {
             Self::Stationary
         } else if stays_in_cache(world, fact) {
             Self::WithinConsumer
@@ -52,14 +53,14 @@ impl<'a> Past<'a> {
         simultaneous.filter_map(|record| match record.fact {
             Fact::HandlingStarted { client, queue, .. }
             | Fact::Pop(PopFact::Received { client, queue, .. })
-            | Fact::MessageAcknowledged { client, queue, .. } => Some(Transfer { client, queue }),
+            | Fact::HandlingEnded { client, queue, .. } => Some(Transfer { client, queue }),
             _ => None,
         })
     }
 
-    /// Returns the past up to the fact that ends a leg.
-    pub(crate) fn including(self, leg: &Leg) -> Self {
-        Self { count: leg.fact as usize + 1, ..self }
+    /// Returns the past up to the end of a millisecond.
+    pub(crate) fn through(self, now_ms: Ms) -> Self {
+        Self { count: self.facts.partition_point(|record| record.at_ms <= now_ms), ..self }
     }
 
     /// Whether a leg ends with a new record in a commit log.
@@ -89,25 +90,12 @@ fn is_in_sent_batch(world: &World, fact: Fact) -> bool {
     world.producers.get(producer.index()).is_some_and(|own| own.is_grpc(&world.shared))
 }
 
-/// Whether a leg acknowledges a message that was processed earlier, and so is in its row already.
-fn is_late_ack(leg: &Leg, facts: &[FactRecord]) -> bool {
-    if !matches!(leg.to, Station::Acked { .. }) {
-        return false;
-    }
-
-    let earlier = facts.iter().take(leg.fact as usize).rev();
-    let mut simultaneous = earlier.take_while(|record| record.at_ms == leg.at_ms);
-    !simultaneous
-        .any(|record| matches!(record.fact, Fact::HandlingEnded { msg, .. } if msg == leg.msg))
-}
-
 /// Whether the leg that a fact ends stays within its consumer. An orderly listener retries the copy
 /// in its cache, and a discarded result reaches no broker.
 fn stays_in_cache(world: &World, fact: Fact) -> bool {
     match fact {
-        Fact::HandlingEnded { .. } | Fact::QueueSuspended { .. } | Fact::ResultDiscarded { .. } => {
-            true
-        }
+        Fact::HandlingEnded { outcome, .. } => is_failure(outcome),
+        Fact::QueueSuspended { .. } | Fact::ResultDiscarded { .. } => true,
         Fact::HandlingStarted { client, queue, attempt: 2.., .. } => {
             let consumer = world.clients.get(client.index()).and_then(Process::classic);
             consumer.is_some_and(|own| own.listener == ListenerKind::Orderly)

@@ -1,9 +1,12 @@
-//! Decisions: the facts that the diagram shows as a pill, a badge or a routing card.
+//! Decisions: the facts that the diagram shows as a pill, a badge or a marked route.
 
 use std::mem::discriminant;
 
 use lockstep_analysis::explain::Run;
-use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party};
+use lockstep_sim::base::ids::{
+    BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party, TopicId,
+};
+use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{
     DropReason, Fact, FactRecord, GrantKind, RequestKind, StopKind,
 };
@@ -16,7 +19,7 @@ use crate::state::message::is_failure;
 
 const REQUEST_MS: f64 = 1_400.0;
 const BADGE_MS: f64 = 860.0;
-const ROUTING_MS: f64 = 2_100.0;
+const ROUTING_MS: f64 = 1_200.0;
 
 /// Virtual time after which a repetition counts as new, outside a lesson.
 pub(super) const REMINDER_MS: Ms = 10_000;
@@ -58,6 +61,8 @@ pub(crate) enum Kind {
     Unanswered,
     SendFailed,
     Failed,
+    /// A listener gets a message again that has failed in its consumer group.
+    Retried,
     GivenUp,
     Due,
     /// A listener gets a message that its consumer group has processed before.
@@ -78,6 +83,11 @@ pub(crate) enum Kind {
     Resumed,
     BrokerStopped(BrokerId),
     BrokerStarted(BrokerId),
+    Deleted,
+    Partitioned(Party, Party),
+    Healed(Party, Party),
+    /// A topic gets these numbers of read and write queues.
+    Resized(TopicId, u16, u16),
 }
 
 impl Request {
@@ -111,13 +121,42 @@ impl Kind {
         }
     }
 
+    /// Whether a broker decides it on its own. A consumer or a producer decides the rest, apart from requests.
+    pub(crate) fn is_by_broker(self) -> bool {
+        matches!(
+            self,
+            Self::Due
+                | Self::LeaseExpired
+                | Self::InvisibleTimeExpired
+                | Self::InvisibleTimeChanged
+                | Self::AckIgnored
+                | Self::CommitIgnored
+                | Self::OffsetReset(_)
+                | Self::OffsetCorrected(_)
+                | Self::BrokerStopped(_)
+                | Self::BrokerStarted(_)
+                | Self::Deleted
+                | Self::Resized(..)
+        )
+    }
+
+    /// Whether it is made where a message has just arrived.
+    pub(super) fn follows_arrival(self) -> bool {
+        matches!(self, Self::Routed | Self::Repeated | Self::Retried)
+    }
+
     /// Whether it is shown outside a lesson. A PushConsumer polls all the time, and a node shows its own
-    /// status.
+    /// status and attempts.
     pub(super) fn needs_sign(self) -> bool {
         !matches!(
             self,
             Self::Request(Request::Receive)
                 | Self::ReceivedNothing
+                | Self::Retried
+                | Self::Deleted
+                | Self::Partitioned(..)
+                | Self::Healed(..)
+                | Self::Resized(..)
                 | Self::Started
                 | Self::Stopped(_)
                 | Self::Resumed
@@ -178,6 +217,12 @@ impl Decision {
             Kind::Request(Request::Ack) | Kind::AckIgnored => {
                 decision.client = Some(reader.acknowledger(decision)?);
             }
+            Kind::Partitioned(one, other) | Kind::Healed(one, other) => {
+                decision.client = [one, other].into_iter().find_map(|party| match party {
+                    Party::Client(id) => Some(id),
+                    _ => None,
+                });
+            }
             Kind::Request(Request::AckRejected) => decision.queue = reader.source_queue(decision),
             _ => {}
         }
@@ -187,7 +232,8 @@ impl Decision {
     /// Every consumer also locks and commits the queues of its retry topic, which explains nothing.
     pub(super) fn is_about_user_topic(self, world: &World) -> bool {
         let usage = self.queue.map(|queue| world.shared.names.topics[queue.topic.index()].usage);
-        self.msg.is_some() || usage.is_none_or(|usage| usage == TopicUse::User)
+        let follows_message = self.msg.is_some() && self.kind != Kind::Deleted;
+        follows_message || usage.is_none_or(|usage| usage == TopicUse::User)
     }
 }
 
@@ -201,6 +247,8 @@ impl Reader<'_> {
     fn kind(&self) -> Option<Kind> {
         Some(match self.run.facts[self.index].fact {
             Fact::Pop(fact) => return self.pop_kind(fact),
+            Fact::CommandApplied { index } => return self.command_kind(index),
+            Fact::MessageDeleted { .. } => Kind::Deleted,
             Fact::SendStarted { queue, attempt: ..=1, .. } if self.has_siblings(queue) => {
                 Kind::Routed
             }
@@ -220,6 +268,9 @@ impl Reader<'_> {
             Fact::OffsetCorrected { corrected, .. } => Kind::OffsetCorrected(corrected),
             Fact::HandlingStarted { client, msg, .. } if self.was_processed(client, msg) => {
                 Kind::Repeated
+            }
+            Fact::HandlingStarted { client, msg, .. } if self.has_failed(client, msg) => {
+                Kind::Retried
             }
             Fact::HandlingEnded { outcome, .. } if is_failure(outcome) => Kind::Failed,
             Fact::ResultDiscarded { .. } => Kind::ResultDiscarded,
@@ -254,6 +305,19 @@ impl Reader<'_> {
         })
     }
 
+    /// Returns the kind of a command that has no fact of its own. Those at the start only build the system.
+    fn command_kind(&self, index: u32) -> Option<Kind> {
+        let names = &self.run.world.shared.names;
+        match self.run.journal.get(index as usize).filter(|(at_ms, _)| *at_ms > 0)? {
+            (_, Command::Cut { a, b }) => Some(Kind::Partitioned(names.party(a)?, names.party(b)?)),
+            (_, Command::Heal { a, b }) => Some(Kind::Healed(names.party(a)?, names.party(b)?)),
+            (_, Command::UpdateTopic { name, read_queues, write_queues }) => {
+                Some(Kind::Resized(names.topic(name)?, *read_queues, *write_queues))
+            }
+            _ => None,
+        }
+    }
+
     fn has_siblings(&self, queue: MessageQueue) -> bool {
         self.run.world.shared.names.read_queues(queue.topic).into_iter().nth(1).is_some()
     }
@@ -264,14 +328,28 @@ impl Reader<'_> {
     }
 
     fn was_processed(&self, by: ClientId, msg: MsgId) -> bool {
-        let group = self.group_of(by);
-        let broadcasts = self.run.world.shared.names.group_broadcasts(group);
         self.earlier_about(msg).any(|fact| match fact {
             Fact::HandlingEnded { client, outcome, .. } if !is_failure(outcome) => {
-                client == by || !broadcasts && self.group_of(client) == group
+                self.is_same_reader(client, by)
             }
             _ => false,
         })
+    }
+
+    fn has_failed(&self, by: ClientId, msg: MsgId) -> bool {
+        self.earlier_about(msg).any(|fact| match fact {
+            Fact::HandlingEnded { client, outcome, .. } if is_failure(outcome) => {
+                self.is_same_reader(client, by)
+            }
+            _ => false,
+        })
+    }
+
+    /// Whether two consumers share their progress. In broadcasting mode, each has its own.
+    fn is_same_reader(&self, one: ClientId, other: ClientId) -> bool {
+        let group = self.group_of(one);
+        one == other
+            || self.group_of(other) == group && !self.run.world.shared.names.group_broadcasts(group)
     }
 
     /// Returns the classic consumer that has processed the last message below a committed offset. An
@@ -343,21 +421,24 @@ impl Reader<'_> {
     }
 }
 
-/// The latest decision on each matter.
+/// The latest decision on each matter, with the number of its repetitions.
 #[derive(Default)]
-pub(super) struct LatestDecisions(pub Vec<Decision>);
+pub(super) struct LatestDecisions(pub Vec<(Decision, usize)>);
 
 impl LatestDecisions {
-    /// Records a decision, and returns whether the last one on its matter had the same result.
-    pub(super) fn is_repeated(&mut self, decision: Decision, world: &World) -> bool {
-        match self.0.iter_mut().find(|last| is_same_matter(**last, decision, world)) {
-            Some(last) if last.kind.is_like(decision.kind) && last.queue == decision.queue => {
-                return true
+    /// Records a decision, and returns how many in a row before it had the same result on its matter.
+    pub(super) fn record(&mut self, decision: Decision, world: &World) -> usize {
+        match self.0.iter_mut().find(|(last, _)| is_same_matter(*last, decision, world)) {
+            Some((last, count))
+                if last.kind.is_like(decision.kind) && last.queue == decision.queue =>
+            {
+                *count += 1;
+                return *count;
             }
-            Some(last) => *last = decision,
-            None => self.0.push(decision),
+            Some(entry) => *entry = (decision, 0),
+            None => self.0.push((decision, 0)),
         }
-        false
+        0
     }
 }
 

@@ -4,7 +4,7 @@ use lockstep_analysis::explain::Run;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
-use lockstep_view::itinerary::{waves_inside, Leg, Station};
+use lockstep_view::itinerary::{waves_until_processed, Leg, Station};
 
 use super::deadlines::Deadlines;
 use super::decision::{LatestDecisions, REMINDER_MS};
@@ -25,6 +25,12 @@ pub(crate) struct Interest {
     /// The queues whose locks and offsets matter.
     pub queues: Vec<MessageQueue>,
     pub subject: Option<MsgId>,
+    /// The messages that the step names. The journeys of the others are routine.
+    pub named: Vec<MsgId>,
+    /// Whether it ends at a step, which may be about the repetition at which it stops.
+    pub ends_at_step: bool,
+    /// The consumer group to whose view of the queues the step changes.
+    pub new_group: Option<GroupId>,
     pub open_consumer: Option<ClientId>,
     /// Whether the passage is part of a run that plays on. Every queue then matters, and neither
     /// routine nor the repetition of an earlier decision holds the clock.
@@ -80,7 +86,7 @@ pub(super) enum Content {
     Legs(Vec<Leg>),
     Decisions(Vec<Decision>),
     /// A decision with the same result as the last on its matter. It is only counted.
-    Repetition(Decision),
+    Repetition(Decision, usize),
 }
 
 #[derive(Clone, Debug)]
@@ -101,24 +107,32 @@ enum Place {
     AfterLegs,
 }
 
-pub(super) fn highlights(ahead: &Lookahead, interest: &Interest) -> Vec<Highlight> {
+pub(super) fn highlights(ahead: &Lookahead<'_>, interest: &Interest) -> Vec<Highlight> {
     let mut all = of_legs(ahead, interest);
-    let decisions = of_decisions(ahead, interest, &all);
-    all.extend(decisions);
+    all.extend(of_decisions(ahead, interest));
     all.order_by_key(|one| (one.at_ms, one.order));
 
     // Repetitions take no time, and must not separate what belongs together.
-    all.order_by_key(|one| (one.at_ms, !matches!(one.content, Content::Repetition(_))));
+    all.order_by_key(|one| (one.at_ms, !one.is_repetition()));
     all.dedup_by(|next, last| last.at_ms == next.at_ms && last.join(next));
     all.dedup_by(|next, last| last.at_ms == next.at_ms && last.continue_send(next));
+
+    // No decision shows the arrival of a token that has yet to travel.
+    let mut next_arrival = u32::MAX;
+    for highlight in all.iter_mut().rev() {
+        match highlight.legs().first() {
+            Some(leg) => next_arrival = leg.event,
+            None => highlight.after = highlight.after.min(next_arrival - 1),
+        }
+    }
     all
 }
 
 /// Returns the legs of each event. Those of one wave have the same `before`.
-fn of_legs(ahead: &Lookahead, interest: &Interest) -> Vec<Highlight> {
+fn of_legs(ahead: &Lookahead<'_>, interest: &Interest) -> Vec<Highlight> {
     let run = ahead.run();
     let mut all = Vec::new();
-    for mut wave in waves_inside(&run, ahead.first_event, interest.open_consumer) {
+    for mut wave in waves_until_processed(&run, ahead.first_event, interest.open_consumer) {
         wave.legs.retain(|leg| interest.includes_leg(LegKind::of(leg, run.world, run.facts)));
         for legs in wave.legs.chunk_by(|one, other| one.event == other.event) {
             all.push(Highlight {
@@ -133,7 +147,7 @@ fn of_legs(ahead: &Lookahead, interest: &Interest) -> Vec<Highlight> {
     all
 }
 
-fn of_decisions(ahead: &Lookahead, interest: &Interest, legs: &[Highlight]) -> Vec<Highlight> {
+fn of_decisions(ahead: &Lookahead<'_>, interest: &Interest) -> Vec<Highlight> {
     let run = ahead.run();
     let first = run.facts.partition_point(|record| record.event <= ahead.first_event);
     let mut decisions = Deadlines::default().expiries(&run, ahead.from_ms, ahead.to_ms);
@@ -145,52 +159,53 @@ fn of_decisions(ahead: &Lookahead, interest: &Interest, legs: &[Highlight]) -> V
     decisions.retain(|decision| interest.includes(*decision, &run));
     decisions.order_by_key(|decision| decision.at_ms);
 
-    let mut latest =
-        if interest.is_live { earlier_decisions(ahead, first) } else { LatestDecisions::default() };
+    let mut latest = earlier_decisions(ahead, first, interest);
     let mut all = Vec::new();
     for decision in decisions {
         let Decision { event, at_ms, .. } = decision;
 
-        // A step may be about the repetition at which it stops.
-        let ends_step = at_ms == ahead.to_ms && !interest.is_live;
-        let content = if latest.is_repeated(decision, run.world) && !ends_step {
-            Content::Repetition(decision)
-        } else {
-            Content::Decisions(vec![decision])
+        let ends_step = at_ms == ahead.to_ms && interest.ends_at_step;
+        let content = match latest.record(decision, run.world) {
+            count @ 1.. if !ends_step => Content::Repetition(decision, count),
+            _ => Content::Decisions(vec![decision]),
         };
 
-        // In the state after a decision that sends a message away, its token would be gone.
-        // A queue that was just given up would seem to repeat what its commit is about to cover.
-        let (after, place) = if starts_leg(decision, legs) || decision.kind == Kind::QueueGivenUp {
-            (ahead.first_event, Place::BeforeLegs)
-        } else {
-            (
-                commit_after_unlock(decision, &run).filter(|_| !interest.offsets).unwrap_or(event),
-                Place::AfterLegs,
-            )
-        };
+        let place =
+            if decision.kind.follows_arrival() { Place::AfterLegs } else { Place::BeforeLegs };
         all.push(Highlight {
             content,
             at_ms,
             before: last_command(&run.facts[first..], event).unwrap_or(ahead.first_event),
-            after,
+            after: event,
             order: (event, place),
         });
     }
     all
 }
 
-/// Returns the decisions shortly before the fact at index `first`. Each send is routed on its own.
-fn earlier_decisions(ahead: &Lookahead, first: usize) -> LatestDecisions {
+/// Returns the decisions before the fact at index `first` that a passage does not play in full again.
+fn earlier_decisions(ahead: &Lookahead<'_>, first: usize, interest: &Interest) -> LatestDecisions {
     let run = ahead.run();
     let recent = run.facts.partition_point(|record| record.at_ms <= ahead.from_ms - REMINDER_MS);
+    let start =
+        if interest.is_live { recent.max(first.saturating_sub(MAX_EARLIER_FACTS)) } else { 0 };
 
     let mut latest = LatestDecisions::default();
-    for index in recent.max(first.saturating_sub(MAX_EARLIER_FACTS))..first {
-        if let Some(decision) = Decision::of(&run, index).filter(|one| one.kind != Kind::Routed) {
-            latest.is_repeated(decision, run.world);
+    for index in start..first {
+        // From one step to the next, only the refusals of a lock are counted on.
+        let is_answer =
+            matches!(run.facts[index].fact, Fact::LockRefused { .. } | Fact::LockGranted { .. });
+        if interest.is_live || is_answer {
+            if let Some(decision) = Decision::of(&run, index) {
+                latest.record(decision, run.world);
+            }
         }
     }
+
+    latest.0.retain(|(last, _)| match last.kind {
+        Kind::Routed => false,
+        kind => interest.is_live || kind == Kind::Request(Request::LockRefused),
+    });
     latest
 }
 
@@ -201,36 +216,27 @@ fn last_command(facts: &[FactRecord], event: u32) -> Option<u32> {
     command.map(|record| record.event)
 }
 
-/// Returns the event of the commit that reaches the broker in the same millisecond as an unlock.
-fn commit_after_unlock(decision: Decision, run: &Run<'_>) -> Option<u32> {
-    if decision.kind != Kind::Request(Request::Unlock) {
-        return None;
-    }
-
-    let unlocked = (decision.group?, decision.queue?);
-    let later = &run.facts[run.facts.partition_point(|record| record.event <= decision.event)..];
-
-    let mut simultaneous = later.iter().take_while(|record| record.at_ms == decision.at_ms);
-    let commit = simultaneous.find(|record| match record.fact {
-        Fact::OffsetCommitted { group, queue, .. } => (group, queue) == unlocked,
-        _ => false,
-    })?;
-    Some(commit.event)
-}
-
-/// Whether the message of a decision leaves its place because of it.
-fn starts_leg(decision: Decision, legs: &[Highlight]) -> bool {
-    if matches!(decision.kind, Kind::Routed | Kind::Repeated) {
-        return false;
-    }
-
-    let later = &legs[legs.partition_point(|one| one.after < decision.event)..];
-    later.iter().take_while(|one| one.at_ms == decision.at_ms).any(|one| one.moves(decision.msg))
-}
-
 impl Highlight {
+    pub(super) fn legs(&self) -> &[Leg] {
+        match &self.content {
+            Content::Legs(legs) => legs,
+            _ => &[],
+        }
+    }
+
+    pub(super) fn decisions(&self) -> &[Decision] {
+        match &self.content {
+            Content::Decisions(decisions) => decisions,
+            _ => &[],
+        }
+    }
+
+    pub(super) fn is_repetition(&self) -> bool {
+        matches!(self.content, Content::Repetition(..))
+    }
+
     pub(super) fn moves(&self, msg: Option<MsgId>) -> bool {
-        matches!(&self.content, Content::Legs(legs) if legs.iter().any(|leg| Some(leg.msg) == msg))
+        self.legs().iter().any(|leg| Some(leg.msg) == msg)
     }
 
     /// Takes in the legs of the same wave, or decisions of the same kind.

@@ -9,7 +9,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use lockstep_view::itinerary::Station;
 
-use super::highlights::{highlights, Content};
+use super::highlights::highlights;
 use super::passage::{Hurry, MAX_HIGHLIGHTS};
 use super::{Action, Interest, Lookahead, Motion, Passage, Playhead, TRANSITION_MS};
 use crate::state::lesson::stops::Stop;
@@ -59,7 +59,7 @@ impl Upcoming {
         let Some(ahead) = Lookahead::since(session, from, horizon_ms, is_late) else { return busy };
 
         let mut all = highlights(&ahead, interest);
-        all.retain(|one| !matches!(one.content, Content::Repetition(_)));
+        all.retain(|one| !one.is_repetition());
         if all.len() > MAX_HIGHLIGHTS {
             return busy;
         }
@@ -118,6 +118,8 @@ impl Playhead {
         motions.push(Motion {
             action: Action::Arrive,
             event: now.event,
+            nodes: Vec::new(),
+            is_narrated: false,
             time: now.at_ms..now.at_ms,
             start_ms,
             duration_ms: TRANSITION_MS,

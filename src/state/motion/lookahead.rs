@@ -3,7 +3,8 @@
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::Ms;
-use lockstep_sim::protocol::fact::FactRecord;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
@@ -15,7 +16,7 @@ const MAX_FACTS: usize = 40_000;
 /// Events between two checks of the planning time. A stretch with fewer is planned on every machine.
 const TIMED_EVENTS: usize = 2_048;
 
-pub(crate) struct Lookahead {
+pub(crate) struct Lookahead<'a> {
     pub from_ms: Ms,
     pub to_ms: Ms,
     /// The last event before the stretch.
@@ -26,13 +27,14 @@ pub(crate) struct Lookahead {
     /// From the start of the run.
     facts: Vec<FactRecord>,
     index: FactIndex,
+    journal: &'a [(Ms, Command)],
 }
 
-impl Lookahead {
+impl<'a> Lookahead<'a> {
     /// Runs from the session's present, which is `from_ms`. Returns `None` if that is too much work,
     /// or if `is_late` says so.
     pub(crate) fn of(
-        session: &Session,
+        session: &'a Session,
         from_ms: Ms,
         to_ms: Ms,
         is_late: &dyn Fn() -> bool,
@@ -42,7 +44,7 @@ impl Lookahead {
 
     /// Like [`Self::of`], from a moment that the session may have passed.
     pub(super) fn since(
-        session: &Session,
+        session: &'a Session,
         from: Moment,
         to_ms: Ms,
         is_late: &dyn Fn() -> bool,
@@ -76,13 +78,26 @@ impl Lookahead {
             world,
             facts,
             index,
+            journal: session.journal(),
         })
     }
 
-    /// Returns the run at the end of the stretch, without its journal.
+    /// Returns the run at the end of the stretch.
     pub(super) fn run(&self) -> Run<'_> {
         let model = &self.world.shared.model;
-        Run { world: &self.world, facts: &self.facts, journal: &[], model, ledger: &self.index }
+        Run {
+            world: &self.world,
+            facts: &self.facts,
+            journal: self.journal,
+            model,
+            ledger: &self.index,
+        }
+    }
+
+    /// Whether no message has been built before a time.
+    pub(super) fn is_empty_until(&self, at_ms: Ms) -> bool {
+        let mut earlier = self.facts.iter().take_while(|record| record.at_ms < at_ms);
+        !earlier.any(|record| matches!(record.fact, Fact::MessageBuilt { .. }))
     }
 
     /// Returns the last event at or before a time.

@@ -6,8 +6,10 @@
 mod deadlines;
 mod decision;
 mod highlights;
+mod lines;
 mod live;
 mod lookahead;
+mod nodes;
 mod passage;
 mod recent;
 
@@ -15,5 +17,6 @@ pub(crate) use decision::{Decision, Kind, Request, ANSWER_ENDS, ANSWER_STARTS};
 pub(crate) use highlights::Interest;
 pub(crate) use live::{Moment, Upcoming};
 pub(crate) use lookahead::Lookahead;
+pub(crate) use nodes::Node;
 pub(crate) use passage::{Action, Motion, Passage, Playhead, Wait, TRANSITION_MS};
 pub(crate) use recent::Recent;

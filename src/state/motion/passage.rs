@@ -1,16 +1,17 @@
 //! A passage: the way from one stop to the next, as a list of motions with durations.
 //!
-//! Each motion shows one state of the run, so a position in real time decides the whole frame.
+//! Each motion shows one state of each node, so a position in real time decides the whole frame.
 
 use std::ops::Range;
 use std::rc::Rc;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_view::itinerary::Leg;
 
 use super::highlights::{highlights, Content, Highlight};
-use super::{Decision, Interest, Kind, Lookahead};
+use super::nodes::NodeEvents;
+use super::{lines, Decision, Interest, Kind, Lookahead, Node};
 use crate::state::lesson::stops::{place, Stop};
 
 /// Real time in which one picture becomes another.
@@ -31,8 +32,12 @@ const LEAST_DECISION_SHARE: f64 = 0.75;
 
 /// A shorter wait in virtual time has no motion, and a longer one is a fast-forward.
 const PAUSE_RANGE_MS: Range<Ms> = 200..3_000;
+/// Up to this time, a lesson skips the wait for its first message.
+const MAX_OPENING_MS: Ms = 10_000;
 /// The least real time for which a wait shows one state.
 const SLICE_MS: f64 = 150.0;
+/// The number of messages that a long passage follows although its step does not name them.
+const ROUTINE_JOURNEYS: usize = 2;
 /// No more highlights than this fit a passage.
 pub(super) const MAX_HIGHLIGHTS: usize = (MAX_MS / TRAVEL.least) as usize;
 
@@ -68,6 +73,10 @@ pub(crate) struct Motion {
     /// The event whose state it shows, and the virtual time that passes.
     pub event: u32,
     pub time: Range<Ms>,
+    /// The nodes that show another event.
+    pub nodes: Vec<(Node, u32)>,
+    /// Whether a line begins with it.
+    pub is_narrated: bool,
     /// Its real time within the passage.
     pub start_ms: f64,
     pub duration_ms: f64,
@@ -79,11 +88,13 @@ pub(crate) struct Motion {
 
 #[derive(Clone, Debug)]
 pub(crate) enum Action {
-    /// The picture takes the parts and the layout of the next stop.
-    Depart,
+    /// The picture takes the parts and the layout of the next stop, and perhaps another group's view.
+    Depart(Option<GroupId>),
     Travel {
         legs: Vec<Leg>,
         arrival_event: u32,
+        /// The message that the step is about, if it is among them.
+        subject: Option<MsgId>,
     },
     Decide(Vec<Decision>),
     Wait(Wait),
@@ -95,7 +106,7 @@ pub(crate) enum Action {
 pub(crate) struct Wait {
     /// The virtual time of the whole wait, if it is a fast-forward.
     pub skipped_ms: Option<Ms>,
-    /// The decision that is repeated meanwhile, and how often so far.
+    /// The decision that is repeated meanwhile, and how often it has been made.
     pub repeated: Option<(Decision, usize)>,
     /// The decision that ends it.
     pub until: Option<Decision>,
@@ -117,8 +128,8 @@ struct Length {
 }
 
 impl Length {
-    fn total(segments: &[Segment<'_>]) -> Self {
-        let ends = 2.0 * TRANSITION_MS;
+    fn total(segments: &[Segment<'_>], interest: &Interest) -> Self {
+        let ends = departure_ms(interest) + TRANSITION_MS;
         let mut total = Self { full: ends, hurried: ends, least: ends };
         for length in segments.iter().flat_map(|segment| [segment.wait, segment.length]) {
             total.full += length.full;
@@ -146,7 +157,8 @@ struct Segment<'a> {
     skipped: &'a [Highlight],
     is_fast_forward: bool,
     wait: Length,
-    highlight: Option<&'a Highlight>,
+    /// The highlight and the later ones of its millisecond.
+    remaining: &'a [Highlight],
     length: Length,
 }
 
@@ -156,21 +168,31 @@ impl Passage {
         Self { from, to, motions: Vec::new(), hurry: None }
     }
 
-    pub(crate) fn plan(ahead: &Lookahead, from: Stop, to: Stop, interest: &Interest) -> Self {
+    pub(crate) fn plan(ahead: &Lookahead<'_>, from: Stop, to: Stop, interest: &Interest) -> Self {
         let all = highlights(ahead, interest);
         let segments = fitting_segments(ahead, &all, interest);
-        let total = Length::total(&segments);
+        let total = Length::total(&segments, interest);
 
-        let mut writer = Writer { ahead, motions: Vec::new(), event: ahead.first_event };
-        writer.push(Action::Depart, ahead.from_ms..ahead.from_ms, TRANSITION_MS, 0.0..1.0);
+        let mut writer = Writer {
+            ahead,
+            motions: Vec::new(),
+            event: ahead.first_event,
+            nodes: NodeEvents::default(),
+            subject: interest.subject,
+        };
+        writer.push(
+            Action::Depart(interest.new_group),
+            ahead.from_ms..ahead.from_ms,
+            departure_ms(interest),
+            0.0..1.0,
+        );
         for segment in &segments {
             writer.wait(segment, segment.wait.within(total));
-            if let Some(highlight) = segment.highlight {
-                writer.highlight(highlight, segment.length.within(total));
-            }
+            writer.highlight(segment.remaining, segment.length.within(total));
         }
-        writer.reach(ahead.event_at(ahead.to_ms));
+        writer.pass(ahead.event_at(ahead.to_ms));
         writer.push(Action::Arrive, ahead.to_ms..ahead.to_ms, TRANSITION_MS, 0.0..1.0);
+        lines::choose(&mut writer.motions, interest);
 
         Self {
             from: (from, ahead.from_ms),
@@ -188,14 +210,32 @@ impl Passage {
     }
 }
 
+/// A change to the view of another consumer group needs time for its line.
+fn departure_ms(interest: &Interest) -> f64 {
+    if interest.new_group.is_some() {
+        lines::LEAST_LINE_MS
+    } else {
+        TRANSITION_MS
+    }
+}
+
 /// Divides a stretch at as many of its highlights as have time.
 fn fitting_segments<'a>(
-    ahead: &Lookahead,
+    ahead: &Lookahead<'_>,
     all: &'a [Highlight],
     interest: &Interest,
 ) -> Vec<Segment<'a>> {
     let mut shown: Vec<usize> = (0..all.len()).collect();
-    shown.retain(|index| !matches!(all[*index].content, Content::Repetition(_)));
+    shown.retain(|index| !all[*index].is_repetition());
+
+    let length =
+        |shown: &[usize]| Length::total(&segments(ahead, all, shown.to_vec(), interest), interest);
+    if !interest.is_live && length(&shown).hurried > USUAL_MS {
+        let fewer = without_routine(all, &shown, interest);
+        if length(&fewer).hurried < length(&shown).hurried {
+            shown = fewer;
+        }
+    }
 
     // The start shows the pattern, and the end leads to the caption.
     shown.order_by_key(|&index| {
@@ -209,15 +249,36 @@ fn fitting_segments<'a>(
 
     loop {
         let segments = segments(ahead, all, shown.clone(), interest);
-        if Length::total(&segments).least <= MAX_MS {
+        if Length::total(&segments, interest).least <= MAX_MS {
             return segments;
         }
         shown.pop();
     }
 }
 
+/// Keeps the decisions, and the journeys of the messages that they or the step name. Of the other
+/// journeys, it keeps the first few.
+fn without_routine(all: &[Highlight], shown: &[usize], interest: &Interest) -> Vec<usize> {
+    let decisions = all.iter().flat_map(Highlight::decisions).filter(|one| !one.kind.is_routine());
+    let mut followed: Vec<MsgId> = decisions.filter_map(|decision| decision.msg).collect();
+    followed.extend(&interest.named);
+
+    let most = followed.len() + ROUTINE_JOURNEYS;
+    for leg in all.iter().flat_map(Highlight::legs) {
+        if followed.len() < most && !followed.contains(&leg.msg) {
+            followed.push(leg.msg);
+        }
+    }
+
+    let is_kept = |index: &usize| {
+        let legs = all[*index].legs();
+        legs.is_empty() || legs.iter().any(|leg| followed.contains(&leg.msg))
+    };
+    shown.iter().copied().filter(is_kept).collect()
+}
+
 fn segments<'a>(
-    ahead: &Lookahead,
+    ahead: &Lookahead<'_>,
     all: &'a [Highlight],
     mut shown: Vec<usize>,
     interest: &Interest,
@@ -234,9 +295,15 @@ fn segments<'a>(
         let gap_ms = to_ms - from_ms;
         let skipped = &all[first..index];
 
-        let skips_motion = skipped.iter().any(|one| !matches!(one.content, Content::Repetition(_)));
+        let later = &all[index..];
+
+        let skips_motion = !skipped.iter().all(Highlight::is_repetition);
         let is_fast_forward = gap_ms >= PAUSE_RANGE_MS.end || skips_motion;
-        let wait = if is_fast_forward {
+        let is_opening =
+            !interest.is_live && to_ms <= MAX_OPENING_MS && ahead.is_empty_until(to_ms);
+        let wait = if is_opening && skipped.is_empty() {
+            Length::default()
+        } else if is_fast_forward {
             FAST_FORWARD
         } else if PAUSE_RANGE_MS.contains(&gap_ms) {
             Length { full: PAUSE.full.min(gap_ms as f64), ..PAUSE }
@@ -250,7 +317,7 @@ fn segments<'a>(
             skipped,
             is_fast_forward,
             wait,
-            highlight,
+            remaining: &later[..later.partition_point(|one| one.at_ms == to_ms)],
             length,
         });
         from_ms = to_ms;
@@ -275,14 +342,22 @@ fn length_of(highlight: &Highlight, interest: &Interest) -> Length {
 
 /// Appends motions, whose states never go back.
 struct Writer<'a> {
-    ahead: &'a Lookahead,
+    ahead: &'a Lookahead<'a>,
     motions: Vec<Motion>,
     event: u32,
+    nodes: NodeEvents,
+    subject: Option<MsgId>,
 }
 
 impl Writer<'_> {
     fn reach(&mut self, event: u32) {
         self.event = self.event.max(event);
+    }
+
+    /// Brings all nodes to an event.
+    fn pass(&mut self, event: u32) {
+        self.reach(event);
+        self.nodes.release(self.event);
     }
 
     /// Appends a part of an action that takes `whole_ms`.
@@ -294,6 +369,8 @@ impl Writer<'_> {
                 action,
                 event: self.event,
                 time,
+                nodes: self.nodes.differing(self.event),
+                is_narrated: false,
                 start_ms,
                 duration_ms,
                 head_start_ms: 0.0,
@@ -305,29 +382,28 @@ impl Writer<'_> {
     fn wait(&mut self, segment: &Segment<'_>, whole_ms: f64) {
         let Range { start: from_ms, end: to_ms } = segment.time;
         let repetitions = segment.skipped.iter().filter_map(|one| match one.content {
-            Content::Repetition(decision) if decision.kind != Kind::Routed => Some(decision),
+            Content::Repetition(decision, count) if decision.kind != Kind::Routed => {
+                Some((decision, count))
+            }
             _ => None,
         });
-        let until = segment.highlight.and_then(|next| match &next.content {
-            Content::Decisions(decisions) => Some(decisions[0]),
-            _ => None,
-        });
+        let until = segment.remaining.first().and_then(|next| next.decisions().first().copied());
 
         let slices = ((whole_ms / SLICE_MS) as Ms).max(1);
         let time_of = |slice: Ms| from_ms + (to_ms - from_ms) * slice / slices;
         for slice in 0..slices {
             let now_ms = time_of(slice);
             if now_ms < to_ms {
-                self.reach(self.ahead.event_at(now_ms));
+                self.pass(self.ahead.event_at(now_ms));
             }
 
-            let past = repetitions.clone().filter(|one| one.event <= self.event);
-            let repeated = repetitions.clone().next().map(|first| {
-                let same = |one: &Decision| {
-                    one.kind.is_like(first.kind)
+            let repeated = repetitions.clone().next().map(|(first, _)| {
+                let latest = repetitions.clone().rfind(|(one, _)| {
+                    one.event <= self.event
+                        && one.kind.is_like(first.kind)
                         && (one.client, one.queue) == (first.client, first.queue)
-                };
-                (first, past.filter(same).count())
+                });
+                (first, latest.map_or(0, |(_, earlier)| earlier + 1))
             });
             let skipped_ms = segment.is_fast_forward.then_some(to_ms - from_ms);
             let part = slice as f64 / slices as f64..(slice + 1) as f64 / slices as f64;
@@ -339,28 +415,50 @@ impl Writer<'_> {
             );
         }
 
-        self.reach(self.ahead.event_at(to_ms - 1));
-        for one in
-            segment.skipped.iter().filter(|one| !matches!(one.content, Content::Repetition(_)))
-        {
-            self.reach(one.after);
+        if from_ms < to_ms {
+            self.pass(self.ahead.event_at(to_ms - 1));
+        }
+        for one in segment.skipped.iter().filter(|one| !one.is_repetition()) {
+            self.pass(one.after);
         }
     }
 
-    fn highlight(&mut self, highlight: &Highlight, whole_ms: f64) {
+    /// Plays the first of the remaining highlights of a millisecond.
+    fn highlight(&mut self, remaining: &[Highlight], whole_ms: f64) {
+        let Some(highlight) = remaining.first() else { return };
         let (action, result) = match &highlight.content {
             Content::Legs(legs) => {
-                (Action::Travel { legs: legs.clone(), arrival_event: highlight.after }, 1.0)
+                let subject = self.subject.filter(|_| highlight.moves(self.subject));
+                (
+                    Action::Travel { legs: legs.clone(), arrival_event: highlight.after, subject },
+                    1.0,
+                )
             }
             Content::Decisions(all) => (Action::Decide(all.clone()), all[0].kind.resolves_at()),
-            Content::Repetition(_) => return,
+            Content::Repetition(..) => return,
         };
-
         let time = highlight.at_ms..highlight.at_ms;
+        let last_event = self.ahead.event_at(highlight.at_ms);
+
+        self.nodes.begin(remaining, self.event);
         self.reach(highlight.before);
         self.push(action.clone(), time.clone(), whole_ms, 0.0..result);
+
+        // A request reaches its queue on the way, and the answer reaches its consumer at the end.
+        let is_request = 0.0 < result && result < 1.0;
+        let (last, first): (Vec<Node>, Vec<Node>) = highlight
+            .nodes()
+            .into_iter()
+            .partition(|node| is_request && matches!(node, Node::Consumer(_)));
         self.reach(highlight.after);
+        for node in first {
+            self.nodes.reach(node, remaining, last_event);
+        }
+
         self.push(action, time, whole_ms, result..1.0);
+        for node in last {
+            self.nodes.reach(node, remaining, last_event);
+        }
     }
 }
 
@@ -380,6 +478,14 @@ impl Motion {
         match &self.action {
             Action::Decide(decisions) => decisions,
             _ => &[],
+        }
+    }
+
+    /// Returns the decision that a wait has repeated so far, and how often it has been made.
+    pub(crate) fn repeated(&self) -> Option<(Decision, usize)> {
+        match &self.action {
+            Action::Wait(wait) => wait.repeated.filter(|(_, count)| *count > 0),
+            _ => None,
         }
     }
 

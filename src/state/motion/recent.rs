@@ -60,11 +60,11 @@ impl Recent {
 
         let before = self.shown.len();
         for decision in decisions {
-            self.latest.0.retain(|last| decision.at_ms - last.at_ms < REMINDER_MS);
+            self.latest.0.retain(|(last, _)| decision.at_ms - last.at_ms < REMINDER_MS);
             if decision.at_ms == 0
                 || decision.kind == Kind::Routed
                 || !decision.kind.needs_sign()
-                || self.latest.is_repeated(decision, run.world)
+                || self.latest.record(decision, run.world) > 0
             {
                 continue;
             }

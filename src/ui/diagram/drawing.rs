@@ -36,6 +36,7 @@ pub(super) fn draw(
         group: frame.stage.group.as_ref().map_or(0, |group| group.index),
         topic: topic(frame),
         legs: travel.map_or(&[], |travel| &travel.wave.legs),
+        nodes: &[],
         locale: frame.locale,
     };
 

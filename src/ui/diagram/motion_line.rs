@@ -3,8 +3,6 @@
 use yew::prelude::*;
 
 use crate::diagram::motion::{MotionText, Narrator};
-use crate::diagram::scene::Callout;
-use crate::diagram::text::DiagramText;
 use crate::state::frame::Frame;
 use crate::ui::prose::chips;
 
@@ -27,8 +25,5 @@ pub(crate) fn motion_text(frame: &Frame) -> Option<String> {
 
     let text = MotionText(frame.locale);
     let narrator = Narrator { scenario: &frame.scenario, world: run.session.world(), text };
-    let watched = || Callout::subject_name(&frame.scenario, destination, frame.locale);
-    let line =
-        narrator.line(playhead).or_else(|| Some(DiagramText(frame.locale).watch(&watched()?)));
-    Some(line.unwrap_or_else(|| text.time_passes().to_owned()))
+    Some(narrator.line(playhead).unwrap_or_default())
 }

@@ -5,7 +5,7 @@ use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::{BrokerId, ClientId, Party};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_view::actions::ActionTarget;
-use lockstep_view::itinerary::{waves_inside, Leg, Station};
+use lockstep_view::itinerary::{waves_until_processed, Leg, Station};
 
 use super::{opened, Player, VIEWPORTS};
 use crate::diagram::geometry::{Point, Rect};
@@ -43,7 +43,7 @@ fn drawn(commands: &str, node: Option<&str>) -> Vec<Drawn> {
     };
 
     let mut all = Vec::new();
-    for wave in waves_inside(&Run::of(session, &FactIndex::of(session.facts())), 0, open) {
+    for wave in waves_until_processed(&Run::of(session, &FactIndex::of(session.facts())), 0, open) {
         let [before, after] = [wave.before_event, wave.after_event].map(|event| {
             let scene = player.scene_of(
                 &session.world_at(event, None),
@@ -104,7 +104,7 @@ fn a_commit_that_a_corrected_offset_replaces_at_once_has_no_token() {
     let (at_ms, corrected) = undone.unwrap()[1];
 
     let index = FactIndex::of(session.facts());
-    let waves = waves_inside(&Run::of(&session, &index), 0, Some(ClientId(0)));
+    let waves = waves_until_processed(&Run::of(&session, &index), 0, Some(ClientId(0)));
     let legs = waves.iter().flat_map(|wave| &wave.legs);
     let carried: Vec<i64> = legs
         .filter_map(|leg| match leg.from {

@@ -3,6 +3,7 @@
 mod frames;
 mod layouts;
 mod live;
+mod narration;
 mod storyboards;
 
 use std::rc::Rc;
@@ -52,7 +53,11 @@ impl<'a> Film<'a> {
 
         player.session.seek_time(from.1);
         let passage = match Lookahead::of(&player.session, from.1, to.1, &|| false) {
-            Some(ahead) => Passage::plan(&ahead, from.0, to.0, &interest(&cue, &player.outline)),
+            Some(ahead) => {
+                let last =
+                    Cue::new(&player.scenario, &player.outline, (from.0, false), topic, Locale::En);
+                Passage::plan(&ahead, from.0, to.0, &interest([&last, &cue], to.0, &player.outline))
+            }
             None => Passage::flow(from, to),
         };
 
@@ -102,6 +107,7 @@ impl<'a> Film<'a> {
             group: self.group,
             topic: self.topic,
             legs: &[],
+            nodes: &[],
             locale: Locale::En,
         }
     }

@@ -67,12 +67,12 @@ fn only_the_first_message_of_an_order_stops_for_its_routing() {
 fn a_lock_is_refused_until_it_expires() {
     let player = &mut Player::lesson("core-07-consumer-crash");
     assert_story(player, 5_000, 0, &[">> 16 s later", "renew", "✓ renew"]);
-    assert_story(
-        player,
-        70_000,
-        3,
-        &["lock", "✕ lock", ">> 10 s later", "✕ lock ×", "expired", "lock", "✓ lock"],
-    );
+    assert_story(player, 25_000, 2, &["lock", "✕ lock", ">> 44 s later", "✕ lock ×", "lock"]);
+
+    // The next step counts on, without playing the refusal again.
+    let all = signs(&mut film(player, 70_000, 3));
+    assert_eq!(all[..2], [">> 11 s later", "✕ lock ×45"]);
+    assert_eq!(all[all.len() - 3..], ["expired", "lock", "✓ lock"]);
 }
 
 #[test]
@@ -168,10 +168,8 @@ fn a_line_tells_the_result_of_a_request_only_with_its_answer() {
                 .line(&playhead),
         );
     }
-    assert_eq!(
-        lines[2..],
-        ["The lease of c1 on q0 expires", "c2 asks for the lock on q0", "c2 gets the lock on q0"]
-    );
+    let expiry = "The lease of c1 on q0 expires";
+    assert_eq!(lines, [expiry, expiry, "c2 gets the lock on q0"]);
 }
 
 #[test]

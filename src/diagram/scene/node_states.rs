@@ -1,0 +1,80 @@
+//! The queues and consumers of a scene, each from the state that it shows during a motion.
+
+use lockstep_sim::base::ids::Party;
+use lockstep_view::stage::StageView;
+
+use super::inside::Inside;
+use super::{broker, consumers, Consumer, Lane, Scene, Source};
+use crate::state::activity::Unstored;
+use crate::state::motion::Node;
+
+pub(super) struct NodeStates<'a> {
+    source: &'a Source<'a>,
+    views: &'a [StageView],
+    others: Vec<Other<'a>>,
+}
+
+/// Another state than that of the scene, and the nodes that show it.
+struct Other<'a> {
+    nodes: &'a [Node],
+    source: Source<'a>,
+    views: Vec<StageView>,
+}
+
+impl<'a> NodeStates<'a> {
+    pub(super) fn of(source: &'a Source<'a>, views: &'a [StageView]) -> Self {
+        let mut others = Vec::new();
+        for (nodes, world) in source.nodes {
+            let source = Source { world, past: source.past.at(world.event()), ..*source };
+            others.push(Other { nodes, views: source.views(), source });
+        }
+        Self { source, views, others }
+    }
+
+    pub(super) fn lanes(&self, unstored: &[Unstored]) -> Vec<Lane> {
+        let mut lanes = broker::lanes(self.source, self.views, unstored);
+        let has_queue =
+            |other: &&Other<'_>| other.nodes.iter().any(|node| matches!(node, Node::Queue(_)));
+
+        for other in self.others.iter().filter(has_queue) {
+            let mut own = broker::lanes(&other.source, &other.views, unstored);
+            own.retain(|lane| other.nodes.contains(&Node::Queue(lane.queue)));
+            replace(&mut lanes, own, |one, other| one.queue == other.queue);
+        }
+        lanes
+    }
+
+    pub(super) fn consumers(&self, lanes: &[Lane]) -> Vec<Consumer> {
+        let mut all = consumers::consumers(self.source, self.views, lanes);
+        let has_consumer =
+            |other: &&Other<'_>| other.nodes.iter().any(|node| matches!(node, Node::Consumer(_)));
+
+        for other in self.others.iter().filter(has_consumer) {
+            let mut own = consumers::consumers(&other.source, &other.views, lanes);
+            own.retain(|consumer| {
+                consumer.ids.iter().any(|id| other.nodes.contains(&Node::Consumer(*id)))
+            });
+            replace(&mut all, own, |one, other| one.ids == other.ids);
+        }
+        all
+    }
+
+    pub(super) fn inside(&self, scene: &Scene) -> Option<Inside> {
+        let is_open = |other: &&Other<'_>| match self.source.cue.open_node(other.source.world) {
+            Some(Party::Client(id)) => other.nodes.contains(&Node::Consumer(id)),
+            _ => false,
+        };
+        match self.others.iter().find(is_open) {
+            Some(other) => Inside::of(&other.source, &other.views, scene),
+            None => Inside::of(self.source, self.views, scene),
+        }
+    }
+}
+
+fn replace<T>(all: &mut [T], replacements: Vec<T>, is_same: fn(&T, &T) -> bool) {
+    for replacement in replacements {
+        if let Some(own) = all.iter_mut().find(|own| is_same(own, &replacement)) {
+            *own = replacement;
+        }
+    }
+}

@@ -1,0 +1,81 @@
+//! The lines of a passage, and the motions that it leaves out.
+
+use std::rc::Rc;
+
+use super::Film;
+use crate::diagram::motion::{MotionText, Narrator};
+use crate::diagram::tests::{one_queue, Player};
+use crate::i18n::Locale;
+use crate::state::lesson::stops::Stop;
+use crate::state::motion::{Motion, Passage, Playhead};
+
+/// Returns the way from the start to the only step.
+fn passage(player: &mut Player) -> Rc<Passage> {
+    let to_ms = player.scenario.program.beats[0].at_ms;
+    Film::new(player, (Stop::Intro, 0), (Stop::Step(0), to_ms), None).passage
+}
+
+fn lines(commands: &str) -> Vec<String> {
+    let mut player = one_queue(&format!("consumer c1 in g\nat 0 g handles in 1s\n{commands}\n"));
+    let passage = passage(&mut player);
+    let narrator = Narrator {
+        scenario: &player.scenario,
+        world: &player.outline.world,
+        text: MotionText(Locale::En),
+    };
+
+    let narrated = passage.motions.iter().filter(|motion| motion.is_narrated);
+    let playheads = narrated
+        .map(|motion| Playhead { passage: Rc::clone(&passage), position_ms: motion.start_ms });
+    playheads.filter_map(|playhead| narrator.line(&playhead)).collect()
+}
+
+#[test]
+fn a_routine_journey_has_no_line() {
+    assert_eq!(lines("at 3s p1 sends A1 A2\nbeat 9s The end."), [""; 0]);
+}
+
+#[test]
+fn a_retry_a_deletion_a_partition_and_a_resize_have_lines() {
+    let cases = [
+        ("at 0s A1 fails once\nat 3s p1 sends A1\nbeat 9s End.", "c1 retries A1"),
+        ("at 3s cut c1 from broker\nbeat 9s End.", "A network partition separates c1 from broker"),
+        ("at 3s t 2 queues\nbeat 9s End.", "Topic t now has 2 queues"),
+    ];
+    for (commands, line) in cases {
+        let all = lines(commands);
+        assert!(all.iter().any(|own| own == line), "no {line:?} in {all:?}");
+    }
+
+    let mut player = Player::lesson("core-05-consumer-offsets");
+    let passage =
+        Film::new(&mut player, (Stop::Step(3), 17_000), (Stop::Step(4), 60_000), None).passage;
+    let narrator = Narrator {
+        scenario: &player.scenario,
+        world: &player.outline.world,
+        text: MotionText(Locale::En),
+    };
+    let end = Playhead { position_ms: passage.duration_ms(), passage };
+    assert_eq!(narrator.line(&end).unwrap(), "The broker deletes A1, A2, A3 and 1 more");
+}
+
+#[test]
+fn a_long_passage_shows_two_routine_journeys_and_its_subject() {
+    let mut player = one_queue(
+        "consumer c1 in g\nat 0 g handles in 100ms\nat 3s p1 sends A1..A9, every 1s\nbeat 15s A7 is done.\n",
+    );
+    let passage = passage(&mut player);
+
+    let legs = passage.motions.iter().flat_map(Motion::legs);
+    let mut labels: Vec<String> =
+        legs.map(|leg| player.outline.world.shared.label(leg.msg).to_string()).collect();
+    labels.dedup();
+    assert_eq!(labels, ["A1", "A2", "A7"]);
+}
+
+#[test]
+fn a_lesson_opens_without_a_fast_forward() {
+    let passage =
+        passage(&mut one_queue("consumer c1 in g\nat 3s p1 sends A1\nbeat 3s A1 is sent.\n"));
+    assert!(!passage.motions[1].legs().is_empty(), "{:?}", passage.motions[1].action);
+}

@@ -1,0 +1,67 @@
+//! The choice of the motions that get a line: decisions and the step's subject, if there is time to read it.
+
+use lockstep_sim::base::compact_sort::CompactSort as _;
+
+use super::{Action, Interest, Kind, Motion, Passage, Request};
+
+/// The least real time for which a line stays.
+pub(super) const LEAST_LINE_MS: f64 = 1_200.0;
+
+/// The claim of a motion to a line, strongest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Claim {
+    Decision,
+    Repetition,
+    Subject,
+}
+
+/// Marks the motions at which a line begins.
+pub(super) fn choose(motions: &mut [Motion], interest: &Interest) {
+    let claims = (0..motions.len()).filter_map(|index| Some((claim(&motions[..=index])?, index)));
+    let mut claims: Vec<(Claim, usize)> = claims.collect();
+
+    // Of two decisions that follow closely, the second is the consequence.
+    claims.order_by_key(|&(claim, index)| (claim, motions.len() - index));
+
+    for (_, index) in claims {
+        let start_ms = motions[index].start_ms;
+        let is_near = |other: &Motion| (other.start_ms - start_ms).abs() < LEAST_LINE_MS;
+        let is_crowded = motions.iter().any(|other| other.is_narrated && is_near(other));
+
+        // The playground's sentence returns whenever the picture rests.
+        let rest = motions[index..].iter().find(|other| interest.is_live && other.is_at_rest());
+        let end_ms = rest.map_or(motions[motions.len() - 1].end_ms(), |rest| rest.start_ms);
+        motions[index].is_narrated = !is_crowded && end_ms - start_ms >= LEAST_LINE_MS;
+    }
+}
+
+/// Returns the claim of the last of some motions.
+fn claim(motions: &[Motion]) -> Option<Claim> {
+    let (motion, earlier) = motions.split_last()?;
+    let is_repeating = |motion: &Motion| motion.is_fast_forward() && motion.repeated().is_some();
+
+    match &motion.action {
+        Action::Depart(Some(_)) => Some(Claim::Decision),
+        Action::Decide(decisions) => {
+            // A line that reports an answer waits for it.
+            let reports_answer = matches!(
+                decisions[0].kind,
+                Kind::Request(Request::Lock | Request::LockRefused | Request::AckRejected)
+            );
+            (reports_answer == (motion.part.start > 0.0)).then_some(Claim::Decision)
+        }
+        Action::Wait(_) if is_repeating(motion) && !earlier.last().is_some_and(is_repeating) => {
+            Some(Claim::Repetition)
+        }
+        Action::Travel { subject: Some(_), .. } => Some(Claim::Subject),
+        _ => None,
+    }
+}
+
+impl Passage {
+    /// Whether there is time to read another text before its first line.
+    pub(crate) fn has_time_for_hint(&self) -> bool {
+        let first = self.motions.iter().find(|motion| motion.is_narrated);
+        first.map_or(self.duration_ms(), |motion| motion.start_ms) >= LEAST_LINE_MS
+    }
+}
