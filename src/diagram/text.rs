@@ -23,6 +23,7 @@ catalogue! {
         too_late = "too late", "结果无效";
         time_is_over = "time is over", "时间已到";
         not_committed = "not committed", "尚未提交";
+        nothing_committed = "no offset committed yet", "尚未提交位点";
         still_running = "Still running", "仍在处理";
         visible_again = "visible again", "已重新可见";
         master = "master", "主节点";
@@ -35,7 +36,8 @@ catalogue! {
         stored = "stored", "已存储";
         unassigned = "no consumer", "无消费者";
         offsets_in_consumers = "consumers keep the offsets", "位点由各消费者保存";
-        running = "running", "运行中";
+        proxy_forwards = "forwards receives and acks", "转发接收和确认请求";
+        proxy_forwards_all = "forwards sends, receives and acks", "转发发送、接收和确认请求";
         committed_offset = "committed offset", "已提交位点";
         free_to_take = "free to take", "可被获取";
         not_blocked = "not blocked", "未阻塞";
@@ -105,9 +107,7 @@ catalogue! {
         attempt_of(number: u32, most: u32) = "Attempt {number} of {most}", "尝试 {number}/{most}";
         retry_limit(limit: u32) = "retry limit {limit}", "重试上限 {limit}";
         local_offset(offset: i64) = "local offset {offset}", "本地位点 {offset}";
-        offset_in(consumer: &str, offset: i64) =
-            "{consumer} is at {offset}",
-            "{consumer} 已到 {offset}";
+        committed_at(offset: i64) = "committed offset {offset}", "已提交位点 {offset}";
         committed(offset: i64) = "committed {offset}", "已提交 {offset}";
         batch_size(size: u16) = "batch size {size}", "每批最多 {size} 条";
         next_send(label: &str) = "next: {label}", "下一条：{label}";
@@ -126,6 +126,14 @@ catalogue! {
 }
 
 impl DiagramText {
+    /// Describes a committed offset, longest form first.
+    pub(crate) fn committed_forms(self, offset: Option<i64>) -> [String; 2] {
+        match offset {
+            Some(offset) => [self.committed_at(offset), self.committed(offset)],
+            None => [self.nothing_committed(), self.not_committed()].map(str::to_owned),
+        }
+    }
+
     /// Returns the name of a message state, followed by its abbreviation if it has one.
     pub(crate) fn state(self, state: MessageState) -> Vec<&'static str> {
         let stage = StageText(self.0);

@@ -22,7 +22,7 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     if let Some((queue, text)) =
         cue.playground.as_ref().and_then(|playground| playground.held_lock.as_ref())
     {
-        if let Some(lock) = picture.at(&Anchor::Lock(*queue)) {
+        if let Some(lock) = picture.lock(*queue) {
             point(picture, text, None, lock, false);
         }
     }

@@ -1,6 +1,6 @@
 //! The panels and the messages of nodes, which are the same in tiles and in rows.
 
-use lockstep_sim::base::ids::ClientId;
+use lockstep_sim::base::ids::{ClientId, MessageQueue};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 
@@ -44,9 +44,15 @@ impl Context<'_> {
         self.offsets(picture, lane, cells);
     }
 
-    pub(super) fn lock_ring(&self, picture: &mut Picture, lane: &Lane, lock: &Lock, ring: Rect) {
-        picture.subject = Some(Subject::Lock(lane.queue));
-        picture.anchor(Anchor::Lock(lane.queue), ring);
+    pub(super) fn lock_ring(
+        &self,
+        picture: &mut Picture,
+        queue: MessageQueue,
+        lock: &Lock,
+        ring: Rect,
+    ) {
+        picture.subject = Some(Subject::Lock(queue));
+        picture.anchor(Anchor::Lock(queue, lock.group), ring);
         let glyph = match lock.lease {
             _ if lock.is_order_block => Glyph::Clock,
             Some((_, end_ms)) if end_ms >= self.scene.now_ms => Glyph::Locked,

@@ -1,5 +1,7 @@
 //! The markers of offsets between the tokens of a queue.
 
+use lockstep_sim::base::ids::{GroupId, MessageQueue};
+
 use super::strip::Cell;
 use super::{Anchor, Area as _, Context, Detail, Metrics, Picture, Shape, Style};
 use crate::diagram::geometry::Rect;
@@ -19,12 +21,16 @@ impl Context<'_> {
 
         let metrics = picture.metrics;
         let has_status = self.cue.is_lesson || metrics.detail == Detail::Tiles;
-        let mut markers = vec![(lane.reset, "marker is-alert")];
-        if self.cue.parts.offsets && has_status {
-            markers.push((lane.has_offset.then_some(lane.next), "marker"));
-            markers.push((lane.pull, "marker is-pull"));
-        } else if self.cue.is_lesson {
+        let shows_offsets = self.cue.parts.offsets && has_status;
+        let is_brokers_view = lane.brokers_view.is_some();
+        if self.cue.is_lesson && !shows_offsets && !is_brokers_view {
             return;
+        }
+
+        let mut markers = vec![(lane.reset, "marker is-alert")];
+        if shows_offsets && lane.readers.len() <= 1 {
+            markers.push(((lane.has_offset && !is_brokers_view).then_some(lane.next), "marker"));
+            markers.push((lane.pull, "marker is-pull"));
         }
 
         for (offset, class) in markers.into_iter().rev() {
@@ -33,10 +39,11 @@ impl Context<'_> {
             }
         }
 
-        let has_committed = lane.shows_commit || !(self.cue.parts.offsets && has_status);
-        if let Some(bar) = bar(metrics, cells, lane.committed).filter(|_| has_committed) {
-            committed(picture, bar);
-            picture.anchor(Anchor::Committed(lane.queue), bar);
+        // Several consumer groups have their markers on their own lines.
+        if let ([reader], true) = (&lane.readers[..], is_brokers_view || !shows_offsets) {
+            if let Some(bar) = bar(metrics, cells, reader.committed) {
+                committed_marker(picture, lane.queue, reader.group, bar);
+            }
         }
     }
 
@@ -53,7 +60,7 @@ impl Context<'_> {
 }
 
 /// Returns the place of an offset's marker, if the offset is within the drawn cells or just after them.
-fn bar(metrics: Metrics, cells: &[Cell<'_>], offset: Option<usize>) -> Option<Rect> {
+pub(super) fn bar(metrics: Metrics, cells: &[Cell<'_>], offset: Option<usize>) -> Option<Rect> {
     let offset = offset?;
     let cell = cells.iter().find(|cell| (cell.position..=cell.position + 1).contains(&offset))?;
     let left =
@@ -62,6 +69,22 @@ fn bar(metrics: Metrics, cells: &[Cell<'_>], offset: Option<usize>) -> Option<Re
     let overhang = if metrics.detail == Detail::Strips { OVERHANG / 2.0 } else { OVERHANG };
     let between = Rect { x: left, w: metrics.gap(), ..cell.rect };
     Some(between.centred(BAR_WIDTH, between.h + 2.0 * overhang))
+}
+
+/// Draws the marker of a consumer's own offset at the start of a cell.
+pub(super) fn local_marker(picture: &mut Picture, cell: Rect) {
+    let bar = Rect { w: BAR_WIDTH, ..cell }.centred(BAR_WIDTH, picture.metrics.line());
+    picture.add(Shape::Panel("marker", BAR_WIDTH / 2.0), bar);
+}
+
+pub(super) fn committed_marker(
+    picture: &mut Picture,
+    queue: MessageQueue,
+    group: GroupId,
+    bar: Rect,
+) {
+    committed(picture, bar);
+    picture.anchor(Anchor::Committed(queue, group), bar);
 }
 
 /// Draws a thin bar on a triangular foot.

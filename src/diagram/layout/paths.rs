@@ -62,12 +62,8 @@ pub(crate) fn token_path(
     }
 
     let mut path = leg_path(leg, &world.shared.label(leg.msg).series, before, after);
-    if let Station::Queue { queue, .. } = leg.from {
-        if leg.group.is_some_and(|group| before.is_other_group(group)) {
-            start_at_edge(&mut path, before, queue);
-        } else {
-            pass_row(&mut path, before, ROW_CLEARANCE);
-        }
+    if let Station::Queue { .. } = leg.from {
+        pass_row(&mut path, before, ROW_CLEARANCE);
     }
     let is_received = matches!(leg.to, Station::Consumer { client, .. } if after.at(&Anchor::Cached(client, leg.msg)).is_some());
     if is_received
@@ -97,22 +93,6 @@ pub(crate) fn passed_tokens(path: &[Point], picture: &Picture) -> Vec<Point> {
     let tokens = picture.items.iter().filter(|item| matches!(item.shape, Shape::Token(_)));
     let centres = tokens.map(|item| item.rect.centre());
     centres.filter(|one| !is_at(one, start) && !is_at(one, end) && is_near(one)).collect()
-}
-
-/// Shortens a path to begin where it leaves its queue, whose tokens show the states of another
-/// consumer group.
-fn start_at_edge(path: &mut Vec<Point>, picture: &Picture, queue: MessageQueue) {
-    let Some(lane) = picture.at(&Anchor::Lane(queue)) else { return };
-    let is_inside = |(x, y): &Point| {
-        (lane.x..=lane.right()).contains(x) && (lane.y..=lane.bottom()).contains(y)
-    };
-
-    let inside = path.iter().take_while(|point| is_inside(point)).count();
-    if (1..path.len()).contains(&inside) {
-        let (x, y) = path[inside];
-        let edge = (x.clamp(lane.x, lane.right()), y.clamp(lane.y, lane.bottom()));
-        path.splice(..inside, [edge]);
-    }
 }
 
 /// Moves the start of a path beside the other tokens of its row, by `shift` token heights. On top of
@@ -206,7 +186,9 @@ fn leg_path(leg: &Leg, series: &str, before: &Picture, after: &Picture) -> Vec<P
     }
 
     let lock = match (leg.from, leg.to) {
-        (Station::Queue { queue, .. }, Station::Consumer { .. }) => before.at(&Anchor::Lock(queue)),
+        (Station::Queue { queue, .. }, Station::Consumer { .. }) => {
+            leg.group.and_then(|group| before.at(&Anchor::Lock(queue, group)))
+        }
         _ => None,
     };
     let stops: Vec<Point> =

@@ -166,11 +166,13 @@ pub(crate) enum Anchor {
     Lane(MessageQueue),
     /// A position in a queue, by offset.
     Slot(MessageQueue, usize),
-    Lock(MessageQueue),
+    Lock(MessageQueue, GroupId),
     /// The owner and the time beside a lock's ring.
-    LockText(MessageQueue),
-    /// The marker of a queue's committed offset.
-    Committed(MessageQueue),
+    LockText(MessageQueue, GroupId),
+    /// The marker of a committed offset.
+    Committed(MessageQueue, GroupId),
+    /// The line of one of several consumer groups below a queue's tokens, from its offset on.
+    Rail(MessageQueue, GroupId),
     /// The panel of a broker or proxy, and its title line.
     Zone(ActionTarget),
     Host(ActionTarget),
@@ -378,6 +380,13 @@ impl Picture {
         self.at(&Anchor::Shelved(msg)).or_else(|| self.locate(Target::Processed(msg)))
     }
 
+    /// Returns the lock on a queue of the consumer group that the step is about, or else another.
+    pub(crate) fn lock(&self, queue: MessageQueue) -> Option<Rect> {
+        let preferred = self.group.and_then(|group| self.at(&Anchor::Lock(queue, group)));
+        preferred
+            .or_else(|| self.find(|anchor| matches!(anchor, Anchor::Lock(own, _) if *own == queue)))
+    }
+
     /// Returns the send button of a series, from which its messages start in the playground.
     pub(super) fn order(&self, series: &str) -> Option<Rect> {
         self.find(|anchor| matches!(anchor, Anchor::Control(Slot::Order(own, _)) if own == series))
@@ -416,7 +425,7 @@ impl Picture {
                 .or_else(|| processed(msg)),
             Target::Entity(Subject::Queue(queue)) => self.at(&Anchor::Lane(queue)),
             Target::Entity(Subject::Lock(queue)) => {
-                self.at(&Anchor::Lock(queue)).or_else(|| self.at(&Anchor::Lane(queue)))
+                self.lock(queue).or_else(|| self.at(&Anchor::Lane(queue)))
             }
             Target::Entity(Subject::Client(id)) => self.at(&Anchor::Consumer(id)),
             Target::Entity(Subject::Producer(id)) => self.at(&Anchor::Producer(id)),

@@ -81,7 +81,7 @@ impl Anchor {
                 | Self::Zone(_)
                 | Self::Shelf(_)
                 | Self::Lane(_)
-                | Self::Lock(_)
+                | Self::Lock(..)
                 | Self::Consumer(_)
                 | Self::Row(_)
                 | Self::Record(..)

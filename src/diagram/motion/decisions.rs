@@ -82,8 +82,7 @@ impl SignBuilder<'_> {
         };
 
         // A picture that does not wait may have moved on, and a ring around a lock would be its lease.
-        let is_lock =
-            decision.queue.and_then(|queue| self.drawing.at(Anchor::Lock(queue))) == Some(subject);
+        let is_lock = self.lock(decision) == Some(subject);
         let mark = match (&effect, decision.kind) {
             _ if self.drawing.progress(cause, 0.0).is_none() => None,
             // Without a wire, a request would seem to come from the nearest consumer that has one.
@@ -189,7 +188,7 @@ impl SignBuilder<'_> {
                 Some(tile.below(tile.bottom() + drawing.picture.metrics.title()))
             }
             kind if kind.is_about_lock() || kind == Kind::InvisibleTimeExpired => {
-                drawing.at(Anchor::Lock(decision.queue?))
+                self.lock(decision)
             }
             _ => None,
         }
@@ -200,9 +199,9 @@ impl SignBuilder<'_> {
         let Decision { kind, group, client, queue, msg, .. } = decision;
         let drawing = self.drawing;
         let lane = drawing.scene.lanes.iter().find(|lane| Some(lane.queue) == queue);
-        let own_lane = lane.filter(|lane| lane.group == group);
+        let own_lane = lane.filter(|lane| group.is_some_and(|group| lane.reader(group).is_some()));
         let row = || drawing.at(Anchor::Lane(lane?.queue));
-        let lock = || drawing.at(Anchor::Lock(own_lane?.queue));
+        let lock = || self.lock(decision);
         let consumer = || drawing.at(Anchor::Consumer(client?));
         let message = || drawing.picture.locate(Target::Entity(Subject::Message(msg?)));
         let producer = || {
@@ -246,6 +245,10 @@ impl SignBuilder<'_> {
             | Kind::Stopped(_)
             | Kind::Resumed => consumer(),
         }
+    }
+
+    fn lock(&self, decision: Decision) -> Option<Rect> {
+        self.drawing.at(Anchor::Lock(decision.queue?, decision.group?))
     }
 
     /// Returns the part of a consumer that serves a queue, or else its card.

@@ -143,7 +143,7 @@ pub(super) fn lit_wire(points: &[Point], picture: &Picture) -> Item {
     for [from, to] in points.array_windows() {
         let middle = Rect { x: from.0.midpoint(to.0), y: from.1.midpoint(to.1), w: 0.1, h: 0.1 };
         let mut stops = picture.anchors().filter(|(anchor, _)| {
-            matches!(anchor, Anchor::RoutingCell(_) | Anchor::Route(..) | Anchor::Lock(_))
+            matches!(anchor, Anchor::RoutingCell(_) | Anchor::Route(..) | Anchor::Lock(..))
         });
         if stops.all(|(_, rect)| rect.overlap(&middle) == 0.0) {
             line = line.m(from.0, from.1).l(to.0 - from.0, to.1 - from.1);

@@ -41,6 +41,7 @@ pub(crate) struct Outline {
     due_ms: Vec<Ms>,
     pub has_broker_outage: bool,
     pub has_proxy_outage: bool,
+    pub has_partition: bool,
     /// Whether a crash or a reset replaces the offset in a consumer.
     pub has_offset_loss: bool,
     pub has_disk_use: bool,
@@ -104,6 +105,7 @@ impl Outline {
             due_ms: Vec::new(),
             has_broker_outage: false,
             has_proxy_outage: false,
+            has_partition: false,
             has_offset_loss: false,
             has_disk_use: false,
             has_route_change: false,
@@ -218,6 +220,7 @@ impl Outline {
             Command::StopConsumer { how: StopKind::Crash | StopKind::Silent, .. } => {
                 self.has_offset_loss = true
             }
+            Command::Cut { .. } => self.has_partition = true,
             Command::SetDisk { .. } => self.has_disk_use = true,
             Command::UpdateTopic { .. } | Command::AddBroker { .. } => {
                 self.has_route_change |= at_ms > 0

@@ -1,8 +1,8 @@
-//! The broker's side of a scene: queues and their locks.
+//! The queues of a scene.
 
 use lockstep_analysis::processed::StallKind;
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party, ProducerId};
+use lockstep_sim::base::ids::{GroupId, MessageQueue, MsgId, Party, ProducerId};
 use lockstep_sim::protocol::fact::SendFailure;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::subject::Subject;
@@ -11,14 +11,14 @@ use lockstep_view::stage::{LaneView, LockView, SlotState, SlotView, StageView};
 
 use super::inside::InsideText;
 use super::{
-    group_of, slaves, Chip, Lane, Lock, Source, Status, Strip, Target, Tone, Words, IN_USE,
-    TROUBLED, UNUSED,
+    group_of, readers, slaves, Chip, Lane, Reader, Source, Status, Strip, Target, Tone, Words,
+    IN_USE, TROUBLED, UNUSED,
 };
 use crate::diagram::text::type_name;
 use crate::state::activity::{is_rejection, Unstored};
 use crate::state::message::MessageState;
 
-/// Returns the queues of all views. One that several groups read has the states of the first.
+/// Returns the queues of all views.
 pub(crate) fn lanes(source: &Source<'_>, views: &[StageView], unstored: &[Unstored]) -> Vec<Lane> {
     let topic_of = |view: &StageView| view.topic.as_ref().map(|topic| topic.name.clone());
     let has_topics = views.iter().any(|view| topic_of(view) != topic_of(&views[0]));
@@ -29,7 +29,7 @@ pub(crate) fn lanes(source: &Source<'_>, views: &[StageView], unstored: &[Unstor
         let is_new_topic = views[..index].iter().all(|other| topic_of(other) != topic_of(view));
         let is_new = |lane: &&LaneView| is_new_topic || lane.retry;
         for lane_view in view.lanes.iter().filter(is_new) {
-            let mut lane = lane(source, view, lane_view);
+            let mut lane = lane(source, views, lane_view.queue);
             if let Some(topic) = view.topic.as_ref().filter(|_| has_topics && !lane_view.retry) {
                 let name = format!("{} {}", topic.name, lane.title);
                 let typed = has_types.then(|| format!("{name} ({})", type_name(topic.kind)));
@@ -52,7 +52,6 @@ pub(crate) fn lanes(source: &Source<'_>, views: &[StageView], unstored: &[Unstor
                 lane.title =
                     source.stage_text().joined(&lane.title, &source.display_name(&group.name));
             }
-            lane.other_owners = lock_owners(&views[index + 1..], lane.queue);
             lanes.push(lane);
         }
     }
@@ -71,15 +70,6 @@ pub(crate) fn lanes(source: &Source<'_>, views: &[StageView], unstored: &[Unstor
         }
     }
     lanes
-}
-
-fn lock_owners(views: &[StageView], queue: MessageQueue) -> Vec<ClientId> {
-    let lanes = views.iter().flat_map(|view| &view.lanes).filter(|lane| lane.queue == queue);
-    let owner = |lane: &LaneView| match lane.lock {
-        LockView::Held { owner, .. } => Some(owner),
-        _ => None,
-    };
-    lanes.filter_map(owner).collect()
 }
 
 /// Says at its queue that a message of the step did not get there.
@@ -180,13 +170,13 @@ fn headings(
         .collect()
 }
 
-/// Names the consumer groups whose states the queues show, if others read them too.
+/// Names the consumer groups whose states the queues show beside an open node, if others read them too.
 pub(super) fn viewers(source: &Source<'_>, views: &[StageView]) -> Option<String> {
     let is_first = |(index, view): &(usize, &StageView)| {
         views[..*index].iter().all(|other| other.topic != view.topic)
     };
     let shown = views.iter().enumerate().filter(is_first);
-    if shown.clone().count() == views.len() {
+    if !source.shows_one_group() || shown.clone().count() == views.len() {
         return None;
     }
 
@@ -201,8 +191,14 @@ pub(super) fn viewers(source: &Source<'_>, views: &[StageView]) -> Option<String
     (!groups.is_empty()).then(|| groups.join(", "))
 }
 
-fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
-    let queue = lane.queue;
+fn lane(source: &Source<'_>, views: &[StageView], queue: MessageQueue) -> Lane {
+    let mut readings = readers::readings(source, views, queue);
+    let most_readers = readings.len();
+    readers::retain_joined(source, &mut readings);
+    let readers = readers::readers(source, &readings);
+    let brokers_view = readers::brokers_view(source, &readers, queue);
+    let (view, lane) = readings[0];
+
     // The last slot lies beyond a gap if some are hidden.
     let slots =
         &lane.slots[..lane.slots.len() - usize::from(lane.hidden > 0).min(lane.slots.len())];
@@ -225,7 +221,10 @@ fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
         Strip { chips, first, deleted: lane.min as usize, len, final_len, ..Strip::default() };
     let (next, reset) = (lane.next as usize, lane.reset.map(|offset| offset as usize));
     let named = source.cue.messages().find_map(|msg| strip.position(msg));
-    strip.anchor = named.or(reset).unwrap_or(next);
+    strip.anchor = named.or(reset).or(brokers_view).unwrap_or(next);
+    if let Some(committed) = brokers_view {
+        readers::show_stored(source, queue, committed, &mut strip);
+    }
     let is_arriving = |leg: &&Leg| leg.to == Station::Queue { queue, offset: lane.max };
     strip.expect(source.legs.iter().filter(is_arriving).count());
 
@@ -234,7 +233,7 @@ fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
         _ if source.cue.playground.is_some() => false,
         _ => target.message().and_then(|msg| strip.position(msg)).is_some(),
     });
-    let is_stalled = source.stall(group, queue).is_some();
+    let is_stalled = readers.iter().any(|reader| reader.is_stalled);
     let usual = if final_len > 0 { IN_USE } else { UNUSED };
     let has_routes = !view.ports.is_empty() && view.lanes.iter().filter(|l| !l.retry).count() > 1;
     let writes = |producer: &&lockstep_view::stage::ProducerView| {
@@ -253,12 +252,16 @@ fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
         queue,
         names: vec![source.stage_text().lane(lane).into()],
         committed: committed.map(|offset| offset.max(0) as usize),
-        shows_commit: group.is_some_and(|group| older_committed(source, group, lane).is_some()),
         lag: lag(source, lane, group, committed),
         holder,
         group,
         title: source.stage_text().lane(lane).to_owned(),
-        status: status(source, lane, group, pull),
+        status: match brokers_view {
+            Some(_) if lane.up && lane.reset.is_none() && lane.max > 0 => {
+                brokers_status(source, lane, &readers, pull)
+            }
+            _ => status(source, lane, group, pull),
+        },
         strip,
         next,
         reset,
@@ -269,12 +272,9 @@ fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
         is_held_back,
         is_only_delayed: source.outline.is_only_delayed(queue),
         producers,
-        lock: if source.cue.parts.locks || !source.cue.is_lesson {
-            lock(source, view, lane)
-        } else {
-            None
-        },
-        other_owners: Vec::new(),
+        readers,
+        most_readers,
+        brokers_view,
         rank: rank.unwrap_or(if is_stalled || !lane.up { TROUBLED } else { usual }),
     }
 }
@@ -428,17 +428,31 @@ fn invisible_time(source: &Source<'_>, lane: &LaneView) -> Option<Status> {
     ))
 }
 
-/// Describes the committed offset if it is behind the one in the consumer, and the step shows that.
-fn older_committed(source: &Source<'_>, group: GroupId, lane: &LaneView) -> Option<String> {
-    let broker = source.system().broker(lane.queue.broker);
-    let committed = broker.committed(group, lane.queue);
-    let is_classic = source.system().members(group).any(|member| member.is_classic());
+/// Returns the status of a queue that shows only what the broker knows.
+fn brokers_status(
+    source: &Source<'_>,
+    lane: &LaneView,
+    readers: &[Reader],
+    pull: Option<i64>,
+) -> Status {
+    let (text, stage) = (source.text(), source.stage_text());
+    let stored = stage.stored(&lane.max.to_string());
+    let [reader] = readers else { return Status::new(Tone::Quiet, [stored]) };
+    if source.world.shared.names.group_broadcasts(reader.group) {
+        return Status::new(Tone::Quiet, offsets(source, reader.group, lane, pull));
+    }
 
-    let is_behind = committed.unwrap_or(lane.min) < lane.next;
-    (source.cue.shows_commits(source.outline) && is_classic && is_behind).then(|| match committed {
-        Some(offset) => source.diagram_text().committed(offset),
-        None => source.diagram_text().not_committed().to_owned(),
-    })
+    let is_stopped = is_stopped(source, Some(reader.group), lane);
+    let note = match (pull, reader.committed) {
+        (Some(offset), _) => Some(text.next_pull(offset)),
+        _ if is_stopped => Some(text.stalled_briefly().to_owned()),
+        (_, Some(offset)) if offset as i64 == lane.next => Some(text.lag(lane.lag())),
+        _ => None,
+    };
+
+    let names = source.diagram_text().committed_forms(reader.committed.map(|offset| offset as i64));
+    let noted = note.iter().flat_map(|note| names.iter().map(|name| stage.joined(name, note)));
+    Status::new(if is_stopped { Tone::Waiting } else { Tone::Quiet }, noted.chain(names.clone()))
 }
 
 /// Returns the consumer offset with the pull position or the lag, longest form first.
@@ -452,19 +466,7 @@ fn offsets(source: &Source<'_>, group: GroupId, lane: &LaneView, pull: Option<i6
     }
 
     let has_offset = has_offset(source, group, lane);
-    let committed = older_committed(source, group, lane).filter(|_| has_offset);
-    let is_stored =
-        source.system().broker(lane.queue.broker).committed(group, lane.queue).is_some();
-    let names = if committed.is_some() && is_stored {
-        let local = match &lane.rows[..] {
-            [only] => {
-                let name = &source.world.shared.names.clients[only.client.index()];
-                source.diagram_text().offset_in(&source.display_name(name), lane.next)
-            }
-            _ => source.diagram_text().local_offset(lane.next),
-        };
-        vec![local]
-    } else if has_offset {
+    let names = if has_offset {
         vec![text.consumer_offset(&next), text.offset(&next)]
     } else {
         vec![text.no_consumer_offset().to_owned(), text.no_offset().to_owned()]
@@ -477,81 +479,10 @@ fn offsets(source: &Source<'_>, group: GroupId, lane: &LaneView, pull: Option<i6
         is_stopped(source, Some(group), lane).then(|| stage.joined(&lag, text.stalled_briefly()));
     let notes = match pull {
         Some(offset) => vec![text.next_pull(offset), text.next_pull_briefly(offset)],
-        None if has_offset => stalled.into_iter().chain(committed).chain([lag]).collect(),
+        None if has_offset => stalled.into_iter().chain([lag]).collect(),
         None => Vec::new(),
     };
     let joined = notes.iter().flat_map(|note| names.iter().map(|name| stage.joined(name, note)));
     // Without room for both, a step about the pull keeps that.
     joined.chain(if pull.is_some() { notes.clone() } else { names.clone() }).collect()
-}
-
-fn lock(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Option<Lock> {
-    let lock = &lane.lock;
-    let is_order_block = matches!(lock, LockView::Open | LockView::Block { .. });
-    let text = source.text();
-    let (lease, owner, note) = match lock {
-        LockView::None => return None,
-        LockView::Free | LockView::Open => {
-            let is_served = source.system().serving(lane.queue).serves_lock(lane.queue);
-            let word = if is_served { text.lock_free() } else { text.lock_unavailable() };
-            let left = Status::new(Tone::Quiet, (!is_order_block).then_some(word));
-            return Some(Lock {
-                names: Vec::new(),
-                lease: None,
-                owner: None,
-                is_order_block,
-                left,
-                note: Status::default(),
-            });
-        }
-        LockView::Held { owner, name, from_ms, until_ms, .. } => {
-            let names = &source.world.shared.names;
-            // The broker cannot tell two processes with one client ID apart.
-            let process = source.system().started(*owner);
-            let twins = process.and_then(|process| source.world.same_client_id(process.group));
-            let twins = twins.map(<[_; 2]>::from).filter(|twins| twins.contains(owner));
-            let name = twins.map_or_else(
-                || source.display_name(name),
-                |twins| twins.map(|id| source.display_name(&names.clients[id.index()])).join(", "),
-            );
-            let holder = if *until_ms < source.now_ms {
-                source.diagram_text().free_to_take().to_owned()
-            } else {
-                text.held_by(&name)
-            };
-            ((*from_ms, *until_ms), Some(*owner), [holder, name])
-        }
-        LockView::Block { name, from_ms, until_ms } => {
-            let label = name.label.to_string();
-            let has_expired = *until_ms <= source.now_ms;
-            let long = if has_expired { label.clone() } else { text.invisible(&label) };
-            let since_ms = source.past.invisible_since(group_of(view)?, name.msg, *from_ms);
-            ((since_ms, *until_ms), None, [long, label])
-        }
-    };
-    let left = match lease.1 < source.now_ms {
-        true => Status::new(Tone::Waiting, [text.lock_expired()]),
-        false => source.time_left(Tone::Quiet, lease.1),
-    };
-
-    let mut names = vec![Words::from(&note[1])];
-    if let LockView::Block { name, until_ms, .. } = lock {
-        let receiver = view.consumers.iter().find(|consumer| {
-            let mut held = consumer.holds.iter().flat_map(|hold| &hold.messages);
-            held.any(|held| held.name.msg == name.msg && held.until_ms == *until_ms)
-        });
-        if let Some(receiver) = receiver {
-            let consumer = source.display_name(&receiver.name);
-            names.insert(0, source.diagram_text().held_at(&name.label, &consumer).into());
-        }
-    }
-
-    Some(Lock {
-        names,
-        lease: Some(lease),
-        owner,
-        is_order_block,
-        left,
-        note: Status::new(Tone::Quiet, note),
-    })
 }

@@ -12,8 +12,8 @@ use lockstep_view::stage::{
 };
 
 use super::{
-    by_group, group_of, receives, settings, Consumer, Lane, Link, Sign, Source, Status, Target,
-    Task, Tone, IN_USE, TROUBLED, UNUSED,
+    by_group, group_of, progress, receives, settings, Consumer, Lane, Link, Sign, Source, Status,
+    Target, Task, Tone, IN_USE, TROUBLED, UNUSED,
 };
 use crate::diagram::motion::MotionText;
 use crate::state::activity::Incident;
@@ -141,6 +141,8 @@ impl Builder<'_> {
             unreachable: id
                 .map_or_else(Vec::new, |id| source.system().unreachable(Party::Client(id))),
             cached: process.map_or(0, ConsumerState::cached_count),
+            progress: process.and_then(|own| progress::progress(source, own, self.lanes)),
+            progress_lines: progress::reserved_lines(source, self.group),
             has_threads: by_thread && !is_pop,
             final_tasks: ids.iter().map(peak).chain([tasks.len(), 1]).max().unwrap_or(1),
             rank: tasks.iter().map(|task| task.rank).chain(named).fold(usual, u32::min),

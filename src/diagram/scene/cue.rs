@@ -53,6 +53,8 @@ pub(crate) struct Parts {
     pub pauses: bool,
     /// Whether a message that a second consumer group processes counts as a duplicate.
     pub repeats: bool,
+    /// Whether the text names the proxy.
+    pub proxy: bool,
     /// `None` shows the threads of concurrent listeners only.
     pub threads: Option<bool>,
     /// These three exist only inside a node.
@@ -71,6 +73,8 @@ impl Parts {
     /// Returns the parts of a step: those that it declares, and those that the run uses.
     fn of(scenario: &Scenario, outline: &Outline, step: Option<(u32, &[&Text])>) -> Self {
         let declared = |part| scenario.presentation().part(step?.0, part);
+
+        let proxy = step.is_some_and(|(_, texts)| has_word(texts, &["proxy", "proxies"]));
 
         // The library's lessons declare their parts. Users' files may rely on their words.
         let texts = match step {
@@ -94,6 +98,7 @@ impl Parts {
             receives: shows(Part::Receives, false),
             pauses: shows(Part::Pauses, false),
             repeats: shows(Part::Repeats, false),
+            proxy,
             threads: declared(Part::Threads),
             local_locks: shows(Part::LocalLocks, false),
             would_repeat: shows(Part::WouldRepeat, false),
@@ -115,6 +120,7 @@ impl Parts {
             offsets: self.offsets || other.offsets,
             delay_levels: self.delay_levels || other.delay_levels,
             dead_letters: self.dead_letters || other.dead_letters,
+            proxy: self.proxy || other.proxy,
             ..self
         }
     }
@@ -131,7 +137,10 @@ fn is_mentioned(part: Part, texts: &[&Text]) -> bool {
         Part::Pauses => &["pause"],
         _ => return false,
     };
+    has_word(texts, wanted)
+}
 
+fn has_word(texts: &[&Text], wanted: &[&str]) -> bool {
     let mut words = texts.iter().flat_map(|text| words(text.get(Lang::En)));
     words.any(|word| wanted.iter().any(|wanted| word.eq_ignore_ascii_case(wanted)))
 }

@@ -41,12 +41,9 @@ impl Extent {
         let occupied = shelves.iter().filter(|shelf| shelf.strip.len > 0).count();
         let peak = outline.peak_levels + usize::from(outline.has_half_messages);
 
-        let has_proxy = if source.cue.is_lesson {
-            outline.has_proxy_outage
-        } else {
-            nodes.consumers().any(|consumer| consumer.proxy().is_some())
-                || nodes.producers().any(|producer| producer.proxy().is_some())
-        };
+        let is_proxy_used = nodes.consumers().any(|consumer| consumer.proxy().is_some())
+            || nodes.producers().any(|producer| producer.proxy().is_some());
+        let has_proxy = is_proxy_used && source.shows_proxies();
 
         Self {
             producers: names.producers.len(),

@@ -16,6 +16,9 @@ pub(crate) struct Host {
     pub name: String,
     pub status: Status,
     pub is_up: bool,
+    /// Whether producers, and whether consumers, reach the brokers through it.
+    pub forwards_sends: bool,
+    pub forwards_receives: bool,
 }
 
 /// Returns the masters, in the order in which clients sort their queues.
@@ -31,6 +34,8 @@ pub(super) fn brokers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) 
             name: source.display_name(&names.brokers[id.index()]),
             status: if is_up { role(source, views, id) } else { outage(source, lanes, id) },
             is_up,
+            forwards_sends: false,
+            forwards_receives: false,
         }
     };
     masters.into_iter().map(host).collect()
@@ -95,15 +100,14 @@ fn outage(source: &Source<'_>, lanes: &[Lane], id: BrokerId) -> Status {
     Status::new(Tone::Alert, long.into_iter().chain([stage.down().to_owned()]))
 }
 
-/// Returns the proxies that the drawn clients use. A lesson has them only if one fails, or beside an
-/// open consumer or producers that use one.
+/// Returns the proxies that the drawn clients use. Any lesson has the one of an open client.
 pub(super) fn proxies(source: &Source<'_>, views: &[StageView]) -> Vec<Host> {
     let system = source.system();
     let of_open_node = match source.cue.open_node(source.world) {
         Some(Party::Producer(_)) => system.producers().find_map(|producer| producer.proxy()),
         node => node.and_then(|node| system.proxy_of(node)),
     };
-    if source.cue.is_lesson && !source.outline.has_proxy_outage && of_open_node.is_none() {
+    if !source.shows_proxies() && of_open_node.is_none() {
         return Vec::new();
     }
 
@@ -123,13 +127,21 @@ pub(super) fn proxies(source: &Source<'_>, views: &[StageView]) -> Vec<Host> {
             let mut words = invisible_time(source, id);
             if view.sends && view.receives {
                 words.push(stage.joined(text.proxy_sends(), text.proxy_receives()));
+                words.push(text.proxy_forwards_all().to_owned());
             }
             let role = if view.receives { text.proxy_receives() } else { text.proxy_sends() };
-            let short = if view.sends { text.proxy_sends() } else { text.running() };
+            let short = if view.sends { text.proxy_sends() } else { text.proxy_forwards() };
             words.extend([role, short].map(str::to_owned));
             Status::new(Tone::Quiet, words)
         };
-        hosts.push(Host { id: ActionTarget::Proxy(id), name: name.clone(), status, is_up });
+        hosts.push(Host {
+            id: ActionTarget::Proxy(id),
+            name: name.clone(),
+            status,
+            is_up,
+            forwards_sends: view.sends,
+            forwards_receives: view.receives,
+        });
     }
     hosts
 }

@@ -9,7 +9,7 @@ use lockstep_sim::base::ids::{
 use lockstep_view::stage::{Named, Rule, StageView};
 
 use super::inside::Inside;
-use super::{Extent, Host, SendPath, Tab};
+use super::{Extent, Host, Progress, Reader, SendPath, Tab};
 use crate::state::message::MessageState;
 
 pub(crate) use crate::state::activity::SendState;
@@ -248,7 +248,7 @@ pub(crate) enum ShelfKind {
 #[derive(Clone, Debug)]
 pub(crate) struct Lane {
     pub queue: MessageQueue,
-    /// The consumer group whose offset, states and lock it shows.
+    /// The first of its consumer groups that the step is about. The fields of one group are about it.
     pub group: Option<GroupId>,
     pub title: String,
     /// Its names within its broker, longest first.
@@ -256,8 +256,6 @@ pub(crate) struct Lane {
     pub status: Status,
     /// The offset that the broker has stored for the consumer group.
     pub committed: Option<usize>,
-    /// Whether the step tells that offset from the consumer's.
-    pub shows_commit: bool,
     /// The number of messages from that offset on.
     pub lag: Status,
     /// The owner of its lock, or else the only consumer that has it.
@@ -280,15 +278,18 @@ pub(crate) struct Lane {
     pub is_only_delayed: bool,
     /// The producers that write to it without a route.
     pub producers: Vec<ProducerId>,
-    pub lock: Option<Lock>,
-    /// The owners of the locks that other consumer groups have on it.
-    pub other_owners: Vec<ClientId>,
+    /// The consumer groups that are drawn on it, and their number at the end of the run.
+    pub readers: Vec<Reader>,
+    pub most_readers: usize,
+    /// Set if it shows only what the broker knows: the offset up to which all readers have committed.
+    pub brokers_view: Option<usize>,
     pub rank: Rank,
 }
 
 /// A queue lock, or the order block of POP.
 #[derive(Clone, Debug)]
 pub(crate) struct Lock {
+    pub group: GroupId,
     /// Start and end of the lease; `None` if the lock is free.
     pub lease: Option<(Ms, Ms)>,
     pub owner: Option<ClientId>,
@@ -316,6 +317,9 @@ pub(crate) struct Consumer {
     pub unreachable: Vec<BrokerId>,
     /// The number of messages in the caches of a classic consumer.
     pub cached: usize,
+    /// Its progress, where its queue does not show that, and the lines that a lesson keeps free for it.
+    pub progress: Option<Progress>,
+    pub progress_lines: usize,
     /// Whether its tasks are threads.
     pub has_threads: bool,
     pub tasks: Vec<Task>,
@@ -391,6 +395,19 @@ pub(crate) struct Earlier {
 }
 
 impl Lane {
+    pub(crate) fn reader(&self, group: GroupId) -> Option<&Reader> {
+        self.readers.iter().find(|reader| reader.group == group)
+    }
+
+    /// Returns the lock of [`Self::group`].
+    pub(crate) fn lock(&self) -> Option<&Lock> {
+        self.reader(self.group?)?.lock.as_ref()
+    }
+
+    pub(crate) fn locks(&self) -> impl Iterator<Item = &Lock> {
+        self.readers.iter().filter_map(|reader| reader.lock.as_ref())
+    }
+
     /// Whether it holds a message at some time of the run.
     pub(crate) fn is_used(&self) -> bool {
         self.strip.final_len > 0

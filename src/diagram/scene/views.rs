@@ -1,6 +1,6 @@
 //! The stage projections that a scene is built from.
 
-use lockstep_sim::base::ids::{GroupId, TopicId};
+use lockstep_sim::base::ids::{GroupId, Party, TopicId};
 use lockstep_sim::runtime::names::{Names, TopicUse};
 use lockstep_view::stage::{project, Options, StageView};
 
@@ -38,6 +38,17 @@ impl Source<'_> {
     /// Whether all subscriptions are drawn together. Otherwise, tabs choose one.
     pub(super) fn shows_all(&self) -> bool {
         self.cue.is_lesson && subscriptions(&self.furthest_world().shared.names).len() <= MAX_VIEWS
+    }
+
+    /// Whether a queue has only the chosen consumer group, although others read it too. An open consumer
+    /// or broker follows that group's messages.
+    pub(super) fn shows_one_group(&self) -> bool {
+        matches!(self.cue.open_node(self.world), Some(Party::Client(_) | Party::Broker(_)))
+    }
+
+    /// Whether the proxies are drawn throughout the run. A lesson has them if it names one, or if one fails.
+    pub(super) fn shows_proxies(&self) -> bool {
+        !self.cue.is_lesson || self.cue.reserved.proxy || self.outline.has_proxy_outage
     }
 
     /// Projects the chosen group and topic, and then the other subscriptions that are drawn.

@@ -51,7 +51,7 @@ fn claims(scene: &Scene) -> Vec<(String, String)> {
         add(format!("{queue} offsets"), &(lane.next, &lane.lag));
         add(format!("{queue} committed"), &lane.committed);
         add(format!("{queue} holder"), &(lane.holder, lane.is_stalled));
-        if let Some(lock) = &lane.lock {
+        if let Some(lock) = lane.lock() {
             add(format!("{queue} lock"), lock);
         }
         for (offset, chip) in (lane.strip.first..).zip(&lane.strip.chips) {

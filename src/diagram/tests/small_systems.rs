@@ -45,7 +45,7 @@ fn the_columns_routes_and_locks_stay_while_the_system_grows() {
             assert_eq!(grown.metrics.detail, Detail::Tiles);
             assert_eq!(columns(&grown), columns(&first));
             assert_eq!(count(|anchor| matches!(anchor, Anchor::Route(..))), 3);
-            assert_eq!(count(|anchor| matches!(anchor, Anchor::Lock(_))), queues);
+            assert_eq!(count(|anchor| matches!(anchor, Anchor::Lock(..))), queues);
             assert_eq!(count(|anchor| matches!(anchor, Anchor::Task(..))), queues);
             assert_eq!([faults(&grown), covering_controls(&grown)].concat(), [""; 0]);
         }

@@ -191,8 +191,7 @@ fn the_renewal_of_another_consumer_group_does_not_restart_an_invisible_time() {
          beat 6s Renewed in h.\nshow group g, locks\n"
     ));
     let (scene, _) = player.scene((Stop::Step(0), 6_000), Locale::En);
-    let mut leases: Vec<_> =
-        scene.lanes.iter().filter_map(|lane| lane.lock.as_ref()?.lease).collect();
+    let mut leases: Vec<_> = scene.lanes.iter().filter_map(|lane| lane.lock()?.lease).collect();
     leases.retain(|(_, until_ms)| *until_ms < 20_000);
     assert_eq!(leases, [(1_000, 11_000)]);
 }

@@ -192,7 +192,7 @@ impl Check<'_> {
 
             if let Some(lock) = serving.locks.get(self.group, queue) {
                 let owner = &world.shared.names.clients[lock.owner.index()];
-                let cell = self.drawn(&Anchor::LockText(queue));
+                let cell = self.drawn(&Anchor::LockText(queue, self.group));
                 self.that(
                     self.has_text(cell, |text| is_name(text, owner)),
                     &format!("a lock names {owner}"),
@@ -205,7 +205,7 @@ impl Check<'_> {
     fn messages(&mut self, queue: MessageQueue, committed: Option<i64>) {
         let picture = self.picture;
         let store = &self.world.brokers[queue.broker.index()].store;
-        let marker = picture.at(&Anchor::Committed(queue));
+        let marker = picture.at(&Anchor::Committed(queue, self.group));
 
         for (anchor, rect) in picture.anchors() {
             let offset = match anchor {

@@ -1,6 +1,8 @@
 //! The state of a consumer process. Its side of each queue is in `process_queue`.
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, Party, ProxyId};
+use lockstep_sim::base::ids::{
+    BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party, ProxyId,
+};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::classic::Client;
 use lockstep_sim::nodes::consumer::process::Process;
@@ -74,6 +76,11 @@ impl<'a> ConsumerState<'a> {
     pub(crate) fn is_restarted(self) -> bool {
         let names = &self.system.world.shared.names.clients;
         names[..self.id.index()].contains(&names[self.id.index()])
+    }
+
+    /// Whether a partition separates it from a broker that is running.
+    pub(crate) fn is_partitioned_from(self, broker: BrokerId) -> bool {
+        self.system.broker(broker).is_up && self.system.is_separated(Party::Client(self.id), broker)
     }
 
     pub(crate) fn is_classic(self) -> bool {

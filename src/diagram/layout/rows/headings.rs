@@ -126,7 +126,7 @@ fn column_headings(context: &Context<'_>, picture: &mut Picture, columns: &Colum
     picture.label(above(producers), Style::Title, Align::Start, title);
 
     let mut queues = above(columns.brokers);
-    if let Some(lock) = scene.lanes.iter().find_map(|lane| lane.lock.as_ref()) {
+    if let Some(lock) = scene.lanes.iter().find_map(|lane| lane.lock()) {
         let title =
             if lock.is_order_block { context.text.invisible_time() } else { context.stage.lock() };
         let mut titles = vec![title.into()];

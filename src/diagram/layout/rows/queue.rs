@@ -6,7 +6,7 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{
     strip, Align, Anchor, Area as _, Context, Detail, Metrics, Picture, Style,
 };
-use crate::diagram::scene::{Lane, Lock, Tone, Words};
+use crate::diagram::scene::{Lane, Lock, Status, Tone, Words};
 
 /// Width of a lock with its owner and time, and of its short form in a narrow column.
 const LOCK_EM: f64 = 9.4;
@@ -60,7 +60,7 @@ pub(super) fn lock_width(context: &Context<'_>, metrics: Metrics, column_w: f64)
     let has_locks = if context.cue.is_lesson {
         context.cue.reserved.locks && scene.can_lock
     } else {
-        scene.lanes.iter().any(|lane| lane.lock.is_some())
+        scene.lanes.iter().any(|lane| lane.lock().is_some())
     };
 
     if !has_locks {
@@ -81,7 +81,7 @@ pub(super) fn draw(
     widths: &Widths,
 ) -> Rect {
     let metrics = picture.metrics;
-    let lock_cell = card.take_right(widths.lock);
+    let mut lock_cells = card.take_right(widths.lock);
     let is_stalled = lane.lag.tone == Tone::Waiting;
     let class = if is_stalled && !context.cue.is_lesson { "card is-stalled" } else { "card" };
     context.panel(picture, class, card, Some(Subject::Queue(lane.queue)), lane.rank);
@@ -99,10 +99,32 @@ pub(super) fn draw(
         context.stored_messages(picture, lane, &cells);
     }
 
-    if let Some(lock) = lane.lock.as_ref().filter(|_| widths.lock > 0.0) {
-        draw_lock(context, picture, lane, lock, lock_cell);
+    let lock_h = lock_cells.h / lane.readers.len().max(1) as f64;
+    for reader in lane.readers.iter().filter(|_| widths.lock > 0.0) {
+        let cell = lock_cells.take_top(lock_h);
+        if let Some(lock) = &reader.lock {
+            draw_lock(context, picture, lane, lock, cell);
+        }
     }
     card
+}
+
+fn status(context: &Context<'_>, lane: &Lane) -> Status {
+    let mut status = if context.cue.is_lesson { lane.status.clone() } else { lane.lag.clone() };
+
+    // A row has no line for each of its consumer groups.
+    if lane.readers.len() > 1 && context.cue.parts.offsets {
+        let offsets = lane
+            .readers
+            .iter()
+            .filter_map(|reader| Some(format!("{} {}", reader.name, reader.committed?)));
+        let all = offsets.reduce(|earlier, next| context.stage.joined(&earlier, &next));
+        status.words.splice(
+            ..0,
+            all.map(|all| context.text.about(context.diagram.committed_offset(), &all).into()),
+        );
+    }
+    status
 }
 
 /// Draws the name and the status, and returns the room for the tokens.
@@ -114,7 +136,7 @@ fn labels(
     widths: &Widths,
 ) -> Rect {
     let metrics = picture.metrics;
-    let status = if context.cue.is_lesson { &lane.status } else { &lane.lag };
+    let status = &status(context, lane);
     rest.take_left(metrics.pad());
 
     if context.cue.is_lesson && !lane.is_used() && status.tone == Tone::Alert {
@@ -168,7 +190,7 @@ fn draw_lock(
     let gap = if is_short { metrics.gap() / 2.0 } else { metrics.gap() };
 
     cell.take_left(2.0 * gap);
-    context.lock_ring(picture, lane, lock, cell.take_left(side).centred(side, side));
+    context.lock_ring(picture, lane.queue, lock, cell.take_left(side).centred(side, side));
     cell.take_left(gap);
 
     let owner = lock.names.last().map_or("", |words| &words.text);
@@ -192,5 +214,5 @@ fn draw_lock(
         cell.x - start
             + picture.optional_text(cell, lock.left.tone.into(), Align::Start, &lock.left.words)
     };
-    picture.anchor(Anchor::LockText(lane.queue), Rect { x: start, w: used, ..cell });
+    picture.anchor(Anchor::LockText(lane.queue, lock.group), Rect { x: start, w: used, ..cell });
 }

@@ -180,8 +180,8 @@ fn deliveries(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
             Anchor::Inlet(id, queue, link) => inlets.push((id, queue, link, *rect)),
             Anchor::Cache(id, broker) => cuts.push((id, broker)),
             Anchor::Lane(queue) => _ = rows.insert(queue, *rect),
-            Anchor::Lock(queue) => _ = rings.insert(queue, *rect),
-            Anchor::LockText(queue) => _ = texts.insert(queue, *rect),
+            Anchor::Lock(queue, group) => _ = rings.insert((queue, group), *rect),
+            Anchor::LockText(queue, group) => _ = texts.insert((queue, group), *rect),
             _ => {}
         }
     }
@@ -193,7 +193,9 @@ fn deliveries(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
         inlets.retain(|(id, queue, ..)| {
             let consumer = scene.consumers.iter().find(|consumer| consumer.id == Some(*id));
             let lane = scene.lanes.iter().find(|lane| lane.queue == *queue);
-            lane.zip(consumer).is_none_or(|(lane, consumer)| lane.group == Some(consumer.group))
+            lane.zip(consumer).is_none_or(|(lane, consumer)| {
+                lane.readers.first().map(|reader| reader.group) == Some(consumer.group)
+            })
         });
     }
 
@@ -203,30 +205,33 @@ fn deliveries(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
         let is_cut = cuts.contains(&(id, queue.broker));
         let link = if is_cut { Link::Stopped } else { link };
 
+        let Some(consumer) = scene.consumers.iter().find(|consumer| consumer.id == Some(id)) else {
+            continue;
+        };
+        let lock = (queue, consumer.group);
+        let y = rings.get(&lock).unwrap_or(row).middle();
+
         let mut start = row.right();
-        if let Some((ring, text)) = rings.get(&queue).zip(texts.get(&queue)) {
-            picture.path(class(link), Path::at(start, row.middle()).h(ring.x));
+        if let Some((ring, text)) = rings.get(&lock).zip(texts.get(&lock)) {
+            picture.path(class(link), Path::at(start, y).h(ring.x));
             start = (text.right() + metrics.gap()).min(channel);
         }
 
         let x = channel + TRACK_GAP * (1 + usize::from(queue.id) % TRACKS) as f64;
-        let rise = inlet.middle() - row.middle();
+        let rise = inlet.middle() - y;
         if metrics.is_vertical && rise.abs() > 1.0 {
             // A phone has room for one track only, on which the wires would merge.
-            picture.path(
-                class(link),
-                Path::at(start, row.middle()).h(channel).l(inlet.x - channel, rise),
-            );
+            picture.path(class(link), Path::at(start, y).h(channel).l(inlet.x - channel, rise));
         } else {
             let x = x.min(inlet.x - HEAD);
-            elbow(picture, link, (start, row.middle()), x, (inlet.x, inlet.middle()));
+            elbow(picture, link, (start, y), x, (inlet.x, inlet.middle()));
         }
         if is_cut {
             picture.cut(((channel + columns.consumers.x) / 2.0, inlet.middle()));
         }
 
         // With its vertical extent, a wire that is out of sight is not rendered.
-        let y = row.middle().min(inlet.middle());
+        let y = y.min(inlet.middle());
         for item in &mut picture.items[first_item..] {
             item.rect = Rect { x: channel, y, w: 0.0, h: rise.abs() };
         }

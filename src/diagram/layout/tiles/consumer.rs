@@ -7,9 +7,10 @@ use lockstep_view::actions::ActionTarget;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::host::BUTTON_EM;
 use crate::diagram::layout::{
-    Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Slot, Style,
+    offsets, Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Slot, Style,
 };
-use crate::diagram::scene::{Consumer, Task, Tone};
+use crate::diagram::scene::inside::InsideText;
+use crate::diagram::scene::{Consumer, Progress, Task, Tone};
 
 impl Metrics {
     pub(crate) fn task_height(&self) -> f64 {
@@ -72,6 +73,72 @@ impl Context<'_> {
             picture.add(Shape::Glyph(Glyph::Cross, Tone::Waiting), rest.centred(side, side));
         }
         (!consumer.tasks.is_empty()).then_some(rest)
+    }
+
+    /// Returns the height that a consumer's local offset and its cache take, now or later in a lesson.
+    pub(super) fn progress_height(&self, metrics: Metrics, consumer: &Consumer) -> f64 {
+        let needed =
+            consumer.progress.as_ref().map_or(0, |progress| 1 + usize::from(progress.waiting > 0));
+        needed.max(consumer.progress_lines) as f64 * metrics.title()
+    }
+
+    /// Draws a consumer's progress at the bottom of the area of its tasks, as far as they leave room.
+    pub(super) fn progress(
+        &self,
+        picture: &mut Picture,
+        consumer: &Consumer,
+        area: &mut Rect,
+        tasks_h: f64,
+    ) {
+        let metrics = picture.metrics;
+        let free_lines = ((area.h - tasks_h + 0.5) / metrics.title()).floor().max(0.0);
+        let mut band = area
+            .take_bottom(self.progress_height(metrics, consumer).min(free_lines * metrics.title()));
+        let (Some(progress), Some(id), true) = (&consumer.progress, consumer.id, band.h > 0.0)
+        else {
+            return;
+        };
+        band = band.inner(metrics.gap(), 0.0);
+        band.y += metrics.gap() / 2.0;
+
+        let mut words = &progress.offset.words[..];
+        if band.h >= 2.0 * metrics.title() && progress.waiting > 0 {
+            self.cache(picture, id, progress, band.take_top(metrics.title()));
+            words = &words[words.len() - 1..];
+        }
+
+        let mut line = band.take_top(metrics.title());
+        offsets::local_marker(picture, line.take_left(metrics.pad()));
+        picture.text(line, Style::Strong, Align::Start, words);
+    }
+
+    /// Draws the next messages of a cache on one line, and counts the others.
+    fn cache(&self, picture: &mut Picture, id: ClientId, progress: &Progress, mut line: Rect) {
+        let metrics = picture.metrics;
+        picture.lead(&mut line, Style::Note, InsideText(self.text.0).cache());
+        let count_w = metrics.measure(Style::Note, &format!("+{}", progress.waiting));
+
+        let mut shown = 0;
+        for name in &progress.cached {
+            let w = metrics.measure(Style::Strong, &name.label) + metrics.pad();
+            if w + count_w > line.w {
+                break;
+            }
+
+            let cell = line.take_left(w).centred(w, metrics.line());
+            picture.add(Shape::SmallToken(name.label.to_string(), name.hue), cell);
+            picture.anchor(Anchor::Cached(id, name.msg), cell);
+            line.take_left(metrics.gap() / 2.0);
+            shown += 1;
+        }
+        if shown < progress.waiting {
+            picture.label(
+                line,
+                Style::Note,
+                Align::Start,
+                &format!("+{}", progress.waiting - shown),
+            );
+        }
     }
 
     pub(crate) fn consumer_title_height(&self, metrics: Metrics) -> f64 {

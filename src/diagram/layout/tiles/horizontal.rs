@@ -4,7 +4,7 @@
 
 use lockstep_view::stage::NO_HUE;
 
-use super::{hosts, hosts_height, LEAST_TOKEN_H};
+use super::{hosts, hosts_height, proxy_leg_width, LEAST_TOKEN_H};
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::boxes::{choose, stack, strongest, Area as _};
 use crate::diagram::layout::picture::{Align, Anchor, Picture, Shape, Style};
@@ -97,11 +97,7 @@ fn broker_padding(metrics: Metrics) -> f64 {
 fn labels_height(context: &Context<'_>, metrics: Metrics) -> f64 {
     let has_offsets = context.cue.reserved.offsets && metrics.token.1 >= LEAST_TOKEN_H;
     let has_states = context.cue.playground.is_some() && metrics.token.1 > LEAST_TOKEN_H;
-    if has_offsets || has_states {
-        metrics.line()
-    } else {
-        0.0
-    }
+    context.lines_below_tokens(has_offsets || has_states) * metrics.line()
 }
 
 pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
@@ -193,7 +189,8 @@ fn columns(context: &Context<'_>, metrics: Metrics, mut area: Rect) -> Columns {
         consumers: consumer_w,
         gap,
     } = if is_playground { playground_widths(context, metrics) } else { widths(context, metrics) };
-    let fixed = producer_w + routing_w + lock_w + consumer_w + 2.0 * gap + 2.0 * metrics.gap();
+    let frame_w = 2.0 * (metrics.gap() + proxy_leg_width(context, metrics));
+    let fixed = producer_w + routing_w + lock_w + consumer_w + 2.0 * gap + frame_w;
     let longest = scene.lanes.iter().map(|lane| lane.strip.final_len).max();
     let mut lane = longest.unwrap_or(0).clamp(3, LANE_TOKENS);
     // Several delay levels need the width more than the rows do.
@@ -216,7 +213,7 @@ fn columns(context: &Context<'_>, metrics: Metrics, mut area: Rect) -> Columns {
     };
     let producers = area.take_left(producer_w);
     let routing = area.take_left(routing_w + extra);
-    let broker_w = metrics.strip_width(lane) + 2.0 * metrics.gap() + lock_w + spare - 5.0 * extra;
+    let broker_w = metrics.strip_width(lane) + frame_w + lock_w + spare - 5.0 * extra;
     let broker = area.take_left(broker_w);
     area.take_left(gap + extra);
     let consumers = area.take_left(consumer_w + extra);
@@ -227,7 +224,7 @@ fn columns(context: &Context<'_>, metrics: Metrics, mut area: Rect) -> Columns {
 fn draw_headings(context: &Context<'_>, picture: &mut Picture, columns: &Columns, mut band: Rect) {
     let (scene, text, stage, metrics) =
         (context.scene, context.text, context.stage, picture.metrics);
-    let lock = scene.lanes.iter().find_map(|lane| lane.lock.as_ref());
+    let lock = scene.lanes.iter().find_map(|lane| lane.lock());
     let (lock_heading, overhang) = match lock {
         Some(lock) if lock.is_order_block && metrics.width < ROOMY_WIDTH => {
             (context.diagram.invisible(), metrics.px * 1.25)
@@ -236,8 +233,9 @@ fn draw_headings(context: &Context<'_>, picture: &mut Picture, columns: &Columns
         Some(_) => (stage.lock(), 0.0),
         None => ("", 0.0),
     };
-    let mut locks = Rect { w: columns.broker.w + overhang, ..columns.broker };
-    let queues = locks.take_left(columns.broker.w - columns.lock_w - overhang);
+    let broker_w = columns.broker.w - proxy_leg_width(context, metrics);
+    let mut locks = Rect { w: broker_w + overhang, ..columns.broker };
+    let queues = locks.take_left(broker_w - columns.lock_w - overhang);
     let one = |heading: &str| vec![Words::from(heading)];
     let is_unnamed = context.is_simple && super::hosts_height(context, picture.metrics) == 0.0;
     let queue_headings = if scene.shelves.is_empty() && !is_unnamed {
@@ -290,11 +288,8 @@ fn playground_headings(
     let queues = locks.take_left(locks.w - columns.lock_w);
     context.heading(picture, queues, Slot::Queues);
     context.heading(picture, above(columns.consumers), Slot::Consumers);
-    let has_locks = context
-        .scene
-        .lanes
-        .iter()
-        .any(|lane| lane.lock.as_ref().is_some_and(|lock| !lock.is_order_block));
+    let has_locks =
+        context.scene.lanes.iter().any(|lane| lane.lock().is_some_and(|lock| !lock.is_order_block));
     picture.label(locks, Style::Title, Align::Middle, if has_locks { stage.lock() } else { "" });
 
     let mut producers = above(columns.producers);
@@ -462,22 +457,19 @@ fn broker(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
 
     let heights = shown.iter().map(|index| {
         let lane = &scene.lanes[*index];
-        let growth =
-            if lane.strip.final_len > 0 { metrics.line() + metrics.px * 2.0 - below } else { 0.0 };
+        let growth = if lane.strip.final_len > 0 {
+            (metrics.line() - below).max(0.0) + metrics.px * 2.0
+        } else {
+            0.0
+        };
         (least(lane), least(lane) + growth)
     });
     let rects = stack(area, &heights.collect::<Vec<_>>(), gap);
     for (lane, rect) in shown.into_iter().map(|index| &scene.lanes[index]).zip(rects) {
         context.lane(picture, lane, rect);
-        if let Some(lock) =
-            lane.lock.as_ref().filter(|_| lane.strip.final_len > 0 && columns.lock_w > 0.0)
-        {
-            let side = (metrics.token.1 * 0.8).max(22.0);
-            let lines = ((rect.h - side - 2.0) / metrics.line()).floor().min(2.0);
-            let cell = Rect { x: rect.right() + 2.0, w: columns.lock_w + gap - 4.0, ..rect };
-            let mut text = cell.centred(cell.w, side + 2.0 + lines * metrics.line());
-            let ring = text.take_top(side + 2.0).centred(side, side);
-            context.lock(picture, (lane, lock), ring, text, Align::Middle);
+        if lane.is_used() && columns.lock_w > 0.0 {
+            let column = Rect { x: rect.right() + 2.0, w: columns.lock_w + gap - 4.0, ..rect };
+            context.locks_beside(picture, lane, column);
         }
     }
 }
@@ -534,18 +526,30 @@ fn consumers(context: &Context<'_>, picture: &mut Picture, mut column: Rect) {
             }
         }
     }
-    let heights: Vec<_> = shown
-        .iter()
-        .zip(&counts)
-        .map(|(i, n)| height(&all[*i], *n))
-        .map(|h| (h, h * 20.0))
-        .collect();
+    let mut heights: Vec<f64> =
+        shown.iter().zip(&counts).map(|(i, n)| height(&all[*i], *n)).collect();
+
+    // The progress gets what is left, first in the consumers that have one to show.
+    let mut spare = column.h + gap - heights.iter().map(|h| h + gap).sum::<f64>();
+    for has_progress in [true, false] {
+        for (h, index) in heights.iter_mut().zip(&shown) {
+            if all[*index].progress.is_some() == has_progress {
+                let extra = context.progress_height(metrics, &all[*index]).min(spare.max(0.0));
+                *h += extra;
+                spare -= extra;
+            }
+        }
+    }
+
+    let heights: Vec<_> = heights.into_iter().map(|h| (h, h * 20.0)).collect();
     for ((index, count), rect) in shown.into_iter().zip(counts).zip(stack(column, &heights, gap)) {
         let consumer = &all[index];
-        let Some((area, id)) = context.consumer(picture, consumer, rect, count).zip(consumer.id)
+        let Some((mut area, id)) =
+            context.consumer(picture, consumer, rect, count).zip(consumer.id)
         else {
             continue;
         };
+        context.progress(picture, consumer, &mut area, count as f64 * pitch - gap / 2.0);
         let tasks = strongest(consumer.tasks.iter().map(|task| task.rank), count);
         let heights =
             vec![(metrics.task_height(), metrics.task_height() + metrics.px * 1.8); tasks.len()];

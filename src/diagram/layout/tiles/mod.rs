@@ -5,6 +5,7 @@ mod horizontal;
 mod processed;
 mod producer;
 mod queue;
+mod readers;
 mod route;
 mod shelf;
 mod shop;
@@ -25,6 +26,7 @@ const PLAYER_HEIGHT: f64 = 280.0;
 
 /// The space between the proxy and the broker.
 const PROXY_GAP: f64 = 3.0;
+const PROXY_LEG_EM: f64 = 1.5;
 
 /// The heights of a token in dense tiles, in the order of preference.
 const DENSE_TOKEN_H: [f64; 3] = [60.0, 52.0, LEAST_TOKEN_H];
@@ -67,15 +69,24 @@ fn fits(context: &Context<'_>, metrics: Metrics) -> bool {
     }
 }
 
-/// Returns the height of the lines that name the proxy and the broker. A lesson has them only if one of
-/// the two fails.
+/// Returns the height of the lines that name the proxy and the broker. A lesson has them only if it has a
+/// proxy or a fault of either.
 fn hosts_height(context: &Context<'_>, metrics: Metrics) -> f64 {
     let extent = context.scene.extent;
-    if context.cue.is_lesson && !extent.has_host_fault {
+    if context.cue.is_lesson && !extent.has_host_fault && extent.proxies == 0 {
         return 0.0;
     }
     let proxies = if context.routing_proxy(metrics).is_some() { 0 } else { extent.proxies };
     (1 + proxies) as f64 * context.host_height(metrics)
+}
+
+/// Returns the width of the proxy's frame on one side of the broker. Only a wide lesson has that.
+fn proxy_leg_width(context: &Context<'_>, metrics: Metrics) -> f64 {
+    if context.cue.is_lesson && !metrics.is_vertical && context.scene.extent.proxies > 0 {
+        PROXY_LEG_EM * metrics.px
+    } else {
+        0.0
+    }
 }
 
 /// Draws the broker's panel below the proxy's line, and returns the room for its queues.
@@ -86,9 +97,15 @@ fn hosts(context: &Context<'_>, picture: &mut Picture, mut zone: Rect) -> Rect {
 
     if let Some(proxy) = scene.proxies.first().filter(|_| context.routing_proxy(metrics).is_none())
     {
+        let whole = zone;
         let mut line = zone.take_top(line_h);
         line.take_bottom(PROXY_GAP);
-        context.host_panel(picture, proxy, line);
+
+        // The wires of the clients that use it pass through a leg beside the broker.
+        let leg_w = proxy_leg_width(context, metrics);
+        let left = zone.take_left(if proxy.forwards_sends { leg_w } else { 0.0 });
+        let right = zone.take_right(if proxy.forwards_receives { leg_w } else { 0.0 });
+        context.host_panel(picture, proxy, if left.w + right.w > 0.0 { whole } else { line });
         context.host_line(picture, proxy, line);
     }
 

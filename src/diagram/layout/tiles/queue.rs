@@ -1,4 +1,4 @@
-//! The tile of a queue, and its lock.
+//! The tile of a queue.
 
 use lockstep_sim::world::subject::Subject;
 
@@ -7,7 +7,7 @@ use crate::diagram::layout::strip::Cell;
 use crate::diagram::layout::{
     strip, width, Align, Anchor, Area as _, Context, Item, Metrics, Picture, Shape, Style,
 };
-use crate::diagram::scene::{Chip, Lane, Lock, Status, Tone};
+use crate::diagram::scene::{Chip, Lane, Status, Tone};
 use crate::state::message::MessageState;
 
 /// The width that a name such as "q0" adds to a dense tile.
@@ -37,6 +37,15 @@ impl Metrics {
 }
 
 impl Context<'_> {
+    /// Returns the number of lines that a queue needs below its tokens: one for each of several consumer
+    /// groups, or else one for its labels.
+    pub(super) fn lines_below_tokens(&self, has_labels: bool) -> f64 {
+        match self.scene.lanes.iter().map(|lane| lane.most_readers).max() {
+            Some(readers @ 2..) => readers as f64,
+            _ => f64::from(u8::from(has_labels)),
+        }
+    }
+
     pub(crate) fn lane(&self, picture: &mut Picture, lane: &Lane, rect: Rect) {
         let titled = Metrics { is_dense: false, ..picture.metrics };
         let is_slim = !lane.is_used();
@@ -49,8 +58,11 @@ impl Context<'_> {
         self.panel(picture, class, rect, Some(Subject::Queue(lane.queue)), lane.rank);
         picture.anchor(Anchor::Lane(lane.queue), rect);
 
-        let has_line = !is_slim && rect.h + 0.5 >= metrics.lane_height(lane) + metrics.line();
-        let content_h = metrics.lane_height(lane) + if has_line { metrics.line() } else { 0.0 };
+        let free_lines = ((rect.h + 0.5 - metrics.lane_height(lane)) / metrics.line()).floor();
+        let lines =
+            if is_slim { 0.0 } else { free_lines.clamp(0.0, lane.most_readers.max(1) as f64) };
+        let has_line = lines > 0.0;
+        let content_h = metrics.lane_height(lane) + lines * metrics.line();
         let spare = (rect.h - content_h).max(0.0) / 3.0;
         let mut rest = rect.inner(0.0, if is_slim { spare * 1.5 } else { spare });
         if !is_dense {
@@ -59,7 +71,8 @@ impl Context<'_> {
             Self::title(picture, title, &lane.title, &self.lane_status(lane));
         }
 
-        let below = rest.take_bottom(if has_line { metrics.line() } else { 0.0 });
+        let band = rest.take_bottom(lines * metrics.line());
+        let below = Rect { h: band.h.min(metrics.line()), ..band };
         if is_dense {
             let room = Rect { x: rest.x + metrics.gap(), w: rest.w / 3.0, ..rest };
             let used = picture.text(room, Style::Strong, Align::Start, &lane.names);
@@ -78,13 +91,22 @@ impl Context<'_> {
 
         let first_item = picture.items.len();
         self.stored_messages(picture, lane, &cells);
-        self.hand_on_retries(lane, &mut picture.items[first_item..]);
+        if lane.brokers_view.is_none() {
+            self.hand_on_retries(lane, &mut picture.items[first_item..]);
+        }
+        if lane.readers.len() > 1 {
+            if lines >= lane.readers.len() as f64 {
+                self.reader_lines(picture, lane, &cells, band);
+            }
+            return;
+        }
 
+        let has_offsets = self.cue.parts.offsets || lane.brokers_view.is_some();
         for Cell { position, rect, chip } in &cells {
             let line =
                 Rect { x: rect.x, w: rect.w, ..below }.inner(-metrics.gap() / 2.0 + 1.0, 0.0);
             let words = match chip {
-                _ if self.cue.parts.offsets && *position < lane.strip.len => {
+                _ if has_offsets && *position < lane.strip.len => {
                     vec![position.to_string().into()]
                 }
                 Some(Chip { is_offline: true, .. }) => vec![self.diagram.stored().into()],
@@ -100,7 +122,7 @@ impl Context<'_> {
             };
             // Small tokens have room for an offset, but not for the usual states.
             let word_w = width(self.stage.in_flight(), Style::Note.measuring_px(metrics.px));
-            if has_line && (self.cue.parts.offsets || word_w <= line.w) {
+            if has_line && (has_offsets || word_w <= line.w) {
                 picture.text(line, Style::Note, Align::Middle, &words);
             }
         }
@@ -134,7 +156,7 @@ impl Context<'_> {
         if let (Some(holder), Some(state)) = (holder, lane.status.words.first()) {
             let owner = if !holder.has_ended {
                 self.diagram.owned_by(&holder.name)
-            } else if lane.lock.as_ref().is_some_and(|lock| lock.owner.is_some()) {
+            } else if lane.lock().is_some_and(|lock| lock.owner.is_some()) {
                 self.diagram.locked_by(&holder.name)
             } else {
                 return status;
@@ -162,24 +184,6 @@ impl Context<'_> {
         let rows = self.scene.rows.iter().filter(|row| Some(row.group) == lane.group);
         let mut processed = rows.flat_map(|row| &row.strip.chips).filter(|other| !other.is_gap());
         lane.has_offset && processed.any(|other| other.name.msg == chip.name.msg)
-    }
-
-    /// Draws a lock as a ring, with its lease and owner in `text`.
-    pub(crate) fn lock(
-        &self,
-        picture: &mut Picture,
-        (lane, lock): (&Lane, &Lock),
-        ring: Rect,
-        mut text: Rect,
-        align: Align,
-    ) {
-        self.lock_ring(picture, lane, lock, ring);
-        let line = picture.metrics.line();
-        for status in [&lock.left, &lock.note] {
-            if text.h + 0.5 >= line {
-                picture.status(text.take_top(line), align, status);
-            }
-        }
     }
 }
 

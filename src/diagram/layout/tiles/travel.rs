@@ -69,7 +69,7 @@ fn read_rail(leg: &Leg, slot: Rect, picture: &Picture) -> Vec<Point> {
     let (_, rail) = picture.metrics.rails(slot);
 
     let mut points = vec![(slot.centre().0, rail), (edge, rail)];
-    if let Some(lock) = picture.at(&Anchor::Lock(queue)) {
+    if let Some(lock) = leg.group.and_then(|group| picture.at(&Anchor::Lock(queue, group))) {
         points.extend(
             [edge, lock.x, lock.right(), lock.right() + lock.x - edge].map(|x| (x, lock.middle())),
         );

@@ -60,14 +60,16 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
         + gap
         + metrics.token.1
         + 2.0 * metrics.rail()
-        + when(cue.reserved.offsets, line);
+        + when(cue.reserved.offsets, context.lines_below_tokens(true) * line);
     let lock_h = if cue.reserved.locks && scene.can_lock { LOCK_H } else { WIRE_H };
     let shown_consumers = shown_consumers(context, COLUMNS + 1);
     let has_one_task = scene.consumers.iter().all(|c| c.final_tasks == 1)
         && fits_beside(picture, shown_consumers.len());
     let task_h =
         if has_one_task { metrics.task_height() } else { metrics.token.1 + 2.0 * line + gap };
-    let consumer_h = metrics.title() + 2.0 * gap + task_h;
+    let progress =
+        scene.consumers.iter().map(|consumer| context.progress_height(metrics, consumer));
+    let consumer_h = metrics.title() + 2.0 * gap + task_h + progress.fold(0.0, f64::max);
     let row_h = metrics.strip_height() + line;
     let broker_h = hosts_height(context, metrics)
         + when(!are_shelves_last, shelf_h)
@@ -127,7 +129,7 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
         picture.anchor(Anchor::Entrance, entrance);
     }
     routes(context, picture, routing);
-    consumers(context, picture, &shown_consumers, area.take_top(consumer_h + extra / 2.0));
+    consumers(context, picture, &shown_consumers, area.take_top(consumer_h + extra / 2.0), task_h);
     let below = area.take_top(WIRE_H + extra / 2.0);
     picture.anchor(Anchor::Note, below);
     let heading = area.take_top(line);
@@ -222,6 +224,7 @@ pub(crate) fn place_playground(context: &Context<'_>, picture: &mut Picture) {
         picture,
         &shown_consumers,
         area.take_top(context.consumer_title_height(metrics) + 2.0 * gap + task_h),
+        task_h,
     );
 
     area.take_top(gap);
@@ -298,7 +301,7 @@ fn shown_lanes(all: &[Lane]) -> Vec<usize> {
 /// take more than the usual number of columns if they need them, up to `most`.
 fn shown_consumers(context: &Context<'_>, most: usize) -> Vec<usize> {
     let Scene { lanes, consumers, .. } = context.scene;
-    let locks = shown_lanes(lanes).into_iter().filter_map(|index| lanes[index].lock.as_ref());
+    let locks = shown_lanes(lanes).into_iter().flat_map(|index| lanes[index].locks());
     let owners: Vec<_> = locks.filter_map(|lock| lock.owner).collect();
     let first = strongest(consumers.iter().map(|consumer| consumer.rank), 1);
     let ranks = consumers.iter().enumerate().map(|(index, consumer)| {
@@ -332,16 +335,8 @@ fn lanes(context: &Context<'_>, picture: &mut Picture, [heading, band, locks]: [
     band_heading(picture, heading, &[], hidden, shown.len());
     for (lane, rect) in shown.into_iter().map(|index| &all[index]).zip(rects) {
         context.lane(picture, lane, rect);
-        if let Some(lock) = lane.lock.as_ref().filter(|_| locks.h >= LOCK_H) {
-            let ring = Rect { x: rect.x, w: rect.w, ..locks }.centred(34.0, 34.0);
-            let text = Rect { x: ring.right() + 4.0, w: rect.right() - ring.right(), ..ring };
-            context.lock(
-                picture,
-                (lane, lock),
-                ring,
-                text.centred(text.w, 2.0 * metrics.line()),
-                Align::Start,
-            );
+        if locks.h >= LOCK_H {
+            context.locks_below(picture, lane, Rect { x: rect.x, w: rect.w, ..locks });
         }
     }
 }
@@ -381,20 +376,27 @@ fn routes_with_keys(context: &Context<'_>, picture: &mut Picture, band: Rect) {
     }
 }
 
-fn consumers(context: &Context<'_>, picture: &mut Picture, shown: &[usize], band: Rect) {
+fn consumers(
+    context: &Context<'_>,
+    picture: &mut Picture,
+    shown: &[usize],
+    band: Rect,
+    tasks_h: f64,
+) {
     let (all, metrics) = (&context.scene.consumers, picture.metrics);
     for (index, rect) in shown.iter().zip(band.columns(shown.len(), metrics.gap())) {
         let consumer = &all[*index];
-        let (gap, tasks_h) =
-            (metrics.gap(), rect.h - context.consumer_title_height(metrics) - 2.0 * metrics.gap());
+        let gap = metrics.gap();
         let is_low = tasks_h < metrics.token.1 + 2.0 * metrics.line();
         let least_w =
             if is_low { metrics.task_width() } else { metrics.token.0.max(metrics.px * 6.3) };
         let count = (((rect.w - gap) / (least_w + gap)) as usize).max(1);
-        let Some((area, id)) = context.consumer(picture, consumer, rect, count).zip(consumer.id)
+        let Some((mut area, id)) =
+            context.consumer(picture, consumer, rect, count).zip(consumer.id)
         else {
             continue;
         };
+        context.progress(picture, consumer, &mut area, tasks_h);
         let tasks = strongest(consumer.tasks.iter().map(|task| task.rank), count);
         let rects = area.columns(tasks.len(), metrics.gap());
         for (task, rect) in tasks.into_iter().zip(rects) {

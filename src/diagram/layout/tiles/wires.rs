@@ -4,13 +4,15 @@ use lockstep_sim::base::ids::{ClientId, MessageQueue, ProducerId};
 
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::layout::boxes::Area as _;
-use crate::diagram::layout::panel::ringed;
-use crate::diagram::layout::picture::{Anchor, Glyph, Item, Picture, Shape};
+use crate::diagram::layout::picture::{Anchor, Item, Picture, Shape};
 use crate::diagram::layout::wire::{class, HEAD};
 use crate::diagram::layout::Context;
-use crate::diagram::scene::{Chip, Consumer, Lane, Link};
+use crate::diagram::scene::{Chip, Consumer, Lane, Link, Reader};
 use crate::diagram::svg::Path;
 use crate::state::message::MessageState;
+
+/// The distance between the wires of two consumer groups at the end of their queue.
+const TRACK_GAP: f64 = 6.0;
 
 /// Draws all wires between the items that are in the picture.
 pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
@@ -18,7 +20,9 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     let mut wires = Wires { context, picture };
     wires.sends();
     for lane in &context.scene.lanes {
-        wires.deliveries(lane);
+        for (index, reader) in lane.readers.iter().enumerate() {
+            wires.deliveries(lane, reader, lane.readers.len() - 1 - index);
+        }
     }
     if !(wires.is_vertical() && context.cue.playground.is_some()) {
         wires.results();
@@ -277,101 +281,74 @@ impl Wires<'_> {
         self.picture.arrow(Link::Idle, tip, false);
     }
 
-    fn deliveries(&mut self, lane: &Lane) {
-        let Some(rect) =
-            self.picture.at(&Anchor::Lane(lane.queue)).filter(|_| lane.strip.final_len > 0)
+    /// Connects a queue with the consumers of one group, through that group's lock. `track` counts the
+    /// groups below it.
+    fn deliveries(&mut self, lane: &Lane, reader: &Reader, track: usize) {
+        let Some(rect) = self.picture.at(&Anchor::Lane(lane.queue)).filter(|_| lane.is_used())
         else {
             return;
         };
-        let mut ends: Vec<(Rect, Link, ClientId)> = Vec::new();
-        for consumer in &self.context.scene.consumers {
-            let Some(id) = consumer.id else { continue };
-            let own = || {
-                consumer
-                    .tasks
-                    .iter()
-                    .enumerate()
-                    .filter(|(_, task)| task.sources.contains(&lane.queue))
-            };
-            let drawn = own().filter_map(|(index, task)| {
-                Some((self.picture.at(&Anchor::Task(id, index))?, task))
-            });
-            // Idle threads could take any queue, so they share one wire to their card.
-            let (shared, single): (Vec<_>, Vec<_>) =
-                drawn.partition(|(_, task)| task.sources.len() > 1);
-            ends.extend(single.iter().map(|(rect, task)| (*rect, task.link, id)));
-            let is_owner = consumer
-                .ids
-                .iter()
-                .any(|id| lane.lock.as_ref().is_some_and(|l| l.owner == Some(*id)));
-            if single.is_empty() && (!shared.is_empty() || is_owner || own().count() > 0) {
-                let link = if consumer.has_ended { Link::Stopped } else { Link::Idle };
-                ends.extend(self.picture.at(&Anchor::Consumer(id)).map(|rect| (rect, link, id)));
-            }
-        }
-        let lock = self.picture.at(&Anchor::Lock(lane.queue));
-        let is_foreign = |id: ClientId| {
-            let mut consumers = self.context.scene.consumers.iter();
-            consumers.any(|c| c.id == Some(id) && Some(c.group) != lane.group)
-        };
-        let has_rail =
-            lock.is_some() || !self.is_vertical() && ends.iter().any(|end| !is_foreign(end.2));
-        let mut foreign: Vec<_> =
-            ends.extract_if(.., |end| has_rail && is_foreign(end.2)).collect();
-        // On a phone, they would merge with the wires of the lock's own consumer group.
-        foreign.retain(|end| !self.is_vertical() || end.1 == Link::Active);
-        let is_active = ends
-            .iter()
-            .any(|end| end.1 == Link::Active && !is_foreign(end.2) && !self.is_cut(end.2, lane));
+        let ends = self.ends(lane, reader);
+        let lock = self.picture.at(&Anchor::Lock(lane.queue, reader.group));
+
+        let is_active = ends.iter().any(|end| end.1 == Link::Active && !self.is_cut(end.2, lane));
         let link = if is_active {
             Link::Active
-        } else if lane.is_stalled {
+        } else if reader.is_stalled {
             Link::Stopped
         } else {
             Link::Idle
         };
-        // The rail starts at the position of the consumer group whose states the queue shows.
-        let has_only_foreign = !ends.is_empty() && ends.iter().all(|end| is_foreign(end.2));
-        let mut from = if has_only_foreign {
-            self.exit(rect)
-        } else if self.is_empty(lane) && !self.is_vertical() {
+
+        let mut from = if self.is_vertical() {
+            (lock.unwrap_or(rect).centre().0, rect.bottom())
+        } else if self.is_empty(lane) {
             (rect.right(), lock.unwrap_or(rect).middle())
         } else {
-            self.read_rail(lane, rect, lock, class(link))
+            let end = rect.right() - if lock.is_some() { track as f64 * TRACK_GAP } else { 0.0 };
+            self.read_rail(lane, reader, end, class(link)).unwrap_or(self.exit(rect))
         };
+
         if let Some(lock) = lock {
-            self.curve(class(link), from, self.entry(lock), End::Plain);
+            let (x, y) = self.entry(lock);
+            self.picture.path(class(link), Path::at(from.0, from.1).v(y).h(x));
             from = self.exit(lock);
+
             if !self.is_vertical() && !ends.is_empty() {
                 // Pass the texts below the lock before turning.
-                let beyond = (from.0 + lock.x - rect.right(), from.1);
-                self.curve(class(link), std::mem::replace(&mut from, beyond), beyond, End::Plain);
+                let beyond = from.0 + lock.x - rect.right();
+                self.picture.path(class(link), Path::at(from.0, from.1).h(beyond));
+                from.0 = beyond;
             }
         }
         self.fan_out(lane, from, ends);
-        // The lock belongs to one consumer group. The wires of the others pass beside it.
-        if let Some(lock) = lock.filter(|_| !foreign.is_empty()) {
-            let (start, beyond) = match self.is_vertical() {
-                true => {
-                    ((rect.x + 3.0 * HEAD, rect.bottom()), (rect.x + 3.0 * HEAD, lock.bottom()))
-                }
-                false => {
-                    let y = rect.bottom() - HEAD / 2.0;
-                    ((rect.right() - HEAD / 2.0, y), (lock.right() + lock.x - rect.right(), y))
-                }
-            };
-            let has_own_lock = foreign.iter().any(|end| lane.other_owners.contains(&end.2));
-            self.curve("wire", start, beyond, End::Plain);
-            self.fan_out(lane, beyond, foreign);
+    }
 
-            if has_own_lock && !self.is_vertical() {
-                let side = self.picture.metrics.line();
-                let ring = Rect { x: beyond.0 - side, y: beyond.1 - side / 2.0, w: side, h: side };
-                ringed(self.picture, ring, None, Glyph::Locked);
+    /// Returns the tasks or cards of a group's consumers to which a queue leads.
+    fn ends(&self, lane: &Lane, reader: &Reader) -> Vec<(Rect, Link, ClientId)> {
+        let mut ends = Vec::new();
+        for consumer in self.context.scene.consumers.iter().filter(|one| one.group == reader.group)
+        {
+            let Some(id) = consumer.id else { continue };
+            let tasks = consumer.tasks.iter().enumerate();
+            let own = tasks.filter(|(_, task)| task.sources.contains(&lane.queue));
+
+            // Idle threads could take any queue, so they share one wire to their card.
+            let count = ends.len();
+            for (index, task) in own.clone().filter(|(_, task)| task.sources.len() == 1) {
+                ends.extend(
+                    self.picture.at(&Anchor::Task(id, index)).map(|rect| (rect, task.link, id)),
+                );
             }
-        } else {
-            self.fan_out(lane, self.exit(rect), foreign);
+
+            let owner = reader.lock.as_ref().and_then(|lock| lock.owner);
+            let is_owner = owner.is_some_and(|owner| consumer.ids.contains(&owner));
+            if ends.len() == count && (is_owner || own.count() > 0) {
+                let link = if consumer.has_ended { Link::Stopped } else { Link::Idle };
+                ends.extend(self.picture.at(&Anchor::Consumer(id)).map(|rect| (rect, link, id)));
+            }
         }
+        ends
     }
 
     fn is_cut(&self, id: ClientId, lane: &Lane) -> bool {
@@ -393,14 +370,19 @@ impl Wires<'_> {
         }
     }
 
-    /// Draws the rail below a queue's tokens, from the one being consumed. Returns its end.
+    /// Draws a group's rail below a queue's tokens, from its position up to `end`. Returns its last point.
     fn read_rail(
         &mut self,
         lane: &Lane,
-        rect: Rect,
-        lock: Option<Rect>,
+        reader: &Reader,
+        end: f64,
         class: &'static str,
-    ) -> Point {
+    ) -> Option<Point> {
+        if let Some(line) = self.picture.at(&Anchor::Rail(lane.queue, reader.group)) {
+            self.picture.path(class, Path::at(line.x, line.bottom()).h(end));
+            return Some((end, line.bottom()));
+        }
+
         let is_away = |chip: &&Chip| chip.state == MessageState::HandedOn;
         let away = lane
             .strip
@@ -408,19 +390,20 @@ impl Wires<'_> {
             .iter()
             .find(is_away)
             .and_then(|chip| lane.strip.position(chip.name.msg));
-        let position = away.unwrap_or(lane.next).min(lane.strip.len.saturating_sub(1));
-        let Some(last) = self.slot(lane, usize::MAX).filter(|_| !self.is_vertical()) else {
-            return self.exit(rect);
-        };
+        let position =
+            away.or(lane.brokers_view).unwrap_or(lane.next).min(lane.strip.len.saturating_sub(1));
+
+        let last = self.slot(lane, usize::MAX)?;
         let (_, y) = self.picture.metrics.rails(last);
         let start = match self.picture.at(&Anchor::Slot(lane.queue, position)) {
             Some(slot) => Path::at(slot.centre().0, slot.bottom() + 2.0).v(y),
-            None if self.slot(lane, position).is_none() => Path::at(rect.x + HEAD, y),
+            None if self.slot(lane, position).is_none() => {
+                Path::at(self.picture.at(&Anchor::Lane(lane.queue))?.x + HEAD, y)
+            }
             None => Path::at(last.centre().0, y),
         };
-        let end = lock.map_or((rect.right(), y), |lock| (rect.right(), lock.middle()));
-        self.picture.path(class, start.h(end.0).v(end.1));
-        end
+        self.picture.path(class, start.h(end));
+        Some((end, y))
     }
 
     /// Connects each row of the Processed column with the consumer that last added to it.

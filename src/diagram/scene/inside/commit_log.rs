@@ -130,6 +130,8 @@ impl<'a> Reader<'a> {
             name: self.source.world.shared.names.brokers[self.broker.id.index()].clone(),
             status: slave.map(|slave| slave.status.clone()).unwrap_or_default(),
             is_up: self.broker.is_up,
+            forwards_sends: false,
+            forwards_receives: false,
         }
     }
 

@@ -157,7 +157,7 @@ fn stored(
 
 fn renewal(source: &Source<'_>, process: ConsumerState<'_>, lane: &Lane) -> Status {
     let text = source.inside_text();
-    let is_owner = lane.lock.as_ref().is_some_and(|lock| lock.owner == Some(process.id));
+    let is_owner = lane.lock().is_some_and(|lock| lock.owner == Some(process.id));
 
     match process.renewal(lane.queue).filter(|_| is_owner) {
         None => Status::default(),

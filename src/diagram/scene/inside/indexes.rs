@@ -43,6 +43,7 @@ pub(crate) struct IndexEntry {
 /// What the broker keeps for one consumer group and one queue.
 #[derive(Clone, Debug)]
 pub(crate) struct TableRow {
+    pub id: GroupId,
     pub group: String,
     pub queue: MessageQueue,
     pub names: Vec<Words>,
@@ -309,6 +310,7 @@ impl Reader<'_> {
                     || group.subscriptions.iter().any(|own| own.topic == queue.topic)
                 {
                     rows.push(TableRow {
+                        id,
                         group: self.source.display_name(&group.name),
                         queue: *queue,
                         names: names.clone(),

@@ -135,6 +135,10 @@ impl Source<'_> {
 
     /// Returns the state of a stored message for the consumer group of its lane.
     fn stored_state(&self, lane: &Lane, offset: i64, msg: MsgId) -> MessageState {
+        if let Some(committed) = lane.brokers_view {
+            return super::readers::stored_state(offset as usize, committed);
+        }
+
         let index = (offset as usize).checked_sub(lane.strip.first);
         if let Some(chip) = index.and_then(|index| lane.strip.chips.get(index)) {
             return chip.state;

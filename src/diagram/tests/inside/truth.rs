@@ -149,7 +149,7 @@ impl Check<'_> {
             let committed =
                 broker.offsets.get(&(process.group(), queue)).map(|offset| *offset as usize);
             self.equal("committed offset", lane.committed, committed);
-            let marker = self.picture.at(&Anchor::Committed(queue));
+            let marker = self.picture.at(&Anchor::Committed(queue, process.group()));
             self.equal("marker", marker.is_none(), self.world.shared.names.broadcasts(inside.id));
             for (anchor, rect) in self.picture.anchors() {
                 let Anchor::Slot(own, offset) = *anchor else { continue };

@@ -148,12 +148,8 @@ impl Film<'_> {
     }
 
     fn is_true(&self, decision: Decision, drawing: &Drawing) -> bool {
-        let lane = drawing
-            .scene
-            .lanes
-            .iter()
-            .find(|lane| Some(lane.queue) == decision.queue && lane.group == decision.group);
-        let lock = lane.and_then(|lane| lane.lock.as_ref());
+        let lane = drawing.scene.lanes.iter().find(|lane| Some(lane.queue) == decision.queue);
+        let lock = lane.and_then(|lane| lane.reader(decision.group?)?.lock.as_ref());
         let session = &self.player.session;
         let is_about = |fact: &Fact| {
             let named = participants(fact);

@@ -66,7 +66,7 @@ pub(super) fn place(
                 .brokers
                 .iter()
                 .find(|host| host.id == ActionTarget::Broker(lane.queue.broker)),
-            lock: lane.lock.as_ref().filter(|_| parts.locks),
+            lock: lane.lock().filter(|_| parts.locks),
             is_cut: consumer.unreachable.contains(&lane.queue.broker),
         });
     }

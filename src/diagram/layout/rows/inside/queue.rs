@@ -208,7 +208,9 @@ fn committed(
     line: Rect,
 ) -> f64 {
     let text = context.inside_text();
-    picture.anchor(Anchor::Committed(lane.queue), Rect { x, w: 0.0, ..line });
+    if let Some(group) = lane.group {
+        picture.anchor(Anchor::Committed(lane.queue, group), Rect { x, w: 0.0, ..line });
+    }
     let Some(offset) = lane.committed else {
         return line.x + picture.label(line, Style::Note, Align::Start, text.nothing_committed());
     };
@@ -240,7 +242,12 @@ pub(super) fn lock_beside(
         lines.bands(metrics, cell.inner(-metrics.gap(), 0.0));
     let side = RING_EM * metrics.px;
 
-    context.lock_ring(picture, &context.scene.lanes[served.lane], lock, tokens.centred(side, side));
+    context.lock_ring(
+        picture,
+        context.scene.lanes[served.lane].queue,
+        lock,
+        tokens.centred(side, side),
+    );
     picture.text(above.take_bottom(metrics.line()), Style::Strong, Align::Middle, &lock.note.words);
     picture.status(below.take_top(metrics.line()), Align::Middle, &lock.left);
     picture.status(below, Align::Middle, &served.renewal);
@@ -258,7 +265,7 @@ pub(super) fn lock_in_line(
     let side = metrics.title();
     context.lock_ring(
         picture,
-        &context.scene.lanes[served.lane],
+        context.scene.lanes[served.lane].queue,
         lock,
         line.take_left(side).centred(side, side),
     );

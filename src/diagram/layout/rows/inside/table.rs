@@ -42,7 +42,7 @@ pub(super) fn draw(
         columns.push((Column::Filter, text.filter()));
     }
     if context.cue.parts.locks {
-        let mut locks = context.scene.lanes.iter().filter_map(|lane| lane.lock.as_ref()).peekable();
+        let mut locks = context.scene.lanes.iter().filter_map(|lane| lane.lock()).peekable();
         let is_pop = locks.peek().is_some() && locks.all(|lock| lock.is_order_block);
         columns.push((Column::Lock, if is_pop { text.blocked_by() } else { text.lock() }));
     }
@@ -78,8 +78,8 @@ fn cell(
     row: &TableRow,
     mut rect: Rect,
 ) {
-    if matches!(column, Column::Lock) && picture.at(&Anchor::Lock(row.queue)).is_none() {
-        picture.anchor(Anchor::Lock(row.queue), rect);
+    if matches!(column, Column::Lock) {
+        picture.anchor(Anchor::Lock(row.queue, row.id), rect);
     }
 
     let none = context.inside_text().no_lock();

@@ -36,7 +36,10 @@ pub(super) fn path(
             // Otherwise the commit came from another consumer, or from a reset.
             let own = Anchor::LocalOffset(client, queue, offset);
             let local = before.at(&own).or_else(|| after.at(&own));
-            [local.filter(|_| !is_cut(client, queue)), after.at(&Anchor::Committed(queue))]
+            [
+                local.filter(|_| !is_cut(client, queue)),
+                after.at(&Anchor::Committed(queue, leg.group?)),
+            ]
         }
         (Station::Queue { queue, .. }, Station::Consumer { client, .. }) => {
             // A gRPC consumer receives its messages from the queue.

@@ -1,0 +1,79 @@
+//! The progress that only a consumer knows: its local offset, and its cache during a partition.
+
+use lockstep_sim::base::ids::GroupId;
+use lockstep_view::stage::Named;
+
+use super::inside::InsideText;
+use super::{Lane, Source, Status, Tone};
+use crate::state::system::ConsumerState;
+
+/// Most messages of a cache that are named.
+const MAX_CACHED: usize = 4;
+
+#[derive(Clone, Debug)]
+pub(crate) struct Progress {
+    pub offset: Status,
+    /// The next messages of the cache, and the number of all that wait in it.
+    pub cached: Vec<Named>,
+    pub waiting: usize,
+}
+
+/// Returns a consumer's progress in its most relevant queue that shows only the broker's view.
+pub(super) fn progress(
+    source: &Source<'_>,
+    consumer: ConsumerState<'_>,
+    lanes: &[Lane],
+) -> Option<Progress> {
+    if consumer.has_ended() {
+        return None;
+    }
+
+    let own = lanes.iter().filter(|lane| lane.is_used() && consumer.has_queue(lane.queue));
+    let has_several = own.clone().count() > 1;
+    let (lane, offset) = own
+        .filter_map(|lane| Some((lane, private_offset(source, consumer, lane)?)))
+        .min_by_key(|(lane, _)| lane.rank)?;
+
+    let mut cached = Vec::new();
+    if consumer.is_partitioned_from(lane.queue.broker) {
+        let calls = consumer.calls(lane.queue);
+        cached = consumer.cached(lane.queue);
+        cached.retain(|one| calls.iter().all(|call| call.msg != one.msg));
+    }
+
+    let stage = source.stage_text();
+    let mut words = vec![source.diagram_text().local_offset(offset)];
+    if has_several {
+        words[0] = source.text().about(&lane.title, &words[0]);
+    }
+    if !cached.is_empty() {
+        words.insert(0, stage.joined(&words[0], &InsideText(source.locale).cached(cached.len())));
+    }
+
+    Some(Progress {
+        offset: Status::new(Tone::Waiting, words),
+        cached: cached.iter().take(MAX_CACHED).map(|one| source.name(one.msg)).collect(),
+        waiting: cached.len(),
+    })
+}
+
+/// Returns a consumer's local offset, if the broker does not have it and the step shows that.
+fn private_offset(source: &Source<'_>, consumer: ConsumerState<'_>, lane: &Lane) -> Option<i64> {
+    lane.brokers_view?;
+    let local = consumer.local_offset(lane.queue)?;
+    let differs = lane.reader(consumer.group)?.committed.unwrap_or(0) != local as usize;
+    (consumer.is_partitioned_from(lane.queue.broker) || differs && source.cue.parts.offsets)
+        .then_some(local)
+}
+
+/// Returns the number of lines that a lesson keeps free for the progress of a group's consumers.
+pub(super) fn reserved_lines(source: &Source<'_>, group: GroupId) -> usize {
+    let is_classic = source.furthest().members(group).any(ConsumerState::is_classic);
+    if !source.cue.is_lesson || !is_classic {
+        0
+    } else if source.outline.has_partition {
+        2
+    } else {
+        usize::from(source.cue.reserved.offsets && source.outline.has_offset_loss)
+    }
+}
