@@ -57,8 +57,17 @@ pub fn translate(x: f64, y: f64) -> String {
 pub struct Path {
     data: String,
     pen: Point,
-    /// Rectangles that together cover its lines.
-    extents: Vec<Rect>,
+    /// The points that the pen has reached, each with the stroke that led there.
+    strokes: Vec<(Stroke, Point)>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Stroke {
+    Move,
+    Line,
+    /// An S-curve that starts and ends horizontally, or vertically.
+    Wire,
+    Fall,
 }
 
 impl Path {
@@ -79,40 +88,31 @@ impl Path {
     }
 
     /// Notes that the path goes on to a point.
-    fn reach(mut self, x: f64, y: f64) -> Self {
-        let (from_x, from_y) = self.pen;
-        let (w, h) = ((x - from_x).abs(), (y - from_y).abs());
-        self.extents.push(Rect { x: x.min(from_x), y: y.min(from_y), w, h });
+    fn reach(mut self, stroke: Stroke, x: f64, y: f64) -> Self {
         self.pen = (x, y);
+        self.strokes.push((stroke, self.pen));
         self
     }
 
     fn reach_by(self, dx: f64, dy: f64) -> Self {
         let (x, y) = self.pen;
-        self.reach(x + dx, y + dy)
-    }
-
-    /// Notes that an S-curve goes on to a point, through the middle.
-    fn bend(self, x: f64, y: f64) -> Self {
-        let (from_x, from_y) = self.pen;
-        self.reach(from_x.midpoint(x), from_y.midpoint(y)).reach(x, y)
+        self.reach(Stroke::Line, x + dx, y + dy)
     }
 
     #[cfg(any(target_arch = "wasm32", test))]
-    pub(crate) fn extents(&self) -> &[Rect] {
-        &self.extents
+    pub(crate) fn strokes(&self) -> &[(Stroke, Point)] {
+        &self.strokes
     }
 
     /// Moves to a point without drawing.
-    pub fn m(mut self, x: f64, y: f64) -> Self {
-        self.pen = (x, y);
-        self.put('M', &[x, y])
+    pub fn m(self, x: f64, y: f64) -> Self {
+        self.reach(Stroke::Move, x, y).put('M', &[x, y])
     }
 
     /// Adds a horizontal line to `x`.
     pub fn h(self, x: f64) -> Self {
         let y = self.pen.1;
-        self.reach(x, y).put('H', &[x])
+        self.reach(Stroke::Line, x, y).put('H', &[x])
     }
 
     /// Adds a relative horizontal line.
@@ -123,7 +123,7 @@ impl Path {
     /// Adds a vertical line to `y`.
     pub fn v(self, y: f64) -> Self {
         let x = self.pen.0;
-        self.reach(x, y).put('V', &[y])
+        self.reach(Stroke::Line, x, y).put('V', &[y])
     }
 
     /// Adds a relative vertical line.
@@ -144,13 +144,13 @@ impl Path {
     /// Adds a cubic Bézier curve with horizontal tangents and control points at half the distance.
     pub fn wire(self, from_x: f64, from_y: f64, x: f64, y: f64) -> Self {
         let middle = (from_x + x) / 2.0;
-        self.bend(x, y).put('C', &[middle, from_y, middle, y, x, y])
+        self.reach(Stroke::Wire, x, y).put('C', &[middle, from_y, middle, y, x, y])
     }
 
     /// Adds a cubic Bézier curve with vertical tangents and control points at half the distance.
     pub fn fall(self, from_y: f64, from_x: f64, x: f64, y: f64) -> Self {
         let middle = (from_y + y) / 2.0;
-        self.bend(x, y).put('C', &[from_x, middle, x, middle, x, y])
+        self.reach(Stroke::Fall, x, y).put('C', &[from_x, middle, x, middle, x, y])
     }
 
     /// Adds a rectangle for filling, unless it has no width.

@@ -23,7 +23,7 @@ catalogue! {
         too_late = "too late", "结果无效";
         time_is_over = "time is over", "时间已到";
         not_committed = "not committed", "尚未提交";
-        nothing_committed = "no offset committed yet", "尚未提交位点";
+        nothing_committed = "no committed offset", "尚未提交位点";
         still_running = "Still running", "仍在处理";
         visible_again = "visible again", "已重新可见";
         master = "master", "主节点";
@@ -36,6 +36,7 @@ catalogue! {
         stored = "stored", "已存储";
         unassigned = "no consumer", "无消费者";
         offsets_in_consumers = "consumers keep the offsets", "位点由各消费者保存";
+        proxy_and_broker = "Proxy and broker", "Proxy 与 Broker";
         proxy_forwards = "forwards receives and acks", "转发接收和确认请求";
         proxy_forwards_all = "forwards sends, receives and acks", "转发发送、接收和确认请求";
         committed_offset = "committed offset", "已提交位点";

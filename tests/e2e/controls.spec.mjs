@@ -1,6 +1,6 @@
 // Every control, by mouse and by keyboard, each with what it does. The last test looks for controls
 // that stand in neither of the lists.
-import { AT_EDGE, QUEUE, scene, token } from './diagram.mjs';
+import { AT_EDGE, expectChosenGroup, QUEUE, scene, token } from './diagram.mjs';
 import { expect, state, test, until } from './page.mjs';
 import { sample } from './sampling.mjs';
 import { chooseInTools, openFields, openNotes } from './workbench.mjs';
@@ -270,18 +270,18 @@ for (const [hand, { press, choose }] of sample(Object.entries(HANDS), ([hand]) =
   });
 }
 
-test('the group whose states the queues show is chosen in Tools and by its key', async ({ page }) => {
+test('the consumer group is chosen in Tools and by its key', async ({ page }) => {
   await page.goto('./#s=10-3-sessions&t=3500');
   await until(page, (now) => now.time === 3_500 && Boolean(now.hash));
   for (const group of ['held', 'buffered']) {
     await chooseInTools(page, 'Consumer group', group);
-    await expect(page.locator('.stage-canvas')).toContainText(`seen by ${group}`);
+    await expectChosenGroup(page, group);
   }
   // Choosing a group selects nothing in the diagram.
   await expect(page.locator(QUEUE).first()).toBeVisible();
   await expect(scene(page).locator('.is-selected')).toHaveCount(0);
   await page.keyboard.press('g');
-  await expect(page.locator('.stage-canvas')).toContainText('seen by held');
+  await expectChosenGroup(page, 'held');
 });
 
 // Below: every control that the page has in its main states, by what finds it. One that is new has

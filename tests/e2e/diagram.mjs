@@ -1,4 +1,5 @@
 // Locators for the diagram. `scope` is the page, or one run of a comparison.
+import { expect } from '@playwright/test';
 
 /** The card of each queue. Its offset markers have the same subject. */
 export const QUEUE = '.diagram .scene [data-subject^="q"]:has(> .card)';
@@ -44,3 +45,9 @@ group billing reads orders orderly
 producer p1 selects by hash
 consumer c1 in billing
 at 1s p1 sends 60 messages over 30 groups, 400 a second`;
+
+/** Expects the consumer group that the workbench's timeline and panel are about. */
+export const expectChosenGroup = (page, group) => expect(page.getByRole('status').filter({ hasText: 'status for' })).toHaveText(`status for ${group}`);
+
+/** The name of the chosen one among several consumer groups of a queue, on its line below the tokens. */
+export const chosenReader = (scope, group) => textsOf(scope, 'q').and(scope.locator('.is-strong')).filter({ hasText: new RegExp(`^${group}( ·|$)`) });

@@ -1,6 +1,6 @@
 // What a lesson speaks of can be seen: causes on the timeline, cuts and local leases, sends side by side,
 // offsets behind what was deleted; and can be looked up in the log and in Fields.
-import { QUEUE, scene, textsOf } from './diagram.mjs';
+import { expectChosenGroup, QUEUE, scene, textsOf } from './diagram.mjs';
 import { overlaps } from './overlaps.mjs';
 import { arrived, expect, openLesson, openText, test, until } from './page.mjs';
 
@@ -91,7 +91,7 @@ test('an order that another consumer group broke rings nothing', async ({ page }
   await openBeat(page, '05-4-three-ways-out', 4);
   for (const group of ['skip', 'accept']) {
     await page.keyboard.press('g');
-    await expect(scene(page)).toContainText(`seen by ${group}`);
+    await expectChosenGroup(page, group);
   }
   await expect(page.locator('.tok').first()).toBeVisible();
   await expect(page.locator('.marks:not(:has(.is-broken))')).toHaveCount(1);

@@ -1,6 +1,6 @@
 // One vocabulary for the state of a message: legend, lanes and Why say the same; a telephone shows all of it.
 import { readFileSync } from 'node:fs';
-import { PRODUCER, scene, textsOf, token } from './diagram.mjs';
+import { chosenReader, expectChosenGroup, PRODUCER, scene, textsOf, token } from './diagram.mjs';
 import { expect, openLesson, openText, state, test, until } from './page.mjs';
 import { chooseInTools, openNotes } from './workbench.mjs';
 
@@ -29,10 +29,10 @@ test('what is on its way is initialized, and a dead letter is one in its slot', 
 
 test('another consumer group is named in the diagram and announced', async ({ page }) => {
   await openLesson(page, LIFE, 3_600);
-  await expect(scene(page)).toContainText('seen by billing');
+  await expect(chosenReader(page, 'billing')).toBeVisible();
   await page.keyboard.press('g');
-  await expect(scene(page)).toContainText('seen by audit');
-  await expect(page.getByRole('status').filter({ hasText: 'status for' })).toHaveText('status for audit');
+  await expect(chosenReader(page, 'audit')).toBeVisible();
+  await expectChosenGroup(page, 'audit');
 });
 
 test('a term lights up on the stage what it is the name of, by mouse and by keyboard', async ({ page }) => {

@@ -93,7 +93,7 @@ fn point(
         places.min_by_key(|(rect, ..)| room.distance(*rect))
     };
 
-    let off_wires = clear_room(true, &picture.wires);
+    let off_wires = clear_room(true, &picture.stroked);
     let off_arrows = clear_room(true, &[]);
     let is_near = |rect: Rect| f64::from(room.distance(rect)) <= NEAR_EM * metrics.px;
     let placed = point_within(&off_wires, NEAR_STEPS)

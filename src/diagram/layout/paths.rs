@@ -1,22 +1,23 @@
-//! The paths of travelling tokens.
+//! The paths of tokens and pills. They follow the wires of the picture, and take detours where it has none.
 
-use lockstep_sim::base::ids::{MessageQueue, MsgId};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, ProducerId};
 use lockstep_sim::world::World;
 use lockstep_view::itinerary::{Leg, Station};
 
 use super::boxes::Area as _;
+use super::detour::{Direction, Obstacles};
 use super::picture::{Anchor, Item, Picture, Shape};
 use super::transit;
-use crate::diagram::geometry::{ease, lerp, Point, Rect};
+use super::wire::{span, Wire};
+use crate::diagram::geometry::{along, length, Point, Rect};
 use crate::diagram::scene::ShelfKind;
+use crate::diagram::svg::Path;
 use crate::state::activity::LegKind;
 
-/// Number of segments that approximate a curve.
-const SEGMENTS: u32 = 16;
-/// The distance at which a token passes the others of a row, in token heights.
-const ROW_CLEARANCE: f64 = 0.6;
+/// The distance between the points at which a path is tested against rectangles.
+const STEP: f64 = 3.0;
 
-/// Returns the path of a leg inside an open node, with the arguments of [`leg_path`].
+/// Returns the stops of a leg of a series inside an open node, from the pictures before and after it.
 pub(super) type InnerPath = fn(&Leg, &str, &Picture, &Picture) -> Option<Vec<Point>>;
 
 impl Picture {
@@ -32,20 +33,8 @@ impl Picture {
     }
 }
 
-/// Returns the way of a request from a consumer to the edge of its target, for a pill of this size.
-pub(crate) fn request_path(from: Rect, target: Rect, pill: Rect) -> Vec<Point> {
-    let (x, y) = target.centre();
-    let is_beside = from.x >= target.right();
-    let (start, end) = if is_beside {
-        ((from.x.max(target.right() + pill.w), from.middle()), (target.right() + pill.w / 2.0, y))
-    } else {
-        (from.centre(), (x, y + (from.y - y).signum() * (target.h + pill.h) / 2.0))
-    };
-    curve(start, end, !is_beside).collect()
-}
-
-/// Returns the points of a leg of a run, from the picture `before` it to the picture `after` it.
-/// `world` must contain the message of the leg.
+/// Returns the points of a leg of a run, from the picture `before` it to the picture `after` it. It is
+/// empty if one of its stations is not drawn. `world` must contain the message of the leg.
 pub(crate) fn token_path(
     leg: &Leg,
     kind: LegKind,
@@ -61,19 +50,282 @@ pub(crate) fn token_path(
         return Vec::new();
     }
 
-    let mut path = leg_path(leg, &world.shared.label(leg.msg).series, before, after);
-    if let Station::Queue { .. } = leg.from {
-        pass_row(&mut path, before, ROW_CLEARANCE);
+    let series = &world.shared.label(leg.msg).series;
+    if let Some(stops) = inner_stops(leg, series, before, after) {
+        return through(&stops, before);
     }
-    let is_received = matches!(leg.to, Station::Consumer { client, .. } if after.at(&Anchor::Cached(client, leg.msg)).is_some());
-    if is_received
-        || matches!(leg.to, Station::Queue { .. } | Station::Cache { .. } | Station::Acked { .. })
-    {
-        path.reverse();
-        pass_row(&mut path, after, -ROW_CLEARANCE);
-        path.reverse();
+
+    let end = match (leg.to, leg.group) {
+        (Station::Acked { .. }, Some(group)) => after.at(&Anchor::Processed(group, leg.msg)),
+        (Station::Queue { queue, .. }, _) => station(after, leg.to, leg.msg, series)
+            .or_else(|| after.at(&Anchor::Topic(queue.topic))),
+        _ => station(after, leg.to, leg.msg, series),
+    };
+    let Some((start, end)) = station(before, leg.from, leg.msg, series).zip(end) else {
+        return Vec::new();
+    };
+
+    // No token crosses a cut wire: the message moves between the consumer's cache and its thread.
+    let cache = |client, queue: MessageQueue, thread: Rect| {
+        let card = before.at(&Anchor::Cache(client, queue.broker))?;
+        let cached = before.at(&Anchor::Cached(client, leg.msg));
+        Some(cached.map_or((card.centre().0, thread.middle()), |cached| cached.centre()))
+    };
+    match (leg.from, leg.to) {
+        (Station::Queue { queue, .. }, Station::Consumer { client, .. })
+            if let Some(cache) = cache(client, queue, end) =>
+        {
+            through(&[cache, end.centre()], before)
+        }
+        (Station::Consumer { client, .. }, Station::Queue { queue, .. })
+            if let Some(cache) = cache(client, queue, start) =>
+        {
+            through(&[start.centre(), cache], before)
+        }
+        _ => on_wires(leg, series, [start, end], [before, after]),
+    }
+}
+
+/// Returns the stops of a leg that passes the parts of an open node.
+fn inner_stops(leg: &Leg, series: &str, before: &Picture, after: &Picture) -> Option<Vec<Point>> {
+    let inner = before.inner_path?;
+    let Station::Producer(id) = leg.from else { return inner(leg, series, before, after) };
+    if leg.to == Station::Routing(id) {
+        return inner(leg, series, before, after);
+    }
+
+    // A send that does not stop at the router still passes it.
+    let mut halves = [*leg; 2];
+    halves[0].to = Station::Routing(id);
+    halves[1].from = Station::Routing(id);
+
+    let stops = |half: &Leg| {
+        let ends =
+            [station(before, half.from, leg.msg, series), station(after, half.to, leg.msg, series)];
+        let plain = || ends.into_iter().flatten().map(|end| end.centre()).collect();
+        inner(half, series, before, after).unwrap_or_else(plain)
+    };
+    Some(halves.iter().flat_map(stops).collect())
+}
+
+/// Returns a path through points that no wires connect.
+fn through(stops: &[Point], picture: &Picture) -> Vec<Point> {
+    let (Some(&start), Some(&end)) = (stops.first(), stops.last()) else { return Vec::new() };
+    let obstacles = Obstacles::new(picture, [start, end]);
+
+    let mut path = vec![start];
+    for stop in stops {
+        obstacles.lead(&mut path, *stop, Direction::Horizontal);
     }
     path
+}
+
+/// Returns the path of a leg between the places of its token.
+fn on_wires(
+    leg: &Leg,
+    series: &str,
+    [start, end]: [Rect; 2],
+    [before, after]: [&Picture; 2],
+) -> Vec<Point> {
+    let destination = match leg.to {
+        Station::Queue { queue, .. } => Some(Anchor::Lane(queue)),
+        Station::Acked { .. } => after.node_around(end).map(|(row, _)| row.clone()),
+        other => shelf_kind(other).map(Anchor::Shelf),
+    };
+
+    let mut nodes = match (leg.from, leg.to) {
+        (Station::Producer(id) | Station::Routing(id), _) => {
+            let queue = if let Station::Queue { queue, .. } = leg.to { Some(queue) } else { None };
+            let routes = [queue, None].map(|queue| Anchor::Route(series.to_owned(), queue));
+            let routes = routes.into_iter().filter(|_| queue.is_some());
+            [Anchor::Producer(id), Anchor::Transit].into_iter().chain(routes).collect()
+        }
+        (Station::Queue { queue, .. }, Station::Consumer { client, .. }) => {
+            leg.group.map_or_else(Vec::new, |group| delivery_nodes(queue, group, client).into())
+        }
+        (Station::Consumer { client, .. }, Station::Acked { .. }) => {
+            vec![Anchor::Consumer(client), Anchor::Result]
+        }
+        (other, _) => Vec::from_iter(shelf_kind(other).map(Anchor::Shelf)),
+    };
+    nodes.extend(destination);
+
+    let ends = [start.centre(), end.centre()];
+    let mut wires = wires_between(&nodes, ends[1], &[before, after]);
+    match (leg.from, leg.to) {
+        // A message in transit rests on a wire of its producer.
+        (Station::Producer(id), Station::Routing(_)) => {
+            wires = Vec::from_iter(wire_to(after, id, ends[1]))
+        }
+        (Station::Routing(id), Station::Producer(_)) => {
+            wires = Vec::from_iter(wire_to(before, id, ends[0]));
+            wires.iter_mut().for_each(|wire| wire.reverse());
+        }
+        (Station::Routing(_), _) => {
+            let passed =
+                (0..wires.len()).rev().min_by_key(|index| nearest(&wires[*index], ends[0]).1);
+            wires.drain(..passed.unwrap_or(0));
+            if let Some(first) = wires.first_mut() {
+                first.drain(..nearest(first, ends[0]).0);
+            }
+        }
+        _ => {}
+    }
+
+    let is_send = matches!(leg.from, Station::Producer(_) | Station::Routing(_));
+    join(before, ends, wires, !is_send)
+}
+
+fn shelf_kind(station: Station) -> Option<ShelfKind> {
+    match station {
+        Station::Half(_) => Some(ShelfKind::Half),
+        Station::Delay(level) => Some(ShelfKind::Delay(level)),
+        Station::DeadLetter => Some(ShelfKind::Dead),
+        _ => None,
+    }
+}
+
+/// Returns the nodes that a delivery may pass. Its lock is that of its own consumer group.
+fn delivery_nodes(queue: MessageQueue, group: GroupId, client: ClientId) -> [Anchor; 4] {
+    [
+        Anchor::Lane(queue),
+        Anchor::Lock(queue, group),
+        Anchor::LockText(queue, group),
+        Anchor::Consumer(client),
+    ]
+}
+
+/// Returns the wires that lead along some of the nodes, from the first picture that has each. Of
+/// several to one node, it takes the one that ends nearest to `end`.
+fn wires_between(nodes: &[Anchor], end: Point, pictures: &[&Picture]) -> Vec<Vec<Point>> {
+    let wire = |from: usize, to: usize| {
+        pictures.iter().find_map(|picture| {
+            let all = picture
+                .wires
+                .iter()
+                .filter(|wire| wire.ends[0] == nodes[from] && wire.ends[1] == nodes[to]);
+            all.map(Wire::points).min_by_key(|points| nearest(&points[points.len() - 1..], end).1)
+        })
+    };
+
+    let mut wires = Vec::new();
+    let mut from = 0;
+    while from < nodes.len() {
+        let found = (from + 1..nodes.len()).find_map(|to| Some((to, wire(from, to)?)));
+        from = found.as_ref().map_or(from + 1, |(to, _)| *to);
+        wires.extend(found.map(|(_, points)| points));
+    }
+    wires
+}
+
+/// Returns the part of a producer's wire that leads nearest to a point.
+fn wire_to(picture: &Picture, producer: ProducerId, to: Point) -> Option<Vec<Point>> {
+    let own = picture.wires.iter().filter(|wire| wire.ends[0] == Anchor::Producer(producer));
+    let mut points = own.map(Wire::points).min_by_key(|points| nearest(points, to).1)?;
+    points.truncate(nearest(&points, to).0 + 1);
+    Some(points)
+}
+
+/// Returns the index of the point that is nearest to another, and its distance in px.
+fn nearest(points: &[Point], to: Point) -> (usize, u32) {
+    let distances = points.iter().map(|point| length(&[*point, to]) as u32).enumerate();
+    distances.min_by_key(|(_, distance)| *distance).unwrap_or_default()
+}
+
+/// Returns the path from one point over some wires to another. A token that `leaves_across` first moves
+/// across the flow, to the start of its wire.
+fn join(
+    picture: &Picture,
+    ends: [Point; 2],
+    wires: Vec<Vec<Point>>,
+    leaves_across: bool,
+) -> Vec<Point> {
+    let metrics = picture.metrics;
+    let obstacles = Obstacles::new(picture, ends);
+    let (along, across) = if metrics.is_vertical {
+        (Direction::Vertical, Direction::Horizontal)
+    } else {
+        (Direction::Horizontal, Direction::Vertical)
+    };
+
+    let mut path = vec![ends[0]];
+    for (index, wire) in wires.into_iter().enumerate() {
+        obstacles.lead(
+            &mut path,
+            wire[0],
+            if index == 0 && leaves_across { across } else { along },
+        );
+        path.extend(wire);
+    }
+
+    // Between rows, wires end on a trunk that runs across the flow.
+    let is_on_trunk = !metrics.has_rails() && !metrics.is_vertical;
+    obstacles.lead(&mut path, ends[1], if is_on_trunk { across } else { along });
+    path.dedup();
+    path
+}
+
+/// Returns the way of a request from a part of its consumer until a pill of this size meets its target.
+pub(crate) fn request_path(
+    picture: &Picture,
+    (queue, group, client): (MessageQueue, GroupId, ClientId),
+    [from, target]: [Rect; 2],
+    pill: Rect,
+) -> Vec<Point> {
+    let nodes = delivery_nodes(queue, group, client);
+    let is_lock = picture.at(&nodes[1]) == Some(target);
+
+    let (x, y) = from.centre();
+    let start = (if from.x >= target.right() { x.min(from.x + pill.w / 2.0) } else { x }, y);
+    let wires = wires_between(&nodes[usize::from(is_lock)..], start, &[picture]);
+    let mut whole = join(picture, [target.centre(), start], wires, !is_lock);
+    whole.reverse();
+
+    let reach = target.inner(-pill.w / 2.0, -pill.h / 2.0);
+    let mut path = vec![start];
+    path.extend(sampled(&whole).take_while(|point| !reach.contains(*point)));
+    path
+}
+
+/// Iterates over closely spaced points of a path.
+fn sampled(path: &[Point]) -> impl Iterator<Item = Point> + '_ {
+    path.array_windows().flat_map(|segment: &[Point; 2]| {
+        let count = (length(segment) / STEP).ceil().max(1.0);
+        (1..=count as u32).map(move |step| along(segment, f64::from(step) / count).0)
+    })
+}
+
+/// Returns the wire that a traveller lights: its path, except where that lies inside a node.
+pub(crate) fn lit_wire(path: &[Point], picture: &Picture) -> Item {
+    let has_rails = picture.metrics.has_rails();
+    let hides_wires = |anchor: &Anchor| match anchor {
+        Anchor::Zone(_) => false,
+        Anchor::Lane(_) => !has_rails,
+        Anchor::Slot(..) | Anchor::RoutingCell(_) | Anchor::LockText(..) | Anchor::Open => true,
+        _ => anchor.is_node(),
+    };
+    let extent = path.iter().map(|point| span(*point, *point)).reduce(|all, next| all.union(&next));
+    let extent = extent.unwrap_or_default().grown(1.0);
+    let nodes = picture
+        .anchors()
+        .filter(|(anchor, rect)| hides_wires(anchor) && rect.overlap(&extent) > 0.0);
+    let nodes: Vec<Rect> = nodes.map(|(_, rect)| rect.grown(-STEP / 2.0)).collect();
+    let is_outside = |point: Point| nodes.iter().all(|node| !node.contains(point));
+
+    let mut line = Path::default();
+    let mut pen = None;
+    for segment in path.array_windows::<2>() {
+        let points: Vec<Point> = [segment[0]].into_iter().chain(sampled(segment)).collect();
+        for stretch in points.split(|point| !is_outside(*point)) {
+            let [from, .., to] = *stretch else { continue };
+            if pen != Some(from) {
+                line = line.m(from.0, from.1);
+            }
+            line = line.l(to.0 - from.0, to.1 - from.1);
+            pen = Some(to);
+        }
+    }
+    Item::new(Shape::Path("wire is-active", line.done()), Rect::default())
 }
 
 /// Returns the centres of the resting tokens that a token on a path may cover. The places at its ends
@@ -90,120 +342,9 @@ pub(crate) fn passed_tokens(path: &[Point], picture: &Picture) -> Vec<Point> {
     };
     let is_at = |(x, y): &Point, (own_x, own_y): &Point| (x - own_x).hypot(y - own_y) < w / 4.0;
 
-    let tokens = picture.items.iter().filter(|item| matches!(item.shape, Shape::Token(_)));
+    let tokens = picture.items.iter().filter(|item| item.message().is_some());
     let centres = tokens.map(|item| item.rect.centre());
     centres.filter(|one| !is_at(one, start) && !is_at(one, end) && is_near(one)).collect()
-}
-
-/// Moves the start of a path beside the other tokens of its row, by `shift` token heights. On top of
-/// one of them, the travelling message would seem to have taken its place.
-fn pass_row(path: &mut Vec<Point>, picture: &Picture, shift: f64) {
-    let [(x, y), (next_x, next_y), ..] = path[..] else { return };
-    let (w, h) = picture.metrics.token;
-    if (next_y - y).abs() >= (next_x - x).abs() {
-        return;
-    }
-
-    // Distances count in the direction of the path. A row ends at its first gap.
-    let sign = (next_x - x).signum();
-    let end = (path[path.len() - 1].0 - x) * sign;
-    let has_token = |distance: f64| {
-        picture.items.iter().any(|Item { shape, rect, .. }| {
-            matches!(shape, Shape::Token(_))
-                && (rect.x..=rect.right()).contains(&(x + distance * sign))
-                && (rect.y..=rect.bottom()).contains(&y)
-        })
-    };
-    let pitch = w + picture.metrics.gap();
-    let mut length = 0.0;
-    while length + pitch + w <= end && has_token(length + pitch) {
-        length += pitch;
-    }
-    if length == 0.0 {
-        return;
-    }
-
-    let beyond = length + w / 2.0;
-    let passed = path.iter().take_while(|point| (point.0 - x) * sign <= beyond).count();
-    let beside = y + shift * h;
-    path.splice(1..passed, [(x, beside), (x + beyond * sign, beside)]);
-}
-
-/// Returns the points of a leg of a message of `series`. The path is empty if one of its stations is
-/// not drawn. An acknowledged message travels on to the Processed column.
-fn leg_path(leg: &Leg, series: &str, before: &Picture, after: &Picture) -> Vec<Point> {
-    // A send that does not stop at the router still passes it.
-    if let (Station::Producer(id), false) = (leg.from, before.metrics.has_rails()) {
-        if leg.to != Station::Routing(id) {
-            let mut halves = [*leg; 2];
-            halves[0].to = Station::Routing(id);
-            halves[1].from = Station::Routing(id);
-            let mut path = leg_path(&halves[0], series, before, after);
-            path.extend(leg_path(&halves[1], series, before, after));
-            return path;
-        }
-    }
-
-    if let Some(path) = before.inner_path.and_then(|inner| inner(leg, series, before, after)) {
-        return path;
-    }
-
-    let end = match (leg.to, leg.group) {
-        (Station::Acked { .. }, Some(group)) => after.at(&Anchor::Processed(group, leg.msg)),
-        (Station::Queue { queue, .. }, _) => station(after, leg.to, leg.msg, series)
-            .or_else(|| after.at(&Anchor::Topic(queue.topic))),
-        _ => station(after, leg.to, leg.msg, series),
-    };
-    let Some((start, end)) = station(before, leg.from, leg.msg, series).zip(end) else {
-        return Vec::new();
-    };
-
-    // No token crosses a cut wire: the message moves between the consumer's cache and its thread.
-    let cache = |client, queue: MessageQueue, thread: Rect| {
-        let card = before.at(&Anchor::Cache(client, queue.broker))?;
-        Some((card.centre().0, thread.middle()))
-    };
-    match (leg.from, leg.to) {
-        (Station::Queue { queue, .. }, Station::Consumer { client, .. }) => {
-            if let Some(cache) = cache(client, queue, end) {
-                return vec![cache, end.centre()];
-            }
-        }
-        (Station::Consumer { client, .. }, Station::Queue { queue, .. }) => {
-            if let Some(cache) = cache(client, queue, start) {
-                return vec![start.centre(), cache];
-            }
-        }
-        _ => {}
-    }
-
-    if !before.channels.is_empty() {
-        return through_channel(&before.channels, start.centre(), end.centre());
-    }
-
-    if before.metrics.has_rails() {
-        return super::tiles::along_wires(leg, series, start, end, before);
-    }
-
-    let lock = match (leg.from, leg.to) {
-        (Station::Queue { queue, .. }, Station::Consumer { .. }) => {
-            leg.group.and_then(|group| before.at(&Anchor::Lock(queue, group)))
-        }
-        _ => None,
-    };
-    let stops: Vec<Point> =
-        [Some(start), lock, Some(end)].into_iter().flatten().map(|rect| rect.centre()).collect();
-    stops.windows(2).flat_map(|pair| curve(pair[0], pair[1], before.metrics.is_vertical)).collect()
-}
-
-/// Returns a path along the wires of rows, which changes its height in a channel.
-fn through_channel(channels: &[f64], from: Point, to: Point) -> Vec<Point> {
-    let between = from.0.min(to.0) - 1.0..=from.0.max(to.0) + 1.0;
-    let x = channels.iter().copied().find(|x| between.contains(x)).unwrap_or(to.0);
-
-    let mut path = vec![from, (x, from.1), (x, to.1), to];
-    path.dedup();
-    path
 }
 
 pub(super) fn station(
@@ -233,28 +374,21 @@ pub(super) fn station(
             // A message without a button starts beyond the routing cells of the others.
             let cell = picture.find(|anchor| matches!(anchor, Anchor::RoutingCell(_)));
             let beyond = |card| cell.map_or(card, |cell| Rect { x: cell.right(), w: 0.0, ..card });
-            picture.button(series, id).or_else(|| picture.at(&Anchor::Producer(id)).map(beyond))
+            let drawn = picture
+                .button(series, id)
+                .or_else(|| picture.at(&Anchor::Producer(id)).map(beyond));
+
+            // The playground's buttons on a phone are outside the diagram.
+            let above = || picture.at(&Anchor::Transit).map(|gap| Rect { h: 0.0, ..gap });
+            drawn.and_then(|rect| if rect.h > 0.0 { Some(rect) } else { above() })
         }
         Station::Routing(id) => {
             picture.at(&Anchor::Sending(msg)).or_else(|| transit::area(picture, series, id))
         }
-        Station::Half(_) => shelf(ShelfKind::Half),
-        Station::Delay(level) => shelf(ShelfKind::Delay(level)),
-        Station::DeadLetter => shelf(ShelfKind::Dead),
         Station::Queue { queue, offset } | Station::Acked { queue, offset } => slot(queue, offset),
         Station::Consumer { client, .. } => {
             picture.at(&Anchor::Held(client, msg)).or_else(|| picture.at(&Anchor::Consumer(client)))
         }
-        _ => None,
+        other => shelf(shelf_kind(other)?),
     }
-}
-
-/// Samples the S-curve of a wire, which starts and ends in the direction of the flow.
-pub(super) fn curve(from: Point, to: Point, is_vertical: bool) -> impl Iterator<Item = Point> {
-    (0..=SEGMENTS).map(move |segment| {
-        let t = f64::from(segment) / f64::from(SEGMENTS);
-        let along = 1.5 * t * (1.0 - t) + t * t * t;
-        let (x, y) = if is_vertical { (ease(t), along) } else { (along, ease(t)) };
-        (lerp(from.0, to.0, x), lerp(from.1, to.1, y))
-    })
 }

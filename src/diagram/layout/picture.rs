@@ -11,6 +11,7 @@ use super::controls::Slot;
 use super::metrics::Metrics;
 use super::paths::InnerPath;
 use super::text::{truncated, width};
+use super::wire::Wire;
 use crate::diagram::geometry::Rect;
 use crate::diagram::scene::{Chip, Link, ShelfKind, Status, Target, Tone, Words};
 
@@ -21,10 +22,11 @@ pub(crate) struct Picture {
     /// From back to front.
     pub items: Vec<Item>,
     anchors: Vec<(Anchor, Rect)>,
-    /// Rectangles that together cover the wires.
-    pub(super) wires: Vec<Rect>,
-    /// The x of each gap between columns in which wires and tokens turn; empty for tiles.
-    pub(super) channels: Vec<f64>,
+    pub(super) wires: Vec<Wire>,
+    /// Rectangles that together cover all strokes.
+    pub(super) stroked: Vec<Rect>,
+    /// The scale of a token between its producer and the broker.
+    pub transit_scale: f64,
     /// Set while a node is open. It is a pointer because its code is in the chunk.
     pub(super) inner_path: Option<InnerPath>,
     /// The consumer group whose rows are preferred as targets, and the consumers outside it.
@@ -223,7 +225,8 @@ impl Picture {
             items: Vec::new(),
             anchors: Vec::new(),
             wires: Vec::new(),
-            channels: Vec::new(),
+            stroked: Vec::new(),
+            transit_scale: 1.0,
             inner_path: None,
             other_consumers: Vec::new(),
             group,
@@ -378,6 +381,17 @@ impl Picture {
     /// Returns the place of a message on a shelf or in the Processed column.
     pub(crate) fn locate_outcome(&self, msg: MsgId) -> Option<Rect> {
         self.at(&Anchor::Shelved(msg)).or_else(|| self.locate(Target::Processed(msg)))
+    }
+
+    /// Returns the smallest node that contains a rectangle.
+    pub(crate) fn node_around(&self, rect: Rect) -> Option<&(Anchor, Rect)> {
+        let around = self.anchors.iter().filter(|(anchor, node)| {
+            let node = node.grown(1.0);
+            anchor.is_node()
+                && node.contains((rect.x, rect.y))
+                && node.contains((rect.right(), rect.bottom()))
+        });
+        around.min_by_key(|(_, node)| (node.w * node.h) as u64)
     }
 
     /// Returns the lock on a queue of the consumer group that the step is about, or else another.

@@ -1,17 +1,13 @@
-//! The shapes of pills, badges and routing cards. Each is centred on the origin, and its first item
+//! The shapes of pills and badges. Each is centred on the origin, and its first item
 //! is its outline.
 
 use super::callout::room_around;
-use super::{Align, Area as _, Glyph, Item, Metrics, Picture, Shape, Style};
+use super::{Align, Anchor, Area as _, Glyph, Item, Metrics, Picture, Shape, Style};
 use crate::diagram::geometry::{Point, Rect};
-use crate::diagram::scene::{RoutingStep, Tone};
+use crate::diagram::scene::Tone;
 
 const PILL_EM: f64 = 1.75;
 const PILL_PADDING_EM: f64 = 0.6;
-const CARD_LINE_EM: f64 = 1.6;
-/// The greatest width of a value on a card.
-const VALUE_EM: f64 = 13.0;
-const PLACEHOLDER_EM: (f64, f64) = (3.0, 0.6);
 
 /// The space around a sign.
 const MARGIN: f64 = 5.0;
@@ -39,69 +35,77 @@ pub(crate) fn pill(metrics: Metrics, glyph: Option<Glyph>, text: &str) -> Vec<It
     picture.items
 }
 
-/// Returns a card with the names of all rows, and the values of the first `known`. The last is the result.
-pub(crate) fn card(metrics: Metrics, rows: &[RoutingStep], known: usize) -> Vec<Item> {
-    let pad = metrics.pad();
-    let mut name_w: f64 = 0.0;
-    let mut value_w = PLACEHOLDER_EM.0 * metrics.px;
-    for RoutingStep { name, value } in rows {
-        name_w = name_w.max(metrics.measure(Style::Note, name) + pad);
-        value_w =
-            value_w.max(metrics.measure(Style::Strong, value) + pad).min(VALUE_EM * metrics.px);
-    }
-
-    let line_h = CARD_LINE_EM * metrics.px;
-    let mut rest = Rect::default().centred(name_w + value_w, rows.len() as f64 * line_h);
-    let mut picture = Picture::new(metrics, None);
-    picture.add(Shape::Panel("pill", pad), rest.inner(-pad, -metrics.gap()));
-
-    for (index, RoutingStep { name, value }) in rows.iter().enumerate() {
-        let mut line = rest.take_top(line_h);
-        picture.label(line.take_left(name_w), Style::Note, Align::Start, name);
-        if index >= known {
-            let place = line.centred(PLACEHOLDER_EM.0 * metrics.px, PLACEHOLDER_EM.1 * metrics.px);
-            picture.add(Shape::Panel("vacancy", place.h / 2.0), place);
-        } else if index + 1 == rows.len() {
-            let w = line.w.min(metrics.measure(Style::Inverse, value) + 2.0 * pad);
-            picture.add(Shape::Panel("marker", line_h / 2.0), line.centred(w, line_h));
-            picture.label(line, Style::Inverse, Align::Middle, value);
-        } else {
-            picture.label(line, Style::Strong, Align::Middle, value);
-        }
-    }
-    picture.items
-}
-
-/// Returns the place of a sign about a subject: a free one next to it, or else above or below it.
-/// `taken` has the places of the other signs.
+/// Returns the place of a badge about a subject, inside the node that decides: a free one next to the
+/// subject, or else one that covers no token. `taken` has the places of the other signs.
 pub(crate) fn place(picture: &Picture, subject: Rect, sign: Rect, taken: &[Rect]) -> Rect {
     let metrics = picture.metrics;
     let Rect { w, h, .. } = sign.grown(MARGIN);
+    let (node, is_client) = deciding_node(picture, subject);
 
     // A card has room for the sign within it.
     let mut room = room_around(picture, subject);
-    if subject.w > 2.0 * metrics.token.0 {
+    if subject.w > 2.0 * metrics.token.0 || subject == node {
         room.taken.pop();
         room.subject = subject.centred(0.0, 0.0);
     }
     room.taken.extend(taken);
+    room.whole = node.grown(MARGIN / 2.0);
 
     let reach = subject.grown(NEAR_EM * metrics.px);
-    let above = Rect { y: subject.y - h, ..subject.centred(w, h) };
-    let is_usable =
-        |rect: &Rect| rect.y >= 0.0 && taken.iter().all(|other| other.overlap(rect) == 0.0);
-    let place = match room.nearest(w, h) {
-        Some(free) if free.overlap(&reach) > 0.0 => free,
-        _ if is_usable(&above) => above,
-        _ => Rect { y: subject.bottom(), ..above },
+    let free = room.nearest(w, h).filter(|free| is_client || free.overlap(&reach) > 0.0);
+    let mut place = match free {
+        Some(free) => free,
+        None if is_client || subject == node => {
+            Rect { x: node.right() - w, y: node.y - MARGIN, w, h }
+        }
+        None => Rect { y: subject.bottom() - MARGIN, ..subject.centred(w, h) },
     };
+    if free.is_none() && taken.iter().any(|other| other.overlap(&place) > 0.0) {
+        place.y += sign.h;
+    }
 
-    let (x, y) = within(metrics, place.centre(), sign);
+    let (x, y) = within(metrics, centre_within(node, place.centre(), sign), sign);
     Rect { x: x + sign.x, y: y + sign.y, ..sign }
 }
 
+/// Returns the place of a sign that belongs to no node: a free one in or next to a band, or else below it.
+pub(crate) fn place_free(picture: &Picture, band: Rect, sign: Rect) -> Rect {
+    let Rect { w, h, .. } = sign.grown(MARGIN);
+    let mut room = room_around(picture, band.centred(0.0, 0.0));
+    room.taken.pop();
+
+    let reach = band.grown(NEAR_EM * picture.metrics.px);
+    let free = room.nearest(w, h).filter(|free| free.overlap(&reach) > 0.0);
+    let (x, y) = within(
+        picture.metrics,
+        free.unwrap_or(Rect { y: band.bottom(), h, ..band }).centre(),
+        sign,
+    );
+    Rect { x: x + sign.x, y: y + sign.y, ..sign }
+}
+
+/// Returns the node around the subject of a decision, and whether it is a client.
+fn deciding_node(picture: &Picture, subject: Rect) -> (Rect, bool) {
+    match picture.node_around(subject) {
+        // A lock's ring is too small, and on a phone it lies outside its broker.
+        Some(&(Anchor::Lock(queue, group), ring)) => {
+            let broker = picture.node_around(ring.grown(2.0)).map(|(_, zone)| *zone);
+            (broker.or_else(|| picture.at(&Anchor::LockText(queue, group))).unwrap_or(ring), false)
+        }
+        Some((anchor, node)) => {
+            (*node, matches!(anchor, Anchor::Consumer(_) | Anchor::Producer(_)))
+        }
+        None => (subject, false),
+    }
+}
+
+/// Returns the nearest centre at which a sign is within an area, or else centred on it.
+fn centre_within(area: Rect, (x, y): Point, sign: Rect) -> Point {
+    let centres = area.centred((area.w - sign.w).max(0.0), (area.h - sign.h).max(0.0));
+    (x.clamp(centres.x, centres.right()), y.clamp(centres.y, centres.bottom()))
+}
+
 /// Returns the nearest centre at which a sign is within the picture.
-pub(crate) fn within(metrics: Metrics, (x, y): Point, sign: Rect) -> Point {
-    let area = metrics.whole().inner(sign.w / 2.0 + 1.0, sign.h / 2.0 + 1.0);
-    (x.min(area.right()).max(area.x), y.min(area.bottom()).max(area.y))
+pub(crate) fn within(metrics: Metrics, centre: Point, sign: Rect) -> Point {
+    centre_within(metrics.whole().grown(-1.0), centre, sign)
 }

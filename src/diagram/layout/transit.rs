@@ -6,36 +6,37 @@ use lockstep_view::actions::ActionTarget;
 
 use super::boxes::Area as _;
 use super::picture::{Anchor, Picture, Shape};
-use super::{Context, Detail, Metrics};
+use super::wire::{span, Wire};
+use super::{Context, Detail};
 use crate::diagram::geometry::Rect;
-use crate::diagram::scene::{Chip, Cue, Sending};
+use crate::diagram::scene::{Chip, Sending};
+use crate::diagram::svg::Path;
 
-/// Whether a message keeps its size on a wire until it is stored, so that its branches stay in sight.
-pub(crate) fn sends_on_wire(cue: &Cue, metrics: Metrics) -> bool {
-    cue.playground.is_some() && metrics.has_rails()
-}
-
-/// Draws the messages in transit. Those on the same way are lined up across the flow.
+/// Draws the messages in transit. One rests on its wire, unless a later send has to pass it there.
 pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
-    let (all, metrics) = (&context.scene.sending, picture.metrics);
-    let is_small = sends_on_wire(context.cue, metrics);
-    let scale = if is_small { metrics.wire_scale() } else { 1.0 };
-    let w = metrics.token.0 * scale;
-    let h = metrics.token.1 * scale;
+    let metrics = picture.metrics;
+
+    // Where its way branches, a token keeps its size on a wire, so that the branches stay in sight.
+    let has_branches = context.cue.playground.is_some() || context.scene.final_lanes > 1;
+    let is_small = metrics.detail == Detail::Tiles && has_branches;
+    if is_small {
+        picture.transit_scale = metrics.wire_scale();
+    }
+    let w = metrics.token.0 * picture.transit_scale;
+    let h = metrics.token.1 * picture.transit_scale;
     let gap = metrics.gap();
 
-    let areas: Vec<_> = all.iter().map(|one| own_area(context, picture, one)).collect();
+    // In rows, each of several producers has a place of its own.
+    let shares_ways = metrics.detail == Detail::Tiles || context.scene.producers.len() == 1;
+
     let mut taken: Vec<Rect> = Vec::new();
-    for (index, Sending { chip, .. }) in all.iter().enumerate() {
-        let Some(area) = areas[index] else { continue };
-        let count =
-            |areas: &[Option<Rect>]| areas.iter().filter(|a| **a == Some(area)).count() as f64;
-        let position = count(&areas[..index]) - (count(&areas) - 1.0) / 2.0;
-        let at = |position: f64| {
-            let rect = clear_of_broker(picture, area.centred(w, h));
-            match metrics.is_vertical {
-                true => Rect { x: rect.x + position * (w + gap), ..rect },
-                false => Rect { y: rect.y + position * (h + gap), ..rect },
+    for one @ Sending { chip, .. } in &context.scene.sending {
+        let Some(place) = resting_place(context, picture, one, (w, h)) else { continue };
+        let at = |step: f64| {
+            if metrics.is_vertical {
+                Rect { x: place.x + step * (w + gap), ..place }
+            } else {
+                Rect { y: place.y + step * (h + gap), ..place }
             }
         };
         let is_free = |rect: &Rect| {
@@ -45,10 +46,16 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
                 && rect.bottom() <= metrics.height;
             is_inside && taken.iter().all(|other| other.overlap(rect) == 0.0)
         };
-        let mut nearby =
-            [0.0, 1.0, -1.0, 2.0, -2.0, 3.0, -3.0].into_iter().map(|step| at(position + step));
-        let Some(rect) = nearby.find(is_free) else { continue };
+        let steps = [0.0, 1.0, -1.0, 2.0, -2.0, 3.0, -3.0]
+            .into_iter()
+            .skip(usize::from(one.is_passed && shares_ways));
+        let Some(rect) = steps.map(at).find(is_free) else { continue };
         taken.push(rect);
+
+        if rect != place {
+            let (x, y) = place.centre();
+            picture.path("wire", Path::at(x, y).l(rect.x - place.x, rect.y - place.y));
+        }
         picture.remove_below(rect, |shape| matches!(shape, Shape::Letter(..) | Shape::Text(..)));
         picture.subject = Some(Subject::Message(chip.name.msg));
         let event = if is_small { None } else { chip.event.clone() };
@@ -58,21 +65,59 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     }
 }
 
-/// Returns the area in which a message rests. In a lesson, that is on the way to its own queue.
-fn own_area(context: &Context<'_>, picture: &Picture, one: &Sending) -> Option<Rect> {
+/// Returns the place of a token of this size on its way to the broker.
+fn resting_place(
+    context: &Context<'_>,
+    picture: &Picture,
+    one: &Sending,
+    (w, h): (f64, f64),
+) -> Option<Rect> {
+    let metrics = picture.metrics;
+    if metrics.detail != Detail::Tiles {
+        return Some(clear_of_broker(picture, area_in_rows(context, picture, one)?.centred(w, h)));
+    }
+
+    let own = picture.wires.iter().filter(|wire| wire.ends[0] == Anchor::Producer(one.producer));
+    let to_shelf =
+        own.clone().find(|wire| one.is_delayed && matches!(wire.ends[1], Anchor::Shelf(_)));
+    let route = picture
+        .at(&Anchor::Route(one.series.clone(), one.queue))
+        .or_else(|| route(picture, &one.series));
+
+    // On the card of a route, it takes the place of the letter and leaves the key visible.
+    if let Some(card) = route.filter(|_| to_shelf.is_none()) {
+        let place = clear_of_broker(picture, card.centred(w, h));
+        let letter_end = card.x + metrics.title() + metrics.pad();
+        return Some(if card.w > 2.0 * card.h {
+            Rect { x: (letter_end - w - 1.0).max(0.0), ..place }
+        } else {
+            place
+        });
+    }
+
+    let usual = clear_of_broker(picture, picture.at(&Anchor::Transit)?.centred(w, h));
+    let to_queue =
+        own.clone().find(|wire| one.queue.is_some_and(|queue| wire.ends[1] == Anchor::Lane(queue)));
+    let points = to_shelf.or(to_queue).or(own.clone().next()).map_or_else(Vec::new, Wire::points);
+
+    let (x, y) = usual.centre();
+    let distance = |point: &(f64, f64)| if metrics.is_vertical { point.1 - y } else { point.0 - x };
+    let on_wire = points.into_iter().min_by_key(|point| distance(point).abs() as u32);
+    Some(on_wire.map_or(usual, |point| span(point, point).centred(w, h)))
+}
+
+fn route(picture: &Picture, series: &str) -> Option<Rect> {
+    picture.find(|anchor| matches!(anchor, Anchor::Route(own, _) if own == series))
+}
+
+/// In a lesson, a message rests on the way to its own queue.
+fn area_in_rows(context: &Context<'_>, picture: &Picture, one: &Sending) -> Option<Rect> {
     let usual = area(picture, &one.series, one.producer)?;
     if !context.cue.is_lesson || picture.metrics.is_vertical {
         return Some(usual);
     }
 
     let route = picture.at(&Anchor::Route(one.series.clone(), one.queue));
-    if picture.metrics.detail == Detail::Tiles {
-        // Beside its producer, it could lie on the card of another message group, or on the wire to
-        // the delay levels.
-        let passes_delays = !one.is_delayed && context.scene.delaying_producer.is_some();
-        return route.filter(|card| passes_delays || card.w > 2.0 * card.h).or(Some(usual));
-    }
-
     let sender = context.scene.producers.iter().find(|producer| producer.id == one.producer)?;
     let proxy = sender.proxy.and_then(|id| picture.at(&Anchor::Host(ActionTarget::Proxy(id))));
     let next = proxy.or_else(|| picture.at(&Anchor::Lane(one.queue?)));
@@ -82,27 +127,18 @@ fn own_area(context: &Context<'_>, picture: &Picture, one: &Sending) -> Option<R
 
 /// Returns the area in which the tokens of a series rest: its route, or the gap before the broker.
 pub(crate) fn area(picture: &Picture, series: &str, producer: ProducerId) -> Option<Rect> {
-    let area = picture
-        .find(|anchor| matches!(anchor, Anchor::Route(own, _) if own == series))
-        .or_else(|| picture.at(&Anchor::Transit))?;
+    let area = route(picture, series).or_else(|| picture.at(&Anchor::Transit))?;
+
+    if picture.metrics.detail == Detail::Tiles {
+        return Some(area);
+    }
 
     // Where the wires of several producers meet, a token would seem to come from the nearest one.
     let senders = picture.anchors().filter(|(anchor, _)| matches!(anchor, Anchor::Producer(_)));
-    if senders.count() > 1
-        && (picture.metrics.detail == Detail::Tiles || picture.at(&Anchor::Log).is_some())
-        && !picture.metrics.is_vertical
-    {
-        let sender = picture.at(&Anchor::Producer(producer)).unwrap_or(area);
-        return Some(Rect { y: sender.y, h: sender.h, ..area });
-    }
-
-    // In rows, several producers can have a button for one order.
-    match picture.button(series, producer) {
-        Some(own) if picture.metrics.detail != Detail::Tiles => {
-            Some(Rect { y: own.y, h: own.h, ..area })
-        }
-        _ => Some(area),
-    }
+    let has_several = senders.count() > 1 && !picture.metrics.is_vertical;
+    let card = picture.at(&Anchor::Producer(producer)).filter(|_| has_several);
+    let own = picture.button(series, producer).or(card).unwrap_or(area);
+    Some(Rect { y: own.y, h: own.h, ..area })
 }
 
 /// Moves a token that is larger than its gap off the queues' messages, or off the broker's name.

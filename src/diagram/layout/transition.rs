@@ -10,7 +10,7 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::world::subject::Subject;
 
-use super::{Anchor, Area as _, Item, Metrics, Picture, Shape, Slot};
+use super::{Anchor, Area as _, Item, Metrics, Picture, Shape, Slot, Style};
 use crate::diagram::geometry::{ease, lerp, share_of, Point, Rect};
 use crate::state::message::MessageState;
 use crate::state::motion::TRANSITION_MS;
@@ -125,6 +125,25 @@ impl Item {
                     | Shape::Sliver(_)
                     | Shape::Panel("vacancy" | "number" | "outline" | "outline is-alert", _)
             )
+    }
+
+    /// Whether it is a token, a place for one, or a mark on one.
+    pub(crate) fn is_part_of_strip(&self) -> bool {
+        matches!(
+            self.shape,
+            Shape::Token(_)
+                | Shape::Sliver(_)
+                | Shape::Overflow(_)
+                | Shape::Panel("vacancy" | "outline is-alert", _)
+        )
+    }
+
+    fn is_callout(&self) -> bool {
+        match self.shape {
+            Shape::Panel(class, _) => class.starts_with("callout"),
+            Shape::Text(style, ..) => style == Style::Callout,
+            _ => false,
+        }
     }
 
     fn is_blocked(&self) -> bool {
@@ -285,7 +304,9 @@ fn by_node(items: &[Item], nodes: &[Node], place: fn(&Node) -> Option<Rect>) -> 
     for (index, item) in items.iter().enumerate() {
         let mut owner = nodes.len();
         let mut least_area = f64::INFINITY;
-        for (node, rect) in nodes.iter().map(place).enumerate() {
+
+        // The text of a callout stays in front of its box, whichever node lies below.
+        for (node, rect) in nodes.iter().map(place).enumerate().filter(|_| !item.is_callout()) {
             let Some(rect) = rect.filter(|rect| contains(rect.grown(OVERHANG), item.rect)) else {
                 continue;
             };

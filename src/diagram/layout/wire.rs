@@ -1,10 +1,12 @@
 //! The strokes of wires. A dotted wire is stopped, a dashed one is pending, and a cross marks an outage
 //! or a partition.
+//!
+//! A picture keeps the wires between its nodes, so that tokens and pills travel on exactly those.
 
 use super::{Anchor, Picture, Shape};
-use crate::diagram::geometry::{Point, Rect};
+use crate::diagram::geometry::{ease, lerp, Point, Rect};
 use crate::diagram::scene::Link;
-use crate::diagram::svg::Path;
+use crate::diagram::svg::{Path, Stroke};
 
 /// Length of an arrowhead.
 pub(super) const HEAD: f64 = 7.0;
@@ -12,6 +14,52 @@ pub(super) const HEAD: f64 = 7.0;
 const CROSS: f64 = 9.0;
 /// The distance that a callout keeps from a wire, where it can.
 const CLEARANCE: f64 = 2.0;
+
+/// Number of segments that approximate a curve.
+const SEGMENTS: u32 = 16;
+
+/// A wire from one node to another.
+#[derive(Clone, Debug)]
+pub(super) struct Wire {
+    pub ends: [Anchor; 2],
+    strokes: Vec<(Stroke, Point)>,
+}
+
+impl Wire {
+    /// Returns it as a polyline.
+    pub(super) fn points(&self) -> Vec<Point> {
+        let mut points: Vec<Point> = Vec::new();
+        for &(stroke, to) in &self.strokes {
+            match (stroke, points.last()) {
+                (Stroke::Wire | Stroke::Fall, Some(&from)) => {
+                    points.extend(curve(from, to, stroke))
+                }
+                _ => points.push(to),
+            }
+        }
+        points
+    }
+}
+
+/// Samples an S-curve, without its start.
+fn curve(from: Point, to: Point, stroke: Stroke) -> impl Iterator<Item = Point> {
+    (1..=SEGMENTS).map(move |segment| {
+        let t = f64::from(segment) / f64::from(SEGMENTS);
+        let along = 1.5 * t * (1.0 - t) + t * t * t;
+        let (x, y) = if stroke == Stroke::Fall { (ease(t), along) } else { (along, ease(t)) };
+        (lerp(from.0, to.0, x), lerp(from.1, to.1, y))
+    })
+}
+
+/// Returns the rectangle that has two points as its corners.
+pub(super) fn span(from: Point, to: Point) -> Rect {
+    Rect {
+        x: from.0.min(to.0),
+        y: from.1.min(to.1),
+        w: (to.0 - from.0).abs(),
+        h: (to.1 - from.1).abs(),
+    }
+}
 
 pub(super) fn class(link: Link) -> &'static str {
     match link {
@@ -24,8 +72,31 @@ pub(super) fn class(link: Link) -> &'static str {
 
 impl Picture {
     pub(super) fn path(&mut self, class: &'static str, path: Path) {
-        self.wires.extend(path.extents().iter().map(|rect| rect.grown(CLEARANCE)));
+        for &[(_, from), (stroke, to)] in path.strokes().array_windows() {
+            let middle = (from.0.midpoint(to.0), from.1.midpoint(to.1));
+            let parts = match stroke {
+                Stroke::Move => &[][..],
+                Stroke::Line => &[span(from, to)],
+                Stroke::Wire | Stroke::Fall => &[span(from, middle), span(middle, to)],
+            };
+            self.stroked.extend(parts.iter().map(|rect| rect.grown(CLEARANCE)));
+        }
         self.add(Shape::Path(class, path.done()), Rect::default());
+    }
+
+    /// Draws a wire on which tokens travel from one node to another. They go on to `tip`, where its
+    /// arrow ends.
+    pub(super) fn connect(
+        &mut self,
+        ends: [Anchor; 2],
+        class: &'static str,
+        path: Path,
+        tip: Option<Point>,
+    ) {
+        let mut strokes = path.strokes().to_vec();
+        strokes.extend(tip.map(|tip| (Stroke::Line, tip)));
+        self.wires.push(Wire { ends, strokes });
+        self.path(class, path);
     }
 
     pub(super) fn arrow(&mut self, link: Link, (x, y): Point, points_down: bool) {

@@ -12,6 +12,8 @@ use crate::state::motion::{Decision, ANSWER_ENDS, ANSWER_STARTS};
 
 /// The part of its time in which a sprite appears, and in which it disappears.
 const FADE: f64 = 0.1;
+/// The part of its time for which a token waits until its strip has slid.
+const SLIDE: f64 = 0.5;
 /// The scale from which a badge grows.
 const POP_SCALE: f64 = 0.7;
 /// The scale of a token while it passes another.
@@ -47,10 +49,9 @@ pub(super) enum Effect {
         answer: Look,
         returns: bool,
     },
-    /// A sign takes its looks in turn.
     Badge {
         place: Rect,
-        looks: Vec<Look>,
+        look: Look,
         is_solid: bool,
     },
     /// A ring around the subject, or a lit wire, in the picture's coordinates.
@@ -140,8 +141,7 @@ impl Animation {
                     chevrons(path, share, direction, look[0].rect),
                 )
             }
-            Effect::Badge { place, looks, is_solid } => {
-                let look = &looks[((progress * looks.len() as f64) as usize).min(looks.len() - 1)];
+            Effect::Badge { place, look, is_solid } => {
                 let class = if *is_solid { "sign is-solid" } else { "sign" };
                 let sprite = Sprite::new(class, look, place.centre(), opacity);
                 (Sprite { scale: lerp(POP_SCALE, 1.0, appeared), ..sprite }, None)
@@ -207,6 +207,14 @@ impl Animation {
             opacity = item.opacity;
         }
         token.appears_at = (opacity < 1.0).then_some(progress - opacity * FADE);
+
+        // Its strip is still sliding if another message is in its place.
+        let is_in_place =
+            |item: &Item| item.message().is_some() && item.rect.contains(token.path[0]);
+        if origin.is_none() && progress == 0.0 && items.iter().any(is_in_place) {
+            token.rest = SLIDE;
+            token.appears_at = Some(SLIDE);
+        }
     }
 }
 

@@ -5,13 +5,12 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 
 use super::animation::{ring, Animation, Cause, Effect, Look};
-use super::travellers::lit_wire;
 use super::{Drawing, MotionText};
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{
-    branches, request_path, signs, Anchor, Area as _, Glyph, Item, Shape,
+    branches, lit_wire, request_path, signs, Anchor, Area as _, Glyph, Item, Shape,
 };
-use crate::diagram::scene::{RoutingStep, Source, Target};
+use crate::diagram::scene::{Source, Target};
 use crate::i18n::focus_view::SceneText;
 use crate::state::motion::{Action, Decision, Kind, Request, Wait};
 
@@ -55,7 +54,7 @@ struct SignBuilder<'a> {
 impl SignBuilder<'_> {
     /// Returns `None` if the picture has no place for the decision.
     fn add_decision(&mut self, decision: Decision) -> Option<()> {
-        if decision.kind == Kind::Routed && self.source.cue.playground.is_some() {
+        if decision.kind == Kind::Routed {
             return self.add_branches(decision);
         }
 
@@ -72,26 +71,14 @@ impl SignBuilder<'_> {
         let cause = Cause::Decision(decision);
         let effect = match decision.kind {
             Kind::Request(request) => self.pill(decision, request, subject)?,
-            Kind::Routed => {
-                let rows = self.routing_rows(decision)?;
-                let looks =
-                    (1..=rows.len() + 1).map(|known| signs::card(metrics, &rows, known).into());
-                self.badge(subject, looks.collect(), false)
-            }
-            _ => self.badge(subject, vec![self.result(decision, None)], true),
+            _ => self.badge(subject, self.result(decision, None)),
         };
 
         // A picture that does not wait may have moved on, and a ring around a lock would be its lease.
         let is_lock = self.lock(decision) == Some(subject);
-        let mark = match (&effect, decision.kind) {
+        let mark = match &effect {
             _ if self.drawing.progress(cause, 0.0).is_none() => None,
-            // Without a wire, a request would seem to come from the nearest consumer that has one.
-            (Effect::Pill { path, .. }, Kind::Request(Request::Lock | Request::LockRefused))
-                if self.source.cue.is_lesson =>
-            {
-                Some(lit_wire(path, &self.drawing.picture))
-            }
-            (Effect::Pill { .. }, _) => None,
+            Effect::Pill { path, .. } => Some(lit_wire(path, &self.drawing.picture)),
             _ if is_lock => None,
             _ => Some(ring(subject, metrics.pad())),
         };
@@ -108,9 +95,14 @@ impl SignBuilder<'_> {
         let picture = &self.drawing.picture;
         let series = self.source.session.world().shared.label(decision.msg?).series;
 
-        let mut look =
-            branches(picture, picture.at(&Anchor::Sending(decision.msg?))?, decision.queue?);
-        if let Some(cell) = picture.at(&Anchor::RoutingCell(series)) {
+        let is_cell = |anchor: &Anchor| matches!(anchor, Anchor::Route(own, _) if *own == series);
+        let route = picture.find(is_cell).filter(|card| card.w > 2.0 * card.h);
+
+        let token = picture.at(&Anchor::Sending(decision.msg?))?;
+        let mut look = branches(picture, route.unwrap_or(token), decision.queue?);
+        if let Some(cell) =
+            picture.at(&Anchor::RoutingCell(series)).or(route.map(|card| card.union(&token)))
+        {
             look.push(Item::new(Shape::Panel("ring", picture.metrics.gap()), cell));
         }
         if !look.is_empty() {
@@ -137,10 +129,7 @@ impl SignBuilder<'_> {
         let add = |look: Look, node: Rect, y: f64, is_solid| {
             let (x, y) = signs::within(metrics, (node.centre().0, y), look[0].rect);
             let place = Rect { x, y, w: 0.0, h: 0.0 }.centred(look[0].rect.w, look[0].rect.h);
-            Animation {
-                cause: Cause::Wait,
-                effect: Effect::Badge { place, looks: vec![look], is_solid },
-            }
+            Animation { cause: Cause::Wait, effect: Effect::Badge { place, look, is_solid } }
         };
 
         let about = wait.repeated.map(|(decision, _)| decision).or(wait.until);
@@ -148,12 +137,16 @@ impl SignBuilder<'_> {
         // A bare duration would read like another countdown.
         let time = self.text.skipped(skipped_ms);
         let words = if skipped_ms > 0 { self.text.later(&time) } else { time };
-        let look = signs::pill(metrics, Some(Glyph::FastForward), &words).into();
+        let look: Look = signs::pill(metrics, Some(Glyph::FastForward), &words).into();
         self.animations.push(match clock {
             Some(clock) => add(look, clock, clock.y - metrics.title(), false),
             None => {
                 let top = Rect { h: metrics.title(), ..metrics.whole() };
-                Animation { cause: Cause::Wait, effect: self.badge(top, vec![look], false) }
+                let place = signs::place_free(picture, top, look[0].rect);
+                Animation {
+                    cause: Cause::Wait,
+                    effect: Effect::Badge { place, look, is_solid: false },
+                }
             }
         });
 
@@ -209,8 +202,7 @@ impl SignBuilder<'_> {
         };
 
         match kind {
-            Kind::Routed => drawing.at(Anchor::Sending(msg?)).or_else(producer),
-            Kind::SendFailed => producer(),
+            Kind::SendFailed => producer().filter(|card| card.h > 0.0),
             Kind::Request(Request::Commit(offset)) => {
                 drawing.at(Anchor::Slot(queue?, offset as usize - 1)).or_else(row)
             }
@@ -219,9 +211,7 @@ impl SignBuilder<'_> {
             Kind::InvisibleTimeExpired | Kind::InvisibleTimeChanged | Kind::AckIgnored => {
                 lock().or_else(|| own_lane.and(drawing.at(Anchor::Stored(msg?))))
             }
-            Kind::CommitIgnored | Kind::OffsetReset(_) | Kind::OffsetCorrected(_) => {
-                own_lane.and_then(|_| row())
-            }
+            Kind::CommitIgnored | Kind::OffsetReset(_) => own_lane.and_then(|_| row()),
             Kind::GivenUp if drawing.picture.is_other_group(group?) => {
                 drawing.at(Anchor::Shelved(msg?))
             }
@@ -235,10 +225,11 @@ impl SignBuilder<'_> {
                 drawing.at(Anchor::Zone(host)).or_else(|| drawing.at(Anchor::Host(host)))
             }
             Kind::Deleted => row(),
-            // The queues that come or go are its sign.
-            Kind::Resized(..) => None,
+            // A route is marked, and the queues that come or go are their own sign.
+            Kind::Routed | Kind::Resized(..) => None,
             Kind::Partitioned(..)
             | Kind::Healed(..)
+            | Kind::OffsetCorrected(_)
             | Kind::Unanswered
             | Kind::ReceivedNothing
             | Kind::Started
@@ -270,7 +261,8 @@ impl SignBuilder<'_> {
         let answer = self.result(decision, None);
 
         let size = answer[0].rect;
-        let path = request_path(from, target, size);
+        let way = (decision.queue?, decision.group?, decision.client?);
+        let path = request_path(&self.drawing.picture, way, [from, target], size);
         Some(Effect::Pill {
             path: path.into_iter().map(|point| signs::within(metrics, point, size)).collect(),
             request: signs::pill(metrics, None, &self.text.sign(decision)).into(),
@@ -304,27 +296,9 @@ impl SignBuilder<'_> {
         signs::pill(self.drawing.picture.metrics, glyph, &text).into()
     }
 
-    fn badge(&self, subject: Rect, looks: Vec<Look>, is_solid: bool) -> Effect {
+    fn badge(&self, subject: Rect, look: Look) -> Effect {
         let taken: Vec<Rect> = self.animations.iter().filter_map(Animation::focus).collect();
-        let place = signs::place(&self.drawing.picture, subject, looks[0][0].rect, &taken);
-        Effect::Badge { place, looks, is_solid }
-    }
-
-    /// Returns the steps from the key of a message to its queue.
-    fn routing_rows(&self, decision: Decision) -> Option<Vec<RoutingStep>> {
-        let text = self.text;
-        let scene = &self.drawing.scene;
-        let shared = &self.source.session.world().shared;
-        let msg = decision.msg?;
-        let lane = scene.lanes.iter().find(|lane| Some(lane.queue) == decision.queue)?;
-        let route = scene.routes.iter().find(|route| {
-            route.series == shared.label(msg).series
-                && route.producers.contains(&shared.message(msg).producer)
-                && route.queue.is_none_or(|queue| queue == lane.queue)
-        })?;
-
-        let mut rows = route.steps(text)?;
-        rows.push(RoutingStep::new(text.queue(), &lane.title));
-        Some(rows)
+        let place = signs::place(&self.drawing.picture, subject, look[0].rect, &taken);
+        Effect::Badge { place, look, is_solid: true }
     }
 }

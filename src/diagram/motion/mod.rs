@@ -7,6 +7,7 @@ mod continuity;
 mod decisions;
 mod narration;
 mod passage;
+mod room;
 mod text;
 mod travellers;
 
@@ -15,7 +16,7 @@ use lockstep_sim::world::World;
 use lockstep_view::itinerary::{Leg, Station};
 
 use super::geometry::Rect;
-use super::layout::{Anchor, Area as _, Picture, Transition, Viewport};
+use super::layout::{Anchor, Picture, Transition, Viewport};
 use super::outline::Outline;
 use super::scene::{Cue, Scene, Source};
 use crate::state::activity::LegKind;
@@ -131,21 +132,12 @@ impl Drawing {
             .then(|| Self::still(&Source { legs: &[], ..*source }, viewport).picture);
         let before = before.as_ref().unwrap_or(&drawing.picture);
 
-        let mut after = Self::still(&source.at(after, source.now_ms), viewport).picture;
+        let after = Self::still(&source.at(after, source.now_ms), viewport).picture;
         drawing.animations = travellers::animations(source, moving, before, &after);
+        drawing.make_room(after);
 
-        // A retry queue is drawn from its first message on, and has to be there before that arrives.
-        let is_new = |queue| {
-            drawing.at(Anchor::Lane(queue)).is_none() && after.at(&Anchor::Lane(queue)).is_some()
-        };
-        if legs.iter().any(|leg| matches!(leg.to, Station::Queue { queue, .. } if is_new(queue))) {
-            for token in drawing.animations.iter().filter_map(Animation::landed) {
-                after.items.retain(|item| {
-                    item.message() != token.message() || item.rect.overlap(&token.rect) == 0.0
-                });
-            }
-            drawing.picture = after;
-        }
+        let wires = travellers::lit_wires(&drawing.animations, &drawing.picture);
+        drawing.animations.splice(..0, wires);
         drawing
     }
 

@@ -8,17 +8,18 @@ use lockstep_view::stage::NO_HUE;
 use super::animation::{ring, Animation, Cause, Effect, Token};
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::layout::{
-    passed_tokens, sends_on_wire, token_path, Anchor, Area as _, Item, Picture, Shape, Style,
+    lit_wire, passed_tokens, token_path, Area as _, Item, Picture, Shape, Style,
 };
 use crate::diagram::scene::{Chip, Source};
-use crate::diagram::svg::Path;
 use crate::state::activity::LegKind;
 use crate::state::message::MessageState;
 
 /// The part of its delivery for which a message that has just been stored rests in its queue.
 const QUEUE_REST: f64 = 0.3;
+/// More tokens at once are heavy traffic, whose frames have no time for wires.
+const MAX_LIT_WIRES: usize = 8;
 
-/// Returns the tokens of legs from one picture to another, above the wires that they light.
+/// Returns the tokens of legs from one picture to another.
 pub(super) fn animations(
     source: &Source<'_>,
     legs: &[Leg],
@@ -34,21 +35,24 @@ pub(super) fn animations(
             continue;
         }
 
-        let cause = Cause::Leg(*leg);
-        if before.metrics.has_rails() && !matches!(leg.to, Station::Acked { .. }) {
-            if let [_, wire @ .., _] = &path[..] {
-                animations.insert(
-                    0,
-                    Animation { cause, effect: Effect::Mark([lit_wire(wire, before)].into()) },
-                );
-            }
-        }
         animations.push(Animation {
-            cause,
+            cause: Cause::Leg(*leg),
             effect: Effect::Token(Box::new(token(source, leg, &others, path, before))),
         });
     }
     animations
+}
+
+/// Returns the wires that tokens light in a picture.
+pub(super) fn lit_wires(tokens: &[Animation], picture: &Picture) -> Vec<Animation> {
+    let lit = |Animation { cause, effect }: &Animation| {
+        let Effect::Token(token) = effect else { return None };
+        Some(Animation {
+            cause: *cause,
+            effect: Effect::Mark([lit_wire(&token.path, picture)].into()),
+        })
+    };
+    tokens.iter().filter(|_| tokens.len() <= MAX_LIT_WIRES).filter_map(lit).collect()
 }
 
 /// Returns the first leg of each batch, with its other messages. Separate tokens would overtake one another.
@@ -99,8 +103,7 @@ fn token(
         if others.is_empty() && is_new_in_queue(source.world, leg) { QUEUE_REST } else { 0.0 };
     let passed = passed_tokens(&path, before);
     let is_small_at = |station| {
-        matches!(station, Station::Producer(_) | Station::Routing(_))
-            && sends_on_wire(source.cue, metrics)
+        matches!(station, Station::Producer(_) | Station::Routing(_)) && before.transit_scale < 1.0
     };
     let mut token = Token {
         path,
@@ -135,21 +138,6 @@ fn chip(source: &Source<'_>, leg: &Leg) -> Chip {
         _ => MessageState::Ready,
     };
     source.chip(&name, state)
-}
-
-/// Returns a line through points, which routes and locks interrupt.
-pub(super) fn lit_wire(points: &[Point], picture: &Picture) -> Item {
-    let mut line = Path::default();
-    for [from, to] in points.array_windows() {
-        let middle = Rect { x: from.0.midpoint(to.0), y: from.1.midpoint(to.1), w: 0.1, h: 0.1 };
-        let mut stops = picture.anchors().filter(|(anchor, _)| {
-            matches!(anchor, Anchor::RoutingCell(_) | Anchor::Route(..) | Anchor::Lock(..))
-        });
-        if stops.all(|(_, rect)| rect.overlap(&middle) == 0.0) {
-            line = line.m(from.0, from.1).l(to.0 - from.0, to.1 - from.1);
-        }
-    }
-    Item::new(Shape::Path("wire is-active", line.done()), Rect::default())
 }
 
 /// Whether two legs of one event lead from the same place to the same place.

@@ -13,9 +13,15 @@ use crate::state::activity::{is_rejection, label_of};
 /// A producer with more messages has no plan.
 const MAX_PLANNED: usize = 1_000;
 
-/// The sends, by message.
+/// Most messages in transit whose followers are noted.
+const MAX_IN_TRANSIT: usize = 16;
+
 #[derive(Default)]
-pub(crate) struct Sends(Vec<SendLog>);
+pub(crate) struct Sends {
+    /// By message.
+    logs: Vec<SendLog>,
+    in_transit: Vec<MsgId>,
+}
 
 #[derive(Clone, Default)]
 struct SendLog {
@@ -32,12 +38,15 @@ struct SendLog {
     /// The next message with its label, if its send fails.
     resend: Option<MsgId>,
     is_resend: bool,
+    /// The messages that are sent while it is in transit.
+    followers: Vec<MsgId>,
 }
 
 impl Sends {
     pub(super) fn read(&mut self, fact: Fact, at_ms: Ms) {
         match fact {
             Fact::SendStarted { msg, .. } | Fact::Pop(PopFact::EndpointChosen { msg, .. }) => {
+                self.start_transit(msg);
                 let send = self.log(msg);
                 send.start.get_or_insert(at_ms);
                 send.failure = None;
@@ -46,6 +55,7 @@ impl Sends {
                 }
             }
             Fact::SendFailed { msg, reason, .. } => {
+                self.in_transit.retain(|other| *other != msg);
                 let send = self.log(msg);
                 send.failure = Some(at_ms);
                 send.reason = Some(reason);
@@ -53,10 +63,29 @@ impl Sends {
             Fact::MessageStored { msg, .. }
             | Fact::MessageScheduled { msg, .. }
             | Fact::TransactionPrepared { msg, .. } => {
+                self.in_transit.retain(|other| *other != msg);
                 self.log(msg).arrival.get_or_insert(at_ms);
             }
             _ => {}
         }
+    }
+
+    fn start_transit(&mut self, msg: MsgId) {
+        if self.in_transit.contains(&msg) || self.in_transit.len() == MAX_IN_TRANSIT {
+            return;
+        }
+
+        for earlier in &self.in_transit {
+            let followers = &mut self.logs[earlier.index()].followers;
+            if followers.len() < MAX_IN_TRANSIT {
+                followers.push(msg);
+            }
+        }
+        self.in_transit.push(msg);
+    }
+
+    pub(crate) fn followers(&self, msg: MsgId) -> &[MsgId] {
+        self.logs.get(msg.index()).map_or(&[], |send| &send.followers)
     }
 
     /// Links each failed send to the next one with its label, once all facts are read.
@@ -73,43 +102,45 @@ impl Sends {
     }
 
     fn log(&mut self, msg: MsgId) -> &mut SendLog {
-        entry(&mut self.0, msg.index(), SendLog::default())
+        entry(&mut self.logs, msg.index(), SendLog::default())
     }
 
     fn all(&self) -> impl DoubleEndedIterator<Item = (MsgId, &SendLog)> {
-        self.0.iter().enumerate().map(|(index, send)| (MsgId(index as u32), send))
+        self.logs.iter().enumerate().map(|(index, send)| (MsgId(index as u32), send))
     }
 
     /// Returns the queue of the last attempt to send a message.
     pub(crate) fn queue(&self, msg: MsgId) -> Option<MessageQueue> {
-        self.0.get(msg.index())?.queue
+        self.logs.get(msg.index())?.queue
     }
 
     /// Returns the time that a message takes to reach the broker, unless that is no time.
     pub(crate) fn transit_ms(&self, msg: MsgId) -> Option<Ms> {
-        let send = self.0.get(msg.index()).filter(|send| !send.is_repeated)?;
+        let send = self.logs.get(msg.index()).filter(|send| !send.is_repeated)?;
         Some(send.arrival? - send.start?).filter(|transit_ms| *transit_ms > 0)
     }
 
     /// Whether the last attempt to send a message fails.
     pub(super) fn fails(&self, msg: MsgId) -> bool {
-        self.0.get(msg.index()).is_some_and(|send| send.failure.is_some())
+        self.logs.get(msg.index()).is_some_and(|send| send.failure.is_some())
     }
 
     /// Returns the message that is sent with the same label after the send of `msg` has failed.
     pub(super) fn resend(&self, msg: MsgId) -> Option<MsgId> {
-        self.0.get(msg.index())?.resend
+        self.logs.get(msg.index())?.resend
     }
 
     /// Whether the application sends a message again after its send has failed.
     pub(crate) fn is_resend(&self, msg: MsgId) -> bool {
-        self.0.get(msg.index()).is_some_and(|send| send.is_resend)
+        self.logs.get(msg.index()).is_some_and(|send| send.is_resend)
     }
 
     /// Whether the send of a message is rejected at any time.
     pub(crate) fn is_rejected(&self, msg: MsgId) -> bool {
-        let unstored =
-            self.0.get(msg.index()).filter(|send| send.arrival.is_none() && send.resend.is_none());
+        let unstored = self
+            .logs
+            .get(msg.index())
+            .filter(|send| send.arrival.is_none() && send.resend.is_none());
         unstored.and_then(|send| send.reason).is_some_and(is_rejection)
     }
 
@@ -124,7 +155,7 @@ impl Sends {
     /// Whether a message is between its producer and the broker at a time.
     pub(crate) fn has_transit_at(&self, at_ms: Ms) -> bool {
         let is_past = |instant: Option<Ms>| instant.is_some_and(|past_ms| past_ms <= at_ms);
-        self.0.iter().any(|s| is_past(s.start) && !is_past(s.arrival) && !is_past(s.failure))
+        self.logs.iter().any(|s| is_past(s.start) && !is_past(s.arrival) && !is_past(s.failure))
     }
 }
 

@@ -305,6 +305,17 @@ impl Builder<'_> {
             source.outline.peak_calls(id).clamp(1, MAX_THREADS).max(self.running(id).count());
         let thread = |index: usize| self.idle(source.text().thread(index + 1), sources.clone());
         let mut tasks: Vec<Task> = (0..count).map(thread).collect();
+
+        // The thread to which a token travels has a wire of its own.
+        for leg in source.legs {
+            let Station::Consumer { client, queue, .. } = leg.to else { continue };
+            let planned =
+                source.outline.thread(client, leg.msg, leg.at_ms).filter(|_| client == id);
+            if let Some(task) = planned.and_then(|index| tasks.get_mut(index)) {
+                task.sources = vec![queue];
+            }
+        }
+
         for (token, queue) in self.running(id) {
             let TokenState::InFlight { from_ms, .. } = token.state else { continue };
             let is_free = |index: &usize| tasks.get(*index).is_some_and(|t| t.link == Link::Idle);
@@ -503,6 +514,11 @@ impl Builder<'_> {
         task.note = Status::new(Tone::Quiet, [stage.doing(hold.state)]);
         self.occupy(&mut task, token, held.queue);
         match hold.state {
+            // Its token has gone on to the Processed column.
+            HoldState::Acting(ActKind::Ack) if nth == 0 => {
+                task.title = held.name.label.to_string();
+                task.sign = Sign::Waiting;
+            }
             HoldState::Handling { .. } if nth == 0 && held.until_ms <= source.now_ms => {
                 task.title = source.diagram_text().still_running().to_owned();
                 task.note = Status::new(Tone::Alert, [source.diagram_text().time_is_over()]);
@@ -523,11 +539,6 @@ impl Builder<'_> {
                 (task.title, task.link) = (text.failed().to_owned(), Link::Stopped);
                 let words = [stage.in_again_before(), stage.again_after()];
                 task.note = source.countdown(Tone::Waiting, words, until_ms);
-            }
-            // Its token has gone on to the Processed column.
-            HoldState::Acting(ActKind::Ack) if nth == 0 => {
-                task.title = held.name.label.to_string();
-                task.sign = Sign::Waiting;
             }
             HoldState::InHand => {
                 let words = [text.expires_before(), text.expires_after()];

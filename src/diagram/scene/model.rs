@@ -184,6 +184,8 @@ pub(crate) struct Sending {
     /// The queue for which it is heading.
     pub queue: Option<MessageQueue>,
     pub is_delayed: bool,
+    /// Whether a later message takes the same way while it is in transit.
+    pub is_passed: bool,
 }
 
 /// A line in a producer's list.

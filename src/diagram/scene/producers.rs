@@ -291,6 +291,12 @@ pub(crate) fn sending(source: &Source<'_>, views: &[StageView]) -> Vec<Sending> 
         let msg = token.name.msg;
         Sending {
             chip,
+            is_passed: source
+                .outline
+                .sends
+                .followers(msg)
+                .iter()
+                .any(|other| is_same_way(source, msg, *other)),
             series: shared.label(msg).series,
             producer: shared.message(msg).producer,
             queue: source.outline.sends.queue(msg),
@@ -299,4 +305,11 @@ pub(crate) fn sending(source: &Source<'_>, views: &[StageView]) -> Vec<Sending> 
         }
     };
     on_wire.take(MAX_SENDING).map(with_series).collect()
+}
+
+/// Whether two messages take the same route, or the wire to the same queue.
+fn is_same_way(source: &Source<'_>, one: MsgId, other: MsgId) -> bool {
+    let outline = source.outline;
+    let series = |msg: MsgId| outline.world.shared.message(msg).series;
+    series(one) == series(other) || outline.queue_total() == 1
 }

@@ -47,7 +47,9 @@ pub(super) fn progress(
         words[0] = source.text().about(&lane.title, &words[0]);
     }
     if !cached.is_empty() {
-        words.insert(0, stage.joined(&words[0], &InsideText(source.locale).cached(cached.len())));
+        let count = InsideText(source.locale).cached(cached.len());
+        let short = source.text().offset(&offset.to_string());
+        words.splice(..0, [&words[0], &short].map(|offset| stage.joined(offset, &count)));
     }
 
     Some(Progress {
@@ -74,6 +76,6 @@ pub(super) fn reserved_lines(source: &Source<'_>, group: GroupId) -> usize {
     } else if source.outline.has_partition {
         2
     } else {
-        usize::from(source.cue.reserved.offsets && source.outline.has_offset_loss)
+        usize::from(source.cue.reserved.offsets)
     }
 }

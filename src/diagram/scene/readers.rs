@@ -23,8 +23,8 @@ pub(crate) struct Reader {
     pub committed: Option<usize>,
     pub lock: Option<Lock>,
     pub is_stalled: bool,
-    /// Its name with what the step shows of it, for a queue that has several.
-    pub label: Status,
+    /// Its name with what the step shows of it, longest first, for a queue that has several.
+    pub label: Vec<Words>,
 }
 
 /// A queue in the projection of one consumer group.
@@ -97,7 +97,7 @@ fn reader(source: &Source<'_>, (view, lane): Reading<'_>) -> Option<Reader> {
         committed: committed.map(|offset| offset.max(0) as usize),
         lock: shows_lock.then(|| locks::lock(source, view, lane)).flatten(),
         is_stalled,
-        label: Status::new(if is_stalled { Tone::Waiting } else { Tone::Quiet }, words),
+        label: words.into_iter().map(Words::from).collect(),
     })
 }
 

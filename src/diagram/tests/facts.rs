@@ -58,7 +58,25 @@ fn every_state_in_a_lesson_follows_from_a_fact() {
             for lane in player.scene(stop, Locale::En).0.lanes {
                 let Some(group) = lane.group else { continue };
 
-                for chip in &lane.strip.chips {
+                for (offset, chip) in (lane.strip.first..).zip(&lane.strip.chips) {
+                    // The broker knows only whether every group has committed a message.
+                    if lane.brokers_view.is_some() {
+                        let offsets = &player.session.world().serving(lane.queue).unwrap().offsets;
+                        let is_committed = lane.readers.iter().all(|reader| {
+                            offsets
+                                .get(&(reader.group, lane.queue))
+                                .is_some_and(|own| *own > offset as i64)
+                        });
+                        let state = if is_committed {
+                            MessageState::Acknowledged
+                        } else {
+                            MessageState::Ready
+                        };
+                        assert_eq!(chip.state, state, "{id} {stop:?}: {}", chip.name.label);
+                        compared += 1;
+                        continue;
+                    }
+
                     let facts = facts_of(&player.session, group, chip.name.msg);
                     if !facts.iter().any(|fact| leads_to(fact, chip.state, stop.1)) {
                         found.push(format!(

@@ -94,9 +94,7 @@ fn messages_in_transit_are_apart_and_can_have_a_callout() {
             assert!(tokens.clone().all(|token| token.rect.overlap(&card.rect) == 0.0));
         }
 
-        // On a phone, only the wire leads to the middle token, so its callout names it instead.
-        let callout = if picture.metrics.is_vertical { "A2: Here" } else { "Here" };
-        assert_texts(&texts(&picture), &[callout, "3 of 3 sent"], &[]);
+        assert_texts(&texts(&picture), &["Here", "3 of 3 sent"], &[]);
     }
 }
 

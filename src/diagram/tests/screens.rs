@@ -13,7 +13,7 @@ use super::inside::opened;
 use super::{assert_texts, one_queue, texts, Player, PLAYGROUND_VIEWPORTS};
 use crate::diagram::layout::Picture;
 use crate::diagram::scene::inside::Inside;
-use crate::diagram::scene::{Cue, Scene, Task, Tone};
+use crate::diagram::scene::{Cue, Lane, Scene, Task, Tone};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 use crate::state::message::MessageState;
@@ -40,6 +40,13 @@ fn scenes(player: &mut Player, now_ms: Ms) -> Vec<Scene> {
     scenes
 }
 
+/// Names a position in a queue, and whose states it shows.
+fn position(lane: &Lane, offset: i64) -> String {
+    let groups: Vec<_> = lane.readers.iter().map(|reader| reader.group).collect();
+    let viewer = if lane.brokers_view.is_some() { "broker" } else { "consumer" };
+    format!("{groups:?} {:?} offset {offset} in the {viewer}", lane.queue)
+}
+
 /// Returns the states and figures of a scene, each with its subject.
 fn claims(scene: &Scene) -> Vec<(String, String)> {
     let mut claims = Vec::new();
@@ -50,12 +57,19 @@ fn claims(scene: &Scene) -> Vec<(String, String)> {
         let queue = format!("{:?} {:?}", lane.group, lane.queue);
         add(format!("{queue} offsets"), &(lane.next, &lane.lag));
         add(format!("{queue} committed"), &lane.committed);
-        add(format!("{queue} holder"), &(lane.holder, lane.is_stalled));
-        if let Some(lock) = lane.lock() {
-            add(format!("{queue} lock"), lock);
+        add(format!("{queue} holder"), &lane.holder);
+        for reader in &lane.readers {
+            let own = format!("{:?} {:?}", reader.group, lane.queue);
+            add(format!("{own} position"), &(reader.committed, reader.is_stalled));
+            if let Some(lock) = &reader.lock {
+                add(
+                    format!("{own} lock"),
+                    &(lock.lease, lock.owner, lock.names.last(), &lock.left),
+                );
+            }
         }
         for (offset, chip) in (lane.strip.first..).zip(&lane.strip.chips) {
-            add(format!("{queue} offset {offset}"), chip);
+            add(position(lane, offset as i64), chip);
         }
     }
 
@@ -77,7 +91,7 @@ fn claims(scene: &Scene) -> Vec<(String, String)> {
         for served in &open.queues {
             let lane = &scene.lanes[served.lane];
             for (offset, stored) in &served.stored.items {
-                add(format!("{:?} {:?} offset {offset}", lane.group, lane.queue), &stored.chip);
+                add(position(lane, *offset), &stored.chip);
             }
         }
 

@@ -33,7 +33,7 @@ fn a_row_is_stalled_by_the_queues_of_its_own_consumer_group() {
         let (scene, _) = player.scene((Stop::Outcome, 5_500), Locale::En);
         let statuses: Vec<_> = scene.rows.iter().map(|row| &row.status.words[0].text).collect();
         assert_eq!(statuses, wanted);
-        assert_texts(&player.texts(5_500), &["Broker, seen by g"], &[]);
+        assert_texts(&player.texts(5_500), &[&format!("{failing} · stalled")], &["seen by"]);
     }
 }
 
@@ -121,7 +121,7 @@ fn a_failed_send_is_cleared_by_its_resend() {
 #[test]
 fn labels_describe_the_state_that_their_step_is_about() {
     let cases: [(&str, usize, &str, &str); 13] = [
-        ("01-2-life-of-a-message", 2, "Broker, seen by audit", "seen by billing"),
+        ("01-2-life-of-a-message", 2, "audit · no committed offset", "seen by"),
         ("04-3-cut-off-45-s", 1, "not renewed", "no lock"),
         ("04-5-hand-over", 4, "Holds q2", "no queue"),
         ("05-5-neighbour-pays-repaired", 0, "3 waiting", "stalled"),
@@ -129,7 +129,7 @@ fn labels_describe_the_state_that_their_step_is_about() {
         ("06-6-first-is-missing", 2, "expired", "up to date"),
         ("07-2-ticket-45m", 1, "2 messages", "3 messages"),
         ("08-1-where-a-group-begins", 0, "no consumer offset", "lag"),
-        ("09-5-more-threads", 1, "Queues, seen by f1 (1 thread), e20 (20 threads)", "seen by e20"),
+        ("09-5-more-threads", 1, "Queues", "seen by"),
         ("09-8-same-client-id", 1, "c1, c2", "held by c2"),
         ("10-5-active-consumer-stops", 1, "Gave up q0", "Giving up"),
         ("11-1-master-dies", 2, "unavailable", "free"),

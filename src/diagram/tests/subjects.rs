@@ -98,7 +98,7 @@ fn hidden_tasks_are_counted() {
 #[test]
 fn the_exercise_keeps_the_parts_of_the_last_step() {
     let picture = Player::lesson("core-06-queue-ownership").picture(Stop::Exercise, 19_000);
-    assert_texts(&texts(&picture), &["Lock", "held by c2"], &[]);
+    assert_texts(&texts(&picture), &["Lock", "billing · c2"], &[]);
 }
 
 #[test]
@@ -174,7 +174,7 @@ fn the_causes_that_captions_name_are_drawn() {
         ("01-4-topic-types", 3, &["P1: NORMAL ≠ FIFO"]),
         ("06-8-pause-after-batch", 2, &["Waited for A2", "29.86 s"]),
         ("07-3-what-level-3-means", 2, &["Level 1 · 1s", "Level 3 · 10s", "left"]),
-        ("08-2-skipped-at-the-start", 3, &["no consumer offset · next pull from 10"]),
+        ("08-2-skipped-at-the-start", 3, &["no committed offset · next pull from 10"]),
         ("10-2-sqs-message-groups", 2, &["Next receive", "nothing yet"]),
         ("10-2-sqs-message-groups", 3, &["Receive call", "no messages"]),
         ("11-3-failed-but-delivered", 2, &["no response yet"]),
@@ -190,7 +190,12 @@ fn a_phone_shows_the_owner_of_each_lock_beside_the_steps_subject() {
     let mut player = Player::lesson("core-06-queue-ownership");
     let (scene, cue) = player.scene((Stop::Step(2), 18_000), Locale::En);
     let picture = Picture::of(&scene, &cue, VIEWPORTS[2], Locale::En);
-    assert_texts(&texts(&picture), &["held by c1", "c1", "held by c2", "c2", "c3"], &[]);
+    let all = texts(&picture);
+    let locks = all.array_windows().filter(|[group, _]| group.starts_with("billing"));
+    let owners: Vec<String> = locks.take(4).map(|lock: &[String; 2]| lock.join(" ")).collect();
+    assert_eq!(owners, ["billing c1", "billing-2 c3", "billing c2", "billing-2 c3"]);
+    assert!((0..3)
+        .all(|id| picture.at(&Anchor::Consumer(lockstep_sim::base::ids::ClientId(id))).is_some()));
 }
 
 #[test]

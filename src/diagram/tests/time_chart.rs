@@ -124,7 +124,7 @@ fn beside_a_chart_a_queue_has_no_committed_offset_before_the_first_commit() {
     );
     let (scene, cue) = player.scene((Stop::Step(0), 4_000), Locale::En);
     let picture = Picture::of(&scene, &cue, VIEWPORTS[0], Locale::En);
-    assert_texts(&texts(&picture), &["consumer offset 1 · not committed"], &[]);
+    assert_texts(&texts(&picture), &["no committed offset", "local offset 1"], &[]);
 }
 
 /// Returns the rows of a lesson's chart at rest. Steps count from 1.

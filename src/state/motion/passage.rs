@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
-use lockstep_view::itinerary::Leg;
+use lockstep_view::itinerary::{Leg, Station};
 
 use super::highlights::{highlights, Content, Highlight};
 use super::nodes::NodeEvents;
@@ -93,7 +93,7 @@ pub(crate) enum Action {
     Travel {
         legs: Vec<Leg>,
         arrival_event: u32,
-        /// The message that the step is about, if it is among them.
+        /// The message among them whose leg is worth a line.
         subject: Option<MsgId>,
     },
     Decide(Vec<Decision>),
@@ -428,7 +428,11 @@ impl Writer<'_> {
         let Some(highlight) = remaining.first() else { return };
         let (action, result) = match &highlight.content {
             Content::Legs(legs) => {
+                // The commit of an open consumer is a decision that travels as a leg.
+                let commit =
+                    legs.iter().find(|leg| matches!(leg.from, Station::LocalOffset { .. }));
                 let subject = self.subject.filter(|_| highlight.moves(self.subject));
+                let subject = commit.map(|leg| leg.msg).or(subject);
                 (
                     Action::Travel { legs: legs.clone(), arrival_event: highlight.after, subject },
                     1.0,

@@ -33,8 +33,8 @@ export const part = (page, name) => PARTS[name](page);
 /** The heading that names the selection. */
 export const selection = (page) => page.locator('#panel-body h2').first();
 
-/** The name of the consumer group whose states the queues show. */
-export const shownGroup = async (page) => (await page.locator('.node-list li', { hasText: 'seen by' }).textContent()).split('seen by ')[1];
+/** The name of the consumer group that the timeline and the panel are about. */
+export const shownGroup = async (page) => (await page.getByRole('status').filter({ hasText: 'status for' }).textContent()).split('status for ')[1];
 
 /** The length of the period that the timeline shows. */
 export const timelineSpan = (page) => page.locator('.tl-zoom > span');

@@ -1,28 +1,28 @@
 // The consumer groups, topics and delay levels that a lesson's diagram shows.
-import { scene, textsOf } from '../diagram.mjs';
+import { chosenReader, scene, textsOf } from '../diagram.mjs';
 import { skipToNext } from '../focus-view.mjs';
 import { expect, openLesson, test } from '../page.mjs';
 
 test("a stop shows its consumer group, and the user's choice lasts until the next", async ({ page }) => {
   await openLesson(page, '05-2-max-reconsume', 3_000);
-  await expect(scene(page)).toContainText('seen by billing');
+  await expect(chosenReader(page, 'billing')).toBeVisible();
   await skipToNext(page);
-  await expect(scene(page)).toContainText('seen by shipping');
+  await expect(chosenReader(page, 'shipping')).toBeVisible();
 
   // A bookmark renders the page again.
   for (const key of ['g', 'm']) {
     await page.keyboard.press(key);
-    await expect(scene(page)).toContainText('seen by billing');
+    await expect(chosenReader(page, 'billing')).toBeVisible();
   }
   await skipToNext(page);
-  await expect(scene(page)).toContainText('seen by shipping');
+  await expect(chosenReader(page, 'shipping')).toBeVisible();
 });
 
 test('the dead letters of another group stay in view', async ({ page }) => {
   await openLesson(page, '05-2-max-reconsume', 10_000);
-  await expect(scene(page)).toContainText('seen by shipping');
+  await expect(chosenReader(page, 'shipping')).toBeVisible();
   await page.keyboard.press('g');
-  await expect(scene(page)).toContainText('seen by billing');
+  await expect(chosenReader(page, 'billing')).toBeVisible();
   await expect(scene(page)).toContainText('1 dead letter');
 });
 

@@ -8,7 +8,7 @@ test.use({ viewport: { width: 1366, height: 650 } });
 test.beforeEach(({ page }) => fixFrameTime(page, 40));
 
 const CRASH = 'core-07-consumer-crash';
-const TAKEOVER = ['The lease of c1 on q0 expires', 'c2 asks for the lock on q0', 'c2 gets the lock on q0'];
+const TAKEOVER = ['The lease of c1 on q0 expires', 'c2 gets the lock on q0'];
 
 /** Records the nodes, the signs and the line of each frame in `window.seen`. */
 function watchFrames() {

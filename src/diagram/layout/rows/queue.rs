@@ -119,10 +119,13 @@ fn status(context: &Context<'_>, lane: &Lane) -> Status {
             .iter()
             .filter_map(|reader| Some(format!("{} {}", reader.name, reader.committed?)));
         let all = offsets.reduce(|earlier, next| context.stage.joined(&earlier, &next));
-        status.words.splice(
-            ..0,
-            all.map(|all| context.text.about(context.diagram.committed_offset(), &all).into()),
-        );
+        let all =
+            all.map(|all| context.text.about(context.diagram.committed_offset(), &all).into());
+
+        let chosen = lane.readers.iter().filter(|reader| Some(reader.group) == lane.group);
+        status
+            .words
+            .splice(..0, all.into_iter().chain(chosen.flat_map(|reader| reader.label.clone())));
     }
     status
 }

@@ -19,7 +19,6 @@ pub(super) fn draw(context: &Context<'_>, picture: &mut Picture, columns: &Colum
     picture.start_decoration();
     let Some(transit) = picture.at(&Anchor::Transit) else { return };
     let trunk = transit.x + transit.w / 2.0;
-    picture.channels = vec![trunk, (columns.brokers.right() + columns.consumers.x) / 2.0];
 
     if picture.metrics.is_vertical {
         sends_from_above(context, picture, transit);
@@ -29,19 +28,24 @@ pub(super) fn draw(context: &Context<'_>, picture: &mut Picture, columns: &Colum
     deliveries(context, picture, columns);
 
     if let Some(processed) = columns.processed {
-        picture.channels.push((columns.consumers.right() + processed.x) / 2.0);
         results(context, picture, processed.x);
     }
 }
 
 /// Draws a wire that turns at `x`. It ends in an arrow unless it is stopped.
 pub(super) fn elbow(picture: &mut Picture, link: Link, from: Point, x: f64, to: Point) {
-    let has_arrow = matches!(link, Link::Idle | Link::Active);
-    let end = if has_arrow { to.0 - HEAD + 1.0 } else { to.0 };
-    picture.path(class(link), Path::at(from.0, from.1).h(x).v(to.1).h(end));
-    if has_arrow {
+    let path = elbow_path(picture, link, from, x, to);
+    picture.path(class(link), path);
+}
+
+/// Draws the arrow of such a wire, and returns the rest.
+fn elbow_path(picture: &mut Picture, link: Link, from: Point, x: f64, to: Point) -> Path {
+    let mut end = to.0;
+    if matches!(link, Link::Idle | Link::Active) {
         picture.arrow(link, to, false);
+        end -= HEAD - 1.0;
     }
+    Path::at(from.0, from.1).h(x).v(to.1).h(end)
 }
 
 fn is_isolated(context: &Context<'_>, producer: &Producer) -> bool {
@@ -98,7 +102,8 @@ pub(super) fn sends(context: &Context<'_>, picture: &mut Picture, trunk: f64) {
         // An outage is marked at its broker instead.
         let is_cut = is_isolated(context, producer) && scene.brokers.iter().any(|host| host.is_up);
         let link = if is_cut { Link::Stopped } else { Link::Idle };
-        picture.path(class(link), Path::at(card.right(), card.middle()).h(trunk));
+        let ends = [Anchor::Producer(producer.id), Anchor::Transit];
+        picture.connect(ends, class(link), Path::at(card.right(), card.middle()).h(trunk), None);
         if is_cut {
             picture.cut(((card.right() + trunk) / 2.0, card.middle()));
         }
@@ -212,20 +217,23 @@ fn deliveries(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
         let y = rings.get(&lock).unwrap_or(row).middle();
 
         let mut start = row.right();
+        let mut ends = [Anchor::Lane(queue), Anchor::Consumer(id)];
         if let Some((ring, text)) = rings.get(&lock).zip(texts.get(&lock)) {
-            picture.path(class(link), Path::at(start, y).h(ring.x));
+            let to_lock = [Anchor::Lane(queue), Anchor::Lock(queue, consumer.group)];
+            picture.connect(to_lock, class(link), Path::at(start, y).h(ring.x), None);
+            ends[0] = Anchor::LockText(queue, consumer.group);
             start = (text.right() + metrics.gap()).min(channel);
         }
 
         let x = channel + TRACK_GAP * (1 + usize::from(queue.id) % TRACKS) as f64;
         let rise = inlet.middle() - y;
-        if metrics.is_vertical && rise.abs() > 1.0 {
+        let path = if metrics.is_vertical && rise.abs() > 1.0 {
             // A phone has room for one track only, on which the wires would merge.
-            picture.path(class(link), Path::at(start, y).h(channel).l(inlet.x - channel, rise));
+            Path::at(start, y).h(channel).l(inlet.x - channel, rise)
         } else {
-            let x = x.min(inlet.x - HEAD);
-            elbow(picture, link, (start, y), x, (inlet.x, inlet.middle()));
-        }
+            elbow_path(picture, link, (start, y), x.min(inlet.x - HEAD), (inlet.x, inlet.middle()))
+        };
+        picture.connect(ends, class(link), path, Some((inlet.x, inlet.middle())));
         if is_cut {
             picture.cut(((channel + columns.consumers.x) / 2.0, inlet.middle()));
         }
@@ -261,11 +269,16 @@ fn results(context: &Context<'_>, picture: &mut Picture, x: f64) {
         .consumers
         .iter()
         .filter(|consumer| !consumer.has_ended && !consumer.has_no_queue);
-    let cards: Vec<Rect> =
-        working.filter_map(|consumer| picture.at(&Anchor::Consumer(consumer.id?))).collect();
     let y = row.y - context.host_height(picture.metrics) / 2.0;
-    for card in cards {
+    for id in working.filter_map(|consumer| consumer.id) {
+        let Some(card) = picture.at(&Anchor::Consumer(id)) else { continue };
         let from = (card.right(), card.y + card.h.min(row.h) / 2.0);
-        elbow(picture, Link::Idle, from, card.right() + HEAD, (x - 2.0, y));
+        let path = elbow_path(picture, Link::Idle, from, card.right() + HEAD, (x - 2.0, y));
+        picture.connect(
+            [Anchor::Consumer(id), Anchor::Result],
+            class(Link::Idle),
+            path,
+            Some((x - 2.0, y)),
+        );
     }
 }

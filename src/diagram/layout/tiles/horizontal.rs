@@ -73,7 +73,6 @@ pub(super) fn fits(context: &Context<'_>, metrics: Metrics) -> bool {
     if lower > 0 {
         broker_h += metrics.strip_height() + gap;
     }
-    let shelves_w = |count: usize| count as f64 * (metrics.shelf_width() + gap) + gap;
 
     let consumer_h = context.consumer_title_height(metrics) + metrics.task_height() + 3.0 * gap;
     let has_switch =
@@ -84,8 +83,12 @@ pub(super) fn fits(context: &Context<'_>, metrics: Metrics) -> bool {
 
     broker_h.max(consumers_h).max(producers_h) <= area.h
         && (context.cue.playground.is_none() || metrics.width >= MIN_PLAYGROUND_WIDTH)
-        && (extent.shelves <= 1 || shelves_w(extent.shelves) <= columns.broker.w)
-        && (lower <= 1 || shelves_w(lower) <= columns.broker.w - columns.lock_w)
+        && (extent.shelves <= 1 || shelves_width(metrics, extent.shelves) <= columns.broker.w)
+        && (lower <= 1 || shelves_width(metrics, lower) <= columns.broker.w - columns.lock_w)
+}
+
+fn shelves_width(metrics: Metrics, count: usize) -> f64 {
+    count as f64 * (metrics.shelf_width() + metrics.gap()) + metrics.gap()
 }
 
 fn broker_padding(metrics: Metrics) -> f64 {
@@ -170,7 +173,7 @@ fn widths(context: &Context<'_>, metrics: Metrics) -> Widths {
     let transit_w = if scene.shows_transit { metrics.token.0 + 2.0 * metrics.gap() } else { 0.0 };
     let routing_w = match scene.routes.is_empty() {
         true => gap.max(px * 2.0),
-        false if reserved.keys && metrics.width >= 1_180.0 => px * 12.8,
+        false if reserved.keys && metrics.width >= 1_180.0 => px * 14.8,
         false => px * if is_tight { 4.4 } else { 5.8 },
     }
     .max(transit_w);
@@ -199,7 +202,11 @@ fn columns(context: &Context<'_>, metrics: Metrics, mut area: Rect) -> Columns {
         (lane, row) = (OPEN_ROOM, OPEN_ROOM);
     }
     let spare = |lane, row| area.w - fixed - metrics.strip_width(lane) - metrics.strip_width(row);
-    while spare(lane, row) < 0.0 && lane + row > 2 {
+    let crowds_shelves = |row| {
+        row > 3
+            && metrics.strip_width(1) + spare(1, row) < shelves_width(metrics, scene.extent.shelves)
+    };
+    while (spare(lane, row) < 0.0 || crowds_shelves(row)) && lane + row > 2 {
         *(if row > 3 || row >= lane { &mut row } else { &mut lane }) -= 1;
     }
     // The queues get most of the remaining width, or all of it if the delay levels need it.
@@ -238,7 +245,9 @@ fn draw_headings(context: &Context<'_>, picture: &mut Picture, columns: &Columns
     let queues = locks.take_left(broker_w - columns.lock_w - overhang);
     let one = |heading: &str| vec![Words::from(heading)];
     let is_unnamed = context.is_simple && super::hosts_height(context, picture.metrics) == 0.0;
-    let queue_headings = if scene.shelves.is_empty() && !is_unnamed {
+    let queue_headings = if scene.extent.proxies > 0 && context.cue.is_lesson {
+        one(context.diagram.proxy_and_broker())
+    } else if scene.shelves.is_empty() && !is_unnamed {
         scene.queue_headings.clone()
     } else {
         scene.broker_headings.clone()
@@ -334,9 +343,14 @@ fn producers(context: &Context<'_>, picture: &mut Picture, mut column: Rect) {
 fn routes(context: &Context<'_>, picture: &mut Picture, column: Rect) {
     let metrics = picture.metrics;
     let is_wide = column.w > metrics.px * 12.0 && context.cue.parts.keys;
-    let size = match is_wide {
-        true => (metrics.px * 10.2, 2.0 * metrics.line() + 4.0),
-        false => (metrics.letter(), metrics.letter()),
+
+    // With no more message groups than queues, each card has room for its hash too.
+    let has_hash =
+        context.cue.parts.hash && context.scene.rows.len() <= context.scene.extent.used_queues;
+    let size = if is_wide {
+        (metrics.px * 11.6, if has_hash { 3.0 } else { 2.0 } * metrics.line() + 4.0)
+    } else {
+        (metrics.letter(), metrics.letter())
     };
     let pitch = size.1 + 4.0;
     let mut taken: Vec<Rect> = Vec::new();

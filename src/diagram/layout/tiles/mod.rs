@@ -9,7 +9,6 @@ mod readers;
 mod route;
 mod shelf;
 mod shop;
-mod travel;
 mod vertical;
 mod wires;
 
@@ -17,7 +16,6 @@ use super::{Anchor, Area as _, Context, Metrics, Picture, Shape};
 use crate::diagram::geometry::Rect;
 use crate::diagram::scene::{Host, Status};
 
-pub(super) use travel::along_wires;
 pub(crate) use wires::branches;
 
 /// In a lower diagram, such as a small player, rows would scroll. A lesson keeps its tiles and counts
@@ -33,10 +31,12 @@ const DENSE_TOKEN_H: [f64; 3] = [60.0, 52.0, LEAST_TOKEN_H];
 const LEAST_TOKEN_H: f64 = 44.0;
 
 /// Returns the largest sizes at which tiles can show the whole run. The playground's tiles become dense
-/// before they give way to rows, so that its columns and wires stay while the system grows.
+/// before they give way to rows, so that its columns and wires stay while the system grows. So
+/// do those of a lesson that has to make room for a proxy.
 pub(super) fn fitting_metrics(context: &Context<'_>, usual: Metrics) -> Option<Metrics> {
     let mut candidates = vec![usual];
-    if context.cue.playground.is_some() && !usual.is_vertical {
+    let has_proxy = context.cue.is_lesson && context.scene.extent.proxies > 0;
+    if (context.cue.playground.is_some() || has_proxy) && !usual.is_vertical {
         candidates.extend(DENSE_TOKEN_H.map(|token_h| usual.dense(token_h)));
     }
     candidates.into_iter().find(|metrics| fits(context, *metrics))
@@ -69,15 +69,20 @@ fn fits(context: &Context<'_>, metrics: Metrics) -> bool {
     }
 }
 
-/// Returns the height of the lines that name the proxy and the broker. A lesson has them only if it has a
-/// proxy or a fault of either.
+/// Whether the broker has a line with its name. In a lesson, the column's heading is enough, unless a
+/// host fails, or the broker is inside a proxy and no shelves need the height.
+fn has_broker_line(context: &Context<'_>) -> bool {
+    let scene = context.scene;
+    !context.cue.is_lesson
+        || scene.extent.has_host_fault
+        || scene.extent.proxies > 0 && scene.shelves.is_empty()
+}
+
+/// Returns the height of the lines that name the proxy and the broker.
 fn hosts_height(context: &Context<'_>, metrics: Metrics) -> f64 {
-    let extent = context.scene.extent;
-    if context.cue.is_lesson && !extent.has_host_fault && extent.proxies == 0 {
-        return 0.0;
-    }
-    let proxies = if context.routing_proxy(metrics).is_some() { 0 } else { extent.proxies };
-    (1 + proxies) as f64 * context.host_height(metrics)
+    let proxies =
+        if context.routing_proxy(metrics).is_some() { 0 } else { context.scene.extent.proxies };
+    (usize::from(has_broker_line(context)) + proxies) as f64 * context.host_height(metrics)
 }
 
 /// Returns the width of the proxy's frame on one side of the broker. Only a wide lesson has that.
@@ -111,7 +116,7 @@ fn hosts(context: &Context<'_>, picture: &mut Picture, mut zone: Rect) -> Rect {
 
     let Some(broker) = scene.brokers.first() else { return zone };
     context.host_panel(picture, broker, zone);
-    if hosts_height(context, metrics) > 0.0 {
+    if has_broker_line(context) {
         // The first marker of a committed offset replaces the topic with its legend.
         let has_marker = !context.cue.is_lesson
             && !context.cue.parts.offsets

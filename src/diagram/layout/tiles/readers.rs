@@ -2,8 +2,8 @@
 
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::strip::Cell;
-use crate::diagram::layout::{offsets, Align, Anchor, Area as _, Context, Picture};
-use crate::diagram::scene::{Lane, Reader};
+use crate::diagram::layout::{offsets, Align, Anchor, Area as _, Context, Picture, Style};
+use crate::diagram::scene::{Lane, Reader, Status, Tone};
 
 /// The least and the greatest side of a lock's ring. The greatest is in token heights.
 const LEAST_RING: f64 = 22.0;
@@ -42,7 +42,12 @@ impl Context<'_> {
             // Its lock has its name too.
             if reader.lock.is_none() || self.cue.parts.offsets || reader.is_stalled {
                 let align = if text.x < line.x { Align::End } else { Align::Start };
-                picture.status(text, align, &reader.label);
+                let style = if Some(reader.group) == self.scene.group {
+                    Style::Strong
+                } else {
+                    Style::Note
+                };
+                picture.text(text, style, align, &reader.label);
             }
         }
     }
@@ -96,12 +101,18 @@ impl Context<'_> {
         self.lock_ring(picture, lane.queue, lock, ring);
         picture.anchor(Anchor::LockText(lane.queue, reader.group), text);
 
-        // Among several, the group matters more than the time.
-        let line = picture.metrics.line();
-        let statuses = if lane.readers.len() > 1 {
-            [&lock.note, &lock.left]
-        } else {
-            [&lock.left, &lock.note]
+        // Among several, the group and the owner matter more than the time, which the ring shows too.
+        let metrics = picture.metrics;
+        let line = metrics.line();
+        let owner = Status::new(Tone::Quiet, lock.names.last().cloned());
+        let is_owner_named = lock
+            .names
+            .first()
+            .is_none_or(|both| metrics.measure(Style::Note, &both.text) <= text.w);
+        let statuses = match lane.readers.len() {
+            1 => [&lock.left, &lock.note],
+            _ if is_owner_named => [&lock.note, &lock.left],
+            _ => [&lock.note, &owner],
         };
         for status in statuses {
             if text.h + 0.5 >= line {

@@ -4,6 +4,7 @@ use lockstep_sim::world::subject::Subject;
 
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style};
+use crate::diagram::motion::MotionText;
 use crate::diagram::scene::Route;
 
 impl Metrics {
@@ -27,18 +28,28 @@ impl Context<'_> {
         let side = metrics.title();
         let letter = rect.take_left(side + metrics.pad()).centred(side, side);
         picture.add(Shape::Letter(route.series.clone(), route.hue), letter);
-        let lines = if self.cue.parts.hash
-            && route.arithmetic.is_some()
-            && rect.h >= 2.0 * metrics.line()
-        {
-            2.0
-        } else {
-            1.0
-        };
-        let mut text = Rect { w: rect.w - 2.0, ..rect.centred(rect.w, lines * metrics.line()) };
-        picture.label(text.take_top(metrics.line()), Style::Note, Align::Start, &route.key);
-        if let Some(arithmetic) = route.arithmetic.as_ref().filter(|_| lines > 1.0) {
-            picture.label(text, Style::Strong, Align::Start, arithmetic);
+
+        let hash = self.hash(route).filter(|_| rect.h >= 3.0 * metrics.line());
+        let arithmetic = route
+            .arithmetic
+            .as_ref()
+            .filter(|_| self.cue.parts.hash && rect.h >= 2.0 * metrics.line());
+        let mut lines = vec![(Style::Note, &route.key)];
+        lines.extend(hash.iter().map(|hash| (Style::Note, hash)));
+        lines.extend(arithmetic.map(|arithmetic| (Style::Strong, arithmetic)));
+
+        let mut text =
+            Rect { w: rect.w - 2.0, ..rect.centred(rect.w, lines.len() as f64 * metrics.line()) };
+        for (style, line) in lines {
+            picture.label(text.take_top(metrics.line()), style, Align::Start, line);
         }
+    }
+
+    /// Returns the line with the hash of a route's key, if the step shows that.
+    fn hash(&self, route: &Route) -> Option<String> {
+        let text = MotionText(self.text.0);
+        let steps = route.steps(text).filter(|_| self.cue.parts.hash)?;
+        let hash = steps.iter().find(|step| step.name == text.hash())?;
+        Some(format!("{} {}", hash.name, hash.value))
     }
 }

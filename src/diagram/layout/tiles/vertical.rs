@@ -22,6 +22,8 @@ const PRODUCER_H: f64 = 32.0;
 const ROUTING_H: f64 = 40.0;
 const LOCK_H: f64 = 46.0;
 const WIRE_H: f64 = 18.0;
+/// The height that the wires of several consumer groups add below their locks.
+const CROSSING_H: f64 = 12.0;
 /// Width of a route with its key.
 const KEY_EM: f64 = 11.0;
 
@@ -54,14 +56,21 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
         ShelfKind::Half | ShelfKind::Slave(_) => true,
     };
     let shows_shelves = shelves.iter().any(is_wanted);
-    let routing_h = if scene.routes.is_empty() { WIRE_H } else { ROUTING_H };
+    // The arrows from the routes end above the name of a host.
+    let arrows_h = when(hosts_height(context, metrics) > 0.0, WIRE_H);
+    let routing_h = if scene.routes.is_empty() { WIRE_H } else { ROUTING_H + arrows_h };
     let shelf_h = when(!shelves.is_empty(), metrics.strip_height() + 3.0 * gap);
     let lane_h = metrics.title()
         + gap
         + metrics.token.1
         + 2.0 * metrics.rail()
         + when(cue.reserved.offsets, context.lines_below_tokens(true) * line);
-    let lock_h = if cue.reserved.locks && scene.can_lock { LOCK_H } else { WIRE_H };
+    let has_groups = scene.lanes.iter().any(|lane| lane.most_readers > 1);
+    let lock_h = if cue.reserved.locks && scene.can_lock {
+        LOCK_H + when(has_groups, CROSSING_H)
+    } else {
+        WIRE_H
+    };
     let shown_consumers = shown_consumers(context, COLUMNS + 1);
     let has_one_task = scene.consumers.iter().all(|c| c.final_tasks == 1)
         && fits_beside(picture, shown_consumers.len());
@@ -329,14 +338,16 @@ fn lanes(context: &Context<'_>, picture: &mut Picture, [heading, band, locks]: [
     if routes.len() > 4 && picture.find(|a| matches!(a, Anchor::Shelf(_))).is_none() {
         picture.anchor(Anchor::Entrance, heading);
     }
-    let is_converging = shelves.len() + usize::from(dead_letters.is_some()) > 1;
+    let is_converging =
+        shelves.len() + usize::from(dead_letters.is_some()) > 1 || routes.len() > shown.len();
     let columns = if is_converging { COLUMNS } else { shown.len() };
     band_heading(picture, heading, &context.scene.queue_headings, None, columns);
     band_heading(picture, heading, &[], hidden, shown.len());
     for (lane, rect) in shown.into_iter().map(|index| &all[index]).zip(rects) {
         context.lane(picture, lane, rect);
         if locks.h >= LOCK_H {
-            context.locks_below(picture, lane, Rect { x: rect.x, w: rect.w, ..locks });
+            let h = if lane.most_readers > 1 { LOCK_H - metrics.pad() } else { locks.h };
+            context.locks_below(picture, lane, Rect { x: rect.x, w: rect.w, h, ..locks });
         }
     }
 }

@@ -5,9 +5,9 @@ use lockstep_sim::base::ids::{ClientId, MessageQueue, ProducerId};
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::layout::boxes::Area as _;
 use crate::diagram::layout::picture::{Anchor, Item, Picture, Shape};
-use crate::diagram::layout::wire::{class, HEAD};
+use crate::diagram::layout::wire::{class, span, HEAD};
 use crate::diagram::layout::Context;
-use crate::diagram::scene::{Chip, Consumer, Lane, Link, Reader};
+use crate::diagram::scene::{Chip, Consumer, Lane, Link, Reader, Shelf};
 use crate::diagram::svg::Path;
 use crate::state::message::MessageState;
 
@@ -29,8 +29,8 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     }
 }
 
-/// Returns the ways from a token to the queues of its topic that were not selected.
-pub(crate) fn branches(picture: &Picture, token: Rect, selected: MessageQueue) -> Vec<Item> {
+/// Returns the ways from a token or its route to the queues of its topic that were not selected.
+pub(crate) fn branches(picture: &Picture, from: Rect, selected: MessageQueue) -> Vec<Item> {
     let mut all = Vec::new();
     for (anchor, lane) in picture.anchors().filter(|_| picture.metrics.has_rails()) {
         let Anchor::Lane(queue) = *anchor else { continue };
@@ -39,8 +39,8 @@ pub(crate) fn branches(picture: &Picture, token: Rect, selected: MessageQueue) -
             continue;
         };
 
-        let x = token.right().min(lane.x);
-        let y = token.middle();
+        let x = from.right().min(lane.x);
+        let y = from.middle();
         let path = Path::at(x, y).wire(x, y, lane.x, picture.metrics.rails(slot).0);
         all.push(Item::new(Shape::Path("wire is-pending", path.done()), Rect::default()));
     }
@@ -83,14 +83,19 @@ impl Wires<'_> {
     }
 
     /// Draws a curve in the direction of the flow.
-    fn curve(&mut self, class: &'static str, from: Point, to: Point, end: End) {
+    fn curve(&mut self, ends: [Anchor; 2], class: &'static str, from: Point, to: Point, end: End) {
         let short = if end == End::Arrow { HEAD - 1.0 } else { 0.0 };
         let start = Path::at(from.0, from.1);
         let path = match self.is_vertical() {
             true => start.fall(from.1, from.0, to.0, to.1 - short),
             false => start.wire(from.0, from.1, to.0 - short, to.1),
         };
-        self.picture.path(if end == End::Cut { "wire is-stopped" } else { class }, path);
+        self.picture.connect(
+            ends,
+            if end == End::Cut { "wire is-stopped" } else { class },
+            path,
+            Some(to),
+        );
         if end == End::Arrow {
             let link = if class.contains("is-active") { Link::Active } else { Link::Idle };
             self.picture.arrow(link, to, self.is_vertical());
@@ -150,11 +155,10 @@ impl Wires<'_> {
             Some((x, top.map_or(y, |shelf| shelf.y - wires.picture.metrics.gap())))
         };
         let end = if self.is_vertical() { End::Arrow } else { End::Plain };
-        let mut connections: Vec<(&'static str, Point, Point, End)> = Vec::new();
+        let mut connections: Vec<([Anchor; 2], &'static str, Point, Point, End)> = Vec::new();
         let source = |wires: &Self, id, to: Point| {
             // The playground's send buttons on a phone are below the diagram.
-            let is_below = wires.is_vertical() && wires.context.cue.playground.is_some();
-            let rect = wires.sender(id).filter(|_| !is_below)?;
+            let rect = wires.sender(id).filter(|rect| rect.h > 0.0)?;
             let straight =
                 (to.0.clamp(rect.x + HEAD * 2.0, rect.right() - HEAD * 2.0), rect.bottom());
             Some(if wires.is_vertical() { straight } else { wires.exit(rect) })
@@ -168,36 +172,53 @@ impl Wires<'_> {
             }
         };
         for route in &scene.routes {
-            let Some(rect) = self.picture.at(&Anchor::Route(route.series.clone(), route.queue))
-            else {
-                continue;
-            };
+            let anchor = Anchor::Route(route.series.clone(), route.queue);
+            let Some(rect) = self.picture.at(&anchor) else { continue };
             let to = self.entry(rect);
             let sources =
                 route.producers.iter().filter_map(|id| Some((*id, source(self, *id, to)?)));
             let button = self.picture.order(&route.series);
             let start = |from: Point| (from.0, button.map_or(from.1, |button| button.middle()));
-            connections.extend(
-                sources.map(|(id, from)| ("wire", start(from), to, end_of(id, End::Plain))),
-            );
+            connections.extend(sources.map(|(id, from)| {
+                (
+                    [Anchor::Producer(id), anchor.clone()],
+                    "wire",
+                    start(from),
+                    to,
+                    end_of(id, End::Plain),
+                )
+            }));
             let is_target = |lane: &&Lane| match route.queue {
                 Some(queue) => queue == lane.queue,
                 None if route.is_invalid => false,
                 None => lane.queue.topic == route.topic && lane.strip.final_len > 0,
             };
             connections.extend(scene.lanes.iter().filter(is_target).filter_map(|lane| {
-                Some((write_class(lane), self.exit(rect), entry(self, lane)?, end))
+                Some((
+                    [anchor.clone(), Anchor::Lane(lane.queue)],
+                    write_class(lane),
+                    self.exit(rect),
+                    entry(self, lane)?,
+                    end,
+                ))
             }));
         }
         for lane in scene.lanes.iter().filter(|lane| lane.strip.final_len > 0) {
             let Some(to) = entry(self, lane).filter(|_| !lane.is_only_delayed) else { continue };
             let sources =
                 lane.producers.iter().filter_map(|id| Some((*id, source(self, *id, to)?)));
-            connections
-                .extend(sources.map(|(id, from)| (write_class(lane), from, to, end_of(id, end))));
+            connections.extend(sources.map(|(id, from)| {
+                (
+                    [Anchor::Producer(id), Anchor::Lane(lane.queue)],
+                    write_class(lane),
+                    from,
+                    to,
+                    end_of(id, end),
+                )
+            }));
         }
-        for (class, from, to, end) in connections {
-            self.curve(class, from, to, end);
+        for (ends, class, from, to, end) in connections {
+            self.curve(ends, class, from, to, end);
         }
         if self.is_vertical()
             && (self.context.cue.playground.is_some() || scene.delaying_producer.is_none())
@@ -239,45 +260,73 @@ impl Wires<'_> {
             let sender =
                 shelf.sender.filter(|_| has_wire && (shelf.strip.len > 0 || are_all_empty));
             has_wire &= sender.is_none();
-            if let Some(producer) = sender.and_then(|id| self.sender(id)) {
+            if let Some((id, producer)) = sender.and_then(|id| Some((id, self.sender(id)?))) {
                 // In the playground, the middle of the producer's card belongs to one order.
                 let (x, middle) = self.exit(producer);
                 let beside_name = producer.y + self.picture.metrics.title();
                 let y = if self.context.cue.playground.is_some() { beside_name } else { middle };
-                self.lead_to_shelf((x, y), first.unwrap_or(rect), rect);
+                let ends = [Anchor::Producer(id), Anchor::Shelf(shelf.kind)];
+                self.lead_to_shelf(ends, (x, y), first.unwrap_or(rect), rect);
             }
             let lane = scene.lanes.iter().find(|lane| Some(lane.queue) == shelf.destination);
-            let Some((lane, to)) = lane.and_then(|lane| Some((lane, self.write_point(lane)?)))
-            else {
-                continue;
-            };
-            if self.is_vertical() {
-                self.curve("wire is-pending", self.exit(rect), to, End::Arrow);
-            } else {
-                // Down the margin of the broker, past the queues in between.
-                let x = to.0 - self.picture.metrics.gap() / 2.0;
-                let is_pending = shelf.wait.is_some();
-                let slot = self.slot(lane, lane.strip.len.saturating_sub(usize::from(!is_pending)));
-                let end = slot.map_or(to.0, |slot| slot.centre().0);
-                let path = Path::at(rect.x + HEAD * 4.0, rect.bottom()).dv(HEAD).h(x).v(to.1);
-                self.picture.path("wire is-pending", path.h(end));
-                if let Some(slot) = slot {
-                    self.picture.arrow(Link::Idle, (end, slot.y - 1.0), true);
-                }
+            if let Some(lane) = lane {
+                self.release(shelf, rect, lane);
             }
         }
     }
 
+    /// Draws the way of a due message from its shelf into its queue. It stays inside the broker, and
+    /// apart from the wires of the producers.
+    fn release(&mut self, shelf: &Shelf, tile: Rect, lane: &Lane) -> Option<()> {
+        let ends = [Anchor::Shelf(shelf.kind), Anchor::Lane(lane.queue)];
+        let to = self.write_point(lane)?;
+        if self.is_vertical() {
+            self.curve(ends, "wire is-pending", self.exit(tile), to, End::Arrow);
+            return Some(());
+        }
+
+        let metrics = self.picture.metrics;
+        let card = self.picture.at(&ends[1])?;
+        let slot =
+            self.slot(lane, lane.strip.len.saturating_sub(usize::from(shelf.wait.is_none())))?;
+        let tip = (slot.centre().0, slot.y - 1.0);
+
+        // It passes the queues in between, and the title of its own, at their ends.
+        let start = tile.x + metrics.inset() + metrics.token.0 / 2.0;
+        let mut path = Path::at(start, tile.bottom()).dv(1.5 * metrics.gap());
+        let descent = span((tip.0, tile.bottom()), tip).inner(-metrics.gap(), 0.0);
+        let is_in_way = |item: &Item| {
+            item.rect != card && item.subject.is_some() && item.rect.overlap(&descent) > 0.0
+        };
+        if self.picture.items.iter().any(is_in_way) {
+            path = path.h(card.right() + metrics.gap() / 2.0).v(to.1);
+        }
+
+        self.picture.connect(
+            ends,
+            "wire is-pending",
+            path.h(tip.0).v(tip.1 - HEAD + 1.0),
+            Some(tip),
+        );
+        self.picture.arrow(Link::Idle, tip, true);
+        Some(())
+    }
+
     /// Draws a wire to a shelf. It passes below the first, unless that is its target.
-    fn lead_to_shelf(&mut self, from: Point, first: Rect, shelf: Rect) {
+    fn lead_to_shelf(&mut self, ends: [Anchor; 2], from: Point, first: Rect, shelf: Rect) {
         if shelf.x <= first.x {
-            return self.curve("wire", from, self.entry(shelf), End::Arrow);
+            return self.curve(ends, "wire", from, self.entry(shelf), End::Arrow);
         }
 
         let y = shelf.bottom() + 2.0;
         let tip = (shelf.x + HEAD, shelf.middle());
-        self.curve("wire", from, (first.x, y), End::Plain);
-        self.picture.path("wire", Path::at(first.x, y).h(shelf.x - HEAD / 2.0).v(tip.1).h(shelf.x));
+        let below = Path::at(from.0, from.1).wire(from.0, from.1, first.x, y);
+        self.picture.connect(
+            ends,
+            "wire",
+            below.h(shelf.x - HEAD / 2.0).v(tip.1).h(shelf.x),
+            Some(tip),
+        );
         self.picture.arrow(Link::Idle, tip, false);
     }
 
@@ -309,19 +358,38 @@ impl Wires<'_> {
             self.read_rail(lane, reader, end, class(link)).unwrap_or(self.exit(rect))
         };
 
+        let mut start = Anchor::Lane(lane.queue);
         if let Some(lock) = lock {
             let (x, y) = self.entry(lock);
-            self.picture.path(class(link), Path::at(from.0, from.1).v(y).h(x));
+            let ring = Anchor::Lock(lane.queue, reader.group);
+            self.picture.connect(
+                [start, ring.clone()],
+                class(link),
+                Path::at(from.0, from.1).v(y).h(x),
+                None,
+            );
+            start = ring;
             from = self.exit(lock);
 
-            if !self.is_vertical() && !ends.is_empty() {
-                // Pass the texts below the lock before turning.
-                let beyond = from.0 + lock.x - rect.right();
-                self.picture.path(class(link), Path::at(from.0, from.1).h(beyond));
-                from.0 = beyond;
+            // Pass the texts of the lock before turning.
+            let text = Anchor::LockText(lane.queue, reader.group);
+            if let Some(place) = self.picture.at(&text).filter(|_| !ends.is_empty()) {
+                let beyond = if self.is_vertical() {
+                    (from.0, place.bottom())
+                } else {
+                    (from.0 + lock.x - rect.right(), from.1)
+                };
+                self.picture.connect(
+                    [start, text.clone()],
+                    class(link),
+                    Path::at(from.0, from.1).h(beyond.0).v(beyond.1),
+                    None,
+                );
+                start = text;
+                from = beyond;
             }
         }
-        self.fan_out(lane, from, ends);
+        self.fan_out(lane, &start, from, ends);
     }
 
     /// Returns the tasks or cards of a group's consumers to which a queue leads.
@@ -356,17 +424,25 @@ impl Wires<'_> {
     }
 
     /// Connects a point with tasks or cards of consumers.
-    fn fan_out(&mut self, lane: &Lane, from: Point, ends: Vec<(Rect, Link, ClientId)>) {
+    fn fan_out(
+        &mut self,
+        lane: &Lane,
+        start: &Anchor,
+        from: Point,
+        ends: Vec<(Rect, Link, ClientId)>,
+    ) {
         for (rect, link, id) in ends {
             let mut to = self.entry(rect);
             if self.is_vertical() {
                 to.1 = self.picture.at(&Anchor::Consumer(id)).map_or(to.1, |top| top.y);
             }
-            match link {
-                _ if self.is_cut(id, lane) => self.curve(class(link), from, to, End::Cut),
-                Link::Refused | Link::Stopped => self.curve(class(link), from, to, End::Plain),
-                _ => self.curve(class(link), from, to, End::Arrow),
-            }
+
+            let end = match link {
+                _ if self.is_cut(id, lane) => End::Cut,
+                Link::Refused | Link::Stopped => End::Plain,
+                _ => End::Arrow,
+            };
+            self.curve([start.clone(), Anchor::Consumer(id)], class(link), from, to, end);
         }
     }
 
@@ -411,17 +487,17 @@ impl Wires<'_> {
         let scene = self.context.scene;
         let rows = scene.rows.iter().enumerate();
         let rows: Vec<_> =
-            rows.filter_map(|(i, row)| Some((row, self.picture.at(&Anchor::Row(i))?))).collect();
+            rows.filter_map(|(i, row)| Some((i, row, self.picture.at(&Anchor::Row(i))?))).collect();
 
         // If the rows of some consumers are hidden, the others would seem to do all the work.
-        let is_drawn = |id| rows.iter().any(|(row, _)| row.consumer == Some(id));
+        let is_drawn = |id| rows.iter().any(|(_, row, _)| row.consumer == Some(id));
         let has_many = scene.rows.len() > 2 * rows.len();
         if has_many && !scene.rows.iter().filter_map(|row| row.consumer).all(is_drawn) {
             return;
         }
 
-        let top = rows.iter().map(|(_, rect)| rect.y).fold(f64::MAX, f64::min);
-        for (row, rect) in rows {
+        let top = rows.iter().map(|(.., rect)| rect.y).fold(f64::MAX, f64::min);
+        for (index, row, rect) in rows {
             let members = || scene.consumers.iter().filter(|consumer| consumer.group == row.group);
             let last = members()
                 .find(|consumer| row.consumer.is_some_and(|id| consumer.ids.contains(&id)));
@@ -442,7 +518,8 @@ impl Wires<'_> {
                 continue;
             }
 
-            let card = consumer.id.and_then(|id| self.picture.at(&Anchor::Consumer(id)));
+            let Some(id) = consumer.id else { continue };
+            let card = self.picture.at(&Anchor::Consumer(id));
             // Below tasks that are side by side, an arrow would seem to leave one of them.
             let is_clear = rect.y == top && (consumer.tasks.len() < 2 || scene.rows.len() == 1);
             let Some(card) = card.filter(|_| !self.is_vertical() || is_clear) else {
@@ -462,10 +539,8 @@ impl Wires<'_> {
             };
             let to =
                 if self.is_vertical() { (to.0, to.1 - self.picture.metrics.line()) } else { to };
-            self.curve("wire", from, to, End::Arrow);
-            let (w, h) = ((to.0 - from.0).abs(), (to.1 - from.1).abs());
-            let extent = Rect { x: from.0.min(to.0), y: from.1.min(to.1), w, h };
-            self.picture.anchor(Anchor::Result, extent.grown(1.0));
+            self.curve([Anchor::Consumer(id), Anchor::Row(index)], "wire", from, to, End::Arrow);
+            self.picture.anchor(Anchor::Result, span(from, to).grown(1.0));
         }
     }
 }

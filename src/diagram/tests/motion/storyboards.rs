@@ -56,18 +56,25 @@ fn assert_story(player: &mut Player, from_ms: Ms, step: usize, story: &[&str]) {
 
 #[test]
 fn only_the_first_message_of_an_order_stops_for_its_routing() {
-    let all = signs(&mut film(&mut Player::lesson("core-02-message-groups"), 3_000, 1));
-    assert_eq!(
-        all,
-        [format!("key order-1002 hash {} % 2 0 queue q0", crate::i18n::number(708_180_864))]
-    );
+    let mut player = Player::lesson("core-02-message-groups");
+    let mut film = film(&mut player, 3_000, 1);
+    let passage = Rc::clone(&film.passage);
+    let stops: Vec<_> =
+        passage.motions.iter().filter(|motion| !motion.decisions().is_empty()).collect();
+    let [stop] = stops[..] else { panic!("{stops:?}") };
+    assert_eq!((stop.decisions()[0].kind, stop.decisions()[0].msg), (Kind::Routed, Some(MsgId(0))));
+
+    // Its token leaves the steps of its route visible.
+    let texts = crate::diagram::tests::texts(&film.drawing(stop.start_ms, VIEWPORTS[0]).picture);
+    let hash = format!("hash {}", crate::i18n::number(708_180_864));
+    crate::diagram::tests::assert_texts(&texts, &["order-1002", &hash, "hash % 2 = 0"], &[]);
 }
 
 #[test]
 fn a_lock_is_refused_until_it_expires() {
     let player = &mut Player::lesson("core-07-consumer-crash");
     assert_story(player, 5_000, 0, &[">> 16 s later", "renew", "✓ renew"]);
-    assert_story(player, 25_000, 2, &["lock", "✕ lock", ">> 44 s later", "✕ lock ×", "lock"]);
+    assert_story(player, 25_000, 2, &["lock", "✕ lock", ">> 43 s later", "✕ lock ×", "lock"]);
 
     // The next step counts on, without playing the refusal again.
     let all = signs(&mut film(player, 70_000, 3));
