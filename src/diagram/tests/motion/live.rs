@@ -7,6 +7,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 
 use super::frames::Frame;
+use super::invariants::{short_lines, undrawn_in_line, Shot, Violation};
 use super::Film;
 use crate::diagram::layout::Viewport;
 use crate::diagram::motion::{Cause, Drawing};
@@ -17,9 +18,11 @@ use crate::state::playground::{Clients, Question, STARTER, STARTER_READY_MS};
 
 const LAPTOP: Viewport = PLAYGROUND_VIEWPORTS[1];
 const FRAME_MS: f64 = 40.0;
+/// The motions that are played of a ready question.
+pub(super) const QUESTION_MOTIONS: usize = 200;
 
 /// A playground that is played frame by frame, and the faults of those frames.
-struct Live<'a> {
+pub(super) struct Live<'a> {
     film: Film<'a>,
     viewport: Viewport,
     now_ms: Ms,
@@ -31,10 +34,12 @@ struct Live<'a> {
     decisions: Vec<Kind>,
     motions: usize,
     faults: Vec<String>,
+    /// `None` unless the invariants are checked.
+    violations: Option<Vec<Violation>>,
 }
 
 impl<'a> Live<'a> {
-    fn new(player: &'a mut Player, now_ms: Ms, viewport: Viewport) -> Self {
+    pub(super) fn new(player: &'a mut Player, now_ms: Ms, viewport: Viewport) -> Self {
         let cue = player.open_playground();
         let start = (Stop::Outcome, now_ms);
         let mut film = Film::new(player, start, start, Some(cue));
@@ -48,6 +53,7 @@ impl<'a> Live<'a> {
             decisions: Vec::new(),
             motions: 0,
             faults: Vec::new(),
+            violations: None,
         }
     }
 
@@ -108,6 +114,19 @@ impl<'a> Live<'a> {
         }
     }
 
+    /// Plays without actions, for at most a number of motions.
+    fn play_on(&mut self, motions: usize) {
+        while self.now_ms < 90_000 && self.motions < motions {
+            self.play(FRAME_MS);
+        }
+    }
+
+    pub(super) fn violations(mut self, motions: usize) -> Vec<Violation> {
+        self.violations = Some(Vec::new());
+        self.play_on(motions);
+        self.violations.unwrap()
+    }
+
     fn finish_passage(&mut self) {
         while self.playhead.is_some() {
             self.play(FRAME_MS);
@@ -139,7 +158,19 @@ impl<'a> Live<'a> {
         let motion = playhead.motion().unwrap();
         let world = self.film.player.session.world_at(motion.event, None);
         let source = self.film.source(&world, self.now_ms, &self.film.cue);
-        self.drawing = Drawing::continuing(&source, self.viewport, &playhead, &self.drawing);
+        let next = Drawing::continuing(&source, self.viewport, &playhead, &self.drawing);
+        let earlier = std::mem::replace(&mut self.drawing, next);
+
+        if let Some(found) = &mut self.violations {
+            let player = &*self.film.player;
+            let shot =
+                Shot { session: &player.session, motion, drawing: &self.drawing, last: &earlier };
+            found.extend(shot.violations());
+            found.extend(undrawn_in_line(player, &playhead, &self.drawing));
+            if self.playhead.is_none() {
+                found.extend(short_lines(player, &playhead.passage));
+            }
+        }
 
         let mut found = self.frame(playhead.position_ms).jumps_from(last);
         found.extend(self.film.untruths(motion, &self.drawing));
@@ -242,9 +273,7 @@ fn the_ready_questions_are_continuous_and_true_with_both_clients() {
             let mut player = Player::new(&source);
             let viewport = PLAYGROUND_VIEWPORTS[index % PLAYGROUND_VIEWPORTS.len()];
             let mut live = Live::new(&mut player, start_ms, viewport);
-            while live.now_ms < 90_000 && live.motions < 200 {
-                live.play(FRAME_MS);
-            }
+            live.play_on(QUESTION_MOTIONS);
 
             motions += live.motions;
             let name = question.fragment();

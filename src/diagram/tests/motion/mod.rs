@@ -1,6 +1,7 @@
 //! Tests of motion, and the film that they share.
 
 mod frames;
+mod invariants;
 mod layouts;
 mod live;
 mod narration;

@@ -1,0 +1,109 @@
+//! Lines and captions name what is drawn, and last long enough: invariant 7.
+
+use std::rc::Rc;
+
+use lockstep_scenario::Lang;
+use lockstep_sim::base::ids::MsgId;
+use lockstep_view::actions::ActionTarget;
+
+use super::{Invariant, Violation};
+use crate::diagram::layout::{Anchor, Shape};
+use crate::diagram::motion::{Drawing, MotionText, Narrator};
+use crate::diagram::tests::Player;
+use crate::i18n::Locale;
+use crate::state::lesson::stops::Stop;
+use crate::state::motion::{Passage, Playhead};
+
+const LEAST_LINE_MS: f64 = 1_200.0;
+
+fn line(player: &Player, playhead: &Playhead) -> Option<String> {
+    let narrator = Narrator {
+        scenario: &player.scenario,
+        world: &player.outline.world,
+        text: MotionText(Locale::En),
+    };
+    if playhead.passage.to.0 == Stop::Outcome {
+        narrator.sentence(playhead)
+    } else {
+        narrator.line(playhead)
+    }
+}
+
+pub(in crate::diagram::tests::motion) fn short_lines(
+    player: &Player,
+    passage: &Rc<Passage>,
+) -> Vec<Violation> {
+    let mut lines: Vec<(Option<String>, f64)> = Vec::new();
+    for motion in &passage.motions {
+        let line =
+            line(player, &Playhead { passage: Rc::clone(passage), position_ms: motion.start_ms });
+        match lines.last_mut() {
+            Some((last, duration_ms)) if *last == line => *duration_ms += motion.duration_ms,
+            _ => lines.push((line, motion.duration_ms)),
+        }
+    }
+
+    let short = lines.into_iter().filter(|(_, duration_ms)| *duration_ms < LEAST_LINE_MS - 0.01);
+    short
+        .filter_map(|(line, _)| {
+            Some((Invariant::ReadableLine, format!("{:?} is too brief", line?)))
+        })
+        .collect()
+}
+
+/// Checks a line in the motion in which it appears.
+pub(in crate::diagram::tests::motion) fn undrawn_in_line(
+    player: &Player,
+    playhead: &Playhead,
+    drawing: &Drawing,
+) -> Vec<Violation> {
+    if !playhead.motion().unwrap().is_narrated {
+        return Vec::new();
+    }
+
+    undrawn(player, &line(player, playhead).unwrap(), drawing)
+}
+
+pub(super) fn undrawn_in_caption(player: &Player, stop: Stop, drawing: &Drawing) -> Vec<Violation> {
+    let Stop::Step(index) = stop else { return Vec::new() };
+    undrawn(player, player.scenario.program.beats[index].text.get(Lang::En), drawing)
+}
+
+/// Returns the nodes and the messages that a text names, and that exist but are not drawn.
+fn undrawn(player: &Player, text: &str, drawing: &Drawing) -> Vec<Violation> {
+    let shared = &player.session.world().shared;
+    let picture = &drawing.picture;
+
+    let sprites: Vec<_> = drawing.animations.iter().map(|one| one.sprites(0.5, false).0).collect();
+    let items = picture.items.iter().chain(sprites.iter().flat_map(|sprite| sprite.items.iter()));
+    let labels: Vec<&str> = items
+        .filter_map(|item| match &item.shape {
+            Shape::Token(chip) | Shape::Sending(chip) => Some(&*chip.name.label),
+            Shape::SmallToken(text, _) | Shape::Overflow(text) => Some(text),
+            Shape::Text(.., words) => Some(&words.text),
+            _ => None,
+        })
+        .flat_map(words)
+        .collect();
+
+    let is_missing = |word: &&str| {
+        let is_message = (0..shared.messages.len() as u32)
+            .any(|id| shared.label(MsgId(id)).to_string() == *word);
+        let is_queue = word.strip_prefix('q').is_some_and(|id| id.parse::<u16>().is_ok());
+        if let Some(id) = shared.names.client(word) {
+            picture.at(&Anchor::Consumer(id)).is_none()
+        } else if word.eq_ignore_ascii_case("proxy") {
+            picture.find(|anchor| matches!(anchor, Anchor::Zone(ActionTarget::Proxy(_)))).is_none()
+        } else {
+            (is_message || is_queue) && !labels.contains(word)
+        }
+    };
+    words(text)
+        .filter(is_missing)
+        .map(|word| (Invariant::ReadableLine, format!("{word} is not drawn for {text:.50}")))
+        .collect()
+}
+
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| !(c.is_alphanumeric() || c == '-'))
+}
