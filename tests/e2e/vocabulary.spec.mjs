@@ -1,6 +1,6 @@
 // One vocabulary for the state of a message: legend, lanes and Why say the same; a telephone shows all of it.
 import { readFileSync } from 'node:fs';
-import { chosenReader, expectChosenGroup, PRODUCER, scene, textsOf, token } from './diagram.mjs';
+import { chosenReader, PRODUCER, scene, textsOf, token } from './diagram.mjs';
 import { expect, openLesson, openText, state, test, until } from './page.mjs';
 import { chooseInTools, openNotes } from './workbench.mjs';
 
@@ -32,7 +32,7 @@ test('another consumer group is named in the diagram and announced', async ({ pa
   await expect(chosenReader(page, 'billing')).toBeVisible();
   await page.keyboard.press('g');
   await expect(chosenReader(page, 'audit')).toBeVisible();
-  await expectChosenGroup(page, 'audit');
+  await expect(page.getByRole('status').filter({ hasText: 'status for' })).toHaveText('status for audit');
 });
 
 test('a term lights up on the stage what it is the name of, by mouse and by keyboard', async ({ page }) => {

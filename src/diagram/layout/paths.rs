@@ -133,7 +133,17 @@ fn on_wires(
         other => shelf_kind(other).map(Anchor::Shelf),
     };
 
+    // A token that rests on its route has the wire of its producer behind it.
+    let is_own_route = |anchor: &Anchor| matches!(anchor, Anchor::Route(own, _) if own == series);
+    let route = before
+        .anchors()
+        .filter(|(anchor, _)| is_own_route(anchor))
+        .min_by_key(|(_, card)| length(&[card.centre(), start.centre()]) as u32);
+
     let mut nodes = match (leg.from, leg.to) {
+        (Station::Routing(_), Station::Queue { .. }) if let Some((route, _)) = route => {
+            vec![route.clone()]
+        }
         (Station::Producer(id) | Station::Routing(id), _) => {
             let queue = if let Station::Queue { queue, .. } = leg.to { Some(queue) } else { None };
             let routes = [queue, None].map(|queue| Anchor::Route(series.to_owned(), queue));
@@ -155,16 +165,13 @@ fn on_wires(
     match (leg.from, leg.to) {
         // A message in transit rests on a wire of its producer.
         (Station::Producer(id), Station::Routing(_)) => {
-            wires = Vec::from_iter(wire_to(after, id, ends[1]))
+            wires = Vec::from_iter(wire_to(after, id, series, ends[1]))
         }
         (Station::Routing(id), Station::Producer(_)) => {
-            wires = Vec::from_iter(wire_to(before, id, ends[0]));
+            wires = Vec::from_iter(wire_to(before, id, series, ends[0]));
             wires.iter_mut().for_each(|wire| wire.reverse());
         }
         (Station::Routing(_), _) => {
-            let passed =
-                (0..wires.len()).rev().min_by_key(|index| nearest(&wires[*index], ends[0]).1);
-            wires.drain(..passed.unwrap_or(0));
             if let Some(first) = wires.first_mut() {
                 first.drain(..nearest(first, ends[0]).0);
             }
@@ -219,8 +226,8 @@ fn wires_between(nodes: &[Anchor], end: Point, pictures: &[&Picture]) -> Vec<Vec
 }
 
 /// Returns the part of a producer's wire that leads nearest to a point.
-fn wire_to(picture: &Picture, producer: ProducerId, to: Point) -> Option<Vec<Point>> {
-    let own = picture.wires.iter().filter(|wire| wire.ends[0] == Anchor::Producer(producer));
+fn wire_to(picture: &Picture, producer: ProducerId, series: &str, to: Point) -> Option<Vec<Point>> {
+    let own = transit::wires_of(picture, producer, series);
     let mut points = own.map(Wire::points).min_by_key(|points| nearest(points, to).1)?;
     points.truncate(nearest(&points, to).0 + 1);
     Some(points)

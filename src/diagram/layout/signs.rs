@@ -86,6 +86,14 @@ pub(crate) fn place_free(picture: &Picture, band: Rect, sign: Rect) -> Rect {
 
 /// Returns the node around the subject of a decision, and whether it is a client.
 fn deciding_node(picture: &Picture, subject: Rect) -> (Rect, bool) {
+    // A badge about one task of a consumer stays on that.
+    let is_task = picture
+        .anchors()
+        .any(|(anchor, rect)| matches!(anchor, Anchor::Task(..)) && *rect == subject);
+    if is_task {
+        return (subject, true);
+    }
+
     match picture.node_around(subject) {
         // A lock's ring is too small, and on a phone it lies outside its broker.
         Some(&(Anchor::Lock(queue, group), ring)) => {

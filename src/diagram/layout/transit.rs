@@ -44,7 +44,11 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
                 && rect.right() <= metrics.width
                 && rect.y >= 0.0
                 && rect.bottom() <= metrics.height;
-            is_inside && taken.iter().all(|other| other.overlap(rect) == 0.0)
+            let is_on_other_route = picture.anchors().any(|(anchor, route)| {
+                matches!(anchor, Anchor::Route(series, _) if *series != one.series)
+                    && route.contains(rect.centre())
+            });
+            is_inside && !is_on_other_route && taken.iter().all(|other| other.overlap(rect) == 0.0)
         };
         let steps = [0.0, 1.0, -1.0, 2.0, -2.0, 3.0, -3.0]
             .into_iter()
@@ -77,7 +81,7 @@ fn resting_place(
         return Some(clear_of_broker(picture, area_in_rows(context, picture, one)?.centred(w, h)));
     }
 
-    let own = picture.wires.iter().filter(|wire| wire.ends[0] == Anchor::Producer(one.producer));
+    let own = wires_of(picture, one.producer, &one.series);
     let to_shelf =
         own.clone().find(|wire| one.is_delayed && matches!(wire.ends[1], Anchor::Shelf(_)));
     let route = picture
@@ -95,7 +99,10 @@ fn resting_place(
         });
     }
 
-    let usual = clear_of_broker(picture, picture.at(&Anchor::Transit)?.centred(w, h));
+    let usual = clear_of_broker(
+        picture,
+        beside_producer(picture, one.producer, picture.at(&Anchor::Transit)?).centred(w, h),
+    );
     let to_queue =
         own.clone().find(|wire| one.queue.is_some_and(|queue| wire.ends[1] == Anchor::Lane(queue)));
     let points = to_shelf.or(to_queue).or(own.clone().next()).map_or_else(Vec::new, Wire::points);
@@ -104,6 +111,27 @@ fn resting_place(
     let distance = |point: &(f64, f64)| if metrics.is_vertical { point.1 - y } else { point.0 - x };
     let on_wire = points.into_iter().min_by_key(|point| distance(point).abs() as u32);
     Some(on_wire.map_or(usual, |point| span(point, point).centred(w, h)))
+}
+
+/// Iterates over the wires of a producer, except those to the routes of other series.
+pub(super) fn wires_of<'a>(
+    picture: &'a Picture,
+    producer: ProducerId,
+    series: &'a str,
+) -> impl Iterator<Item = &'a Wire> + Clone {
+    picture.wires.iter().filter(move |wire| {
+        wire.ends[0] == Anchor::Producer(producer)
+            && !matches!(&wire.ends[1], Anchor::Route(other, _) if other != series)
+    })
+}
+
+/// Moves an area to the level of one of several producers. Where their wires meet, a token would seem
+/// to come from the nearest one.
+fn beside_producer(picture: &Picture, producer: ProducerId, area: Rect) -> Rect {
+    let senders = picture.anchors().filter(|(anchor, _)| matches!(anchor, Anchor::Producer(_)));
+    let has_several = senders.count() > 1 && !picture.metrics.is_vertical;
+    let own = picture.at(&Anchor::Producer(producer)).filter(|_| has_several).unwrap_or(area);
+    Rect { y: own.y, h: own.h, ..area }
 }
 
 fn route(picture: &Picture, series: &str) -> Option<Rect> {
@@ -133,12 +161,11 @@ pub(crate) fn area(picture: &Picture, series: &str, producer: ProducerId) -> Opt
         return Some(area);
     }
 
-    // Where the wires of several producers meet, a token would seem to come from the nearest one.
-    let senders = picture.anchors().filter(|(anchor, _)| matches!(anchor, Anchor::Producer(_)));
-    let has_several = senders.count() > 1 && !picture.metrics.is_vertical;
-    let card = picture.at(&Anchor::Producer(producer)).filter(|_| has_several);
-    let own = picture.button(series, producer).or(card).unwrap_or(area);
-    Some(Rect { y: own.y, h: own.h, ..area })
+    // In rows, several producers can have a button for one order.
+    Some(match picture.button(series, producer) {
+        Some(own) => Rect { y: own.y, h: own.h, ..area },
+        None => beside_producer(picture, producer, area),
+    })
 }
 
 /// Moves a token that is larger than its gap off the queues' messages, or off the broker's name.

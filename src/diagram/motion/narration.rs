@@ -13,7 +13,7 @@ use crate::diagram::scene::Callout;
 use crate::diagram::text::DiagramText;
 use crate::i18n::focus_view::SceneText;
 use crate::state::lesson::scenario::{lang, Scenario};
-use crate::state::motion::{Action, Decision, Kind, Motion, Playhead, Request};
+use crate::state::motion::{Action, Decision, Kind, Line, Motion, Playhead, Request};
 
 /// Most messages or queues that a line names.
 const MAX_NAMES: usize = 3;
@@ -28,7 +28,7 @@ pub(crate) struct Narrator<'a> {
 impl Narrator<'_> {
     /// Returns the latest line that has begun. Before the first, it says what to watch.
     pub(crate) fn line(&self, playhead: &Playhead) -> Option<String> {
-        if let Some(motion) = playhead.played().find(|motion| motion.is_narrated) {
+        if let Some(motion) = playhead.played().find(|motion| motion.line != Line::Stays) {
             return self.describe(motion);
         }
         if !playhead.passage.has_time_for_hint() {
@@ -45,7 +45,7 @@ impl Narrator<'_> {
     /// Returns the latest line since the picture was at rest, as a sentence.
     pub(crate) fn sentence(&self, playhead: &Playhead) -> Option<String> {
         let mut moving = playhead.played().take_while(|motion| !motion.is_at_rest());
-        Some(self.text.sentence(&self.describe(moving.find(|motion| motion.is_narrated)?)?))
+        Some(self.text.sentence(&self.describe(moving.find(|motion| motion.line != Line::Stays)?)?))
     }
 
     /// Says which node has selected the queue of a message.
@@ -63,6 +63,7 @@ impl Narrator<'_> {
     fn describe(&self, motion: &Motion) -> Option<String> {
         let text = self.text;
         match &motion.action {
+            _ if motion.line == Line::Ends => None,
             Action::Depart(group) => {
                 Some(text.shows_group(&self.name(&self.world.shared.group((*group)?).name)))
             }

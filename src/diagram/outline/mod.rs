@@ -41,6 +41,7 @@ pub(crate) struct Outline {
     due_ms: Vec<Ms>,
     pub has_broker_outage: bool,
     pub has_proxy_outage: bool,
+    pub has_proxy_rejection: bool,
     pub has_partition: bool,
     /// Whether a crash or a reset replaces the offset in a consumer.
     pub has_offset_loss: bool,
@@ -105,6 +106,7 @@ impl Outline {
             due_ms: Vec::new(),
             has_broker_outage: false,
             has_proxy_outage: false,
+            has_proxy_rejection: false,
             has_partition: false,
             has_offset_loss: false,
             has_disk_use: false,
@@ -248,6 +250,7 @@ impl Outline {
                 self.written.push(queue);
             }
             Fact::TransactionPrepared { .. } => self.has_half_messages = true,
+            Fact::SendFailed { reason, .. } => self.has_proxy_rejection |= reason.is_by_proxy(),
             Fact::DeadLettered { .. } => self.has_dead_letters = true,
             Fact::OffsetReset { .. } => {
                 self.has_offset_jump = true;

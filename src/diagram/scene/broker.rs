@@ -221,7 +221,7 @@ fn lane(source: &Source<'_>, views: &[StageView], queue: MessageQueue) -> Lane {
         Strip { chips, first, deleted: lane.min as usize, len, final_len, ..Strip::default() };
     let (next, reset) = (lane.next as usize, lane.reset.map(|offset| offset as usize));
     let named = source.cue.messages().find_map(|msg| strip.position(msg));
-    strip.anchor = named.or(reset).or(brokers_view).unwrap_or(next);
+    strip.anchor = named.or(reset).or(brokers_view.filter(|_| readers.len() == 1)).unwrap_or(next);
     if let Some(committed) = brokers_view {
         readers::show_stored(source, queue, committed, &mut strip);
     }
@@ -288,10 +288,7 @@ fn lag(
 ) -> Status {
     let stage = source.stage_text();
     let Some(group) = group else {
-        return Status::new(
-            Tone::Quiet,
-            [stage.stored(&lane.max.to_string()), lane.max.to_string()],
-        );
+        return Status::new(Tone::Quiet, [stored(source, lane), (lane.max - lane.min).to_string()]);
     };
     if let Some(offset) = lane.reset {
         return Status::new(Tone::Alert, [stage.reset(&offset.to_string())]);
@@ -382,7 +379,7 @@ fn status(
         ),
         _ if is_unassigned => (Tone::Waiting, vec![source.diagram_text().unassigned().to_owned()]),
         _ if lane.max == 0 => (Tone::Quiet, vec![text.empty().to_owned()]),
-        _ if group.is_none() => (Tone::Quiet, vec![stage.stored(&lane.max.to_string())]),
+        _ if group.is_none() => (Tone::Quiet, vec![stored(source, lane)]),
         (.., 0) if is_busy && is_stopped(source, group, lane) => {
             (Tone::Waiting, vec![text.stalled_briefly().to_owned()])
         }
@@ -428,6 +425,11 @@ fn invisible_time(source: &Source<'_>, lane: &LaneView) -> Option<Status> {
     ))
 }
 
+/// Counts the messages that are not deleted.
+fn stored(source: &Source<'_>, lane: &LaneView) -> String {
+    source.stage_text().stored(&(lane.max - lane.min).to_string())
+}
+
 /// Returns the status of a queue that shows only what the broker knows.
 fn brokers_status(
     source: &Source<'_>,
@@ -436,8 +438,7 @@ fn brokers_status(
     pull: Option<i64>,
 ) -> Status {
     let (text, stage) = (source.text(), source.stage_text());
-    let stored = stage.stored(&lane.max.to_string());
-    let [reader] = readers else { return Status::new(Tone::Quiet, [stored]) };
+    let [reader] = readers else { return Status::new(Tone::Quiet, [stored(source, lane)]) };
     if source.world.shared.names.group_broadcasts(reader.group) {
         return Status::new(Tone::Quiet, offsets(source, reader.group, lane, pull));
     }
@@ -459,10 +460,7 @@ fn brokers_status(
 fn offsets(source: &Source<'_>, group: GroupId, lane: &LaneView, pull: Option<i64>) -> Vec<String> {
     let (text, stage, next) = (source.text(), source.stage_text(), lane.next.to_string());
     if source.world.shared.names.group_broadcasts(group) {
-        return vec![
-            source.diagram_text().offsets_in_consumers().to_owned(),
-            stage.stored(&lane.max.to_string()),
-        ];
+        return vec![source.diagram_text().offsets_in_consumers().to_owned(), stored(source, lane)];
     }
 
     let has_offset = has_offset(source, group, lane);

@@ -28,7 +28,10 @@ pub(crate) fn producers(source: &Source<'_>, views: &[StageView]) -> Vec<Produce
 fn producer(source: &Source<'_>, view: &ProducerView) -> Producer {
     let plan = source.outline.plan_of(&view.name);
     let (own, repeated) = plan.map(|plan| sends(source, view.id, plan)).unwrap_or_default();
-    let failed = (view.failed as usize).saturating_sub(repeated);
+
+    // The projection counts the failures of the whole millisecond.
+    let upcoming = source.past.upcoming_failures(view.id, source.now_ms);
+    let failed = (view.failed as usize).saturating_sub(repeated + upcoming);
     let listed = if own.len() <= MAX_LISTED { &own[..] } else { &[] };
     let threads = by_thread(source, view, listed);
     let mut lines = Vec::new();

@@ -13,6 +13,8 @@ const MAX_CACHED: usize = 4;
 #[derive(Clone, Debug)]
 pub(crate) struct Progress {
     pub offset: Status,
+    /// The offset and the size of the cache on one line.
+    pub summary: Status,
     /// The next messages of the cache, and the number of all that wait in it.
     pub cached: Vec<Named>,
     pub waiting: usize,
@@ -41,19 +43,19 @@ pub(super) fn progress(
         cached.retain(|one| calls.iter().all(|call| call.msg != one.msg));
     }
 
-    let stage = source.stage_text();
-    let mut words = vec![source.diagram_text().local_offset(offset)];
+    let mut local = source.diagram_text().local_offset(offset);
     if has_several {
-        words[0] = source.text().about(&lane.title, &words[0]);
+        local = source.text().about(&lane.title, &local);
     }
-    if !cached.is_empty() {
-        let count = InsideText(source.locale).cached(cached.len());
-        let short = source.text().offset(&offset.to_string());
-        words.splice(..0, [&words[0], &short].map(|offset| stage.joined(offset, &count)));
-    }
+    let forms = [local, source.text().offset(&offset.to_string())];
 
+    let count = (!cached.is_empty()).then(|| InsideText(source.locale).cached(cached.len()));
+    let counted = count
+        .iter()
+        .flat_map(|count| forms.iter().map(|form| source.stage_text().joined(form, count)));
     Some(Progress {
-        offset: Status::new(Tone::Waiting, words),
+        summary: Status::new(Tone::Waiting, counted.chain(forms.clone())),
+        offset: Status::new(Tone::Waiting, forms),
         cached: cached.iter().take(MAX_CACHED).map(|one| source.name(one.msg)).collect(),
         waiting: cached.len(),
     })

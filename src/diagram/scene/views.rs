@@ -46,9 +46,14 @@ impl Source<'_> {
         matches!(self.cue.open_node(self.world), Some(Party::Client(_) | Party::Broker(_)))
     }
 
-    /// Whether the proxies are drawn throughout the run. A lesson has them if it names one, or if one fails.
+    /// Whether the proxies are drawn throughout the run. A lesson has them if it names one, or if one fails
+    /// or rejects a send.
     pub(super) fn shows_proxies(&self) -> bool {
-        !self.cue.is_lesson || self.cue.reserved.proxy || self.outline.has_proxy_outage
+        let outline = self.outline;
+        !self.cue.is_lesson
+            || self.cue.reserved.proxy
+            || outline.has_proxy_outage
+            || outline.has_proxy_rejection
     }
 
     /// Projects the chosen group and topic, and then the other subscriptions that are drawn.

@@ -1,6 +1,6 @@
 //! Classification of the legs and transfers of one instant, from their facts.
 
-use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms};
+use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, ProducerId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::fact::{Fact, FactRecord, SendFailure};
@@ -45,12 +45,22 @@ pub(crate) struct Transfer {
 }
 
 impl<'a> Past<'a> {
+    /// Iterates over the facts that are still to come in the millisecond `now_ms`.
+    fn upcoming(self, now_ms: Ms) -> impl Iterator<Item = Fact> + 'a {
+        let later = self.facts[self.count..].iter();
+        later.take_while(move |record| record.at_ms == now_ms).map(|record| record.fact)
+    }
+
+    /// Returns the number of a producer's sends that have yet to fail in the millisecond `now_ms`.
+    pub(crate) fn upcoming_failures(self, of: ProducerId, now_ms: Ms) -> usize {
+        self.upcoming(now_ms)
+            .filter(|fact| matches!(fact, Fact::SendFailed { producer, .. } if *producer == of))
+            .count()
+    }
+
     /// Iterates over the transfers that are still to come in the millisecond `now_ms`.
     pub(crate) fn upcoming_transfers(self, now_ms: Ms) -> impl Iterator<Item = Transfer> + 'a {
-        let later = self.facts[self.count..].iter();
-        let simultaneous = later.take_while(move |record| record.at_ms == now_ms);
-
-        simultaneous.filter_map(|record| match record.fact {
+        self.upcoming(now_ms).filter_map(|fact| match fact {
             Fact::HandlingStarted { client, queue, .. }
             | Fact::Pop(PopFact::Received { client, queue, .. })
             | Fact::HandlingEnded { client, queue, .. } => Some(Transfer { client, queue }),

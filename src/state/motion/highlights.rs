@@ -235,6 +235,13 @@ impl Highlight {
         matches!(self.content, Content::Repetition(..))
     }
 
+    /// Returns the message whose leg is worth a line: that of a commit, which an open consumer sends as a
+    /// leg, or the one that the step is about.
+    pub(super) fn subject(&self, of_step: Option<MsgId>) -> Option<MsgId> {
+        let commit = self.legs().iter().find(|leg| matches!(leg.from, Station::LocalOffset { .. }));
+        commit.map(|leg| leg.msg).or(of_step.filter(|_| self.moves(of_step)))
+    }
+
     pub(super) fn moves(&self, msg: Option<MsgId>) -> bool {
         self.legs().iter().any(|leg| Some(leg.msg) == msg)
     }

@@ -7,6 +7,14 @@ use super::{Action, Interest, Kind, Motion, Passage, Request};
 /// The least real time for which a line stays.
 pub(super) const LEAST_LINE_MS: f64 = 1_200.0;
 
+/// The effect of a motion on the line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Line {
+    Stays,
+    Begins,
+    Ends,
+}
+
 /// The claim of a motion to a line, strongest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Claim {
@@ -15,7 +23,7 @@ enum Claim {
     Subject,
 }
 
-/// Marks the motions at which a line begins.
+/// Marks the motions at which a line begins or ends.
 pub(super) fn choose(motions: &mut [Motion], interest: &Interest) {
     let claims = (0..motions.len()).filter_map(|index| Some((claim(&motions[..=index])?, index)));
     let mut claims: Vec<(Claim, usize)> = claims.collect();
@@ -26,12 +34,39 @@ pub(super) fn choose(motions: &mut [Motion], interest: &Interest) {
     for (_, index) in claims {
         let start_ms = motions[index].start_ms;
         let is_near = |other: &Motion| (other.start_ms - start_ms).abs() < LEAST_LINE_MS;
-        let is_crowded = motions.iter().any(|other| other.is_narrated && is_near(other));
+        let is_crowded = motions.iter().any(|other| other.line == Line::Begins && is_near(other));
 
         // The playground's sentence returns whenever the picture rests.
         let rest = motions[index..].iter().find(|other| interest.is_live && other.is_at_rest());
         let end_ms = rest.map_or(motions[motions.len() - 1].end_ms(), |rest| rest.start_ms);
-        motions[index].is_narrated = !is_crowded && end_ms - start_ms >= LEAST_LINE_MS;
+        if !is_crowded && end_ms - start_ms >= LEAST_LINE_MS {
+            motions[index].line = Line::Begins;
+        }
+    }
+
+    for stretch in motions.chunk_by_mut(|_, next| next.line != Line::Begins) {
+        end_outdated(stretch);
+    }
+}
+
+/// Ends the line of the first motion once it has been read and the picture has gone on to something
+/// else, unless another line or the end follows soon anyway.
+fn end_outdated(motions: &mut [Motion]) {
+    let [first, later @ ..] = motions else { return };
+    let Some(end_ms) = later.last().map(Motion::end_ms).filter(|_| first.line == Line::Begins)
+    else {
+        return;
+    };
+
+    let goes_on = |motion: &&mut Motion| {
+        motion.start_ms >= first.start_ms + LEAST_LINE_MS
+            && motion.part.start == 0.0
+            && !motion.is_at_rest()
+    };
+    if let Some(next) =
+        later.iter_mut().find(goes_on).filter(|next| end_ms - next.start_ms >= LEAST_LINE_MS)
+    {
+        next.line = Line::Ends;
     }
 }
 
@@ -61,7 +96,7 @@ fn claim(motions: &[Motion]) -> Option<Claim> {
 impl Passage {
     /// Whether there is time to read another text before its first line.
     pub(crate) fn has_time_for_hint(&self) -> bool {
-        let first = self.motions.iter().find(|motion| motion.is_narrated);
+        let first = self.motions.iter().find(|motion| motion.line == Line::Begins);
         first.map_or(self.duration_ms(), |motion| motion.start_ms) >= LEAST_LINE_MS
     }
 }

@@ -11,7 +11,7 @@ use lockstep_view::itinerary::Station;
 
 use super::highlights::highlights;
 use super::passage::{Hurry, MAX_HIGHLIGHTS};
-use super::{Action, Interest, Lookahead, Motion, Passage, Playhead, TRANSITION_MS};
+use super::{Action, Interest, Line, Lookahead, Motion, Passage, Playhead, TRANSITION_MS};
 use crate::state::lesson::stops::Stop;
 
 /// The virtual time for which the next highlights are searched.
@@ -119,7 +119,7 @@ impl Playhead {
             action: Action::Arrive,
             event: now.event,
             nodes: Vec::new(),
-            is_narrated: false,
+            line: Line::Stays,
             time: now.at_ms..now.at_ms,
             start_ms,
             duration_ms: TRANSITION_MS,

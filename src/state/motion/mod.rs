@@ -15,6 +15,7 @@ mod recent;
 
 pub(crate) use decision::{Decision, Kind, Request, ANSWER_ENDS, ANSWER_STARTS};
 pub(crate) use highlights::Interest;
+pub(crate) use lines::Line;
 pub(crate) use live::{Moment, Upcoming};
 pub(crate) use lookahead::Lookahead;
 pub(crate) use nodes::Node;

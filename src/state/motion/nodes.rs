@@ -38,8 +38,8 @@ impl Highlight {
             nodes.extend([leg.from, leg.to].into_iter().filter_map(Node::of));
         }
 
+        let is_request = self.is_request();
         for decision in self.decisions() {
-            let is_request = matches!(decision.kind, Kind::Request(_));
             if is_request || decision.kind.is_by_broker() {
                 nodes.extend(decision.queue.map(Node::Queue));
             }
@@ -58,9 +58,20 @@ impl Highlight {
         }
     }
 
+    pub(super) fn is_request(&self) -> bool {
+        self.decisions().first().is_some_and(|decision| matches!(decision.kind, Kind::Request(_)))
+    }
+
     fn takes_token_from(&self, node: Node) -> bool {
         self.legs().iter().any(|leg| Node::of(leg.from) == Some(node))
     }
+}
+
+/// Returns the last event that a node may show while tokens have yet to leave it. In a later state,
+/// they would be gone.
+fn last_before_departure(node: Node, pending: &[Highlight]) -> u32 {
+    let departures = pending.iter().filter(|one| one.takes_token_from(node));
+    departures.map(|one| one.before).min().unwrap_or(u32::MAX)
 }
 
 /// The events of the nodes that take part in the highlights of the current millisecond.
@@ -78,18 +89,18 @@ impl NodeEvents {
 
         let current = &remaining[0];
         for node in current.nodes() {
-            self.raise(node, current.before);
+            // A consumer that sends a request shows the state in which it has decided on that.
+            let is_sender = current.is_request() && matches!(node, Node::Consumer(_));
+            let event = if is_sender { current.last_prior_event() } else { current.before };
+            self.raise(node, event.min(last_before_departure(node, remaining)).max(current.before));
         }
     }
 
     /// Lets the first of the remaining highlights reach a node. The millisecond ends with `last_event`.
     pub(super) fn reach(&mut self, node: Node, remaining: &[Highlight], last_event: u32) {
         let later = remaining[1..].iter().filter(|one| one.nodes().contains(&node));
-        let next = later.clone().map(Highlight::last_prior_event).min().unwrap_or(last_event);
-
-        // In the state after a decision that sends a message away, its token would be gone.
-        let departures = later.filter(|one| one.takes_token_from(node));
-        let departure = departures.map(|one| one.before).min().unwrap_or(last_event);
+        let next = later.map(Highlight::last_prior_event).min().unwrap_or(last_event);
+        let departure = last_before_departure(node, &remaining[1..]);
         self.raise(node, next.max(remaining[0].after).min(departure));
     }
 

@@ -7,11 +7,11 @@ use std::rc::Rc;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
-use lockstep_view::itinerary::{Leg, Station};
+use lockstep_view::itinerary::Leg;
 
 use super::highlights::{highlights, Content, Highlight};
 use super::nodes::NodeEvents;
-use super::{lines, Decision, Interest, Kind, Lookahead, Node};
+use super::{lines, Decision, Interest, Kind, Line, Lookahead, Node};
 use crate::state::lesson::stops::{place, Stop};
 
 /// Real time in which one picture becomes another.
@@ -75,8 +75,7 @@ pub(crate) struct Motion {
     pub time: Range<Ms>,
     /// The nodes that show another event.
     pub nodes: Vec<(Node, u32)>,
-    /// Whether a line begins with it.
-    pub is_narrated: bool,
+    pub line: Line,
     /// Its real time within the passage.
     pub start_ms: f64,
     pub duration_ms: f64,
@@ -332,10 +331,12 @@ fn length_of(highlight: &Highlight, interest: &Interest) -> Length {
             BRANCH
         }
         Content::Decisions(decisions) => {
-            let full = decisions[0].kind.duration_ms();
-            Length { full, hurried: full, least: full * LEAST_DECISION_SHARE }
+            // In a lesson, the next line can follow that of a badge.
+            let usual = decisions[0].kind.duration_ms();
+            let full = if interest.is_live { usual } else { usual.max(lines::LEAST_LINE_MS) };
+            Length { full, hurried: full, least: usual * LEAST_DECISION_SHARE }
         }
-        _ if highlight.moves(interest.subject) => SUBJECT_TRAVEL,
+        _ if highlight.subject(interest.subject).is_some() => SUBJECT_TRAVEL,
         _ => TRAVEL,
     }
 }
@@ -370,7 +371,7 @@ impl Writer<'_> {
                 event: self.event,
                 time,
                 nodes: self.nodes.differing(self.event),
-                is_narrated: false,
+                line: Line::Stays,
                 start_ms,
                 duration_ms,
                 head_start_ms: 0.0,
@@ -428,11 +429,7 @@ impl Writer<'_> {
         let Some(highlight) = remaining.first() else { return };
         let (action, result) = match &highlight.content {
             Content::Legs(legs) => {
-                // The commit of an open consumer is a decision that travels as a leg.
-                let commit =
-                    legs.iter().find(|leg| matches!(leg.from, Station::LocalOffset { .. }));
-                let subject = self.subject.filter(|_| highlight.moves(self.subject));
-                let subject = commit.map(|leg| leg.msg).or(subject);
+                let subject = highlight.subject(self.subject);
                 (
                     Action::Travel { legs: legs.clone(), arrival_event: highlight.after, subject },
                     1.0,
@@ -449,7 +446,7 @@ impl Writer<'_> {
         self.push(action.clone(), time.clone(), whole_ms, 0.0..result);
 
         // A request reaches its queue on the way, and the answer reaches its consumer at the end.
-        let is_request = 0.0 < result && result < 1.0;
+        let is_request = highlight.is_request();
         let (last, first): (Vec<Node>, Vec<Node>) = highlight
             .nodes()
             .into_iter()

@@ -74,6 +74,9 @@ fn List(props: &Props) -> Html {
         }
     });
     let menu = use_callback(on.clone(), |event: MouseEvent, on| asked(&event, on));
+    let shown_group = view.group.as_ref().filter(|_| !view.other_groups.is_empty());
+    let shown_group = shown_group.map(|group| text.of_group(&group.name));
+
     // In a comparison, label each list with its run.
     let name = match frame.side {
         Some(side) => {
@@ -85,6 +88,7 @@ fn List(props: &Props) -> Html {
     html! {
         <section class="twin" aria-label={name.clone()} onclick={choose} oncontextmenu={menu}>
             <h2>{ name }</h2>
+            <p>{ shown_group }</p>
             <ul>{ for queues }</ul>
             <ul>{ for view.consumers.iter().filter(|c| c.kind != ConsumerKind::Classic).map(|c| consumer(c, text)) }</ul>
             <ul>{ for view.other_groups.iter().map(|other| group(other, text)) }</ul>

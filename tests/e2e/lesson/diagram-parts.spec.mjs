@@ -1,28 +1,28 @@
 // The consumer groups, topics and delay levels that a lesson's diagram shows.
-import { chosenReader, scene, textsOf } from '../diagram.mjs';
+import { expectChosenGroup, scene, textsOf } from '../diagram.mjs';
 import { skipToNext } from '../focus-view.mjs';
 import { expect, openLesson, test } from '../page.mjs';
 
 test("a stop shows its consumer group, and the user's choice lasts until the next", async ({ page }) => {
   await openLesson(page, '05-2-max-reconsume', 3_000);
-  await expect(chosenReader(page, 'billing')).toBeVisible();
+  await expectChosenGroup(page, 'billing');
   await skipToNext(page);
-  await expect(chosenReader(page, 'shipping')).toBeVisible();
+  await expectChosenGroup(page, 'shipping');
 
   // A bookmark renders the page again.
   for (const key of ['g', 'm']) {
     await page.keyboard.press(key);
-    await expect(chosenReader(page, 'billing')).toBeVisible();
+    await expectChosenGroup(page, 'billing');
   }
   await skipToNext(page);
-  await expect(chosenReader(page, 'shipping')).toBeVisible();
+  await expectChosenGroup(page, 'shipping');
 });
 
 test('the dead letters of another group stay in view', async ({ page }) => {
   await openLesson(page, '05-2-max-reconsume', 10_000);
-  await expect(chosenReader(page, 'shipping')).toBeVisible();
+  await expectChosenGroup(page, 'shipping');
   await page.keyboard.press('g');
-  await expect(chosenReader(page, 'billing')).toBeVisible();
+  await expectChosenGroup(page, 'billing');
   await expect(scene(page)).toContainText('1 dead letter');
 });
 

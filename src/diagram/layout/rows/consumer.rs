@@ -211,7 +211,7 @@ fn notes(
     if !is_usual {
         notes.push(status.clone());
     }
-    notes.extend(consumer.progress.as_ref().map(|progress| progress.offset.clone()));
+    notes.extend(consumer.progress.as_ref().map(|progress| progress.summary.clone()));
     if consumer.has_no_queue {
         notes.push(Status::new(Tone::Quiet, [context.text.no_queue()]));
     }

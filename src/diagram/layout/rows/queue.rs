@@ -6,7 +6,7 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{
     strip, Align, Anchor, Area as _, Context, Detail, Metrics, Picture, Style,
 };
-use crate::diagram::scene::{Lane, Lock, Status, Tone, Words};
+use crate::diagram::scene::{Lane, Lock, Reader, Status, Tone, Words};
 
 /// Width of a lock with its owner and time, and of its short form in a narrow column.
 const LOCK_EM: f64 = 9.4;
@@ -126,8 +126,16 @@ fn status(context: &Context<'_>, lane: &Lane) -> Status {
         status
             .words
             .splice(..0, all.into_iter().chain(chosen.flat_map(|reader| reader.label.clone())));
+    } else if let ([_, _, ..], Some(stalled)) = (&lane.readers[..], only_stalled(lane)) {
+        status.words.insert(0, stalled.label[0].clone());
     }
     status
+}
+
+/// Returns the consumer group for which a queue is stalled, unless it is for none or for several.
+fn only_stalled(lane: &Lane) -> Option<&Reader> {
+    let mut stalled = lane.readers.iter().filter(|reader| reader.is_stalled);
+    stalled.next().filter(|_| stalled.next().is_none())
 }
 
 /// Draws the name and the status, and returns the room for the tokens.

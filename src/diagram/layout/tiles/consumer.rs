@@ -101,15 +101,15 @@ impl Context<'_> {
         band = band.inner(metrics.gap(), 0.0);
         band.y += metrics.gap() / 2.0;
 
-        let mut words = &progress.offset.words[..];
+        let mut status = &progress.summary;
         if band.h >= 2.0 * metrics.title() && progress.waiting > 0 {
             self.cache(picture, id, progress, band.take_top(metrics.title()));
-            words = &words[words.len() - 1..];
+            status = &progress.offset;
         }
 
         let mut line = band.take_top(metrics.title());
         offsets::local_marker(picture, line.take_left(metrics.pad()));
-        picture.text(line, Style::Strong, Align::Start, words);
+        picture.status(line, Align::Start, status);
     }
 
     /// Draws the next messages of a cache on one line, and counts the others.

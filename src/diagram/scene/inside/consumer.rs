@@ -126,8 +126,10 @@ fn stored(
     consumer: &Consumer,
 ) -> Excerpt<Stored> {
     let queue = lane.queue;
-    let broker = source.system().serving(queue);
-    let (min, max) = broker.range(queue);
+
+    // During a motion, the queue may show another state than its consumer.
+    let brokers = [source.system(), source.after_travel()].map(|system| system.serving(queue));
+    let range = lane.strip.deleted as i64..lane.strip.len as i64;
 
     let is_replaced = consumer.has_ended && lane.holder.is_some_and(|holder| holder != process.id);
     let restart = process.restart_offset(queue).filter(|_| !is_replaced);
@@ -142,8 +144,8 @@ fn stored(
         points.extend(process.pull_offset(queue));
     }
 
-    Excerpt::around(min..max, &points, |offset| {
-        let msg = broker.message_at(queue, offset)?;
+    Excerpt::around(range, &points, |offset| {
+        let msg = brokers.iter().find_map(|broker| broker.message_at(queue, offset))?;
         let state = source.stored_state(lane, offset, msg);
         let would_repeat = restart.is_some_and(|restart| offset >= restart)
             && source.past.attempts(msg).any(|attempt| {

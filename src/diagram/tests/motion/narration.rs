@@ -7,7 +7,7 @@ use crate::diagram::motion::{MotionText, Narrator};
 use crate::diagram::tests::{one_queue, Player};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
-use crate::state::motion::{Motion, Passage, Playhead};
+use crate::state::motion::{Line, Motion, Passage, Playhead};
 
 /// Returns the way from the start to the only step.
 fn passage(player: &mut Player) -> Rc<Passage> {
@@ -24,7 +24,7 @@ fn lines(commands: &str) -> Vec<String> {
         text: MotionText(Locale::En),
     };
 
-    let narrated = passage.motions.iter().filter(|motion| motion.is_narrated);
+    let narrated = passage.motions.iter().filter(|motion| motion.line == Line::Begins);
     let playheads = narrated
         .map(|motion| Playhead { passage: Rc::clone(&passage), position_ms: motion.start_ms });
     playheads.filter_map(|playhead| narrator.line(&playhead)).collect()
@@ -57,6 +57,17 @@ fn a_retry_a_deletion_a_partition_and_a_resize_have_lines() {
     };
     let end = Playhead { position_ms: passage.duration_ms(), passage };
     assert_eq!(narrator.line(&end).unwrap(), "The broker deletes A1, A2, A3 and 1 more");
+}
+
+#[test]
+fn a_line_ends_when_other_messages_go_on_moving() {
+    let mut player = one_queue(
+        "at 1s p1 sends A1..A3\nat 2s c1 joins g\nat 0 g handles in 1s\nbeat 7s The end.\n",
+    );
+    let passage = passage(&mut player);
+    let changes =
+        passage.motions.iter().map(|motion| motion.line).filter(|line| *line != Line::Stays);
+    assert_eq!(Vec::from_iter(changes), [Line::Begins, Line::Ends]);
 }
 
 #[test]

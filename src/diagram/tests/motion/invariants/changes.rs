@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party};
 use lockstep_sim::protocol::fact::Fact;
-use lockstep_view::itinerary::Station;
+use lockstep_view::itinerary::{Leg, Station};
 
 use super::Shot;
 use crate::diagram::layout::{Anchor, Area as _};
@@ -14,6 +14,7 @@ use crate::state::system::SystemState;
 
 pub(super) fn untimely_changes(shot: &Shot<'_>) -> Vec<String> {
     let mut found = across_partitions(shot);
+    found.extend(shot.motion.legs().iter().filter_map(|leg| stored_early(shot, leg)));
     for decision in shot.motion.decisions() {
         if let Kind::Request(request) = decision.kind {
             found.extend(around_request(shot, *decision, request));
@@ -24,6 +25,20 @@ pub(super) fn untimely_changes(shot: &Shot<'_>) -> Vec<String> {
 
 fn lane(drawing: &Drawing, queue: Option<MessageQueue>) -> Option<&Lane> {
     drawing.scene.lanes.iter().find(|lane| Some(lane.queue) == queue)
+}
+
+/// A queue has no message whose token is still on its way there.
+fn stored_early(shot: &Shot<'_>, leg: &Leg) -> Option<String> {
+    let Station::Queue { queue, offset } = leg.to else { return None };
+    let is_new = matches!(shot.session.facts()[leg.fact as usize].fact, Fact::MessageStored { .. });
+    let picture = &shot.drawing.picture;
+    let slot = picture.at(&Anchor::Slot(queue, offset as usize)).filter(|_| is_new)?;
+
+    let is_stored =
+        picture.items.iter().any(|item| item.message() == Some(leg.msg) && item.rect == slot);
+    is_stored.then(|| {
+        format!("{} is stored before it arrives", shot.session.world().shared.label(leg.msg))
+    })
 }
 
 /// Returns the owner of a group's lock, if that lock is drawn.

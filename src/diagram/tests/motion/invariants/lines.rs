@@ -12,7 +12,7 @@ use crate::diagram::motion::{Drawing, MotionText, Narrator};
 use crate::diagram::tests::Player;
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
-use crate::state::motion::{Passage, Playhead};
+use crate::state::motion::{Line, Passage, Playhead};
 
 const LEAST_LINE_MS: f64 = 1_200.0;
 
@@ -57,7 +57,7 @@ pub(in crate::diagram::tests::motion) fn undrawn_in_line(
     playhead: &Playhead,
     drawing: &Drawing,
 ) -> Vec<Violation> {
-    if !playhead.motion().unwrap().is_narrated {
+    if playhead.motion().unwrap().line != Line::Begins {
         return Vec::new();
     }
 

@@ -8,7 +8,7 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{Anchor, Area as _};
 use crate::diagram::motion::{Cause, Drawing};
 use crate::diagram::scene::Lane;
-use crate::state::motion::{Action, Decision, Kind, Request, ANSWER_STARTS};
+use crate::state::motion::{Action, Decision, Kind, Line, Request, ANSWER_STARTS};
 
 /// Returns the locks and the markers of offsets, each with its consumer group.
 fn locks_and_offsets(drawing: &Drawing) -> Vec<(GroupId, Rect)> {
@@ -58,7 +58,7 @@ pub(super) fn foreign_locks(shot: &Shot<'_>) -> Vec<String> {
 
 pub(super) fn changed_groups(shot: &Shot<'_>) -> Vec<String> {
     let is_announced = |group| {
-        shot.motion.is_narrated
+        shot.motion.line == Line::Begins
             && matches!(shot.motion.action, Action::Depart(Some(new)) if new == group)
     };
 
