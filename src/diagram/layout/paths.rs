@@ -6,16 +6,13 @@ use lockstep_view::itinerary::{Leg, Station};
 
 use super::boxes::Area as _;
 use super::detour::{Direction, Obstacles};
-use super::picture::{Anchor, Item, Picture, Shape};
+use super::passed::sampled;
+use super::picture::{Anchor, Picture};
 use super::transit;
-use super::wire::{span, Wire};
-use crate::diagram::geometry::{along, length, Point, Rect};
+use super::wire::Wire;
+use crate::diagram::geometry::{length, Point, Rect};
 use crate::diagram::scene::ShelfKind;
-use crate::diagram::svg::Path;
 use crate::state::activity::LegKind;
-
-/// The distance between the points at which a path is tested against rectangles.
-const STEP: f64 = 3.0;
 
 /// Returns the stops of a leg of a series inside an open node, from the pictures before and after it.
 pub(super) type InnerPath = fn(&Leg, &str, &Picture, &Picture) -> Option<Vec<Point>>;
@@ -127,28 +124,54 @@ fn on_wires(
     [start, end]: [Rect; 2],
     [before, after]: [&Picture; 2],
 ) -> Vec<Point> {
-    let destination = match leg.to {
-        Station::Queue { queue, .. } => Some(Anchor::Lane(queue)),
-        Station::Acked { .. } => after.node_around(end).map(|(row, _)| row.clone()),
-        other => shelf_kind(other).map(Anchor::Shelf),
+    let ends = [start.centre(), end.centre()];
+
+    // A message in transit rests on a wire of its producer.
+    let wires = match (leg.from, leg.to) {
+        (Station::Producer(id), Station::Routing(_)) => {
+            Vec::from_iter(wire_to(after, id, series, ends[1]))
+        }
+        (Station::Routing(id), Station::Producer(_)) => {
+            let mut wire = wire_to(before, id, series, ends[0]);
+            wire.iter_mut().for_each(|points| points.reverse());
+            Vec::from_iter(wire)
+        }
+        _ => {
+            let nodes = passed_nodes(leg, series, [start, end], [before, after]);
+            let mut wires = wires_between(&nodes, ends[1], &[before, after]);
+            if let (Station::Routing(_), Some(first)) = (leg.from, wires.first_mut()) {
+                first.drain(..nearest(first, ends[0]).0);
+            }
+            wires
+        }
     };
 
-    // A token that rests on its route has the wire of its producer behind it.
-    let is_own_route = |anchor: &Anchor| matches!(anchor, Anchor::Route(own, _) if own == series);
-    let route = before
-        .anchors()
-        .filter(|(anchor, _)| is_own_route(anchor))
-        .min_by_key(|(_, card)| length(&[card.centre(), start.centre()]) as u32);
+    let is_send = matches!(leg.from, Station::Producer(_) | Station::Routing(_));
+    join(before, ends, wires, !is_send)
+}
 
+/// Returns the nodes that a leg may pass, in their order.
+fn passed_nodes(
+    leg: &Leg,
+    series: &str,
+    [start, end]: [Rect; 2],
+    [before, after]: [&Picture; 2],
+) -> Vec<Anchor> {
     let mut nodes = match (leg.from, leg.to) {
-        (Station::Routing(_), Station::Queue { .. }) if let Some((route, _)) = route => {
+        // A token that rests on its route has the wire of its producer behind it.
+        (Station::Routing(_), Station::Queue { .. })
+            if let Some(route) = nearest_route(before, series, start) =>
+        {
             vec![route.clone()]
         }
+        (Station::Producer(id) | Station::Routing(id), Station::Queue { queue, .. }) => vec![
+            Anchor::Producer(id),
+            Anchor::Transit,
+            Anchor::Route(series.to_owned(), Some(queue)),
+            Anchor::Route(series.to_owned(), None),
+        ],
         (Station::Producer(id) | Station::Routing(id), _) => {
-            let queue = if let Station::Queue { queue, .. } = leg.to { Some(queue) } else { None };
-            let routes = [queue, None].map(|queue| Anchor::Route(series.to_owned(), queue));
-            let routes = routes.into_iter().filter(|_| queue.is_some());
-            [Anchor::Producer(id), Anchor::Transit].into_iter().chain(routes).collect()
+            vec![Anchor::Producer(id), Anchor::Transit]
         }
         (Station::Queue { queue, .. }, Station::Consumer { client, .. }) => {
             leg.group.map_or_else(Vec::new, |group| delivery_nodes(queue, group, client).into())
@@ -158,29 +181,20 @@ fn on_wires(
         }
         (other, _) => Vec::from_iter(shelf_kind(other).map(Anchor::Shelf)),
     };
-    nodes.extend(destination);
 
-    let ends = [start.centre(), end.centre()];
-    let mut wires = wires_between(&nodes, ends[1], &[before, after]);
-    match (leg.from, leg.to) {
-        // A message in transit rests on a wire of its producer.
-        (Station::Producer(id), Station::Routing(_)) => {
-            wires = Vec::from_iter(wire_to(after, id, series, ends[1]))
-        }
-        (Station::Routing(id), Station::Producer(_)) => {
-            wires = Vec::from_iter(wire_to(before, id, series, ends[0]));
-            wires.iter_mut().for_each(|wire| wire.reverse());
-        }
-        (Station::Routing(_), _) => {
-            if let Some(first) = wires.first_mut() {
-                first.drain(..nearest(first, ends[0]).0);
-            }
-        }
-        _ => {}
-    }
+    nodes.extend(match leg.to {
+        Station::Queue { queue, .. } => Some(Anchor::Lane(queue)),
+        Station::Acked { .. } => after.node_around(end).map(|(row, _)| row.clone()),
+        other => shelf_kind(other).map(Anchor::Shelf),
+    });
+    nodes
+}
 
-    let is_send = matches!(leg.from, Station::Producer(_) | Station::Routing(_));
-    join(before, ends, wires, !is_send)
+fn nearest_route<'a>(picture: &'a Picture, series: &str, token: Rect) -> Option<&'a Anchor> {
+    let is_own = |anchor: &Anchor| matches!(anchor, Anchor::Route(own, _) if own == series);
+    let routes = picture.anchors().filter(|(anchor, _)| is_own(anchor));
+    let nearest = routes.min_by_key(|(_, card)| length(&[card.centre(), token.centre()]) as u32);
+    nearest.map(|(anchor, _)| anchor)
 }
 
 fn shelf_kind(station: Station) -> Option<ShelfKind> {
@@ -292,66 +306,6 @@ pub(crate) fn request_path(
     let mut path = vec![start];
     path.extend(sampled(&whole).take_while(|point| !reach.contains(*point)));
     path
-}
-
-/// Iterates over closely spaced points of a path.
-fn sampled(path: &[Point]) -> impl Iterator<Item = Point> + '_ {
-    path.array_windows().flat_map(|segment: &[Point; 2]| {
-        let count = (length(segment) / STEP).ceil().max(1.0);
-        (1..=count as u32).map(move |step| along(segment, f64::from(step) / count).0)
-    })
-}
-
-/// Returns the wire that a traveller lights: its path, except where that lies inside a node.
-pub(crate) fn lit_wire(path: &[Point], picture: &Picture) -> Item {
-    let has_rails = picture.metrics.has_rails();
-    let hides_wires = |anchor: &Anchor| match anchor {
-        Anchor::Zone(_) => false,
-        Anchor::Lane(_) => !has_rails,
-        Anchor::Slot(..) | Anchor::RoutingCell(_) | Anchor::LockText(..) | Anchor::Open => true,
-        _ => anchor.is_node(),
-    };
-    let extent = path.iter().map(|point| span(*point, *point)).reduce(|all, next| all.union(&next));
-    let extent = extent.unwrap_or_default().grown(1.0);
-    let nodes = picture
-        .anchors()
-        .filter(|(anchor, rect)| hides_wires(anchor) && rect.overlap(&extent) > 0.0);
-    let nodes: Vec<Rect> = nodes.map(|(_, rect)| rect.grown(-STEP / 2.0)).collect();
-    let is_outside = |point: Point| nodes.iter().all(|node| !node.contains(point));
-
-    let mut line = Path::default();
-    let mut pen = None;
-    for segment in path.array_windows::<2>() {
-        let points: Vec<Point> = [segment[0]].into_iter().chain(sampled(segment)).collect();
-        for stretch in points.split(|point| !is_outside(*point)) {
-            let [from, .., to] = *stretch else { continue };
-            if pen != Some(from) {
-                line = line.m(from.0, from.1);
-            }
-            line = line.l(to.0 - from.0, to.1 - from.1);
-            pen = Some(to);
-        }
-    }
-    Item::new(Shape::Path("wire is-active", line.done()), Rect::default())
-}
-
-/// Returns the centres of the resting tokens that a token on a path may cover. The places at its ends
-/// are its own.
-pub(crate) fn passed_tokens(path: &[Point], picture: &Picture) -> Vec<Point> {
-    let (Some(start), Some(end)) = (path.first(), path.last()) else { return Vec::new() };
-    let (w, h) = picture.metrics.token;
-    let is_near = |(x, y): &Point| {
-        path.windows(2).any(|ends| {
-            let [(from_x, from_y), (to_x, to_y)] = [ends[0], ends[1]];
-            (from_x.min(to_x) - w..from_x.max(to_x) + w).contains(x)
-                && (from_y.min(to_y) - h..from_y.max(to_y) + h).contains(y)
-        })
-    };
-    let is_at = |(x, y): &Point, (own_x, own_y): &Point| (x - own_x).hypot(y - own_y) < w / 4.0;
-
-    let tokens = picture.items.iter().filter(|item| item.message().is_some());
-    let centres = tokens.map(|item| item.rect.centre());
-    centres.filter(|one| !is_at(one, start) && !is_at(one, end) && is_near(one)).collect()
 }
 
 pub(super) fn station(
