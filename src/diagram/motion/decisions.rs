@@ -215,7 +215,8 @@ impl SignBuilder<'_> {
             Kind::GivenUp if drawing.picture.is_other_group(group?) => {
                 drawing.at(Anchor::Shelved(msg?))
             }
-            Kind::Due | Kind::GivenUp => message(),
+            Kind::GivenUp => message(),
+            Kind::Due => drawing.at(Anchor::Shelved(msg?)).or_else(message),
             Kind::Failed | Kind::Retried | Kind::Repeated | Kind::ResultDiscarded => {
                 drawing.at(Anchor::Held(client?, msg?)).or_else(consumer)
             }
