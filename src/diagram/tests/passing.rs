@@ -47,3 +47,12 @@ fn the_messages_of_a_broker_that_is_down_are_offline() {
         assert_eq!(offline.count(), 3, "at {now_ms}");
     }
 }
+
+#[test]
+fn a_consumer_group_that_is_starting_is_not_stalled() {
+    let mut player = one_queue("at 1s p1 sends A1\nat 4s c1 joins g\n");
+    assert_texts(&player.texts(4_100), &["c1"], &["talled"]);
+
+    let mut player = one_queue("at 1s p1 sends A1\nat 4s c1 joins g\nat 4.05s c1 crashes\n");
+    assert_texts(&player.texts(4_100), &["Stalled"], &[]);
+}

@@ -124,6 +124,8 @@ pub(crate) struct Lane {
     pub(super) suspended: Vec<Call>,
     /// The classic consumers that have the queue.
     pub(super) owners: Vec<ClientId>,
+    /// Until a queue has had an owner, any working consumer may be about to take it.
+    pub(super) has_had_owner: bool,
     /// Time of the last progress or offset reset, or the end of a configured retry pause.
     progress_ms: Ms,
     /// The wait for the next call, with the first unfinished message.
@@ -307,7 +309,7 @@ impl Lane {
         let is_working = |client: &ClientId| consumers.working.contains(client);
         let has_consumer = match message.receiver {
             Some(receiver) => is_working(&receiver),
-            None if consumers.has_grpc => !consumers.working.is_empty(),
+            None if consumers.has_grpc || !self.has_had_owner => !consumers.working.is_empty(),
             None => self.owners.iter().any(is_working),
         };
 

@@ -193,7 +193,11 @@ impl Queues {
                 lane.advance(now.at_ms);
             }
             Fact::OffsetCommitted { queue, offset, .. } => self.pass(now, queue, offset),
-            Fact::QueueAdded { client, queue, .. } => self.lane(queue).owners.push(client),
+            Fact::QueueAdded { client, queue, .. } => {
+                let lane = self.lane(queue);
+                lane.owners.push(client);
+                lane.has_had_owner = true;
+            }
             Fact::QueueDropped { client, queue, .. } | Fact::QueueRemoved { client, queue, .. } => {
                 self.lane(queue).owners.retain(|owner| *owner != client)
             }
