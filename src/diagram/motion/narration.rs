@@ -14,6 +14,7 @@ use crate::diagram::text::DiagramText;
 use crate::i18n::focus_view::SceneText;
 use crate::state::lesson::scenario::{lang, Scenario};
 use crate::state::motion::{Action, Decision, Kind, Line, Motion, Playhead, Request};
+use crate::state::system::is_scripted;
 
 /// Most messages or queues that a line names.
 const MAX_NAMES: usize = 3;
@@ -91,6 +92,12 @@ impl Narrator<'_> {
             (Station::Producer(id), _) => text.sends(&self.node(Party::Producer(id)), msg),
             (_, Station::Producer(_)) => text.send_fails(msg),
             (_, Station::DeadLetter) => text.dead_letters(msg),
+            // The run does not know when a script finishes its work.
+            (Station::Consumer { client, .. }, Station::Acked { .. })
+                if is_scripted(self.world, client) =>
+            {
+                text.acknowledges(&consumer(client), msg)
+            }
             (Station::Consumer { client, .. }, Station::Acked { .. }) => {
                 text.finishes(&consumer(client), msg)
             }

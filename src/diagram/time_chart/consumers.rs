@@ -5,10 +5,11 @@ use lockstep_sim::base::listener::{ListenerKind, Outcome};
 use lockstep_sim::model::Blocking;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, FactRecord, StopKind};
-use lockstep_sim::protocol::pop::{ActKind, GrpcKind, PopFact, SimpleMode};
+use lockstep_sim::protocol::pop::{ActKind, PopFact};
 use lockstep_view::pool::pools;
 
 use super::{BarKind, ChartRow, ChartSource};
+use crate::state::system::is_scripted;
 
 /// Returns the listener calls, waits, starts and stops of all processes with a consumer's name.
 pub(super) fn calls(
@@ -23,8 +24,7 @@ pub(super) fn calls(
 
     // A script has no listener, so its work lasts from the receive call to the acknowledgement.
     let grpc = source.furthest().clients[id.index()].grpc();
-    let is_scripted =
-        grpc.is_some_and(|client| client.kind == GrpcKind::Simple(SimpleMode::Scripted));
+    let is_scripted = is_scripted(source.furthest(), id);
 
     let mut row = ChartRow::new(source.display_name(name));
     let mut refusals = Vec::new();

@@ -16,6 +16,7 @@ use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::World;
 
 use crate::state::message::is_failure;
+use crate::state::system::is_scripted;
 
 const REQUEST_MS: f64 = 1_400.0;
 const BADGE_MS: f64 = 860.0;
@@ -266,10 +267,16 @@ impl Reader<'_> {
             Fact::OffsetUpdateIgnored { .. } => Kind::CommitIgnored,
             Fact::OffsetReset { offset, .. } => Kind::OffsetReset(offset),
             Fact::OffsetCorrected { corrected, .. } => Kind::OffsetCorrected(corrected),
+            // A script has no listener, and its call is recorded only with the acknowledgement.
+            Fact::HandlingStarted { client, .. } if is_scripted(self.run.world, client) => {
+                return None
+            }
             Fact::HandlingStarted { client, msg, .. } if self.was_processed(client, msg) => {
                 Kind::Repeated
             }
-            Fact::HandlingStarted { client, msg, .. } if self.has_failed(client, msg) => {
+            Fact::HandlingStarted { client, msg, attempt: 2.., .. }
+                if self.has_failed(client, msg) =>
+            {
                 Kind::Retried
             }
             Fact::HandlingEnded { outcome, .. } if is_failure(outcome) => Kind::Failed,

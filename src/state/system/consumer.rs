@@ -9,7 +9,8 @@ use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::event::{ClientTimer, Event};
 use lockstep_sim::protocol::fact::StopKind;
-use lockstep_sim::protocol::pop::GrpcKind;
+use lockstep_sim::protocol::pop::{GrpcKind, SimpleMode};
+use lockstep_sim::world::World;
 
 use super::SystemState;
 
@@ -178,4 +179,10 @@ impl<'a> ConsumerState<'a> {
         };
         Some(ThreadPool { class, threads, busy, waiting })
     }
+}
+
+/// Whether the scenario issues each receive and acknowledgement of a consumer.
+pub(crate) fn is_scripted(world: &World, id: ClientId) -> bool {
+    let client = world.clients.get(id.index()).and_then(Process::grpc);
+    client.is_some_and(|client| client.kind == GrpcKind::Simple(SimpleMode::Scripted))
 }

@@ -16,7 +16,10 @@ fn passage(player: &mut Player) -> Rc<Passage> {
 }
 
 fn lines(commands: &str) -> Vec<String> {
-    let mut player = one_queue(&format!("consumer c1 in g\nat 0 g handles in 1s\n{commands}\n"));
+    lines_of(one_queue(&format!("consumer c1 in g\nat 0 g handles in 1s\n{commands}\n")))
+}
+
+fn lines_of(mut player: Player) -> Vec<String> {
     let passage = passage(&mut player);
     let narrator = Narrator {
         scenario: &player.scenario,
@@ -57,6 +60,31 @@ fn a_retry_a_deletion_a_partition_and_a_resize_have_lines() {
     };
     let end = Playhead { position_ms: passage.duration_ms(), passage };
     assert_eq!(narrator.line(&end).unwrap(), "The broker deletes A1, A2, A3 and 1 more");
+}
+
+#[test]
+fn a_first_attempt_is_no_retry() {
+    let all = lines(
+        "at 0s A1 fails once\nat 3s p1 sends A1\nat 4.5s c1 stops\nat 6s c2 joins g\nbeat 12s End.",
+    );
+
+    // The count of attempts was in c1's memory.
+    let of_c2 = all.iter().filter(|line| line.starts_with("c2") && line.ends_with("A1"));
+    assert_eq!(Vec::from_iter(of_c2), ["c2 fails to process A1", "c2 retries A1"]);
+}
+
+#[test]
+fn a_scripted_acknowledgement_is_no_listener_call() {
+    let all = lines_of(Player::new(
+        "topic t FIFO 1 queue\ngroup g reads t fifo\nproducer p1\n\
+         consumer c1 in g simple\nconsumer c2 in g simple\nat 0s p1 sends A1\n\
+         at 1s c1 receives invisible-duration 10s\nat 12s c2 receives invisible-duration 10s\n\
+         at 15s c1 acks A1\nat 19s c2 acks A1\nbeat 19.5s A1 is done.\n",
+    ));
+
+    let is_about_call = |line: &String| line.contains("finishes") || line.contains("already");
+    assert!(all.iter().any(|line| line == "c2 acknowledges A1"), "{all:?}");
+    assert!(!all.iter().any(is_about_call), "{all:?}");
 }
 
 #[test]
