@@ -40,7 +40,7 @@ pub(crate) fn pill(metrics: Metrics, glyph: Option<Glyph>, text: &str) -> Vec<It
 pub(crate) fn place(picture: &Picture, subject: Rect, sign: Rect, taken: &[Rect]) -> Rect {
     let metrics = picture.metrics;
     let Rect { w, h, .. } = sign.grown(MARGIN);
-    let (node, is_client) = deciding_node(picture, subject);
+    let node = deciding_node(picture, subject);
 
     // A card has room for the sign within it.
     let mut room = room_around(picture, subject);
@@ -52,12 +52,10 @@ pub(crate) fn place(picture: &Picture, subject: Rect, sign: Rect, taken: &[Rect]
     room.whole = node.grown(MARGIN / 2.0);
 
     let reach = subject.grown(NEAR_EM * metrics.px);
-    let free = room.nearest(w, h).filter(|free| is_client || free.overlap(&reach) > 0.0);
+    let free = room.nearest(w, h).filter(|free| subject == node || free.overlap(&reach) > 0.0);
     let mut place = match free {
         Some(free) => free,
-        None if is_client || subject == node => {
-            Rect { x: node.right() - w, y: node.y - MARGIN, w, h }
-        }
+        None if subject == node => Rect { x: node.right() - w, y: node.y - MARGIN, w, h },
         None => Rect { y: subject.bottom() - MARGIN, ..subject.centred(w, h) },
     };
     if free.is_none() && taken.iter().any(|other| other.overlap(&place) > 0.0) {
@@ -84,26 +82,24 @@ pub(crate) fn place_free(picture: &Picture, band: Rect, sign: Rect) -> Rect {
     Rect { x: x + sign.x, y: y + sign.y, ..sign }
 }
 
-/// Returns the node around the subject of a decision, and whether it is a client.
-fn deciding_node(picture: &Picture, subject: Rect) -> (Rect, bool) {
+/// Returns the node around the subject of a decision.
+fn deciding_node(picture: &Picture, subject: Rect) -> Rect {
     // A badge about one task of a consumer stays on that.
     let is_task = picture
         .anchors()
         .any(|(anchor, rect)| matches!(anchor, Anchor::Task(..)) && *rect == subject);
     if is_task {
-        return (subject, true);
+        return subject;
     }
 
     match picture.node_around(subject) {
         // A lock's ring is too small, and on a phone it lies outside its broker.
         Some(&(Anchor::Lock(queue, group), ring)) => {
             let broker = picture.node_around(ring.grown(2.0)).map(|(_, zone)| *zone);
-            (broker.or_else(|| picture.at(&Anchor::LockText(queue, group))).unwrap_or(ring), false)
+            broker.or_else(|| picture.at(&Anchor::LockText(queue, group))).unwrap_or(ring)
         }
-        Some((anchor, node)) => {
-            (*node, matches!(anchor, Anchor::Consumer(_) | Anchor::Producer(_)))
-        }
-        None => (subject, false),
+        Some((_, node)) => *node,
+        None => subject,
     }
 }
 
