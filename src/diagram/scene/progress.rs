@@ -26,7 +26,7 @@ pub(super) fn progress(
     consumer: ConsumerState<'_>,
     lanes: &[Lane],
 ) -> Option<Progress> {
-    if consumer.has_ended() {
+    if consumer.has_ended() || !commits_offsets(consumer) {
         return None;
     }
 
@@ -72,12 +72,17 @@ fn private_offset(source: &Source<'_>, consumer: ConsumerState<'_>, lane: &Lane)
 
 /// Returns the number of lines that a lesson keeps free for the progress of a group's consumers.
 pub(super) fn reserved_lines(source: &Source<'_>, group: GroupId) -> usize {
-    let is_classic = source.furthest().members(group).any(ConsumerState::is_classic);
-    if !source.cue.is_lesson || !is_classic {
+    if !source.cue.is_lesson || !source.furthest().members(group).any(commits_offsets) {
         0
     } else if source.outline.has_partition {
         2
     } else {
         usize::from(source.cue.reserved.offsets)
     }
+}
+
+/// Whether a consumer has a local copy of the broker's offset. In broadcasting mode, its status has the
+/// only one.
+fn commits_offsets(consumer: ConsumerState<'_>) -> bool {
+    consumer.is_classic() && !consumer.broadcasts()
 }
