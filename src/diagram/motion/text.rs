@@ -102,7 +102,7 @@ catalogue! {
         is_healed(one: &str, other: &str) = "The partition between {one} and {other} ends", "{one} 与 {other} 之间的网络恢复";
         is_resized(topic: &str, count: u16) = "Topic {topic} now has {count} ‹queue|queues›", "主题 {topic} 现在有 {count} 个队列";
         is_resized_unevenly(topic: &str, reads: u16, writes: u16) =
-            "Topic {topic} now has {reads} read and {writes} write queues",
+            "Topic {topic} now has {reads} read and {writes} write ‹queue|queues›",
             "主题 {topic} 现在有 {reads} 个读队列和 {writes} 个写队列";
     }
 }
