@@ -48,6 +48,3 @@ at 1s p1 sends 60 messages over 30 groups, 400 a second`;
 
 /** Expects the consumer group whose states the diagram's list, the timeline and the panel show. */
 export const expectChosenGroup = (page, group) => expect(page.locator('.twin > p')).toHaveText(`status for ${group}`);
-
-/** The name of the chosen one among several consumer groups of a queue, on its line below the tokens. */
-export const chosenReader = (scope, group) => textsOf(scope, 'q').and(scope.locator('.is-strong')).filter({ hasText: new RegExp(`^${group}( ·|$)`) });

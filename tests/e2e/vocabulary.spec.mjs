@@ -1,6 +1,6 @@
 // One vocabulary for the state of a message: legend, lanes and Why say the same; a telephone shows all of it.
 import { readFileSync } from 'node:fs';
-import { chosenReader, PRODUCER, scene, textsOf, token } from './diagram.mjs';
+import { PRODUCER, scene, textsOf, token } from './diagram.mjs';
 import { expect, openLesson, openText, state, test, until } from './page.mjs';
 import { chooseInTools, openNotes } from './workbench.mjs';
 
@@ -13,13 +13,14 @@ const LIFE = '01-2-life-of-a-message';
 const legend = (page) => page.locator('.legend');
 const term = (page) => page.evaluate(() => document.documentElement.dataset.term ?? '');
 
-test('what is on its way is initialized, and a dead letter is one in its slot', async ({ page }) => {
+test('what is on its way is initialized, and a dead letter is one only in its own consumer group', async ({ page }) => {
   await openLesson(page, LIFE, 3_200);
   await expect(scene(page).locator('.tok .token.is-initialised')).toHaveText('A1');
   await expect(scene(page).locator('.tok .token.is-ready')).toHaveCount(0);
   await expect(legend(page)).toContainText('initialized');
   await openLesson(page, LIFE, 10_500);
-  await expect(page.locator('.tok[data-of^=q] .token.is-dead')).toHaveText('A2');
+  await expect(token(page, 'A2', 'q').locator('.token')).not.toContainClass('is-dead');
+  await expect(scene(page).locator('.token.is-dead'), 'in the dead-letter queue and in Processed').toHaveText(['A2', 'A2']);
   await token(page, 'A2', 'q').click();
   await expect(page.locator('.subject h2')).toHaveText('A2 is in the dead-letter queue');
   await expect(page.locator('.subject .token.is-dead')).toHaveCount(1);
@@ -27,11 +28,13 @@ test('what is on its way is initialized, and a dead letter is one in its slot', 
   await expect(page.locator('.subject h2')).toHaveText('A1 is acknowledged');
 });
 
-test('another consumer group is named in the diagram and announced', async ({ page }) => {
+test('the diagram names both consumer groups, and the choice of another one is announced', async ({ page }) => {
   await openLesson(page, LIFE, 3_600);
-  await expect(chosenReader(page, 'billing')).toBeVisible();
+  for (const group of ['billing', 'audit']) await expect(scene(page).getByText(`${group} · orderly`)).toBeVisible();
+  await expect(page.getByText('b1 has been processing the message')).toBeVisible();
+
   await page.keyboard.press('g');
-  await expect(chosenReader(page, 'audit')).toBeVisible();
+  await expect(page.getByText('u1 has been processing the message')).toBeVisible();
   await expect(page.getByRole('status').filter({ hasText: 'status for' })).toHaveText('status for audit');
 });
 

@@ -6,7 +6,7 @@ use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::Program;
 use lockstep_sim::session::Session;
-use lockstep_view::itinerary::{waves, Leg};
+use lockstep_view::itinerary::{waves_until_processed, Leg};
 
 use crate::support::{program, texts};
 
@@ -54,7 +54,8 @@ impl Player {
 
     fn all_legs(&self) -> Vec<Leg> {
         let index = FactIndex::of(self.session.facts());
-        waves(&Run::of(&self.session, &index), 0).into_iter().flat_map(|w| w.legs).collect()
+        let waves = waves_until_processed(&Run::of(&self.session, &index), 0, None);
+        waves.into_iter().flat_map(|w| w.legs).collect()
     }
 
     /// Plays from `from_ms` to `end_ms` with guided pacing. Returns the idle times marked as skipped.

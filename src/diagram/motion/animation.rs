@@ -95,7 +95,7 @@ impl Sprite {
     }
 
     /// Returns the place of its first shape.
-    #[cfg(test)]
+    #[cfg(all(test, not(target_arch = "wasm32")))]
     pub(crate) fn rect(&self) -> Rect {
         let Rect { w, h, .. } = self.items[0].rect;
         moved(Rect::default().centred(w * self.scale, h * self.scale), self.at)
@@ -174,7 +174,7 @@ impl Animation {
     }
 
     /// Whether it is a token or a pill.
-    #[cfg(test)]
+    #[cfg(all(test, not(target_arch = "wasm32")))]
     pub(crate) fn travels(&self) -> bool {
         matches!(self.effect, Effect::Token(_) | Effect::Pill { .. })
     }

@@ -1,5 +1,5 @@
-// Every message is drawn at every station of its path, in order. The test looks only at where tokens
-// are on the screen in each animation frame, not at what the page says about them.
+// Every message that a lesson follows is drawn at every station of its path, in order. The test looks only
+// at where tokens are on the screen in each animation frame, not at what the page says about them.
 import { CONSUMER, PRODUCER, QUEUE, token } from '../diagram.mjs';
 import { openAt } from '../focus-view.mjs';
 import { fixFrameTime } from '../frame-clock.mjs';
@@ -23,10 +23,13 @@ const DELAYED = [...SENT, 'delay', ...DELIVERED, 'processed'];
 const RETRIED_IN_CONSUMER = [...SENT, ...DELIVERED, ...DELIVERED, 'dead'];
 const all = (labels, stations) => Object.fromEntries(labels.split(' ').map((label) => [label, stations]));
 
-/** The stations of each message, and the time at which the last of them has been reached. */
+/**
+ * The stations of each message, and the time at which the last of them has been reached. A long passage
+ * fast-forwards its routine journeys after the second, so those messages are not listed.
+ */
 const LESSONS = {
-  '01-1-orders-on-four-queues': [5600, all('A1 B1 C1 D1 A2 B2 C2 D2 A3 B3 C3 D3', CONSUMED)],
-  '05-2-max-reconsume': [6000, { ...all('A1 A3 A4 X1 X2 X3 X4', CONSUMED), A2: RETRIED_IN_CONSUMER }],
+  '01-1-orders-on-four-queues': [5600, all('A1 B1 C1 D1 A2 B2 C2 D2 A3 B3', CONSUMED)],
+  '05-2-max-reconsume': [6000, { ...all('A1 A3', CONSUMED), A2: RETRIED_IN_CONSUMER }],
   '06-1-receive-handle-answer': [24_000, { ...all('A1 A2 A3 A4 A5', CONSUMED), A6: [...SENT, ...DELIVERED] }],
   '07-1-unpaid-order-30m': [1_860_100, { ...all('A1 B1 A2', CONSUMED), ...all('T1 T2', [...SENT, 'delay', ...DELIVERED]) }],
   '07-3-what-level-3-means': [13_000, { A1: CONSUMED, ...all('A2 A4 A5', DELAYED), A3: DELAYED.slice(0, -1), A6: [...SENT, 'delay'] }],

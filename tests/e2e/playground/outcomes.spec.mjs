@@ -265,5 +265,9 @@ test('the first sentence after a crash is about the lock, not about the membersh
   await page.getByRole('button', { name: 'Crash c1' }).click();
   await expect(sentence).toContainText('holds the lock');
   const all = await page.evaluate(() => window.sentences);
-  expect(all.filter((text) => text.includes('You crashed') && !text.includes('the lock'))).toEqual([]);
+
+  // The action stands alone until the broker has answered the next request.
+  const continued = all.filter((text) => /You crashed c1\.\s*\S/.test(text));
+  expect(continued).not.toEqual([]);
+  expect(continued.filter((text) => !text.includes('the lock'))).toEqual([]);
 });

@@ -49,6 +49,7 @@ pub(super) enum Invariant {
 }
 
 pub(super) type Violation = (Invariant, String);
+type Check = fn(&Shot<'_>) -> Vec<String>;
 
 /// One motion with its drawing, and the drawing before it.
 pub(super) struct Shot<'a> {
@@ -61,7 +62,7 @@ pub(super) struct Shot<'a> {
 
 impl Shot<'_> {
     pub(super) fn violations(&self) -> Vec<Violation> {
-        let checks: [(Invariant, fn(&Self) -> Vec<String>); 6] = [
+        let checks: [(Invariant, Check); 6] = [
             (Invariant::OwnLock, owners::foreign_locks),
             (Invariant::SameGroup, owners::changed_groups),
             (Invariant::ChangeOnArrival, changes::untimely_changes),
