@@ -1,4 +1,4 @@
-//! What a traveller passes on its path: the wire that it lights, and the tokens that it may cover.
+//! The wire that a moving token highlights, and the resting tokens that it may cover.
 
 use super::boxes::Area as _;
 use super::picture::{Anchor, Item, Picture, Shape};
@@ -17,7 +17,7 @@ pub(super) fn sampled(path: &[Point]) -> impl Iterator<Item = Point> + '_ {
     })
 }
 
-/// Returns the wire that a traveller lights: its path, except where that lies inside a node.
+/// Returns the wire that a token or a pill highlights: its path, except where that lies inside a node.
 pub(crate) fn lit_wire(path: &[Point], picture: &Picture) -> Item {
     let has_rails = picture.metrics.has_rails();
     let hides_wires = |anchor: &Anchor| match anchor {

@@ -1,8 +1,8 @@
 //! The consumer groups that are drawn on a queue, and the broker's own view of that queue.
 //!
 //! A queue normally shows the states that its one consumer group gives to its messages. It shows only
-//! what the broker knows if it has several groups, if the step tells the committed offset from the
-//! consumer's, or if a partition keeps the two apart.
+//! what the broker knows if it has several groups, if the step shows both the committed and the local
+//! offset, or if a partition separates the consumer from the broker.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Party};
