@@ -266,7 +266,7 @@ test('the first sentence after a crash is about the lock, not about the membersh
   await expect(sentence).toContainText('holds the lock');
   const all = await page.evaluate(() => window.sentences);
 
-  // The action stands alone until the broker has answered the next request.
+  // The action stands alone while the refused request for the lock plays.
   const continued = all.filter((text) => /You crashed c1\.\s*\S/.test(text));
   expect(continued).not.toEqual([]);
   expect(continued.filter((text) => !text.includes('the lock'))).toEqual([]);
