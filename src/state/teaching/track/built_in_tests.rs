@@ -13,7 +13,7 @@ const INSIDE: &str = "how-it-works-inside";
 #[test]
 fn built_in_tracks_take_their_stated_time() {
     let minutes = BUILT_IN.map(|(_, source)| Track::parse(source).unwrap().total_minutes());
-    assert_eq!(minutes, [20, 90, 90, 20, 210, 20, 90]);
+    assert_eq!(minutes, [20, 90, 90, 75, 20, 210, 20, 90]);
 }
 
 #[test]
@@ -53,10 +53,64 @@ fn the_hands_on_workshop_has_the_core_course_and_the_first_ten_challenges_with_n
     numbers.sort_unstable();
     assert!(numbers.into_iter().eq(1..=10));
     assert_eq!(track.lessons().count(), 12);
+    assert_translated_notes(&track);
+}
+
+fn assert_translated_notes(track: &Track) {
     for item in &track.items {
         for target in item.content.note_targets(item.ending) {
             assert!(item.notes_for(target).any(|note| note.zh.is_some()), "{:?}", item.content);
         }
+    }
+}
+
+#[test]
+fn one_track_is_listed_for_each_occasion() {
+    let listed: Vec<_> = built_in().map(|(id, _)| id).filter(|id| !UNLISTED.contains(id)).collect();
+    assert_eq!(listed, [TALKS[0], WORKSHOP, INSIDE, "half-day"]);
+}
+
+#[test]
+fn the_workshop_leaves_15_of_its_90_minutes_spare_and_has_time_to_set_up() {
+    let track = Track::built_in(WORKSHOP).unwrap();
+    assert_eq!(90 - track.total_minutes(), 15);
+
+    let has_address = |item: &&Item| item.text_slide().is_some_and(|slide| slide.address.is_some());
+    let setup = track.items.iter().find(has_address).unwrap();
+    assert!(setup.planned_minutes() >= 4);
+}
+
+#[test]
+fn the_address_of_the_workshop_has_its_eight_lessons_and_five_challenges() {
+    let fragment = Track::built_in(WORKSHOP).unwrap().audience_fragment().unwrap();
+    let mut track = link::parse(fragment.strip_prefix("#track=").unwrap()).unwrap();
+    assert_eq!(track.lessons().count(), 8);
+    assert_eq!(track.items.iter().filter_map(Item::challenge).count(), 5);
+
+    // That link would not open an edited copy.
+    track.items.pop();
+    assert_eq!(track.audience_fragment(), None);
+    assert_eq!(Track::built_in(HANDS_ON).unwrap().audience_fragment(), None);
+}
+
+#[test]
+fn the_workshop_numbers_its_challenges_as_the_course_page_does() {
+    let track = Track::built_in(WORKSHOP).unwrap();
+    for (index, item) in track.items.iter().enumerate() {
+        if let Some(challenge) = item.challenge() {
+            assert_eq!(challenge.number, Some(track.challenge_number(index)));
+        }
+    }
+}
+
+#[test]
+fn the_workshop_has_all_its_notes_and_text_slides_in_both_languages() {
+    let track = Track::built_in(WORKSHOP).unwrap();
+    assert_translated_notes(&track);
+
+    for slide in track.items.iter().filter_map(Item::text_slide) {
+        let mut texts = slide.lines.iter().chain([&slide.heading]);
+        assert!(texts.all(|text| text.zh.is_some()), "{}", slide.heading.en);
     }
 }
 
@@ -79,7 +133,7 @@ fn notes_name_only_messages_and_consumers_of_their_lesson() {
 /// times for the animations, the votes and the exercises.
 #[test]
 fn the_planned_time_of_each_lesson_covers_its_slides() {
-    for id in TALKS.into_iter().chain([HANDS_ON, INSIDE]) {
+    for id in TALKS.into_iter().chain([HANDS_ON, WORKSHOP, INSIDE]) {
         for (_, item) in Track::built_in(id).unwrap().lessons() {
             let program = program(&item.content.result_id().unwrap());
             let seconds = |kind: SlideKind| {

@@ -38,11 +38,15 @@ const SLIDES_VERSION: u32 = 2;
 /// The version of track files that has challenges.
 const CHALLENGES_VERSION: u32 = 3;
 
+/// The id of the workshop whose participants reach every lesson and challenge through its link.
+const WORKSHOP: &str = "workshop";
+
 /// Ids and sources of the built-in tracks.
-const BUILT_IN: [(&str, &str); 7] = [
+const BUILT_IN: [(&str, &str); 8] = [
     ("20-minute-talk", include_str!("../../../../www/tracks/20-minute-talk.track")),
     ("90-minute-workshop", include_str!("../../../../www/tracks/90-minute-workshop.track")),
     ("90-minute-hands-on", include_str!("../../../../www/tracks/90-minute-hands-on.track")),
+    (WORKSHOP, include_str!("../../../../www/tracks/workshop.track")),
     ("how-it-works-inside", include_str!("../../../../www/tracks/how-it-works-inside.track")),
     ("half-day", include_str!("../../../../www/tracks/half-day.track")),
     ("20-minutes", include_str!("../../../../www/tracks/20-minutes.track")),
@@ -51,7 +55,8 @@ const BUILT_IN: [(&str, &str); 7] = [
 
 /// Built-in tracks that are listed only while selected. Released links open them, and released
 /// files refer to their notes.
-pub(crate) const UNLISTED: [&str; 3] = ["90-minute-workshop", "20-minutes", "90-minutes"];
+pub(crate) const UNLISTED: [&str; 4] =
+    ["90-minute-hands-on", "90-minute-workshop", "20-minutes", "90-minutes"];
 
 /// Returns the built-in tracks with their ids.
 pub fn built_in() -> impl Iterator<Item = (&'static str, Track)> {
@@ -314,6 +319,13 @@ impl Track {
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn is_built_in(&self) -> bool {
         built_in().any(|(_, known)| known == *self)
+    }
+
+    /// Returns the fragment of the track's own link, if its slides show that as their only address.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn audience_fragment(&self) -> Option<String> {
+        let workshop = Self::built_in(WORKSHOP)?;
+        (workshop == *self).then(|| format!("#track={WORKSHOP}"))
     }
 
     /// Returns the localized title.

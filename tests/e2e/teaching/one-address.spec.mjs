@@ -1,0 +1,42 @@
+// The listed workshop, whose participants need only the track's link.
+import { expect, test } from '../page.mjs';
+import { ADDRESS, openTrack, present } from '../teaching.mjs';
+
+test.use({ viewport: { width: 1366, height: 650 } });
+
+const TRACK = 'workshop';
+
+test("the workshop's slides fit, and show no address but its link", async ({ page }) => {
+  await openTrack(page, TRACK);
+  await present(page);
+  const picker = page.getByRole('combobox', { name: 'Go to slide' });
+  const card = page.locator('.present-card');
+
+  const labels = await picker.locator('option', { hasText: /^\d+\. (Open the workshop|Challenge|Homework)/ }).allTextContents();
+  expect(labels).toHaveLength(7);
+  for (const label of labels) {
+    await picker.selectOption({ label });
+    await expect(card.locator('h1')).toHaveText(label.replace(/^\d+\. /, ''));
+    await expect(card.locator('.present-address')).toHaveText(`${ADDRESS}#track=${TRACK}`);
+    expect(await card.evaluate((element) => element.scrollHeight - element.clientHeight), label).toBe(0);
+  }
+});
+
+test('on a phone, that link lists the lessons and challenges, and opens each challenge', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const dialog = await openTrack(page, TRACK);
+  const rows = dialog.locator('.picker-item:not(.track-break) .picker-text');
+  const names = ['C1', 'C2', 'C3', 'C8', 'Challenge 1:', 'C9', 'Challenge 2:', 'C6', 'C7', 'C10', 'Challenge 3:', 'Challenge 4:', 'Challenge 5:'];
+  await expect(rows).toHaveText(names.map((name) => new RegExp(`^${name} `)));
+
+  for (const title of await rows.filter({ hasText: /^Challenge/ }).allTextContents()) {
+    await rows.filter({ hasText: title }).click();
+    await expect(page.locator('#task-title')).toHaveText(title);
+    await openTrack(page, TRACK);
+  }
+});
+
+test('the workshop is the only listed track for 90 minutes', async ({ page }) => {
+  const dialog = await openTrack(page, 'half-day');
+  await expect(dialog.locator('.track-entry', { hasText: /90.minute/ })).toHaveText([/8 lessons · 75 min/]);
+});
