@@ -24,6 +24,10 @@ const MOVED_QUESTIONS: [(&str, i64, i64); 5] = [
     ("core-12-delay-levels", 7_000, 4_800),
 ];
 
+/// Steps that have moved to the instant that they describe: the lesson, the released time and the
+/// current one. Each keeps its number, so links and notes still refer to it.
+const MOVED_STEPS: [(&str, i64, i64); 1] = [("03-2-demo-orderly", 33_000, 31_600)];
+
 fn released() -> impl Iterator<Item = [&'static str; 5]> {
     RELEASED.lines().map(|line| {
         line.splitn(5, '|').collect::<Vec<_>>().try_into().expect("a line has five columns")
@@ -79,10 +83,22 @@ fn assert_starts_with(id: &str, current: impl Iterator<Item = String>, released:
     assert_eq!(current.take(released.len()).collect::<Vec<_>>(), released, "lesson {id}");
 }
 
+/// Returns the times that the released steps of a lesson must have now.
+fn step_times(id: &str, released: &str) -> String {
+    let mut times: Vec<String> = released.split_whitespace().map(str::to_owned).collect();
+    for (_, from, to) in MOVED_STEPS.iter().filter(|(moved, ..)| *moved == id) {
+        if let Some(time) = times.iter_mut().find(|time| **time == from.to_string()) {
+            *time = to.to_string();
+        }
+    }
+    times.join(" ")
+}
+
 #[test]
 fn every_released_lesson_exists_and_keeps_its_beat_numbers() {
     for [id, beats, ..] in released() {
-        assert_starts_with(id, lesson(id).beats.iter().map(|beat| beat.at_ms.to_string()), beats);
+        let beats = step_times(id, beats);
+        assert_starts_with(id, lesson(id).beats.iter().map(|beat| beat.at_ms.to_string()), &beats);
     }
     if env::var_os("LOCKSTEP_FREEZE").is_some() {
         freeze();
@@ -95,7 +111,8 @@ fn released_beats_keep_their_order_in_the_source() {
     for [id, beats, ..] in released() {
         let mut in_source = lesson(id).beats;
         in_source.sort_by_key(|beat| beat.line);
-        assert_starts_with(id, in_source.iter().map(|beat| beat.at_ms.to_string()), beats);
+        let beats = step_times(id, beats);
+        assert_starts_with(id, in_source.iter().map(|beat| beat.at_ms.to_string()), &beats);
     }
 }
 

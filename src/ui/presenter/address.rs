@@ -116,17 +116,26 @@ pub(crate) fn track_address(track: &Track) -> Option<String> {
 pub(crate) fn slide_address(slide: &TextSlide, track: &Track) -> Option<String> {
     let own = slide.address.as_ref()?;
     if own.is_empty() || is_local(own) {
-        page_address().or_else(|| track_address(track))
+        let address = page_address().or_else(|| track_address(track))?;
+        match track.audience_fragment() {
+            Some(fragment) => Some(format!("{}{fragment}", address.split('#').next()?)),
+            None => Some(address),
+        }
     } else {
         Some(own.clone())
     }
 }
 
 /// Returns the address of the built-in challenge at `index`, which opens it under its slide's number.
+/// A track with a single address has that instead.
 pub(crate) fn challenge_address(track: &Track, index: usize) -> Option<String> {
     let fragment = track.items.get(index)?.challenge()?.fragment()?;
     let address = track_address(track)?;
     let page = address.split('#').next()?;
+    if let Some(fragment) = track.audience_fragment() {
+        return Some(format!("{page}{fragment}"));
+    }
+
     let number = track.challenge_number(index);
     Some(format!("{page}{fragment}{}{number}", challenge_number::PARAMETER))
 }

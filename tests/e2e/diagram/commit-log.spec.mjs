@@ -3,7 +3,7 @@ import { scene, token } from '../diagram.mjs';
 import { fixFrameTime } from '../frame-clock.mjs';
 import { showView } from '../header.mjs';
 import { overlaps } from '../overlaps.mjs';
-import { arrived, expect, openLesson, test } from '../page.mjs';
+import { arrived, expect, openLesson, test, until } from '../page.mjs';
 import { openFields } from '../workbench.mjs';
 
 const LEVELS = '07-3-what-level-3-means';
@@ -11,6 +11,11 @@ const LEVELS = '07-3-what-level-3-means';
 test.use({ viewport: { width: 1440, height: 900 } });
 
 const log = (page) => scene(page).locator('.log');
+
+async function openBroker(page, ms) {
+  await page.goto(`./#s=${LEVELS}&t=${ms}&inside=broker`);
+  await until(page, (now) => now.scenario === LEVELS && now.time === ms && !now.playing);
+}
 
 async function openLog(page) {
   await page.locator('.node-list').getByRole('button', { name: /^broker/ }).press('Enter');
@@ -32,7 +37,7 @@ const cardsIn = (area) =>
 const lastRecord = async (page) => (await cardsIn(log(page))).at(-1);
 
 test('a delayed message has a scheduled record, an index entry and then a second record', async ({ page }) => {
-  await openLesson(page, LEVELS, 3_100);
+  await openBroker(page, 3_100);
   await showView(page, 'Workbench');
   const level = (number) => cardsIn(scene(page).locator(`[data-subject=l${number}] > .card`));
   await expect(log(page)).toBeInViewport({ ratio: 1 });
@@ -44,7 +49,7 @@ test('a delayed message has a scheduled record, an index entry and then a second
   await scene(page).locator('g:has(> .log) ~ .tok', { hasText: 'A3' }).click();
   await expect(await openFields(page)).toContainText(/topic\s*SCHEDULE_TOPIC_XXXX.*queueId\s*2.*REAL_TOPIC\s*orders/);
 
-  await openLesson(page, LEVELS, 13_100);
+  await openBroker(page, 13_100);
   await expect.poll(() => lastRecord(page)).toBe('A3, @1719, orders q0, level cleared');
   await expect(log(page)).toBeInViewport({ ratio: 1 });
   // The numbered path links the second record to the first.
@@ -59,7 +64,7 @@ test('a delayed message has a scheduled record, an index entry and then a second
 test('a due message travels through the commit log', async ({ page }) => {
   // A slow frame would skip a part of the path.
   await fixFrameTime(page, 16);
-  await openLesson(page, LEVELS, 8_990);
+  await openBroker(page, 8_990);
   await expect(log(page)).toBeVisible();
   const passes = page.evaluate(() => new Promise((done) => {
     const sample = () => {

@@ -4,7 +4,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { QUEUE, WORKBENCH, scene, token } from '../diagram.mjs';
 import { openAt, settled } from '../focus-view.mjs';
 import { share, showView } from '../header.mjs';
-import { arrived, expect, openLesson, openText, state, test, until } from '../page.mjs';
+import { arrived, expect, openText, state, test, until } from '../page.mjs';
 import { WINDOWS, diagramFaults } from '../sizes.mjs';
 
 test.use({ viewport: WINDOWS.desktop.viewport });
@@ -163,7 +163,7 @@ async function contents(page) {
 const SMALL_SHOP = shop(4).replace('A1..A4 B1..B4 C1..C4 D1 E1 F1', 'A1..A3 B1 C1');
 const ORIGINS = [
   { name: 'a lesson', start: (page) => openAt(page, 'core-01-why-order-matters', 'b=4'), openNode: [] },
-  { name: 'a lesson with an open node', start: (page) => openLesson(page, '07-3-what-level-3-means', 3_100), openNode: ['Inside broker'] },
+  { name: 'a lesson with an open node', start: (page) => openAt(page, '07-3-what-level-3-means', 'b=1&inside=broker'), openNode: ['Inside broker'] },
   { name: 'the playground', start: (page) => open(page, SMALL_SHOP), openNode: [] },
 ];
 

@@ -6,7 +6,6 @@ test.use({ chosenScreen: 'workbench', viewport: { width: 1440, height: 900 } });
 
 test('the diagram shows the path of a message, and a state seeks to its start', async ({ page }) => {
   await openLesson(page, '07-3-what-level-3-means', 14_000);
-  await page.locator('.inside-close').click();
   await token(page, 'A3', 'q').click();
   await page.getByRole('button', { name: 'All states' }).click();
   const visited = page.locator('.life-state:enabled .life-name');
