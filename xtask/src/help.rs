@@ -206,6 +206,7 @@ failing run is shrunk, printed as a scenario and saved to a file.
 const REAL_BROKER: &str = "\
 Usage: cargo xtask real-broker [--release VERSION]... [--runs N] [--out DIR] [FILE...]
        cargo xtask real-broker --advice [--changed]
+       cargo xtask real-broker --labs [--lockstep PROGRAM]
        cargo xtask real-broker --spring [--out DIR]
 
 Gets RocketMQ through Maven, starts a cluster in a network namespace that has only
@@ -220,6 +221,11 @@ With --advice, checks the code of the lessons' \"In practice\" blocks against th
 releases that they name, and writes tests/real_broker/advice/checked.txt.
 
   --changed          only the blocks that are not in that record
+
+With --labs, unpacks the page's two lab projects, runs each before and after its fix,
+checks its messages, sockets and processes, and writes tests/real_broker/labs.txt.
+
+  --lockstep PROGRAM confirm the predictions with this `lockstep` instead of building it
 
 With --spring, starts the fixtures in tests/real_broker/spring with real Spring starters
 and binders, and records the effective settings of their consumers and producers.

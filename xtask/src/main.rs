@@ -9,6 +9,7 @@ mod bench;
 mod browser;
 mod build;
 mod help;
+mod labs;
 mod package;
 mod paths;
 mod process;
@@ -100,6 +101,7 @@ fn run(args: &[&str]) -> Result<ExitCode> {
         ("animation", []) => bench::animation()?,
         ("soak", rest) => return soak::soak(soak::parse_minutes(rest)?),
         ("real-broker", ["--advice", rest @ ..]) => return real_broker::advice::check(rest),
+        ("real-broker", ["--labs", rest @ ..]) => real_broker::labs::check(rest)?,
         ("real-broker", ["--spring", rest @ ..]) => real_broker::spring::record(rest)?,
         ("real-broker", rest) => return real_broker::record(&real_broker::Options::parse(rest)?),
         ("help", [topic]) => println!("{}", help::for_command(topic).unwrap_or(help::GENERAL)),

@@ -107,6 +107,7 @@ fn content_type(file: &Path) -> &'static str {
         "png" => "image/png",
         "woff2" => "font/woff2",
         "ico" => "image/x-icon",
+        "zip" => "application/zip",
         "txt" | "scn" => "text/plain; charset=utf-8",
         _ => "application/octet-stream",
     }

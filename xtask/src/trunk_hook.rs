@@ -7,7 +7,7 @@ use std::path::Path;
 use std::{env, fs};
 
 use crate::process::Process;
-use crate::{paths, setup, Error, Result};
+use crate::{labs, paths, setup, Error, Result};
 
 /// The environment variable that asks for a build for hosting, whatever the profile.
 pub const FOR_HOSTING: &str = "LOCKSTEP_FOR_HOSTING";
@@ -26,6 +26,9 @@ pub fn pre_build() -> Result {
 /// Completes the page in trunk's staging directory.
 pub fn post_build() -> Result {
     let staging = env::var_os("TRUNK_STAGING_DIR").ok_or("only trunk can run this hook")?;
+
+    // First, so that the offline copy and the single file include the archives.
+    labs::write_archives(Path::new(&staging))?;
 
     if is_for_hosting() {
         Process::new("node")?.args(["xtask/src/site/finish.mjs"]).args([staging]).exec()

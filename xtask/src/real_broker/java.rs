@@ -52,7 +52,8 @@ pub fn check_requirements() -> Result {
     )))
 }
 
-fn isolated() -> Result<Process> {
+/// Prepares a command that runs its further arguments in new namespaces.
+pub(super) fn isolated() -> Result<Process> {
     Ok(Process::new("unshare")?.args(UNSHARE).args(IN_NAMESPACE))
 }
 

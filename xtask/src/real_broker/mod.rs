@@ -3,6 +3,7 @@
 
 pub mod advice;
 mod java;
+pub mod labs;
 mod options;
 pub mod spring;
 
