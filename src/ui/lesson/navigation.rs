@@ -46,12 +46,16 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
     let position = use_teaching().position;
     let awaits_fix =
         frame.presenting && position.as_ref().is_some_and(|position| position.awaits_fix);
+    let is_interlude = frame.presenting
+        && position.as_ref().is_some_and(|position| position.interlude().is_some());
     // A run without steps is played like a video.
     let (back, second, primary) = match has_steps {
         true => {
             let second = (replay_icon(), text.replay(), view.on(Request::Replay));
             let label = if awaits_fix {
                 WorkshopText(frame.locale).show_fix()
+            } else if is_interlude {
+                Shell(frame.locale).next_beat()
             } else {
                 onward(frame, &view)
             };
