@@ -6,18 +6,19 @@ mod read;
 mod tests;
 mod write;
 
-use lockstep_scenario::Text;
+use lockstep_scenario::{load, Text};
 use lockstep_sim::base::ids::Ms;
 use serde::{Deserialize, Serialize};
 
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::Scenario;
-use crate::state::playground::Proposal;
+use crate::state::playground::{is_shop, Proposal};
 use crate::state::storage::{self, title_of, Area, File, Kind};
 pub(crate) use keep::FinishedLesson;
 pub(crate) use write::{DraftError, Problem};
 
-/// The start of a storage key. The title of the run's scenario follows.
+/// The start of a storage key. The title of the run's scenario follows, and a `+` for each
+/// other run of that title.
 const KEY_PREFIX: &str = "lockstep.lesson-draft.";
 
 const DRAFT: Kind = Kind {
@@ -135,20 +136,12 @@ impl Draft {
         draft
     }
 
-    /// Returns the stored draft of this scenario. If the run has changed since, only its title and
-    /// its edited steps are carried over.
+    /// Returns the stored draft of this run. If the run has changed since, only its title and its
+    /// edited steps are carried over.
     pub(crate) fn restored(mut self) -> Self {
-        let stored =
-            [Area::Tab, Area::Shared].into_iter().find_map(|area| storage::read(area, &self.key()));
-        let Some(stored) = stored.and_then(|json| serde_json::from_str::<Self>(&json).ok()) else {
-            return self;
-        };
+        let Some((_, stored)) = self.stored() else { return self };
         if stored.source == self.source {
             return stored;
-        }
-        // A saved lesson is safe, and another run starts another one.
-        if stored.is_saved() {
-            return self;
         }
 
         self.saved = stored.saved;
@@ -177,8 +170,9 @@ impl Draft {
         // Strings and integers always serialize.
         let json = serde_json::to_string(self).unwrap_or_default();
         let write = if self.is_saved() { storage::write_quietly } else { storage::write };
+        let key = self.key();
         for kind in [&DRAFT, &SHARED_DRAFT] {
-            write(kind, &self.key(), &json);
+            write(kind, &key, &json);
         }
     }
 
@@ -192,7 +186,60 @@ impl Draft {
         self.saved.as_ref().is_some_and(|saved| *saved == self.print())
     }
 
-    fn key(&self) -> String {
-        format!("{KEY_PREFIX}{}", title_of(&self.source))
+    /// Returns the stored drafts of runs with the same title, this tab's first.
+    fn namesakes(&self) -> Vec<(String, Self)> {
+        let title = title_of(&self.source);
+        let mut all = Vec::new();
+        for area in [Area::Tab, Area::Shared] {
+            for key in storage::keys(area, &format!("{KEY_PREFIX}{title}")) {
+                let draft = storage::read(area, &key)
+                    .and_then(|json| serde_json::from_str::<Self>(&json).ok());
+                all.extend(
+                    draft
+                        .filter(|draft| title_of(&draft.source) == title)
+                        .map(|draft| (key, draft)),
+                );
+            }
+        }
+        all
     }
+
+    /// Returns the stored draft of this run or of an earlier version of it, with its key.
+    fn stored(&self) -> Option<(String, Self)> {
+        let mut all = self.namesakes();
+        let same = all.iter().position(|(_, draft)| draft.source == self.source);
+        let index = same.or_else(|| {
+            all.iter().position(|(_, draft)| is_same_run(&draft.source, &self.source))
+        })?;
+        Some(all.swap_remove(index))
+    }
+
+    /// The draft of another run gives way only if its lesson is saved.
+    fn key(&self) -> String {
+        let own = self
+            .stored()
+            .or_else(|| self.namesakes().into_iter().find(|(_, draft)| draft.is_saved()));
+        match own {
+            Some((key, _)) => key,
+            None => {
+                storage::free_key(Area::Shared, &format!("{KEY_PREFIX}{}", title_of(&self.source)))
+            }
+        }
+    }
+}
+
+/// Whether two sources with one title are versions of one run. All runs of the shop have the same
+/// title, so they must also ask the same question and share half of the actions of the shorter one.
+fn is_same_run(first: &str, second: &str) -> bool {
+    if !is_shop(first) {
+        return true;
+    }
+    let (Ok(first), Ok(second)) = (load(first), load(second)) else { return false };
+
+    let [mut own, mut other] = [first.journal(), second.journal()];
+    own.retain(|(at_ms, _)| *at_ms > 0);
+    other.retain(|(at_ms, _)| *at_ms > 0);
+
+    let shared = own.iter().filter(|action| other.contains(action)).count();
+    first.framing.question == second.framing.question && 2 * shared >= own.len().min(other.len())
 }

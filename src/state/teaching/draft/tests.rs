@@ -249,3 +249,22 @@ fn a_draft_outlasts_its_tab_and_its_saved_lesson_can_be_continued() {
     assert_eq!(fresh(CRASH).finish(), draft.to_source().unwrap());
     assert_eq!(fresh("at 3s p1 sends B1\n").title, Prose::default());
 }
+
+#[test]
+fn a_draft_follows_its_run_after_a_rehearsal_and_no_other() {
+    let fresh = |actions: &str| Draft { title: Prose::default(), ..shop(actions) }.restored();
+    let mut draft = shop(CRASH);
+    draft.steps[0].caption = prose("Two messages.");
+    draft.steps[0].is_edited = true;
+    draft.save();
+
+    let other = fresh("at 4s p1 sends B1\n");
+    assert_eq!(other.title, Prose::default());
+    other.save();
+    assert_eq!(fresh(CRASH), draft);
+
+    draft.finish();
+    let longer = fresh(&format!("{CRASH}at 9s p1 sends B1\n"));
+    assert_eq!((&longer.title, &longer.steps[0]), (&draft.title, &draft.steps[0]));
+    assert_eq!(longer.finish(), draft.to_source().unwrap(), "it replaces the presented lesson");
+}
