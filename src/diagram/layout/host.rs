@@ -12,6 +12,7 @@ pub(super) const BUTTON_EM: f64 = 6.3;
 const LINE_WITH_BUTTON_EM: f64 = 16.0;
 /// Width of the button that opens a broker. In a narrow line it is only an icon.
 const OPEN_BUTTON_EM: f64 = 8.4;
+const LINE_WITH_OPEN_ICON_EM: f64 = 12.0;
 const LINE_WITH_OPEN_LABEL_EM: f64 = 25.0;
 
 impl Context<'_> {
@@ -69,7 +70,8 @@ impl Context<'_> {
 
         let is_closed_broker =
             matches!(host.id, ActionTarget::Broker(_)) && self.scene.inside.is_none();
-        let has_room = self.has_host_buttons(metrics) && line.w >= LINE_WITH_BUTTON_EM * metrics.px;
+        let has_room =
+            self.has_host_buttons(metrics) && line.w >= LINE_WITH_OPEN_ICON_EM * metrics.px;
         if is_closed_broker && has_room {
             line.take_right(metrics.gap());
             let side = metrics.control();

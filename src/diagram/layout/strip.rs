@@ -44,6 +44,8 @@ pub(crate) fn window<'a>(
     let latest = (strip.first + strip.chips.len() + strip.arriving).saturating_sub(count);
     let shown_deleted = if strip.first <= strip.deleted { count / 2 } else { 0 };
     let earliest = strip.first.saturating_sub(shown_deleted);
+    // The messages before the anchor give way if that makes room for all later ones.
+    let context = if strip.anchor >= latest { 0 } else { context };
     let mut first = strip.anchor.saturating_sub(context).max(earliest).min(latest);
     if let Some(pinned) = picture.pinned.and_then(|msg| strip.position(msg)) {
         first = first.max((pinned + 1).saturating_sub(count)).min(pinned);

@@ -206,8 +206,15 @@ fn columns(context: &Context<'_>, metrics: Metrics, mut area: Rect) -> Columns {
         row > 3
             && metrics.strip_width(1) + spare(1, row) < shelves_width(metrics, scene.extent.shelves)
     };
+    // The rows of several consumer groups need the width for their titles, more than unused slots do.
+    let has_long_titles = !is_playground && scene.lanes.iter().any(|lane| lane.most_readers > 1);
     while (spare(lane, row) < 0.0 || crowds_shelves(row)) && lane + row > 2 {
-        *(if row > 3 || row >= lane { &mut row } else { &mut lane }) -= 1;
+        let is_unused = has_long_titles && lane > longest.unwrap_or(0).max(2);
+        if row > 3 || row >= lane && !is_unused {
+            row -= 1;
+        } else {
+            lane -= 1;
+        }
     }
     // The queues get most of the remaining width, or all of it if the delay levels need it.
     let spare = spare(lane, row).max(0.0);
