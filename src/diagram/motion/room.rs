@@ -30,8 +30,9 @@ impl Drawing {
                 slide_strip(&mut self.picture, &end, &after);
             }
 
-            // A consumer's next message takes the place of a token once that has gone.
-            if let (Station::Consumer { .. }, Some(start)) = (leg.from, animation.left_at(0.0)) {
+            // The next message takes the place of a token once that has gone.
+            let has_next = matches!(leg.from, Station::Consumer { .. } | Station::Delay(_));
+            if let Some(start) = animation.left_at(0.0).filter(|_| has_next) {
                 self.picture.items.retain(|item| !is_displaced(item, &start));
             }
         }
