@@ -41,6 +41,8 @@ crate::catalogue! {
         nothing_delivered = "This expectation passes only because none of the messages it refers to was delivered. Check that the sends succeed and that a consumer subscribes to them", "该预期之所以通过，只是因为相关消息均未投递。请检查发送是否成功，以及是否有消费者订阅了这些消息";
         no_ordered_messages = "This expectation passes only because the delivered messages have no message group, so no ordering applies. Assign message groups, for example with `over 10 groups`", "该预期之所以通过，只是因为已投递的消息均未设置消息组，没有顺序要求。请为它们指定消息组，例如 `over 10 groups`";
         suspicious = "This line may not do what you intend", "这一行的效果可能与预期不符";
+        bars_in_question = "This `||` is read as the end of the question. Write each literal bar as `\\|`, and end the question with `||`", "这里的 `||` 被视为问题的结尾。普通的竖线请写成 `\\|`，并用 `||` 结束问题";
+        orderly_with_grpc = "`orderly` is the listener of the 4.x client, so these gRPC consumers get their messages in no order. Write `fifo`", "`orderly` 指 4.x 客户端的监听器，因此这些 gRPC 消费者收到的消息没有顺序。请改为 `fifo`";
     }
     with {
         unknown_encoding(line: u32) = "Line {line} is not valid UTF-8, and the file is not UTF-16 or GBK. Save it as UTF-8", "第 {line} 行不是有效的 UTF-8，文件也不是 UTF-16 或 GBK 编码。请另存为 UTF-8";
@@ -78,6 +80,7 @@ crate::catalogue! {
         after_the_run(until: &str) = "The run ends at {until}, before the time specified in this condition, so the condition cannot be fully checked. Extend the run with `run until TIME`", "模拟于 {until} 结束，此时还未到该条件指定的时间，因此无法完整验证该条件。请用 `run until TIME` 延长运行时间";
         unknown_message(label: &str) = "No message `{label}` is sent in this run. Check the spelling; names are case-sensitive", "本次运行没有发送消息 `{label}`。请检查拼写，名称区分大小写";
         unknown_series(name: &str) = "This run has no message series named `{name}`. Check the spelling; names are case-sensitive", "本次运行中不存在名为 `{name}` 的消息系列。请检查拼写，名称区分大小写";
+        every_send_rejected(topic: &str, kind: &str) = "Every send to `{topic}` is rejected, because its messages are of type {kind}. Give the topic that type, or change the messages", "发往 `{topic}` 的消息全部被拒绝，因为它们的类型是 {kind}。请把主题设为该类型，或修改消息";
         unused_series(name: &str) = "No message of the series `{name}` is sent, so this declaration has no effect. Check the spelling; names are case-sensitive", "没有发送消息系列 `{name}` 的任何消息，因此该声明不起作用。请检查拼写，名称区分大小写";
         unknown_tag(tag: &str) = "No message has the subscribed tag `{tag}`. Check its spelling here and in the send statements", "没有消息带有所订阅的标签 `{tag}`。请检查此处和发送语句中的拼写";
         unfinished_load(sent: u32, count: u32) = "The run ends after sending only {sent} of {count} ‹message|messages›. Extend it with `run until TIME`, or increase the send rate", "计划发送 {count} 条消息，但运行结束时只发送了 {sent} 条。请用 `run until TIME` 延长运行时间，或提高发送速率";
@@ -181,6 +184,9 @@ pub fn warning(locale: Locale, warning: &Warning) -> String {
         WarningKind::NoOrderedMessages => text.no_ordered_messages().to_owned(),
         WarningKind::UnknownMessage(label) => text.unknown_message(label),
         WarningKind::UnknownSeries(name) => text.unknown_series(name),
+        WarningKind::BarsInQuestion => text.bars_in_question().to_owned(),
+        WarningKind::OrderlyWithGrpc => text.orderly_with_grpc().to_owned(),
+        WarningKind::EverySendRejected(topic, kind) => text.every_send_rejected(topic, kind),
         WarningKind::UnusedSeries(name) => text.unused_series(name),
         WarningKind::UnknownTag(tag) => text.unknown_tag(tag),
         WarningKind::UnfinishedLoad(sent, count) => text.unfinished_load(*sent, *count),

@@ -183,3 +183,28 @@ fn strict_locks_that_can_never_have_a_majority_are_reported() {
     let acting = format!("{strict}set totalReplicas 3\nset enableSlaveActingMaster true\n");
     assert_eq!(found(&acting), []);
 }
+
+#[test]
+fn bars_that_may_be_a_tag_expression_are_reported() {
+    let asked =
+        |question: &str| found(&format!("{HEAD}{SEND}ask 4s {question}\nbeat 5s So.\n")).len();
+    assert_eq!(asked("Is TagA || TagB valid? yes * | no"), 1);
+    assert_eq!(asked("Which? TagA || TagB * | no"), 1);
+    assert_eq!(asked(r"Is TagA \|\| TagB valid? || yes * | no"), 0);
+    assert_eq!(asked("Choose one || yes * | no"), 0);
+}
+
+#[test]
+fn a_topic_that_rejects_every_send_is_reported_unless_that_is_expected() {
+    let text = format!("{}{SEND}", HEAD.replace("FIFO", "NORMAL"));
+    let rejected = W::EverySendRejected("orders".to_owned(), "FIFO");
+    assert_eq!(found(&text), [(rejected, "topic orders NORMAL 1 queue")]);
+    assert_eq!(found(&format!("{text}expect A1 not stored\n")), []);
+}
+
+#[test]
+fn an_orderly_group_of_grpc_consumers_is_reported() {
+    let text = format!("{HEAD}{SEND}").replace("c1 in g", "c1 in g grpc push");
+    assert_eq!(found(&text), []);
+    assert_eq!(found(&text.replace("fifo", "orderly")), [(W::OrderlyWithGrpc, "orderly")]);
+}

@@ -5,6 +5,8 @@ mod encoding;
 mod evidence;
 mod names;
 mod options;
+mod questions;
+mod sends;
 mod settings;
 mod source;
 mod values;
@@ -110,6 +112,12 @@ pub enum WarningKind {
     /// `lockInStrictMode` needs other replicas to agree, and without `enableSlaveActingMaster` a
     /// broker asks none.
     StrictLocksWithoutActingMaster,
+    /// A question's `||` is read as its end, but may be part of a tag expression.
+    BarsInQuestion,
+    /// A group is `orderly`, but its consumers are all gRPC clients, which need `fifo`.
+    OrderlyWithGrpc,
+    /// Every send to this topic is rejected, because its messages are of this other type.
+    EverySendRejected(String, &'static str),
 }
 
 impl Warning {
@@ -131,6 +139,7 @@ impl Warning {
             WarningKind::ThreadMax
             | WarningKind::NewerSetting(..)
             | WarningKind::ActingMasterWithGrpc
+            | WarningKind::OrderlyWithGrpc
             | WarningKind::OnlyForClassic(..)
             | WarningKind::OnlyForOrderly(..)
             | WarningKind::OnlyForConcurrent(_)
@@ -153,6 +162,8 @@ impl Warning {
             WarningKind::UnusualNumber(..) => "unusual-number",
             WarningKind::IgnoredLineBreak(_) => "ignored-line-break",
             WarningKind::ReadAsGbk(_) => "read-as-gbk",
+            WarningKind::BarsInQuestion => "ambiguous-question",
+            WarningKind::EverySendRejected(..) => "rejected-sends",
         }
     }
 }
@@ -170,9 +181,11 @@ pub fn warnings(text: &str, run: Option<&Evidence<'_>>) -> Vec<Warning> {
     found.extend(options::check(scenario));
     found.extend(settings::check(scenario, &program));
     found.extend(charts::check(scenario, &program));
+    found.extend(questions::check(scenario));
     found.extend(evidence::check(&program, run));
     if let Some(run) = run {
         found.extend(names::check(scenario, &program, run));
+        found.extend(sends::check(scenario, &program, run));
     }
     for warning in &mut found {
         warning.span = canonical.span(warning.span);

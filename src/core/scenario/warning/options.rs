@@ -12,6 +12,7 @@ use crate::input::with_line_feeds;
 use crate::syntax::action::{Action, ConsumerKind};
 use crate::syntax::ast::Scenario;
 use crate::syntax::extension::Extension;
+use crate::syntax::lex::lex;
 use crate::syntax::span::{split, Spanned};
 
 /// Reports group options that belong to a client stack which none of the group's consumers uses
@@ -83,6 +84,40 @@ pub(super) fn check(scenario: &Scenario) -> Vec<Warning> {
             let value = setting.span.end - line.base;
             let start = line.text[..value].rfind(option).unwrap_or(setting.span.start - line.base);
             found.push(Warning::new(line.span(start, value), kind));
+        }
+    }
+    found.extend(orderly_with_grpc(scenario, &stacks));
+    found
+}
+
+/// Reports the `orderly` of a group whose gRPC consumers are unordered. `stacks` says of each group
+/// whether it has a 4.x consumer, and whether it has a gRPC consumer.
+fn orderly_with_grpc(scenario: &Scenario, stacks: &BTreeMap<&str, (bool, bool)>) -> Vec<Warning> {
+    const ORDERLY: &str = "orderly";
+    let has_order_setting = |wanted: &str| {
+        actions(scenario).any(|(_, _, action)| match action {
+            Action::Group { name: group, settings, .. } | Action::Settings { group, settings } => {
+                let is_order = |one: &Spanned<_>| {
+                    matches!(one.value, GroupSetting::Pop(PopSetting::Orderly(_)))
+                };
+                group.value == wanted && settings.iter().any(is_order)
+            }
+            _ => false,
+        })
+    };
+
+    let mut found = Vec::new();
+    for (line, _, action) in actions(scenario) {
+        let Action::Group { name, listener: ListenerKind::Orderly, .. } = action else { continue };
+        if stacks.get(&*name.value) != Some(&(false, true)) || has_order_setting(&name.value) {
+            continue;
+        }
+
+        let tokens = lex(line.text, false).tokens;
+        if let Some(token) = tokens.iter().rfind(|token| token.text() == Some(ORDERLY)) {
+            let warning =
+                Warning::new(line.span(token.start, token.end), WarningKind::OrderlyWithGrpc);
+            found.push(warning.with_fix("fifo".to_owned()));
         }
     }
     found
