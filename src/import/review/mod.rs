@@ -320,9 +320,14 @@ impl Reviewer<'_> {
                 // gRPC consumers of messages that have no message group cannot want it.
                 let has_no_keys =
                     member.client.value.is_grpc() && system.sends_to(topic).next().is_some();
+                // It does not matter whether a consumer that asks for no order runs.
+                let is_unordered = member.is_doubtful() && member.is_orderly.is_certain;
                 if asks(member) {
                     self.consuming(group, member);
-                } else if !system.receives_in_order(group, member).is_certain && !has_no_keys {
+                } else if !system.receives_in_order(group, member).is_certain
+                    && !has_no_keys
+                    && !is_unordered
+                {
                     self.receiving(group, member);
                 }
             }

@@ -207,3 +207,17 @@ fn consumer_that_nothing_starts_is_still_checked() {
     assert_check(&without_retries, OrderlyListener, CannotTell, "may not run");
     assert_eq!(without_retries.verdict(RetryLimit), Some(CannotTell));
 }
+
+#[test]
+fn consumer_that_asks_for_no_order_is_no_doubt_although_nothing_starts_it() {
+    let code = "package mail;\nimport org.apache.rocketmq.client.consumer.*;\nclass Mails {\n\
+        void open() throws Exception {\nDefaultMQPushConsumer consumer = new DefaultMQPushConsumer(\"mails\");\n\
+        consumer.subscribe(\"mails\", \"*\");\n\
+        consumer.registerMessageListener((MessageListenerConcurrently) (msgs, context) -> null);\n\
+        consumer.start();\n}\n}\n";
+    let mut project = Project::default();
+    project.add("mail/src/main/java/mail/Mails.java", code);
+
+    let import = import_sources(&project.sources().unwrap(), &[], Locale::En);
+    assert_eq!(import.verdict(OrderlyListener), None, "{:?}", import.reviews);
+}
