@@ -11,7 +11,7 @@ use lockstep_sim::runtime::names::Names;
 const GRPC_SELECTOR: &str = "by message-group";
 const REMOTING_SELECTOR: &str = "by hash";
 const FIRST_GRPC_RELEASE: Version = Version(5, 0, 0);
-const DEFAULT_RELEASE: &str = "5.3";
+const DEFAULT_RELEASE: &str = "5.5";
 const DEFAULT_MAX_RECONSUME_TIMES: &str = "-1";
 const DEFAULT_RETRY_MAX_TIMES: &str = "16";
 
