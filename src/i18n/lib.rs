@@ -3,6 +3,8 @@
 
 pub mod actions;
 pub mod cli;
+#[doc(hidden)]
+pub mod code;
 pub mod commit_log;
 pub mod compare;
 mod compat;

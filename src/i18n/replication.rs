@@ -35,7 +35,7 @@ crate::catalogue! {
         started_without_data(broker: &str) = "{broker} started with an empty disk.", "{broker} 以空磁盘启动。";
         lost_with_disk(msg: &str, broker: &str) = "{msg} was lost because the disk of {broker} had failed.", "{broker} 的磁盘损坏，{msg} 因此丢失。";
         destroy_disk(broker: &str) = "Destroy the disk of {broker}", "损坏 {broker} 的磁盘";
-        master_down(master: &str) = "The master {master} is down, and no slave takes its place for this consumer group.", "主节点 {master} 已停机，没有从节点能接替它为该消费组提供服务。";
+        master_down(master: &str) = "The master {master} is down, and no slave can deliver the message to this consumer group.", "主节点 {master} 已停机，没有从节点能向该消费组投递这条消息。";
         no_locks(slave: &str) = "An orderly consumer needs the queue's lock, and it requests locks only from a master, not from the slave {slave}.", "顺序消费者需要持有队列锁，而它只向主节点申请锁，不会向从节点 {slave} 申请。";
         no_quorum(broker: &str) = "With lockInStrictMode, {broker} grants a lock only if a majority of totalReplicas agrees, and too few replicas are running.", "开启 lockInStrictMode 后，{broker} 须得到 totalReplicas 中过半副本的同意才授予锁，而运行中的副本不足。";
         no_peers(broker: &str) = "With lockInStrictMode, {broker} grants a lock only if a majority of totalReplicas agrees. It asks no other replica, because enableSlaveActingMaster is false.", "开启 lockInStrictMode 后，{broker} 须得到 totalReplicas 中过半副本的同意才授予锁。由于 enableSlaveActingMaster 为 false，它不会询问其他副本。";

@@ -156,7 +156,9 @@ impl SetupText {
             Key::LockInStrictMode => ("Locks need a majority", "加锁须过半副本同意", ""),
             Key::Latency => ("Network latency", "网络延迟", ""),
             Key::FailureRate => ("Failure rate", "失败率", ""),
-            Key::MaxAttempts => ("Attempts in the listener", "监听器内的尝试次数", ""),
+            Key::MaxAttempts => {
+                ("Attempts in your own listener code", "监听器自身代码中的尝试次数", "")
+            }
             Key::NextDelayLevel => ("Retry delay level", "重试的延迟级别", ""),
             Key::MessageModel => ("Message model", "消费模式", ""),
             Key::Idempotent => ("Idempotent listener", "幂等监听器", ""),
@@ -169,7 +171,9 @@ impl SetupText {
             Key::RestartDown => ("Time down", "停机时长", ""),
             _ => ("", "", ""),
         };
-        let name = key.property().map_or(name, |kind| kind.descriptor().name);
+        // RocketMQ has no `maxAttempts`: that is the name in Spring Cloud Stream.
+        let property = key.property().filter(|_| key != Key::MaxAttempts);
+        let name = property.map_or(name, |kind| kind.descriptor().name);
         (self.0.pick(en, zh), name)
     }
 

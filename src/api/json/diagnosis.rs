@@ -31,6 +31,7 @@ pub fn diagnosis_json(
         "guarantees": guarantees,
         "summary": super::summary::serialize(&diagnosis.summary),
         "conclusive": diagnosis.summary.is_conclusive(),
+        "notes": english(session.world()).reservations(session, diagnosis),
         "unaddressed": english(session.world()).unaddressed(&diagnosis.plan),
         "plan": diagnosis.after.as_ref().map(|_| plan_json(diagnosis, session, scenario)),
     })

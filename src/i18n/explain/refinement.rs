@@ -30,6 +30,10 @@ crate::catalogue! {
         committed_after_rollback(msg: &str, rolled_back: &str, committed: &str) = "{msg} was rolled back at {rolled_back}, but the commit at {committed} stored it. The broker does not look for an earlier decision.", "{msg} 已于 {rolled_back} 回滚，但 {committed} 的提交仍将其写入了队列。Broker 不会检查此前是否已有事务结果。";
         older_copy(at: &str) = "Each status check makes a new copy of the half message, and the decision at {at} applied to an older copy.", "每次回查都会生成半消息的新副本，而 {at} 的事务结果针对的是较早的副本。";
         renewed_for_dead(client: &str) = "{client} has died. Until the proxy notices, it renews the invisible time for {client}, so the wait can be longer.", "{client} 已经宕机。Proxy 发现之前仍会为它续期不可见时间，因此等待可能更久。";
+        receiver_died(client: &str) = "{client} died while it was waiting for messages, and the response went to its open request.", "{client} 在等待消息时宕机，响应发给了它尚未结束的请求。";
+        without_consumers(group: &str, from: &str, until: &str) = "{group} had no running consumer from {from} to {until}.", "从 {from} 到 {until}，{group} 没有运行中的消费者。";
+        young_queue(group: &str, msg: &str) = "The consumeFromWhere of {group} had no effect, so it also got older messages such as {msg}. The broker gives a new group offset 0 while a queue's first message is still stored and recent. To start elsewhere, reset the offsets.", "{group} 的 consumeFromWhere 没有生效，因此它也收到了 {msg} 等更早的消息。只要队列的第一条消息尚未删除且写入不久，Broker 就会让新消费组从位点 0 开始。如需从其他位置开始，请重置位点。";
+        has_offset(group: &str) = "The consumeFromWhere of {group} had no effect, because the group already had an offset. To start elsewhere, reset the offsets.", "{group} 已有消费位点，因此 consumeFromWhere 没有生效。如需从其他位置开始，请重置位点。";
         idle_threads(client: &str, idle: u16, threads: u16) = "{client} has {idle} idle ‹thread|threads› out of {threads}. The queue is the limit: it gets one call at a time.", "{client} 的 {threads} 个线程中有 {idle} 个空闲。瓶颈在于队列：每个队列同一时间只有一次调用。";
         for_consumer(client: &str, status: &str) = "For {client}: {status}", "对 {client} 而言：{status}";
         own_lag(client: &str, lag: u32) = "{client} has its own offsets, and its lag is {lag} ‹message|messages›.", "{client} 单独维护消费位点，目前堆积 {lag} 条消息。";
@@ -56,7 +60,7 @@ impl Speaker<'_> {
         notes
     }
 
-    fn refinement(&self, msg: MsgId, refinement: Refinement) -> Option<String> {
+    pub(crate) fn refinement(&self, msg: MsgId, refinement: Refinement) -> Option<String> {
         let (text, id, msg) = (RefinementText(self.locale), msg, &self.msg(msg));
         let (replication, broker) =
             (ReplicationText(self.locale), |id| self.party(Party::Broker(id)));
@@ -110,6 +114,14 @@ impl Speaker<'_> {
             Refinement::IdleThreads { client, idle, threads, .. } => {
                 text.idle_threads(self.client(client), idle, threads)
             }
+            Refinement::ReceiverDied { client, .. } => text.receiver_died(self.client(client)),
+            Refinement::WithoutConsumers { group, from_ms, until_ms, .. } => {
+                text.without_consumers(self.group(group), &clock(from_ms), &clock(until_ms))
+            }
+            Refinement::StartIgnored { group, has_offset: true, .. } => {
+                text.has_offset(self.group(group))
+            }
+            Refinement::StartIgnored { group, .. } => text.young_queue(self.group(group), msg),
             Refinement::AwaitsSlaves => replication.awaits_slaves().to_owned(),
             Refinement::SendStatus { status, .. } => self.send_status(msg, status),
             Refinement::DiskLost { broker, on_restart, .. } => self.disk_lost(broker, on_restart),

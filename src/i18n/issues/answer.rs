@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use lockstep_analysis::diagnose::{Cause, Diagnosis, Issue, RemedyKind, RootFactor};
+use lockstep_analysis::counterfactual::Change;
+use lockstep_analysis::diagnose::{Cause, Diagnosis, Issue, Remedy, RemedyKind, RootFactor};
 use lockstep_sim::session::Session;
 
 use super::{IssueText, RemedyText};
 use crate::explain::PageText;
 use crate::sentence::Speaker;
 use crate::summary::verdict;
-use crate::sweep::SweepText;
 
 impl Speaker<'_> {
     /// Formats a diagnosis as lines, without its evidence, replays and alternative changes.
@@ -32,7 +32,7 @@ impl Speaker<'_> {
             if let Some(consumer) = issue.bad_consumer {
                 lines.push(format!("    {}", self.bad_consumer(consumer)));
             } else if let Some(RootFactor::Limit(limit)) = &issue.factor {
-                lines.push(format!("    {}", SweepText(self.locale).why(limit)));
+                lines.push(format!("    {}", self.bottleneck(limit)));
             } else if matches!(issue.cause, Cause::Status { .. }) {
                 lines.push(format!("    {}", self.first_cause(issue)));
             }
@@ -88,13 +88,9 @@ impl Speaker<'_> {
         page.sourced(title, &page.labelled(&self.group_list(&Vec::from_iter(groups)), &total))
     }
 
-    /// Returns the advice for the worst issue's cause, or for its symptom if no remedy stands `first`.
+    /// Returns the advice for the worst issue's symptom, if no remedy stands `first`.
     fn opening_advice(&self, diagnosis: &Diagnosis, first: &[RemedyText]) -> Option<String> {
         let worst = diagnosis.issues.first()?;
-        if let Some(advice) = self.advice_for_cause(worst) {
-            return Some(advice.to_owned());
-        }
-
         let reason = self.unaddressed(&diagnosis.plan).filter(|_| first.is_empty())?.to_owned();
         Some(match self.general_advice(worst) {
             Some(advice) => self.two(reason, advice.to_owned()),
@@ -115,31 +111,34 @@ impl Speaker<'_> {
                 .symptoms
                 .iter()
                 .any(|one| plan.effects.iter().any(|effect| effect.kind == one.kind));
-            let has_step = issue.remedies.iter().any(|one| one.is_recommended);
-            let best = issue.remedies.iter().min_by_key(|one| one.is_harmful);
+            let step = issue.remedies.iter().position(|one| one.is_recommended);
+            let recovery = issue.remedies.iter().position(is_recovery);
+            let setting =
+                issue.remedies.iter().position(|one| one.change.is_some() && !is_recovery(one));
 
-            for remedy in &issue.remedies {
-                let is_advice = remedy.change.is_none();
-                let is_chosen = if is_worst {
-                    is_advice && !has_step || Some(remedy) == best && !is_planned
+            for (position, remedy) in issue.remedies.iter().enumerate() {
+                let is_before_step = step.is_some_and(|step| position < step);
+                let is_chosen = if remedy.change.is_none() {
+                    is_worst || is_before_step || !is_reduced
                 } else {
-                    is_advice && !is_reduced
+                    Some(position) == recovery
+                        || Some(position) == setting && is_worst && !is_planned
                 };
-                if !is_chosen {
+                if !is_chosen || remedy.is_recommended {
                     continue;
                 }
 
                 let mut text = self.remedy(issue, remedy);
                 // Fixing the listener has no cost to warn of.
                 text.trade_off.take_if(|_| remedy.kind == RemedyKind::FixListener);
-                if first.contains(&text) || last.contains(&text) {
+                if first.iter().chain(&last).any(|known: &RemedyText| known.setting == text.setting)
+                {
                     continue;
                 }
 
                 // Before a plan, a setting that it has left out would read as one of its steps.
-                if is_worst
-                    && (is_advice || plan.steps.is_empty() || remedy.resumes_at_ms.is_some())
-                {
+                let is_left_out = Some(position) == setting && !plan.steps.is_empty();
+                if is_worst && !is_left_out && (is_before_step || step.is_none()) {
                     first.push(text);
                 } else {
                     last.push(text);
@@ -168,4 +167,8 @@ impl Speaker<'_> {
         }
         lines
     }
+}
+
+fn is_recovery(remedy: &Remedy) -> bool {
+    remedy.change.as_ref().is_some_and(Change::is_now)
 }

@@ -2,7 +2,7 @@
 
 use lockstep_analysis::diagnose::{BadConsumer, Cause, Held, RootFactor, SecondCause};
 use lockstep_analysis::diagnose::{Issue, Problem};
-use lockstep_analysis::sweep::Bottleneck;
+use lockstep_analysis::sweep::{Bottleneck, Throughput};
 use lockstep_sim::base::ids::Party;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::pop::{GrpcKind, SimpleMode};
@@ -17,14 +17,30 @@ impl Speaker<'_> {
     /// Returns the figure that an example of one message does not show.
     pub(super) fn trigger(&self, issue: &Issue) -> Option<String> {
         let text = IssueText(self.locale);
-        let Cause::Problem { problem, .. } = issue.cause else { return None };
-
         let is_push = |one: &Process| one.grpc().is_some_and(|one| one.kind == GrpcKind::Push);
         let is_not_renewed = |group| {
             !self.world.shared.model.proxy_renews()
                 && self.world.clients.iter().any(|one| one.group() == group && is_push(one))
         };
 
+        let exceeds_limit = |group, attempts: u32| {
+            is_not_renewed(group)
+                && i64::from(attempts)
+                    > i64::from(self.world.shared.group(group).pop.retry_max_times) + 1
+        };
+
+        let problem = match issue.cause {
+            Cause::RetriesExhausted { group, attempts, .. }
+            | Cause::Problem { problem: Problem::GivenUp { group, attempts, .. }, .. }
+                if exceeds_limit(group, attempts) =>
+            {
+                return Some(
+                    self.two(text.counted_anew().to_owned(), text.not_renewed().to_owned()),
+                );
+            }
+            Cause::Problem { problem, .. } => problem,
+            _ => return None,
+        };
         match problem {
             Problem::Poison { group, failures, limit: Some(limit), .. }
                 if failures > limit && is_not_renewed(group) =>
@@ -82,6 +98,15 @@ impl Speaker<'_> {
         self.two(lead, cause)
     }
 
+    /// Names what limits the throughput, or the slowdown without which it would suffice.
+    pub(super) fn bottleneck(&self, limit: &Throughput) -> String {
+        let Some(usual_ms) = limit.usual_call_ms() else {
+            return SweepText(self.locale).why(limit);
+        };
+        let call_ms = (limit.service_ms - limit.pause_ms).round() as i64;
+        IssueText(self.locale).slower_calls(&duration(call_ms), &duration(usual_ms))
+    }
+
     pub(super) fn root_factor(&self, factor: &RootFactor) -> String {
         let text = IssueText(self.locale);
         match *factor {
@@ -91,7 +116,7 @@ impl Speaker<'_> {
                     let during = text.during(&clock(*period.start()), &clock(*period.end()));
                     capacity = self.two(during, capacity);
                 }
-                let described = self.two(capacity, SweepText(self.locale).why(limit));
+                let described = self.two(capacity, self.bottleneck(limit));
                 if !limit.is_limited_by_pauses() {
                     return described;
                 }
@@ -128,6 +153,7 @@ impl Speaker<'_> {
 pub(super) fn title(factor: &RootFactor) -> Option<(&'static str, &'static str)> {
     Some(match factor {
         RootFactor::Limit(limit) if limit.is_limited_by_pauses() => ("Pauses after failures limit the throughput", "失败后的暂停限制了吞吐量"),
+        RootFactor::Limit(limit) if limit.usual_call_ms().is_some() => ("Listener calls became slower", "监听器调用变慢"),
         RootFactor::Limit(limit) => match limit.bottleneck {
             Bottleneck::MessageGroup(_) => ("One message group limits the throughput", "单个消息组限制了吞吐量"),
             Bottleneck::Queues => ("The queues limit the throughput", "队列限制了吞吐量"),

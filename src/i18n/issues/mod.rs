@@ -4,7 +4,6 @@ mod advice;
 mod answer;
 mod factor;
 mod notes;
-mod remedy_code;
 mod remedy_table;
 mod text;
 mod titles;
@@ -20,12 +19,15 @@ use lockstep_analysis::summary::Summary;
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
+use remedy_table::Wording;
 pub(crate) use text::IssueText;
 pub use titles::cause_titles;
 
+use crate::code::remedy as remedy_code;
 use crate::explain::page::section;
 use crate::explain::{PageText, Quoted};
 use crate::sentence::Speaker;
+use crate::sweep::rate;
 use crate::symptoms::ObservationText;
 use crate::{left, number, resolve_plurals, span};
 
@@ -157,6 +159,19 @@ impl Speaker<'_> {
     fn qualified_cause(&self, issue: &Issue) -> String {
         let (text, cause) = (IssueText(self.locale), self.cause(&issue.cause));
         let Cause::Problem { problem, .. } = issue.cause else { return cause };
+        // The limit states the rates.
+        if let (Problem::FallsBehind { group, topic, waiting, waited_ms, .. }, Some(_)) =
+            (problem, &issue.factor)
+        {
+            let waiting = number(waiting.into());
+            return text.falls_behind(
+                self.group(group),
+                self.topic(topic),
+                &waiting,
+                &left(waited_ms),
+            );
+        }
+
         let how = match (problem, issue.advice) {
             (Problem::Lost { .. }, Some(Missing::SyncFlush)) => text.not_flushed(),
             (Problem::Lost { .. }, Some(Missing::Retention)) => text.deleted(),
@@ -253,7 +268,6 @@ impl Speaker<'_> {
         Some(match plan.unaddressed? {
             Unaddressed::Recovered => text.recovered(),
             Unaddressed::TradeOff => text.only_trade_offs(),
-            Unaddressed::RunTooShort => text.run_too_short(),
             Unaddressed::NotReplayed => text.not_replayed(),
             _ => text.no_change_found(),
         })
@@ -366,6 +380,24 @@ impl Speaker<'_> {
         RemedyText { code: joint.or(text.code), ..text }
     }
 
+    /// Returns the wording of a remedy's kind, or of the special case that its values make it.
+    fn wording(&self, remedy: &Remedy) -> Option<(Wording, Wording)> {
+        let (setting, trade_off) = remedy_table::wording(remedy.kind)?;
+        let topic = remedy.topic.map(|id| &self.world.shared.names.topics[id.index()]);
+        let has_shrunk = topic.is_some_and(|topic| i64::from(topic.write_queues) < remedy.value);
+
+        Some(match remedy.kind {
+            _ if remedy.retry_limit.is_some_and(|limit| limit.is_temporary) => {
+                (remedy_table::SET_ASIDE, trade_off)
+            }
+            RemedyKind::ReadQueues if has_shrunk => (remedy_table::SHRINK, trade_off),
+            RemedyKind::MoreConsumers if !remedy_code::resizes(remedy) => {
+                remedy_table::ONLY_CONSUMERS
+            }
+            _ => (setting, trade_off),
+        })
+    }
+
     fn remedy_leaving(
         &self,
         remedy: &Remedy,
@@ -389,20 +421,30 @@ impl Speaker<'_> {
                         remedy.consumer.map_or("", |client| self.client(client)).to_owned()
                     }
                     (1, "time") => span(remedy.value),
+                    (1, "added") => remedy_code::added_consumers(remedy).to_string(),
                     (1, _) => value.clone(),
                     _ => part.to_owned(),
                 }
             });
-            parts.collect::<String>()
+            resolve_plurals(parts.collect())
         };
-        let wording = remedy_table::wording(remedy.kind)
-            .map(|(setting, trade_off)| (fill(setting), fill(trade_off)));
+        let wording =
+            self.wording(remedy).map(|(setting, trade_off)| (fill(setting), fill(trade_off)));
         let (mut setting, mut trade_off) = wording.unwrap_or_default();
         if let Some(limit) = remedy.retry_limit {
             if remedy.kind != RemedyKind::RetryLimit {
                 setting = self.two(setting, text.with_limit(limit.retries));
             }
-            trade_off = self.two(text.outlasts(&span(limit.outage_ms)), trade_off);
+            let outage = span(limit.outage_ms);
+            trade_off = if limit.is_temporary {
+                self.two(trade_off, text.outlasts_briefly(&outage))
+            } else {
+                self.two(text.outlasts(&outage), trade_off)
+            };
+        }
+        if let Some([before, after]) = &remedy.capacities {
+            trade_off = self
+                .two(text.lower_capacity(&rate(before.capacity), &rate(after.capacity)), trade_off);
         }
         if remedy.is_harmful && !remedy.is_recommended || remedy.kind.is_trade_off() {
             setting = PageText(self.locale).labelled(text.harmful(), &setting);
@@ -417,9 +459,6 @@ impl Speaker<'_> {
         if !remedy.side_effects.is_empty() {
             trade_off = self.two(trade_off, text.side_effects(&self.effects(&remedy.side_effects)));
         }
-        if let Some(count) = remedy.later_duplicates {
-            trade_off = self.two(trade_off, text.later_duplicates(&number(count.into())));
-        }
         if let Some(count) = remedy.overtaking_calls {
             trade_off = self.two(trade_off, text.overtaking_calls(&number(count.into())));
         }
@@ -431,7 +470,6 @@ impl Speaker<'_> {
                 .two(trade_off, PageText(self.locale).leaves(&self.msg(earlier), &self.msg(later)));
         }
         let measured = remedy.change.as_ref().map(|_| match remedy.resumes_at_ms {
-            Some(at_ms) if remedy.retry_limit.is_some() => text.given_up(&crate::clock(at_ms)),
             Some(at_ms) => text.resumes(&crate::clock(at_ms)),
             None if !remedy.effects.is_empty() => self.effects(&remedy.effects),
             None if remedy.is_complete => text.gone().to_owned(),

@@ -20,11 +20,13 @@ const MIN_PERCENT: u32 = 5;
 
 impl Speaker<'_> {
     /// Describes what the figures or the guarantees show although no issue has it.
-    pub(crate) fn reservations(&self, session: &Session, diagnosis: &Diagnosis) -> Vec<String> {
+    pub fn reservations(&self, session: &Session, diagnosis: &Diagnosis) -> Vec<String> {
         let text = IssueText(self.locale);
         let figures = diagnosis.summary.total();
         let has = |kind| diagnosis.symptoms().any(|one| one.kind == kind);
-        let mut notes = Vec::new();
+        let circumstances = diagnosis.notes.iter();
+        let mut notes: Vec<String> =
+            circumstances.filter_map(|(msg, note)| self.refinement(*msg, *note)).collect();
 
         if figures.is_stalled && !has(SymptomKind::Stalled) {
             let time = left(figures.longest_stall_ms);
@@ -104,7 +106,11 @@ impl Speaker<'_> {
 
         // The burst with which a producer catches up says nothing about the traffic.
         let Some(limit) = backlog.limit.clone().filter(|_| !has_held_sends) else { return note };
+        let is_slowdown = limit.usual_call_ms().is_some();
         let note = self.two(note, self.root_factor(&RootFactor::Limit(limit)));
+        if is_slowdown {
+            return note;
+        }
         self.two(note, IssueText(self.locale).try_sizing().to_owned())
     }
 }

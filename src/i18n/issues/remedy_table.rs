@@ -1,5 +1,5 @@
-//! The wording of each remedy. `{group}`, `{consumer}`, `{topic}`, `{value}` and `{time}` stand for
-//! its details.
+//! The wording of each remedy. `{group}`, `{consumer}`, `{topic}`, `{value}`, `{time}` and `{added}`
+//! stand for its details.
 
 use lockstep_analysis::diagnose::RemedyKind as Kind;
 
@@ -11,11 +11,23 @@ pub(super) const RESETS_GROUP: Wording = (
     "`updateSubGroup` 会重置所有未指定的选项，例如 `-d`。",
 );
 pub(super) const SLAVE_FAULTS: Wording = (
-"A 5.3.2 or 5.3.3 slave loses topics that have a type, such as FIFO. A 5.5.0 slave fails to copy consumer offsets, so a switch can repeat whole queues.",
-"5.3.2 和 5.3.3 的从节点会丢失带类型（如 FIFO）的主题。5.5.0 的从节点无法同步消费位点，切换后可能重复消费整个队列。");
+"A 5.3.2 or 5.3.3 slave loses topics that have a type, such as FIFO. A 5.5.0 slave fails to copy consumer offsets, so a switch can repeat whole queues; 5.5.1 fixes that.",
+"5.3.2 和 5.3.3 的从节点会丢失带类型（如 FIFO）的主题。5.5.0 的从节点无法同步消费位点，切换后可能重复消费整个队列；5.5.1 已修复此问题。");
 const MOVES_KEYS: Wording = (
     "Sharding keys move to other queues, so stop sending and drain the topic first.",
     "分区键会被映射到其他队列，因此须先停止发送并消费完存量消息。",
+);
+pub(super) const SET_ASIDE: Wording = (
+    "For now, lower the retry limit of {group} to {value}, so that a failing message is set aside in the dead-letter queue.",
+    "暂时把 {group} 的重试上限调低到 {value}，让持续失败的消息尽快转入死信队列。",
+);
+pub(super) const SHRINK: Wording = (
+    "To remove queues, lower only the write queues of {topic} first. Keep {value} read queues until the producers have the new route and the removed queues are drained.",
+    "缩减队列时，先只调低 {topic} 的写队列数。在生产者获取新路由、待移除的队列消费完之前，保持读队列数为 {value}。",
+);
+pub(super) const ONLY_CONSUMERS: (Wording, Wording) = (
+    ("Add {added} ‹consumer|consumers› to {group}.", "为 {group} 增加 {added} 个消费者。"),
+    ("More calls run at once against downstream services.", "下游服务会承受更多并发调用。"),
 );
 const APPLICATION: Wording = ("This needs a change to the application.", "需要修改应用代码。");
 
@@ -48,8 +60,8 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("Retry inside the listener of {group}, for up to {value} attempts. In Spring Cloud Stream, this is `maxAttempts`.", "在 {group} 的监听器内部重试，最多尝试 {value} 次。在 Spring Cloud Stream 中对应 `maxAttempts`。"),
             ("The thread is occupied between attempts, and a message that fails them all is still dropped.", "两次尝试之间线程仍被占用；所有尝试都失败的消息仍会被丢弃。")),
         Kind::DeadLetterHandling => (
-            ("Monitor the dead-letter queue of {group}. Fix the message or the listener, then send the message again.", "监控 {group} 的死信队列。修正消息或监听器后，重新发送该消息。"),
-            ("The message is then processed after later ones of its message group, unless the listener holds those back.", "除非监听器暂存同一消息组的后续消息，否则重新发送的消息会晚于它们处理。")),
+            ("Repair what made the listener of {group} fail. Then send its dead letters again; the command shows whether there are any.", "排除导致 {group} 的监听器失败的原因，然后重新发送死信；可用下面的命令查看是否存在死信。"),
+            ("They arrive after later messages of their message groups, and a new send reaches every consumer group of the topic.", "它们会晚于同一消息组的后续消息到达，而且重新发送的消息会投递给该主题的每个消费组。")),
         Kind::SingleMessageBatches => (
             ("Set `consumeMessageBatchMaxSize` to 1 in {group}.", "把 {group} 的 `consumeMessageBatchMaxSize` 设为 1。"),
             ("Each message needs its own listener call.", "每条消息都需要单独调用一次监听器。")),
@@ -153,7 +165,7 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("Give {topic} {value} queues on each broker.", "把 {topic} 在每个 Broker 上的队列数设为 {value}。"),
             MOVES_KEYS),
         Kind::MoreConsumers => (
-            ("Give {topic} {value} queues on each broker, and add consumers to {group}.", "把 {topic} 在每个 Broker 上的队列数设为 {value}，并为 {group} 增加消费者。"),
+            ("Give {topic} {value} queues on each broker, and add {added} ‹consumer|consumers› to {group}.", "把 {topic} 在每个 Broker 上的队列数设为 {value}，并为 {group} 增加 {added} 个消费者。"),
             MOVES_KEYS),
         Kind::ReadQueues => (
             ("Keep {value} read queues in {topic} until they are drained.", "在存量消息消费完之前，保持 {topic} 的读队列数为 {value}。"),
@@ -213,7 +225,7 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("Set `brokerRole=SYNC_MASTER`, and treat every status other than `SEND_OK` as unconfirmed.", "设置 `brokerRole=SYNC_MASTER`，并把 `SEND_OK` 以外的状态都视为未确认。"),
             ("Each send waits for a slave, and a message whose send is still waiting can be lost.", "每次发送都要等待从节点，而仍在等待确认的消息依然可能丢失。")),
         Kind::AutomaticFailover => (
-            ("Let a slave become master automatically, with the controller (5.x) or DLedger.", "使用 Controller（5.x）或 DLedger，让从节点自动切换为主节点。"),
+            ("Let a slave become master automatically, with the controller or, on 4.x, with DLedger.", "使用 Controller（4.x 则使用 DLedger），让从节点自动切换为主节点。"),
             ("Sends still fail during the switch, and it needs more nodes. Without synchronous replication, acknowledged messages can be lost. Lockstep does not simulate it.", "切换期间发送仍会失败，而且需要更多节点。如果不使用同步复制，已确认的消息可能丢失。Lockstep 不模拟这一功能。")),
         Kind::Upgrade => (
             ("Upgrade to RocketMQ {value}.", "升级到 RocketMQ {value}。"),
@@ -222,7 +234,7 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("Keep the retry settings of {group}: the failures ended, and a retry processed each of these messages.", "保持 {group} 的重试配置不变：故障结束后，这些消息都已通过重试处理成功。"),
             ("Later messages wait during the failures. A lower retry limit would dead-letter good messages instead.", "故障期间后续消息须等待。若调低重试上限，正常的消息反而会进入死信队列。")),
         Kind::FixListener => (
-            ("Find out why the listener of {group} fails, and fix it or the service that it depends on.", "查明 {group} 的监听器为何失败，并修复监听器或它所依赖的服务。"),
+            ("Find out why the listener of {group} fails, and repair it, its data or the service that it depends on.", "查明 {group} 的监听器为何失败，并修复监听器、相关数据或它所依赖的服务。"),
             ("Until then, the messages are retried up to the retry limit, if there is one.", "修复之前，消息会持续重试，直至达到重试上限（如已设置）。")),
         Kind::RepairConsumer => (
             ("Repair or replace {consumer}, so that it works like the other consumers of {group}.", "修复或替换 {consumer}，使其与 {group} 的其他消费者表现一致。"),
@@ -230,6 +242,18 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
         Kind::Recovery => (
             ("End the incident: {value}.", "结束当前故障：{value}。"),
             ("This does not prevent it from happening again.", "此操作不能防止故障再次发生。")),
+        Kind::BoundedCalls => (
+            ("Find what the slow calls of {group} wait for, for example with a thread dump. Repair that, and give it a timeout.", "查明 {group} 的慢调用在等待什么（例如抓取线程转储），修复该问题，并为其设置超时。"),
+            ("A timeout turns a stuck call into a failure, which is retried. Work that always needs longer would fail in every attempt.", "超时会使卡住的调用失败并被重试。耗时总是超过该时限的处理，每次尝试都会失败。")),
+        Kind::CatchErrors => (
+            ("In the listener of {group}, catch the errors that no retry cures: store the message, raise an alert and return success.", "在 {group} 的监听器中捕获重试无法解决的错误：保存消息、发出告警，然后返回成功。"),
+            ("Later messages of its message group overtake it, unless the listener stores those too.", "除非监听器同时保存同一消息组的后续消息，否则它们会先被处理。")),
+        Kind::InvestigateHang => (
+            ("Find out why the consumer hung, for example in garbage collection.", "查明消费者为何假死（例如垃圾回收）。"),
+            ("Killing it shortens only a hang that outlasts its locks or invisible times.", "只有假死的时间超过锁或不可见时间，终止进程才能缩短等待。")),
+        Kind::CheckResetTarget => (
+            ("Check the target of an offset reset before you run it.", "重置位点之前先确认目标位置。"),
+            ("Skipped messages come back only with a reset to before them, which repeats the later ones too.", "被跳过的消息只有把位点重置到它们之前才会重新投递，其后的消息也会重复。")),
         _ => return None,
     })
 }
@@ -243,7 +267,7 @@ mod tests {
         for kind in Kind::ALL {
             let (setting, trade_off) = wording(*kind).unwrap_or_else(|| panic!("{kind:?}"));
             for ((en, zh), name) in [setting, trade_off].into_iter().flat_map(|text| {
-                ["{group}", "{topic}", "{value}", "{time}"].map(|name| (text, name))
+                ["{group}", "{topic}", "{value}", "{time}", "{added}"].map(|name| (text, name))
             }) {
                 assert_eq!(en.contains(name), zh.contains(name), "{kind:?} {name}");
             }

@@ -26,8 +26,9 @@ crate::catalogue! {
         needs_wait = "A 4.x consumer waits for running calls only with `awaitTerminationMillisWhenShutdown`.", "4.x 消费者只有设置了 `awaitTerminationMillisWhenShutdown` 才会等待正在执行的调用。";
         late_dead_letter = "On this release, a dead letter can first wait in a delay level, by default for up to 2 h.", "在该版本中，死信可能先在延迟级别中等待，默认最长 2 小时。";
         initial_queues = "The replay has these queues from its start.", "重放从一开始就使用这些队列。";
+        assumes_success = "The replay assumes that the repaired calls succeed.", "重放时假定修复后的调用都能成功。";
         unlock_delay = "This client version delays the unlock when a rebalance, such as after a join, moves a queue with cached messages. The pause ends by itself.", "重平衡（例如有消费者加入）移走仍有缓存消息的队列时，该版本会延迟解锁。停顿会自行结束。";
-        not_renewed = "This proxy does not renew the invisible time during the retries.", "该版本的 Proxy 不会在重试期间续期不可见时间。";
+        not_renewed = "This proxy does not renew the invisible time, so retries beyond it repeat the whole batch, also after later messages.", "该版本的 Proxy 不会续期不可见时间，重试超过该时间后整批消息会重复投递，甚至晚于后续消息。";
         try_sizing = "If such waits matter, use Sizing (`lockstep sweep`) to find the queues or threads for this traffic.", "如果不能接受这样的等待，可用容量规划（`lockstep sweep`）确定这种流量需要的队列数或线程数。";
         needs_slave = "With `inSyncReplicas=2`, sends can fail while no slave is in sync.", "设置 `inSyncReplicas=2` 后，没有保持同步的从节点时，发送可能失败。";
         second_cause_unknown = "That cause was not identified.", "该原因未能确定。";
@@ -40,7 +41,6 @@ crate::catalogue! {
         slow_consumer = "One consumer is slow", "某个消费者处理缓慢";
         recovered = "Change nothing for the first finding: the retries outlasted the failures.", "第一个问题无需修改：重试撑过了这次故障。";
         only_trade_offs = "No change is recommended for the first finding: each one that helps makes something else worse.", "第一个问题没有建议的修改：每种有效的修改都会使其他方面变差。";
-        run_too_short = "The first finding needs the retry limit that it lists. This run is too short to show the effect.", "第一个问题需要设置其中列出的重试上限。本次运行时间太短，无法体现效果。";
         not_replayed = "No setting was found that prevents the first finding. That finding lists what to do instead.", "没有找到能避免第一个问题的配置，应对方法见该问题的说明。";
         no_change_found = "No change was found that prevents the first finding.", "没有找到能避免第一个问题的修改。";
         plan = "Recommended changes", "建议的修改";
@@ -69,12 +69,14 @@ crate::catalogue! {
         send_timeout(timeout: &str, wait: &str) = "The producer gives up after {timeout}, before the master answers: it waits for up to {wait} after it has stored the message.", "生产者等待 {timeout} 后即放弃，此时主节点尚未响应：它写入消息后最长会等待 {wait}。";
         with_end(change: &str, time: &str) = "{change}, with `run until {time}`", "{change}，并改为 `run until {time}`";
         side_effects(effects: &str) = "In this run: {effects}.", "本次运行中：{effects}。";
-        later_duplicates(count: &str) = "A longer replay has more duplicates: at least {count}.", "更长的重放中，重复消费至少增加 {count} 次。";
         overtaking_calls(count: &str) = "In the replay, {count} more listener calls start before an earlier message of their message group has finished.", "重放中，在同组更早的消息处理完成之前就开始的监听器调用增加了 {count} 次。";
         hindered_sends(count: &str) = "In the replay, {count} more ‹send fails or waits|sends fail or wait› in the producer.", "重放中，失败或积压在生产者中的发送增加了 {count} 次。";
         with_limit(retries: u32) = "Also set the retry limit to {retries}.", "同时把重试上限设为 {retries}。";
         outlasts(time: &str) = "This limit outlasts an outage of about {time}, plus the time of its calls; a longer outage dead-letters good messages.", "该上限可以撑过约 {time}（另加各次调用的耗时）的故障；故障持续更久时，正常的消息也会进入死信队列。";
-        given_up(at: &str) = "In a longer run, the failing message is given up at {at}.", "延长运行后，持续失败的消息在 {at} 被放弃。";
+        outlasts_briefly(time: &str) = "An outage of more than about {time} then dead-letters good messages too, so raise the limit again after the repair.", "此后只要故障超过约 {time}，正常的消息也会进入死信队列，因此修复之后应重新调高上限。";
+        lower_capacity(before: &str, after: &str) = "The capacity falls from about {before} to {after} messages a second.", "吞吐上限从每秒约 {before} 条降至 {after} 条。";
+        falls_behind(group: &str, topic: &str, count: &str, time: &str) = "{group} cannot keep up with {topic}: the backlog had {count} ‹message|messages›, with a wait of up to {time}.", "{group} 的消费速度跟不上 {topic} 的写入速度：积压了 {count} 条，最长等待 {time}。";
+        slower_calls(time: &str, usual: &str) = "A call took {time} instead of the earlier {usual}, which was fast enough.", "每次调用耗时 {time}；此前只需 {usual}，足以跟上流量。";
         resumes(at: &str) = "The waiting message goes on at {at}.", "等待中的消息将在 {at} 继续处理。";
         confirms(change: &str) = "Check: {change}, and this finding shrinks by half or more. That shows what brings it about here, but is not a fix.", "验证：{change}后，该问题减少一半以上。这说明了它在本次运行中由什么引发，但不是修复方案。";
         more_groups(names: &str, count: &str) = "{names} and {count} more", "{names} 及另外 {count} 个消费组";

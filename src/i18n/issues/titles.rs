@@ -1,7 +1,7 @@
 //! The title of each cause, which is also the meaning of its JSON code.
 
-use lockstep_analysis::diagnose::{BadConsumer, Cause, Held, Issue, Problem, RemedyKind};
-use lockstep_analysis::explain::Reason;
+use lockstep_analysis::diagnose::{BadConsumer, Cause, Held, Issue, Problem};
+use lockstep_analysis::explain::{FailoverObstacle, Reason};
 use lockstep_analysis::violation::RootCause;
 
 use super::IssueText;
@@ -137,7 +137,7 @@ pub(super) fn title(issue: &Issue, locale: Locale) -> &'static str {
         _ => {}
     }
 
-    if issue.remedies.iter().any(|remedy| remedy.kind == RemedyKind::KeepRetrying) {
+    if issue.has_recovered() {
         return IssueText(locale).temporary_failures();
     }
 
@@ -163,6 +163,10 @@ pub(super) fn title(issue: &Issue, locale: Locale) -> &'static str {
             }
             _ => None,
         },
+        Cause::NoFailover { obstacle: FailoverObstacle::NotReplicated, .. } => Some((
+            "The slave lacks messages of the stopped master",
+            "从节点缺少已停机主节点上的消息",
+        )),
         _ => None,
     };
     let specific = issue.factor.as_ref().and_then(super::factor::title).or(specific);

@@ -9,9 +9,6 @@ use super::Reporter;
 use crate::issues::{is_same_change, RemedyText};
 use crate::sentence::Speaker;
 
-/// The time for which a scenario with a suggested retry limit runs after reaching it.
-const AFTER_LIMIT_MS: Ms = 60_000;
-
 /// One cause. In all prose, backticks mark code.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -157,12 +154,6 @@ impl Reporter<'_> {
         let change = remedy.change.as_ref();
         report.source =
             change.and_then(|change| source_with_change(self.source, change, self.until_ms));
-        if let (Some(source), Some(at_ms), Some(_)) =
-            (&report.source, remedy.resumes_at_ms, remedy.retry_limit)
-        {
-            let end_ms = self.until_ms.max(at_ms + AFTER_LIMIT_MS);
-            report.source = lockstep_scenario::extend_run(source, end_ms).ok().or(report.source);
-        }
         if is_repeated {
             (report.code, report.trade_off, report.is_repeated) = (None, None, true);
         }

@@ -245,6 +245,8 @@ export interface Diagnosis {
   guarantees: Guarantee[];
   /** Whether the run got far enough for the absence of findings to mean that all is well. */
   conclusive: boolean;
+  /** Waits and circumstances that are no finding. */
+  notes: string[];
   plan: Plan | null;
   /** Why the plan does not address the first finding, if it does not. */
   unaddressed: string | null;

@@ -3,12 +3,20 @@
 use lockstep_analysis::explain::{reason, Reason, Run};
 use lockstep_sim::base::ids::{GroupId, MsgId, TopicId};
 use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::Fact;
 
 use super::board;
 
+/// Whether a message's producer reported a failure, even if the broker stored the message.
+pub(super) fn has_failed_send(run: &Run<'_>, msg: MsgId) -> bool {
+    let mut facts = run.ledger.newest_of(msg, run.facts.len());
+    facts.any(|index| matches!(run.facts[index as usize].fact, Fact::SendFailed { .. }))
+}
+
 /// Returns the send that repeats a message which failed to send, was lost or is a dead letter.
 pub(super) fn resend(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Option<Command> {
-    if !matches!(reason(run, msg, group), Reason::SendFailed { .. } | Reason::Lost | Reason::Dead) {
+    if !has_failed_send(run, msg) && !matches!(reason(run, msg, group), Reason::Lost | Reason::Dead)
+    {
         return None;
     }
 

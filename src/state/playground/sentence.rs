@@ -16,6 +16,7 @@ use lockstep_sim::protocol::fact::{Fact, SendFailure};
 use super::consequence::{Claim, Consequence};
 use super::controls::Change;
 use super::fix::FixText;
+use super::recoveries::has_failed_send;
 use super::revision::action_name;
 use super::ControlText;
 use super::Present;
@@ -365,11 +366,14 @@ impl<'a> Writer<'a> {
             Consequence::InProgress { msg, reason } => ("in-progress", self.state(&[*msg], reason)),
             Consequence::Processed { msg, client } => {
                 let (client, name) = (self.client(*client), label(msg));
-                let from = |queue| text.processed_from(&queue_name(queue), client, &name);
-                (
-                    "processed",
-                    self.run.queue_of(*msg).map_or_else(|| text.processed(client, &name), from),
-                )
+                let sentence = match self.run.queue_of(*msg) {
+                    _ if has_failed_send(&self.run.run(), *msg) => {
+                        self.words.stored_despite_failure(&name, client)
+                    }
+                    Some(queue) => text.processed_from(&queue_name(queue), client, &name),
+                    None => text.processed(client, &name),
+                };
+                ("processed", sentence)
             }
             Consequence::Shifted { msg, later_ms: ms @ 0.. } => {
                 ("later", text.later(&label(msg), &left(*ms)))

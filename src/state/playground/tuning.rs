@@ -3,6 +3,7 @@
 use lockstep_analysis::counterfactual::{source_with_change, Change};
 use lockstep_scenario::load;
 use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
 use lockstep_sim::world::subject::Subject;
@@ -39,7 +40,7 @@ pub(super) const PROXY_INVISIBLE_TIME: Tuning = tuning(
 );
 const SEND_TIMEOUT: Tuning =
     tuning("sendMsgTimeout", ["Send timeout", "发送超时"], &[1_000, 3_000, 6_000]);
-const OF_CLASSIC_CONSUMERS: [Tuning; 6] = [
+const OF_CLASSIC_CONSUMERS: [Tuning; 5] = [
     tuning(
         "rocketmq.client.rebalance.lockInterval",
         ["Lock renewal", "锁的续期间隔"],
@@ -61,8 +62,11 @@ const OF_CLASSIC_CONSUMERS: [Tuning; 6] = [
         ["Idle time of a queue", "队列的最长空闲时间"],
         &[30_000, 120_000],
     ),
-    tuning("consumeTimeout", ["Consume timeout", "消费超时"], &[60_000, 900_000, 3_600_000]),
 ];
+
+/// Only a concurrent listener's calls time out.
+const CONSUME_TIMEOUT: Tuning =
+    tuning("consumeTimeout", ["Consume timeout", "消费超时"], &[60_000, 900_000, 3_600_000]);
 
 impl Tuning {
     /// Returns those that an object has in the run's release, each with its value.
@@ -81,6 +85,11 @@ impl Tuning {
             }
             ActionTarget::Subject(Subject::Client(id)) => {
                 match world.clients[id.index()].grpc().map(|client| client.kind) {
+                    None if world.shared.group(world.clients[id.index()].group()).listener
+                        == ListenerKind::Concurrent =>
+                    {
+                        &[&OF_CLASSIC_CONSUMERS[..], &[CONSUME_TIMEOUT]].concat()
+                    }
                     None => &OF_CLASSIC_CONSUMERS,
                     Some(GrpcKind::Simple(SimpleMode::Loops { invisible_ms, .. })) => {
                         return vec![(INVISIBLE_DURATION, invisible_ms)]

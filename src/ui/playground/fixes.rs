@@ -173,6 +173,7 @@ impl Fixes {
                 <p class="fix-setting"><span class={rating}>{ text.rating(fix.rating) }</span>{ " " }{ with_code(frame, &fix.setting, false) }</p>
                 { details_button(fix, text) }
                 { cost(frame, fix) }
+                <small class="fix-release">{ "RocketMQ " }{ &fix.release }</small>
             </div>
             if fix.rating != Rating::Advice {
                 { figures(frame, fix) }
@@ -192,7 +193,7 @@ fn figures(frame: &Frame, fix: &Fix) -> Html {
     });
 
     html! {
-        <dl class={classes!("fix-figures", is_long.then_some("is-long"))} tabindex={is_long.then_some("0")} title={text.method()}>
+        <dl class={classes!("fix-figures", is_long.then_some("is-long"))} tabindex={is_long.then_some("0")} title={text.method(&fix.release)}>
             { for figures }
             if is_longer { <div><dt>{ text.longer_run() }</dt><dd>{ left(fix.until_ms) }</dd></div> }
         </dl>
@@ -227,7 +228,7 @@ fn details(frame: &Frame, fix: &Fix) -> Html {
                     <CopyButton text={fix.code.clone()} name={text.code()} label={text.copy()} done={text.copied()} hint={text.copy_hint()} />
                 </div>
             }
-            if fix.rating != Rating::Advice { <small>{ FixText(frame.locale).method() }</small> }
+            if fix.rating != Rating::Advice { <small>{ FixText(frame.locale).method(&fix.release) }</small> }
         </div>
     }
 }

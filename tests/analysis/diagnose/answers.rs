@@ -6,7 +6,7 @@ use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
 use lockstep_scenario::{load, play};
 
-fn answer(source: &str) -> String {
+pub(super) fn answer(source: &str) -> String {
     let program = load(source).unwrap();
     let session = play(&program);
     let diagnosis = Diagnosis::of(&session, &FactIndex::of(session.facts()), program.until_ms);
@@ -31,7 +31,7 @@ fn a_restart_does_not_hide_a_stuck_call() {
         let answer = classic("5.3", "orderly", &actions);
 
         assert!(answer.contains("Why:\n  A slow listener call blocks its queue"), "{answer}");
-        assert!(answer.contains("What to do:\n  Take a thread dump"), "{answer}");
+        assert!(answer.contains("What to do:\n  Find what the slow calls"), "{answer}");
     }
 }
 
@@ -51,7 +51,7 @@ fn the_verdict_is_provisional_while_a_consumer_retries_an_expired_copy() {
 fn shrinking_starts_with_the_write_queues() {
     let traffic = "at 10s p sends 100 messages over 20 groups, 2 a second";
     let at_once = classic("5.3", "orderly", &format!("{traffic}\nat 40s t 2 queues"));
-    assert!(at_once.contains("What to do:\n  To remove queues, lower the write"), "{at_once}");
+    assert!(at_once.contains("What to do:\n  To remove queues, lower only the write"), "{at_once}");
 
     let steps = "at 40s t 4 read queues, 2 write queues\nat 2m t 2 queues";
     let in_steps = classic("5.3", "orderly", &format!("{traffic}\n{steps}"));

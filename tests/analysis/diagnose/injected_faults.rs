@@ -1,6 +1,7 @@
 //! One known fault in each of many seeded healthy scenarios: the diagnosis names it, its fixes have
 //! their stated effects, and the summary equals a count from the trace.
 
+mod consistency;
 mod faults;
 mod pairs;
 mod trace_count;
@@ -79,6 +80,8 @@ fn is_consequence(fault: &Fault, setup: &Setup, issue: &Issue) -> bool {
 
 /// Applies each fix and the plan to the source and compares the run with the stated effects.
 fn check_fixes(text: &str, diagnosis: &Diagnosis) -> usize {
+    consistency::check(text, diagnosis);
+
     let remedies = diagnosis.issues.iter().flat_map(|issue| &issue.remedies);
     let replayed = remedies.filter_map(|remedy| Some((remedy, remedy.change.as_ref()?)));
     let check = |(remedy, change): (&Remedy, &Change)| {

@@ -143,7 +143,7 @@ fn hung_call_holds_back_the_consumer_offset() {
     let issue = assert_only_issue(
         &text,
         ("call-holds-offset", SymptomKind::Stalled, 1),
-        &["shorter-calls"],
+        &["bounded-calls"],
     );
     assert!(issue.symptoms[0].is_ongoing);
     let explanation = explained(&text, 600_000, "q0");
@@ -161,7 +161,7 @@ consumer c1 in G
 at 5s p1 sends A1 A2
 run until 38m
 ";
-    assert_only_issue(text, ("call-blocks-queue", SymptomKind::Stalled, 1), &["shorter-calls"]);
+    assert_only_issue(text, ("call-blocks-queue", SymptomKind::Stalled, 1), &["bounded-calls"]);
     assert_mentions(&explained(text, 38 * 60_000, "q0"), "q0 is blocked by A1");
 }
 
@@ -285,7 +285,7 @@ fn duplicates_are_traced_to_a_reset_or_a_crash() {
     assert_only_issue(
         &crashed,
         ("consumer-crashed", SymptomKind::Duplicated, 1),
-        &["graceful-shutdown", "idempotence"],
+        &["idempotence", "graceful-shutdown"],
     );
 }
 

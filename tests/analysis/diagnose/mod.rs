@@ -12,6 +12,7 @@ mod disorder;
 mod evidence;
 mod handover;
 mod healthy_runs;
+mod incidents;
 mod injected_faults;
 mod lag;
 mod measured_symptoms;

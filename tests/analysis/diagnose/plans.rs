@@ -130,7 +130,7 @@ fn nothing_is_said_about_settings_before_they_are_replayed() {
 #[test]
 fn a_plan_fixes_what_its_own_run_shows() {
     for (name, step, dead_letters) in [
-        ("plan-overloads", MoreQueues, 0),
+        ("plan-overloads", ShorterCalls, 0),
         ("plan-leaves-loss", StableClientId, 0),
         ("no-retries", ShorterPause, 0),
         ("batch", SingleMessageBatches, 1),
@@ -166,12 +166,12 @@ fn a_plan_says_why_it_leaves_the_worst_finding() {
 }
 
 #[test]
-fn a_limit_that_dead_letters_good_messages_is_not_recommended() {
+fn a_limit_that_dead_letters_good_messages_is_not_offered() {
     let text = case("poison-in-long-run").replace("30m", "1h")
         + "at 20m billing fails 100%\nat 21m p1 sends B3\nat 35m billing fails 0%\n";
     let (diagnosis, report) = diagnosed(&text);
     assert!(!steps(&diagnosis).contains(&RetryLimit), "{report}");
-    assert!(report.contains("not a recommendation: Set the retry limit"), "{report}");
+    assert_eq!(kinds(&diagnosis.issues[0]), [FixListener, CatchErrors], "{report}");
 }
 
 #[test]

@@ -102,7 +102,7 @@ fn failover_advice_names_the_releases_with_faulty_slaves() {
 #[test]
 fn a_remedy_states_the_duplicates_and_the_wait_that_it_leaves() {
     for (name, harm) in [
-        ("grpc-poison-under-load", "A longer replay has more duplicates"),
+        ("grpc-poison-under-load", "In this run: duplicates 0 → "),
         ("slow-call-under-load", "still takes up to 25"),
     ] {
         let (_, report) = diagnosed(&case(name));

@@ -76,7 +76,8 @@ fn removing_the_incident_is_a_check_and_never_a_fix() {
                 "{report}"
             );
         }
-        assert!(!report.contains("succeeds always") && !report.contains("injected"), "{report}");
+        assert!(!report.contains("injected"), "{report}");
+        assert!(diagnosis.plan.steps.iter().all(|step| step.kind != FixListener), "{report}");
     }
 }
 
@@ -197,12 +198,12 @@ fn reset_that_leaves_retries_is_reported() {
 
 #[test]
 fn timeouts_that_duplicate_have_their_setting_and_idempotence() {
-    for (name, setting) in
-        [("consume-timeout", ConsumeTimeout), ("slow-transaction", TransactionTimeout)]
-    {
+    for (name, expected) in [
+        ("consume-timeout", &[BoundedCalls, ConsumeTimeout, Idempotence][..]),
+        ("slow-transaction", &[TransactionTimeout, Idempotence]),
+    ] {
         let (diagnosis, report) = diagnosed(&case(name));
-        let kinds = kinds(&diagnosis.issues[0]);
-        assert!(kinds[0] == setting && kinds.contains(&Idempotence), "{report}");
+        assert_eq!(kinds(&diagnosis.issues[0]), expected, "{report}");
     }
 }
 
@@ -275,7 +276,7 @@ fn dead_letter_without_retries_names_the_setting_and_offers_its_removal() {
     let text = ONE_QUEUE.replace("concurrent", "concurrent, delay-level-when-next-consume -1")
         + "at 0 A1 fails once\nat 3s p sends A1\nrun until 1m\n";
     let (diagnosis, report) = diagnosed(&text);
-    assert_eq!(kinds(&diagnosis.issues[0])[0], BrokerRetries, "{report}");
+    assert_eq!(kinds(&diagnosis.issues[0]), [DeadLetterHandling, BrokerRetries], "{report}");
     assert!(report.contains("Cause: g sets delayLevelWhenNextConsume to -1"), "{report}");
     assert_eq!(diagnosis.after.unwrap().total().dead_letters, 0);
 }

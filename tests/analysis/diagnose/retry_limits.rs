@@ -7,17 +7,12 @@ use super::reported_cases::{case, diagnosed, kinds};
 use crate::analysis::helpers::scenario;
 
 #[test]
-fn a_poison_message_gets_the_limit_of_the_lesson() {
-    let line = "consumer.setMaxReconsumeTimes(600);";
-    assert!(scenario("www/lessons/core-09-dead-letters.scn").contains(line));
-
-    let text = case("poison-in-long-run");
-    let (diagnosis, report) = diagnosed(&text);
-    assert!(report.contains(line) && report.contains("outage of about 10 m"), "{report}");
-    assert_eq!(diagnosis.after.unwrap().total().dead_letters, 1);
-
-    let (_, report) = diagnosed(&text.replace("until 30m", "until 1m"));
-    assert!(report.contains(line) && report.contains("is given up at 10:33"), "{report}");
+fn a_poison_message_is_repaired_or_set_aside() {
+    let (diagnosis, report) = diagnosed(&case("poison-in-long-run"));
+    assert_eq!(kinds(&diagnosis.issues[0]), [FixListener, RetryLimit, CatchErrors], "{report}");
+    assert!(report.contains("consumer.setMaxReconsumeTimes(2);"), "{report}");
+    assert!(diagnosis.issues[0].remedies[0].resumes_at_ms.is_some(), "{report}");
+    assert_eq!(diagnosis.plan.steps, [], "a plan is meant to stay");
 }
 
 #[test]
@@ -67,7 +62,9 @@ fn an_outage_gets_no_lower_limit() {
 }
 
 #[test]
-fn a_limit_that_an_outage_exhausts_is_raised() {
+fn a_limit_that_an_outage_exhausts_is_raised_to_that_of_the_lesson() {
+    assert!(scenario("www/lessons/core-09-dead-letters.scn").contains("setMaxReconsumeTimes(600);"));
+
     let (diagnosis, report) = diagnosed(&case("limit-of-ten"));
     assert_eq!(diagnosis.plan.steps[0].value, 600, "{report}");
     assert_eq!(diagnosis.after.unwrap().total().processed, 9);

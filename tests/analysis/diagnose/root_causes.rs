@@ -40,7 +40,7 @@ fn a_hot_message_group_is_named_and_gets_no_more_queues() {
     let (diagnosis, report) = diagnosed(&case("hot-key"));
     assert_eq!(limit(&diagnosis).bottleneck, Bottleneck::MessageGroup("A".into()));
     assert!(report.contains("The bottleneck is message group A: it has 31%"), "{report}");
-    assert_eq!(kinds(&diagnosis.issues[0]), [ShorterCalls, FinerMessageGroups]);
+    assert_eq!(kinds(&diagnosis.issues[0]), [FinerMessageGroups, ShorterCalls]);
 }
 
 #[test]
@@ -212,12 +212,15 @@ fn steady_load(events: &str) -> String {
 #[test]
 fn a_backlog_in_part_of_the_run_is_measured_over_that_part() {
     let cases = [
-        ("at 60s billing handles in 250ms\nat 115s billing handles in 40ms", 16.0, true),
-        // The 20 threads would be the next limit.
-        ("at 60s billing handles in 1s\nat 115s billing handles in 40ms", 4.0, false),
-        ("producer p2\nat 60s p2 sends 6600 messages over 200 groups, 120 a second", 100.0, true),
+        ("at 60s billing handles in 250ms\nat 115s billing handles in 40ms", 16.0, BoundedCalls),
+        ("at 60s billing handles in 1s\nat 115s billing handles in 40ms", 4.0, BoundedCalls),
+        (
+            "producer p2\nat 60s p2 sends 6600 messages over 200 groups, 120 a second",
+            100.0,
+            MoreQueues,
+        ),
     ];
-    for (events, capacity, do_queues_suffice) in cases {
+    for (events, capacity, first) in cases {
         let (diagnosis, report) = diagnosed(&steady_load(events));
         assert_eq!(codes(&diagnosis), ["growing-lag"], "{report}");
         let limit = limit(&diagnosis);
@@ -228,8 +231,8 @@ fn a_backlog_in_part_of_the_run_is_measured_over_that_part() {
         assert!(report.contains("The rates are those from "), "{report}");
         let complete = diagnosis.issues[0].remedies.iter().filter(|one| one.is_complete);
         let complete: Vec<_> = complete.map(|one| one.kind).collect();
-        assert!(complete.contains(&ShorterCalls), "{report}");
-        assert_eq!(complete.contains(&MoreQueues), do_queues_suffice, "{report}");
+        assert_eq!(complete.first(), Some(&first), "{report}");
+        assert_eq!(complete.contains(&MoreQueues), first == MoreQueues, "{report}");
     }
 }
 

@@ -21,7 +21,7 @@ fn messages_that_keep_failing_are_the_only_finding() {
 #[test]
 fn a_poison_message_with_nothing_behind_it_gets_a_retry_limit() {
     let (diagnosis, report) = diagnosed(&case("lone-poison"));
-    assert_eq!(kinds(&diagnosis.issues[0]), [RetryLimit, FixListener], "{report}");
+    assert_eq!(kinds(&diagnosis.issues[0]), [FixListener, RetryLimit, CatchErrors], "{report}");
 }
 
 #[test]

@@ -6,7 +6,7 @@ use lockstep_i18n::Locale;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::Fact;
 
-use crate::analysis::helpers::{at, has_cause, reason_at, run_to};
+use crate::analysis::helpers::{at, has_cause, reason_at, run_to, scenario};
 
 /// Returns a scenario with one queue, a concurrent consumer and these further lines.
 fn concurrent(lines: &str) -> String {
@@ -166,4 +166,16 @@ fn fixes_use_only_settings_of_the_modelled_release() {
     let old = page(&format!("model 4.9\n{vanished}"), 40_000, "A1");
     let fixes = old.split_once("Ways to unblock").unwrap().1;
     assert_states(fixes, &[], &["CHANNEL_EXPIRED_TIMEOUT", "channelExpiredTimeout"]);
+}
+
+#[test]
+fn a_response_that_nobody_received_names_the_consumer_that_had_died() {
+    let text = scenario("tests/analysis/diagnose/incidents/dead-receiver.scn");
+    assert_states(&page(&text, 40_000, "A1"), &["c1 died while it was waiting for messages"], &[]);
+}
+
+#[test]
+fn a_message_from_before_the_chosen_start_says_why_it_was_delivered() {
+    let text = scenario("tests/analysis/diagnose/incidents/start-ignored.scn");
+    assert_states(&page(&text, 100_000, "M1"), &["consumeFromWhere of g had no effect"], &[]);
 }

@@ -61,7 +61,7 @@ test('the results cover the whole run, and an example or its evidence leads to t
   await expect(page.locator('.stage')).toBeHidden();
   await expect(results(page).getByRole('heading', { level: 1 })).toContainText('a queue stalled');
   const finding = page.getByTestId('finding').first();
-  await expect(finding).toContainText('setMaxReconsumeTimes(600)');
+  await expect(finding).toContainText('setMaxReconsumeTimes(2)');
   await expect(finding).toContainText('A2');
 
   await finding.getByRole('button', { name: 'Show this moment' }).click();

@@ -24,15 +24,19 @@ fn json_and_text_give_the_problem_its_evidence_and_fixes() {
 
 #[test]
 fn the_answer_is_the_verdict_the_cause_and_the_advice() {
+    // Room for three steps: the repair, the limit for now, and the prevention.
+    const MAX_WORDS: usize = 220;
+
     let folder = Folder::new(&[("a.scn", POISON)]);
     let result = folder.run("diagnose --json a.scn").result();
     let finding = &result["findings"][0];
     let text = folder.run("diagnose a.scn").exits(1).out;
 
-    let parts = [&result["summary"]["text"], &finding["text"], &finding["remedies"][0]["snippet"]];
+    let (repair, limit) = (&finding["remedies"][0], &finding["remedies"][1]);
+    let parts = [&result["summary"]["text"], &finding["text"], &repair["text"], &limit["snippet"]];
     let positions = parts.map(|part| text.find(part.as_str().unwrap()).expect(&text));
     assert!(positions[0] == 0 && positions.is_sorted(), "{text}");
-    assert!(!text.contains("Evidence") && text.split_whitespace().count() < 150, "{text}");
+    assert!(!text.contains("Evidence") && text.split_whitespace().count() < MAX_WORDS, "{text}");
 }
 
 #[test]

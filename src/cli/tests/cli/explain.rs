@@ -99,7 +99,7 @@ fn statement_suggested_at_the_end_comes_with_an_end_time_that_loads() {
 fn a_low_retry_limit_is_only_for_a_poison_message_and_states_its_outage() {
     let folder = Folder::new(&[]);
     let poison = folder.pipe(POISON, "explain - B1 --at 5.5s").exits(0).out;
-    assert_contains(&poison, "good messages once the listener has been failing for about 3");
+    assert_contains(&poison, "good messages once the listener has been failing for about 2");
 
     let outage = POISON.replace("A2 fails always", "every message fails");
     let outage = folder.pipe(&outage, "explain - B1 --at 5.5s").exits(0).out;

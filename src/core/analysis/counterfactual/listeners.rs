@@ -6,7 +6,7 @@ use lockstep_sim::protocol::command::{Attempts, Command, GroupSetting, HandlerRu
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopSetting;
 
-use super::safety::PoisonMessages;
+use super::safety::{PoisonMessages, SET_ASIDE_RETRIES};
 use super::{CandidateBuilder, Change};
 use crate::status::refinement::is_limited_by_queue;
 use crate::status::{causes, message, ownership, rollback, Doing, Reason, Run};
@@ -91,9 +91,10 @@ impl CandidateBuilder<'_, '_> {
         }
 
         let max = self.run.world.shared.group(group).max_reconsume_times;
-        if let Some(failures) = self.failures(msg, group).filter(|n| max < 0 || *n < max) {
+        let limit = SET_ASIDE_RETRIES as i32;
+        if self.failures(msg, group).is_some() && (max < 0 || limit < max) {
             let group = self.group_name(group);
-            let setting = GroupSetting::MaxReconsumeTimes(failures.max(0));
+            let setting = GroupSetting::MaxReconsumeTimes(limit);
             self.now(Command::SetGroup { group, setting });
         }
     }

@@ -11,6 +11,8 @@ use lockstep_sim::world::World;
 
 use crate::status::Run;
 
+/// The retry limit that sets a poison message aside. It still outlasts a brief failure.
+pub(crate) const SET_ASIDE_RETRIES: u32 = 2;
 /// The ratio of a suggested invisible duration to the time of the slowest batch.
 const INVISIBLE_MARGIN: Ms = 2;
 

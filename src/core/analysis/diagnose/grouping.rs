@@ -11,9 +11,12 @@ use super::blame::Corrections;
 use super::cause::Key;
 use super::rules::{self, Attribution, Context};
 use super::{queue_skew, run_problems, Cause, Observation, Problem, SymptomKind};
+use crate::counterfactual::safety::PoisonMessages;
 use crate::measure::{Detail, Measurement, Occurrence};
 
 const POISON: &str = "poison-message";
+/// The key of failures that ended before the retries did.
+pub(super) const RECOVERED: Key = Key::Numbered(POISON, 0);
 
 /// The occurrences that share a cause.
 pub(super) struct Bucket<'a> {
@@ -133,9 +136,34 @@ pub(super) fn bucket_key(
     };
 
     if cause == Key::Code(POISON) && subject.is_some_and(has_succeeded) {
-        Key::Numbered(POISON, 0)
+        RECOVERED
     } else {
         cause
+    }
+}
+
+/// Moves the messages that survived an outage of the listener to those that it dead-lettered.
+fn join_outage(measurement: &Measurement<'_>, buckets: &mut Vec<Bucket<'_>>) {
+    let Some(survivors) = buckets.iter().position(|bucket| bucket.key == RECOVERED) else { return };
+    let groups = buckets[survivors].groups();
+
+    let poison = PoisonMessages::of(measurement.session.world());
+    let has_victim = |bucket: &Bucket<'_>, group: GroupId| {
+        bucket.occurrences.iter().any(|one| {
+            one.kind == SymptomKind::DeadLettered
+                && one.group == Some(group)
+                && !poison.contains(one.msg, group)
+        })
+    };
+    let victims = buckets.iter().position(|bucket| {
+        bucket.key == Key::Code("dead-lettered")
+            && groups.iter().all(|group| has_victim(bucket, *group))
+    });
+
+    if let Some(victims) = victims {
+        let moved = std::mem::take(&mut buckets[survivors].occurrences);
+        buckets[victims].occurrences.extend(moved);
+        buckets.remove(survivors);
     }
 }
 
@@ -185,6 +213,7 @@ pub(super) fn by_corrected_cause<'a>(
     let of_run =
         skew.into_iter().map(|(_, attribution)| attribution).chain(run_problems::find(measurement));
     of_run.for_each(|attribution| add(attribution, None));
+    join_outage(measurement, &mut buckets);
     buckets.iter_mut().for_each(|bucket| bucket.complete(&context));
     let mut ranked: Vec<_> = buckets
         .into_iter()

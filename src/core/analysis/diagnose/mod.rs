@@ -7,6 +7,7 @@ mod blame;
 mod cause;
 mod fixes;
 mod grouping;
+mod notes;
 mod queue_skew;
 mod remedy;
 mod replay;

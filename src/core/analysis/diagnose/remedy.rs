@@ -4,6 +4,7 @@ use lockstep_sim::base::ids::{ClientId, GroupId, Ms, TopicId};
 
 use super::SymptomKind;
 use crate::counterfactual::Change;
+use crate::measure::Throughput;
 use crate::processed::Disorder;
 
 /// A change to an application or to RocketMQ's configuration.
@@ -26,8 +27,7 @@ pub struct Remedy {
     pub side_effects: Vec<RemedyEffect>,
     /// Whether the issue is gone in the replay, rather than reduced.
     pub is_complete: bool,
-    /// The time at which the waiting message goes on, for a [`RemedyKind::Recovery`] and for a retry
-    /// limit that needs a longer run to show its effect.
+    /// The time at which the waiting message goes on, for an action that ends an ongoing incident.
     pub resumes_at_ms: Option<Ms>,
     /// Whether [`Diagnosis::after`](super::Diagnosis::after) includes this change.
     pub is_recommended: bool,
@@ -43,8 +43,21 @@ pub struct Remedy {
     /// How many more listener calls overtake an earlier message, although no more messages are out of
     /// order.
     pub overtaking_calls: Option<u32>,
-    /// The duplicates that a retry limit adds in the longer run that verifies it. More may follow.
+    /// Always `None`: `side_effects` has the duplicates that a change adds.
     pub later_duplicates: Option<u32>,
+    /// The consumer group's throughput without and with the change, if that costs much of its capacity.
+    pub capacities: Option<[Throughput; 2]>,
+}
+
+impl Remedy {
+    /// Whether a plan may have it. A plan is meant to stay, and to add no risk.
+    pub(super) fn can_be_planned(&self) -> bool {
+        !self.kind.is_trade_off() && !self.is_temporary_limit()
+    }
+
+    pub(super) fn is_temporary_limit(&self) -> bool {
+        self.retry_limit.is_some_and(|limit| limit.is_temporary)
+    }
 }
 
 /// A retry limit, with the outage of the listener that it outlasts.
@@ -55,6 +68,8 @@ pub struct RetryLimit {
     pub retries: u32,
     /// The time from the first attempt to the last retry, in ms.
     pub outage_ms: Ms,
+    /// Whether it is a low limit that sets a failing message aside, and has to be raised again.
+    pub is_temporary: bool,
 }
 
 /// The smallest set of remedies that was found to help, replayed together.
@@ -80,7 +95,7 @@ pub enum Unaddressed {
     Recovered,
     /// Each change that helps makes something else worse.
     TradeOff,
-    /// The change takes effect only after the end of the run.
+    /// No longer reported. The change took effect only after the end of the run.
     RunTooShort,
     /// The remedies are actions or advice, which a replay from the start cannot include.
     NotReplayed,
@@ -143,7 +158,7 @@ kinds! {
     RetryLimit "retry-limit" "Set `maxReconsumeTimes` or `retryMaxTimes`.",
     BrokerRetries "broker-retries" "Leave `delayLevelWhenNextConsume` at 0.",
     ListenerRetries "listener-retries" "Retry inside the listener.",
-    DeadLetterHandling "dead-letter-handling" "Monitor the dead-letter queue and resend its messages.",
+    DeadLetterHandling "dead-letter-handling" "Repair the cause of the failures, and send the dead letters again.",
     SingleMessageBatches "single-message-batches" "Set `consumeMessageBatchMaxSize` to 1.",
     AutoCommit "auto-commit" "Leave `autoCommit` on.",
     RetryQueue "retry-queue" "Give the consumer group a retry queue.",
@@ -177,7 +192,7 @@ kinds! {
     UnpinnedQueues "unpinned-queues" "Remove the topic's `orderTopicConf`.",
     DrainBeforeResize "drain-before-resize" "Drain a topic before changing its queue count.",
     MoreQueues "more-queues" "Give the topic more queues.",
-    MoreConsumers "more-consumers" "Add queues and consumers.",
+    MoreConsumers "more-consumers" "Add consumers, and queues if they need them.",
     ReadQueues "read-queues" "Keep every queue with messages readable.",
     FinerMessageGroups "finer-message-groups" "Use smaller message groups.",
     MatchingTopicType "matching-topic-type" "Make the topic's type match its messages.",
@@ -204,12 +219,24 @@ kinds! {
     FixListener "fix-listener" "Fix the listener, or the service that it depends on.",
     RepairConsumer "repair-consumer" "Repair or replace the consumer that fails or is slow.",
     ShorterLease "shorter-lease" "Shorten `lockMaxLiveTime` on the brokers and the consumers.",
+    BoundedCalls "bounded-calls" "Find what slow listener calls wait for, and give it a timeout.",
+    CatchErrors "catch-errors" "Catch the errors that no retry cures, and store their messages.",
+    InvestigateHang "investigate-hang" "Find out why a consumer hung.",
+    CheckResetTarget "check-reset-target" "Check the target of an offset reset before running it.",
 }
 
 impl RemedyKind {
     /// Whether a change has a risk that a replay of the same incident cannot show. No plan has it.
     pub fn is_trade_off(self) -> bool {
         self == Self::ShorterLease
+    }
+
+    /// Whether a remedy ends or makes up for the present incident, rather than prevent the next.
+    pub(super) fn is_recovery(self) -> bool {
+        matches!(
+            self,
+            Self::Recovery | Self::FixListener | Self::DeadLetterHandling | Self::ResetOffset
+        )
     }
 
     /// Whether a change corrects a mistake in the setup. It is listed even if a listener call then

@@ -8,10 +8,11 @@ use super::fixes::Verifier;
 use super::grouping::{self, Bucket};
 use super::rules::{self, Attribution, Context};
 use super::{
-    blame, BadConsumer, Cause, Finding, Key, Observation, Plan, Problem, Remedy, RemedyKind,
+    blame, notes, BadConsumer, Cause, Finding, Key, Observation, Plan, Problem, Remedy, RemedyKind,
     RootFactor, SecondCause, SymptomKind,
 };
 use crate::counterfactual::{source_with_change, Change};
+use crate::explain::Refinement;
 use crate::guarantee::Missing;
 use crate::index::FactIndex;
 use crate::measure::{Backlog, Measurement, Occurrence, Throughput};
@@ -43,6 +44,8 @@ pub struct Diagnosis {
     pub backlogs: Vec<Backlog>,
     /// The cause of the longest stall, if that is too short to be an issue.
     pub pause: Option<Cause>,
+    /// Circumstances that are no issue but may surprise, each with a message that it concerns.
+    pub notes: Vec<(MsgId, Refinement)>,
 }
 
 /// A cause with the symptoms that it explains, its evidence and its fixes.
@@ -62,7 +65,7 @@ pub struct Issue {
     pub fixes: Vec<Change>,
     /// A pair that the fixes leave out of order, the earlier message first.
     pub still_out_of_order: Option<[MsgId; 2]>,
-    /// Changes that can be made in production, best first.
+    /// Changes that can be made in production, in the order in which to act: recover, then prevent.
     pub remedies: Vec<Remedy>,
     /// Changes that remove the incident from the scenario, and the symptoms with it. They confirm
     /// the cause, but are no fixes.
@@ -87,6 +90,11 @@ impl Issue {
     /// Returns the stable name of the cause, as used in JSON.
     pub fn code(&self) -> &'static str {
         self.cause.name()
+    }
+
+    /// Whether messages failed for a while, and retries processed them all.
+    pub fn has_recovered(&self) -> bool {
+        self.key == grouping::RECOVERED
     }
 
     /// Describes the cause by an example with this kind of symptom, if there is one.
@@ -209,6 +217,12 @@ impl Diagnosis {
         Self::with_preview(session, index, until_ms, |_| ())
     }
 
+    /// Like [`Self::of`], for someone who acts at the earlier time `now_ms`. The remedies include the
+    /// ways to end an incident that is ongoing then, and a [`Change::Now`] of these is meant for that time.
+    pub fn acting_at(session: &Session, index: &FactIndex, until_ms: Ms, now_ms: Ms) -> Self {
+        Self::verified(&Measurement::of(session, index, until_ms), now_ms.min(until_ms), |_| ())
+    }
+
     /// Like [`Self::of`]. If there are issues, `preview` gets them before their fixes are replayed.
     pub fn with_preview(
         session: &Session,
@@ -216,23 +230,26 @@ impl Diagnosis {
         until_ms: Ms,
         preview: impl FnOnce(&Self),
     ) -> Self {
-        let measurement = Measurement::of(session, index, until_ms);
-        let mut buckets = grouping::by_cause(&measurement);
-        let mut diagnosis = Self::new(&measurement, buckets.iter().map(Issue::new).collect());
+        Self::verified(&Measurement::of(session, index, until_ms), until_ms, preview)
+    }
+
+    fn verified(measurement: &Measurement<'_>, now_ms: Ms, preview: impl FnOnce(&Self)) -> Self {
+        let mut buckets = grouping::by_cause(measurement);
+        let mut diagnosis = Self::new(measurement, buckets.iter().map(Issue::new).collect());
         if buckets.is_empty() {
             return diagnosis;
         }
         preview(&diagnosis);
 
-        (buckets, diagnosis.issues) = test_causes(&measurement, buckets);
+        (buckets, diagnosis.issues) = test_causes(measurement, buckets);
         // A short stall is an issue only as long as it has a cause.
         if buckets.is_empty() {
-            return Self::new(&measurement, Vec::new());
+            return Self::new(measurement, Vec::new());
         }
 
         let verified = &buckets[..buckets.len().min(MAX_VERIFIED)];
         let mut verifier =
-            Verifier::new(&measurement, &buckets, verified.len(), &diagnosis.summary);
+            Verifier::new(measurement, &buckets, verified.len(), &diagnosis.summary, now_ms);
         let options = diagnosis
             .issues
             .iter_mut()
@@ -281,6 +298,7 @@ impl Diagnosis {
             .any(|one| one.kind == SymptomKind::Stalled);
         Self {
             pause: if has_stall { None } else { cause_of_pause(measurement) },
+            notes: notes::find(measurement),
             backlogs: measurement
                 .tallies
                 .iter()

@@ -44,6 +44,7 @@ pub(crate) use periods::Period;
 pub(crate) use scan::{thread_count, Scan, Work};
 pub use stalls::is_blocking;
 pub(crate) use stalls::{later_messages, POISON};
+pub(crate) use throughput::MAX_LOAD;
 pub use throughput::{Bottleneck, Throughput};
 pub(crate) use transactions::mismatched_transactions;
 pub(crate) use unfinished::{blocks_queue, is_retrying};

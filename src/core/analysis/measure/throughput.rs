@@ -30,10 +30,13 @@ const DOMINANT: f64 = 0.8;
 const SUBSTANTIAL: f64 = 1.0 / 3.0;
 
 /// The share of the capacity that a plan should leave in use. One run only estimates the capacity.
-const MAX_LOAD: f64 = 0.75;
+pub(crate) const MAX_LOAD: f64 = 0.75;
 
 /// The ratio to the mean call from which the calls in a queue are slower by more than chance.
 const SLOWER: f64 = 1.5;
+
+/// The ratio of the median call to the run's first calls from which the calls have become slower.
+const SLOWDOWN: Ms = 2;
 
 /// The number of instants of a period at which its consumers are counted.
 const MEMBER_SAMPLES: Ms = 5;
@@ -73,6 +76,8 @@ pub struct Throughput {
     pub idle_consumers: u32,
     /// The part of the run that the figures describe, in ms; `None` for all of it.
     pub period: Option<RangeInclusive<Ms>>,
+    /// The mean time of the run's first calls, if most of the later ones take several times as long.
+    pub(crate) earlier_call_ms: Option<Ms>,
 }
 
 // No figure is NaN.
@@ -85,6 +90,13 @@ impl Throughput {
         let is_mostly_paused = 2.0 * self.pause_ms > self.service_ms;
         let is_decisive = self.rate * busy_share <= self.capacity || is_mostly_paused;
         self.pause_ms > 0.0 && self.rate > self.capacity && is_decisive
+    }
+
+    /// Returns the time that calls took at first, if the traffic exceeds the capacity only because
+    /// they have become slower.
+    pub fn usual_call_ms(&self) -> Option<Ms> {
+        let sufficed = |ms: &Ms| self.rate * *ms as f64 <= self.capacity * self.service_ms;
+        self.earlier_call_ms.filter(|ms| sufficed(ms) && !self.is_limited_by_pauses())
     }
 
     /// Whether the consumers are working, and get more than they can process.
@@ -172,6 +184,7 @@ impl Throughput {
         {
             sample.retain(|msg| work_ms(msg) < MIN_STALL_MS);
         }
+        let earlier_call_ms = faster_start_ms(tally, &sample, work_ms);
         let busy_ms: Ms = sample.iter().map(work_ms).sum();
         let (count, finished) = (times.len() as f64, sample.len() as f64);
         if period.is_none() && period_ms < MIN_TRAFFIC_MS
@@ -202,6 +215,7 @@ impl Throughput {
             pause_ms: service_ms - call_ms,
             idle_consumers: 0,
             period: period.clone(),
+            earlier_call_ms,
         };
 
         // The consumers that run in the period or at the end or, if none does, the last process of each.
@@ -377,6 +391,22 @@ fn sample(
         }
     }
     sample
+}
+
+/// Returns the mean work for the first messages of a run, if that for most of `sample` is far more.
+fn faster_start_ms(
+    tally: &Tally,
+    sample: &BTreeSet<MsgId>,
+    work_ms: impl Fn(&MsgId) -> Ms,
+) -> Option<Ms> {
+    // Creation order, because the first to finish would be the fastest.
+    let processed: BTreeSet<MsgId> = tally.processed().map(|entry| entry.msg).collect();
+    let first: Vec<Ms> = processed.iter().take(MIN_MESSAGES / 2).map(&work_ms).collect();
+    let usual_ms = first.iter().sum::<Ms>().checked_div(first.len() as Ms)?.max(1);
+
+    let least_ms = (SLOWDOWN * usual_ms).max(first.iter().max()? + 1);
+    let slower = sample.iter().filter(|msg| work_ms(msg) >= least_ms).count();
+    (2 * slower > sample.len()).then_some(usual_ms)
 }
 
 /// Returns the queues in which a message has waited long, and none was finished.

@@ -31,6 +31,7 @@ pub(crate) mod rule_selection;
 pub(crate) mod secondary_reasons;
 pub(crate) mod sending;
 pub(crate) mod skipped;
+pub(crate) mod start_offset;
 pub(crate) mod states;
 pub(crate) mod subject;
 pub(crate) mod timers;

@@ -12,13 +12,15 @@ use lockstep_sim::runtime::names::TopicUse;
 
 use super::parked_receives::parked_elsewhere;
 use super::{
-    calls, finished, message, ownership, replicas, resets, transactions, Doing, FailoverObstacle,
-    Reason, Run,
+    calls, finished, message, ownership, replicas, resets, start_offset, transactions, Doing,
+    FailoverObstacle, Longer, Reason, Run,
 };
 use crate::index::Category;
 
 /// The number of cached messages from which a queue has a backlog.
 const MIN_BACKLOG: usize = 20;
+/// The longest time for which a push consumer's receive waits for messages.
+const LONG_POLL_MS: Ms = 30_000;
 
 /// A circumstance that qualifies the [`Reason`] of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -96,6 +98,16 @@ pub enum Refinement {
     /// The orderly consumer `client` has a backlog in the queue, although `idle` of its `threads` are free.
     #[non_exhaustive]
     IdleThreads { client: ClientId, idle: u16, threads: u16 },
+    /// `group` had no running consumer from `from_ms` until `until_ms`.
+    #[non_exhaustive]
+    WithoutConsumers { group: GroupId, from_ms: Ms, until_ms: Ms },
+    /// The `consumeFromWhere` of `group` had no effect, because the queue was young or the group
+    /// `has_offset`.
+    #[non_exhaustive]
+    StartIgnored { group: GroupId, has_offset: bool },
+    /// `client` died while its receive was waiting for messages, and the response went to that receive.
+    #[non_exhaustive]
+    ReceiverDied { client: ClientId },
 }
 
 /// A refinement with the fact that the reason's own causal chain lacks, if there is one.
@@ -113,6 +125,8 @@ pub(crate) fn of(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Vec<Refin
         found.extend(offset_held(run, msg, group).map(|one| (one, None)));
         found.extend(retry_not_reset(run, msg, group));
         found.extend(of_consumer(run, msg, group).map(|one| (one, None)));
+        found.extend(receiver_died(run, msg, group));
+        found.extend(start_ignored(run, msg, group).map(|one| (one, None)));
     }
     found
 }
@@ -163,6 +177,36 @@ fn idle_threads(run: &Run<'_>, queue: MessageQueue, group: GroupId) -> Option<Re
 
     (owner.listener == ListenerKind::Orderly && has_backlog && idle > 0)
         .then_some(Refinement::IdleThreads { client: owner.id, idle, threads: owner.threads })
+}
+
+fn receiver_died(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<Refined> {
+    let unreceived = match message::reason(run, msg, Some(group)) {
+        Reason::Invisible { longer: Longer::Unheard, .. } => msg,
+        Reason::BehindInvisible { head, longer: Longer::Unheard, .. } => head,
+        _ => return None,
+    };
+    let (popped, pop) = history(run, unreceived).find(|(_, record)| {
+        matches!(record.fact, Fact::Pop(PopFact::Popped { group: of, .. }) if of == group)
+    })?;
+
+    let earlier = (0..popped).rev().map(|index| (index, &run.facts[index as usize]));
+    let mut recent = earlier.take_while(|(_, record)| pop.at_ms - record.at_ms <= LONG_POLL_MS);
+    recent.find_map(|(index, record)| match record.fact {
+        Fact::ConsumerStopped { client, how: StopKind::Crash | StopKind::Silent }
+            if run.is_member(client, group) =>
+        {
+            Some((Refinement::ReceiverDied { client }, Some(index)))
+        }
+        _ => None,
+    })
+}
+
+fn start_ignored(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<Refinement> {
+    if message::reason(run, msg, Some(group)) != Reason::Done {
+        return None;
+    }
+    let (first, refinement) = start_offset::ignored(run, group)?;
+    (first == msg).then_some(refinement)
 }
 
 fn retries_skipped(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<Refinement> {

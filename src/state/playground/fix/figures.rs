@@ -1,9 +1,12 @@
 //! The figures by which a fix is judged.
 
+use std::collections::BTreeMap;
+
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::summary::Summary;
 use lockstep_i18n::{left, number};
 use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 use serde::{Deserialize, Serialize};
 
@@ -61,6 +64,20 @@ impl Figure {
             count(text.unfinished(), |run| run.total().waiting.into()),
         ];
         all.retain(|one| one.before.max(one.after) >= one.tolerance);
+
+        // A wait behind ordinary calls shows in none of the other figures.
+        if !all.iter().any(Self::is_improved) {
+            let [before, after] = runs.map(longest_wait_ms);
+            let name = text.longest_wait().to_owned();
+            all.push(Self {
+                name,
+                before,
+                after,
+                is_time: true,
+                is_ongoing: [false; 2],
+                tolerance: MIN_STALL_MS,
+            });
+        }
         all
     }
 
@@ -96,4 +113,23 @@ impl Figure {
             format!("{before} → {after}")
         }
     }
+}
+
+/// Returns the longest time from the storing of a message to its first call.
+fn longest_wait_ms(run: &Session) -> Ms {
+    let mut stored = BTreeMap::new();
+    let mut longest_ms = 0;
+    for record in run.facts() {
+        match record.fact {
+            Fact::MessageStored { msg, .. } => {
+                stored.insert(msg, record.at_ms);
+            }
+            Fact::HandlingStarted { msg, .. } => {
+                let stored_ms = stored.remove(&msg).unwrap_or(record.at_ms);
+                longest_ms = longest_ms.max(record.at_ms - stored_ms);
+            }
+            _ => {}
+        }
+    }
+    longest_ms
 }

@@ -1,5 +1,5 @@
-//! "Fix it": the diagnosis's remedies for the problem that the sentence reports, each as a source
-//! with its figures.
+//! "Fix it": the diagnosis's remedies for the problem that the sentence reports, in their own order,
+//! each as a source with its figures.
 
 mod figures;
 mod text;
@@ -11,7 +11,6 @@ use lockstep_analysis::index::FactIndex;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
 use lockstep_scenario::{extend_run, load, play};
-use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
@@ -23,8 +22,6 @@ use super::Concern;
 const MAX_FIXES: usize = 3;
 /// A replay starts this long before its first difference.
 const LEAD_IN_MS: Ms = 1_000;
-/// A run goes on for this long after a retry limit has been reached.
-const AFTER_LIMIT_MS: Ms = 60_000;
 
 /// A remedy in words. Backticks mark code.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -44,6 +41,9 @@ pub(crate) struct Fix {
     pub from_ms: Ms,
     /// The time at which the figures were taken.
     pub until_ms: Ms,
+    /// The simulated release of RocketMQ.
+    #[serde(default)]
+    pub release: String,
 }
 
 /// A fix that is being tried, as a browser tab stores it.
@@ -54,8 +54,7 @@ pub(crate) struct TriedFix {
     pub before: String,
 }
 
-/// The kinds of fix, best first.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Rating {
     Recommended,
     Alternative,
@@ -77,35 +76,37 @@ struct Finder<'a> {
 /// Returns at least one fix or piece of advice; `None` if the source is invalid or its run too long.
 pub(crate) fn find(source: &str, concern: Concern, now_ms: Ms, locale: Locale) -> Option<Vec<Fix>> {
     let (session, until_ms) = played(source)?;
-    let diagnosis = Diagnosis::of(&session, &FactIndex::of(session.facts()), until_ms);
+    let diagnosis =
+        Diagnosis::acting_at(&session, &FactIndex::of(session.facts()), until_ms, now_ms);
     let speaker = Speaker { world: session.world(), locale };
     let text = FixText(locale);
     let finder = Finder { source, session: &session, diagnosis: &diagnosis, speaker, text, now_ms };
 
-    let [issues, related] = issues_of(&diagnosis, concern);
-    let mut fixes = Vec::from_iter(finder.plan(&issues));
-    let mut seen: Vec<&Remedy> =
-        diagnosis.plan.steps.iter().filter(|_| !fixes.is_empty()).collect();
-    fixes.extend(finder.singles(&issues, &mut seen));
-    fixes.extend(finder.singles(&related, &mut seen));
+    let issues = issues_of(&diagnosis, concern);
+    let cards = cards(&diagnosis, &issues);
+    let mut fixes: Vec<Fix> =
+        cards.iter().filter_map(|steps| finder.fix(steps)).take(MAX_FIXES).collect();
+    if let Some(first) = fixes.first_mut() {
+        if matches!(first.rating, Rating::Alternative | Rating::Partial) {
+            first.rating = Rating::Recommended;
+        }
+    }
 
     let is_helped = fixes.iter().any(|fix| {
         matches!(fix.rating, Rating::Recommended | Rating::Advice)
             || !fix.figures.iter().any(Figure::remains)
     });
-    if !is_helped {
+    if !is_helped && fixes.len() < 2 {
         let advice = issues.first().and_then(|issue| finder.speaker.general_advice(issue));
-        let [setting, cost] =
-            advice.map_or(text.without_issue(concern), |advice| [advice, ""]).map(str::to_owned);
-        fixes.push(Fix {
-            title: text.in_application().to_owned(),
-            setting,
-            cost,
-            ..Fix::default()
-        });
+        let words = advice
+            .map_or(text.without_issue(concern), |advice| [text.in_application(), advice, ""]);
+        let [title, setting, cost] = words.map(str::to_owned);
+        fixes.push(Fix { title, setting, cost, ..Fix::default() });
     }
 
-    fixes.truncate(MAX_FIXES);
+    for fix in &mut fixes {
+        fix.release = session.model().version.to_string();
+    }
     Some(fixes)
 }
 
@@ -116,70 +117,86 @@ fn played(source: &str) -> Option<(Session, Ms)> {
     (!session.is_cut_short(program.until_ms)).then_some((session, program.until_ms))
 }
 
-/// Returns the issues with the symptoms of a concern, and those that cite one of their facts. A wait
-/// that has none of its own symptoms may lead to any other.
-fn issues_of(diagnosis: &Diagnosis, concern: Concern) -> [Vec<&Issue>; 2] {
+/// Returns the issues with the symptoms of a concern, and then those that cite one of their facts. A
+/// wait that has none of its own symptoms may lead to any other.
+fn issues_of(diagnosis: &Diagnosis, concern: Concern) -> Vec<&Issue> {
     let is_own =
         |issue: &&Issue| issue.symptoms.iter().any(|one| concern.symptoms().contains(&one.kind));
     let (own, mut others): (Vec<&Issue>, Vec<&Issue>) = diagnosis.issues.iter().partition(is_own);
-    if own.is_empty() && matches!(concern, Concern::Stall | Concern::Backlog | Concern::Failures) {
-        return [others, Vec::new()];
-    }
 
     let is_cited = |fact: &u32| own.iter().any(|issue| issue.evidence.contains(fact));
-    others.retain(|other| other.evidence.iter().any(is_cited));
-    [own, others]
+    others.retain(|other| match concern {
+        Concern::Stall | Concern::Backlog if own.is_empty() => true,
+        Concern::Failures if own.is_empty() => !other.symptoms.is_empty(),
+        _ => other.evidence.iter().any(is_cited),
+    });
+    [own, others].concat()
+}
+
+/// Returns the changes of each card: one remedy, or the few that only work together.
+fn cards<'a>(diagnosis: &'a Diagnosis, issues: &[&'a Issue]) -> Vec<Vec<&'a Remedy>> {
+    let plan = &diagnosis.plan;
+    let is_listed = |step: &Remedy| {
+        let mut remedies = diagnosis.issues.iter().flat_map(|issue| &issue.remedies);
+        step.kind == RemedyKind::AwaitTermination || remedies.any(|one| one.change == step.change)
+    };
+    let whole_plan: Vec<&Remedy> = plan.steps.iter().collect();
+
+    let mut cards = Vec::new();
+    for issue in issues {
+        let is_reduced = issue
+            .symptoms
+            .iter()
+            .any(|one| plan.effects.iter().any(|effect| effect.kind == one.kind));
+        if is_reduced && (issue.still_out_of_order.is_some() || issue.remedies.is_empty()) {
+            cards.push(whole_plan.clone());
+        }
+
+        for remedy in &issue.remedies {
+            let mut card = vec![remedy];
+            if remedy.kind == RemedyKind::GracefulShutdown {
+                card.extend(
+                    plan.steps.iter().find(|step| step.kind == RemedyKind::AwaitTermination),
+                );
+            }
+            cards.push(card);
+
+            // The plan adds the next step, such as the capacity that an orderly listener needs.
+            if remedy.is_recommended && !plan.steps.iter().all(is_listed) {
+                cards.push(whole_plan.clone());
+            }
+        }
+    }
+
+    let mut seen = Vec::new();
+    cards.retain(|card| {
+        let changes: Vec<_> = card.iter().map(|step| (step.kind, &step.change)).collect();
+        let is_new = !seen.contains(&changes);
+        seen.push(changes);
+        is_new
+    });
+    cards
 }
 
 impl Finder<'_> {
-    /// Returns the diagnosis's plan, if it reduces a symptom of the issues.
-    fn plan(&self, issues: &[&Issue]) -> Option<Fix> {
-        // A plan can escape by its timing what only the application can prevent.
-        let remedies = &issues.first()?.remedies;
-        if remedies.iter().any(|one| one.change.is_none())
-            && !remedies.iter().any(|one| one.is_recommended)
-        {
-            return None;
+    /// Returns a card, unless its replay improves no figure.
+    fn fix(&self, steps: &[&Remedy]) -> Option<Fix> {
+        let fix = self.describe(steps);
+        if steps[0].change.is_none() {
+            return Some(fix);
         }
 
-        let plan = &self.diagnosis.plan;
-        let mut symptoms = issues.iter().flat_map(|issue| &issue.symptoms);
-        symptoms.find(|symptom| plan.effects.iter().any(|effect| effect.kind == symptom.kind))?;
-
-        let fix =
-            self.measure(self.describe(&plan.steps), self.diagnosis.planned_source(self.source)?)?;
-        let is_partial = fix.figures.iter().any(|one| one.before == one.after);
-        Some(Fix { rating: if is_partial { Rating::Partial } else { Rating::Recommended }, ..fix })
-    }
-
-    /// Returns the remedies of some issues that have not been `seen`, best first.
-    fn singles<'r>(&self, issues: &[&'r Issue], seen: &mut Vec<&'r Remedy>) -> Vec<Fix> {
-        let mut fixes = Vec::new();
-        for remedy in issues.iter().flat_map(|issue| &issue.remedies) {
-            if seen.iter().all(|known| (known.kind, &known.change) != (remedy.kind, &remedy.change))
-            {
-                fixes.extend(self.single(remedy));
-                seen.push(remedy);
-            }
-        }
-        fixes.order_by_key(|fix| fix.rating);
-        fixes
-    }
-
-    fn single(&self, remedy: &Remedy) -> Option<Fix> {
-        let fix = self.describe(std::slice::from_ref(remedy));
-        let Some(change) = &remedy.change else { return Some(fix) };
-
-        let mut source = source_with_change(self.source, change, self.now_ms)?;
-        if let Some(at_ms) = remedy.resumes_at_ms.filter(|_| !change.is_now()) {
-            source = extend_run(&source, at_ms + AFTER_LIMIT_MS).unwrap_or(source);
-        }
-
+        let source = if steps.len() > 1 && steps.len() == self.diagnosis.plan.steps.len() {
+            self.diagnosis.planned_source(self.source)?
+        } else {
+            steps.iter().try_fold(self.source.to_owned(), |source, step| {
+                source_with_change(&source, step.change.as_ref()?, self.now_ms)
+            })?
+        };
         let fix = self.measure(fix, source)?;
-        let rating = if remedy.is_harmful
-            || remedy.kind.is_trade_off()
-            || fix.figures.iter().any(Figure::is_worse)
-        {
+
+        let is_risky = matches!(steps, [only] if only.is_harmful || only.kind.is_trade_off());
+        let rating = if is_risky || fix.figures.iter().any(Figure::is_worse) {
             Rating::TradeOff
         } else if fix.figures.iter().any(Figure::remains) {
             Rating::Partial
@@ -189,7 +206,7 @@ impl Finder<'_> {
         Some(Fix { rating, ..fix })
     }
 
-    fn describe(&self, steps: &[Remedy]) -> Fix {
+    fn describe(&self, steps: &[&Remedy]) -> Fix {
         let mut titles = Vec::new();
         let mut settings = Vec::new();
         let mut instructions = Vec::new();
@@ -200,11 +217,14 @@ impl Finder<'_> {
             let words = if steps.len() > 1 {
                 self.speaker.step_of(&self.diagnosis.plan, step)
             } else {
-                self.speaker.plan_step(step)
+                // The card's rating says whether it is a trade-off.
+                let mut step = Remedy::clone(step);
+                step.is_harmful = false;
+                self.speaker.plan_step(&step)
             };
             // The wait is part of a graceful shutdown.
             if titles.is_empty() || step.kind != RemedyKind::AwaitTermination {
-                titles.push(self.text.title(step.kind));
+                titles.push(self.text.title_of(step));
             }
             let is_setting =
                 step.change.as_ref().is_some_and(|change| !matches!(change, Change::Now(_)));

@@ -13,7 +13,6 @@ catalogue! {
         other_fixes = "Other fixes", "其他修复";
         undo_fix = "Undo the fix", "撤销修复";
         remedies = "Remedies", "修复方案";
-        method = "The figures come from replaying your actions to the end of the run.", "各项数字来自把你的操作重放到运行结束。";
         searching = "Replaying your actions with each remedy…", "正在用各个方案重放你的操作…";
         too_long = "The run reaches a limit of the simulation. Lower the traffic, or reset.", "运行达到了模拟上限。请降低流量，或者重置。";
         try_it = "Try it", "试一试";
@@ -32,6 +31,7 @@ catalogue! {
         failed_sends = "Failed sends", "发送失败";
         dead_letters = "Dead letters", "死信";
         longest_stall = "Longest stall", "最长停滞";
+        longest_wait = "Longest wait", "最长等待";
         duplicates = "Duplicates", "重复";
         peak_lag = "Peak lag", "堆积峰值";
         unfinished = "Still in a queue", "仍在队列中";
@@ -42,13 +42,16 @@ catalogue! {
         resend_cost = "It comes after later messages, and a reset repeats those.", "它会晚于后续消息到达，重置位点还会使后续消息重复。";
         short_stall = "The diagnosis finds no stall to fix in this run. Allow for such a pause, and alert on a lag that does not end.", "诊断没有在本次运行中发现需要修复的停滞。请容忍这样的停顿，并对持续的堆积设置告警。";
         ordinary_wait_cost = "A new queue count moves keys, so drain the topic first. With a finer key, order holds only within each part.", "改变队列数会使分区键映射到其他队列，须先消费完存量消息。使用更细的分区键后，只能保证各部分内部有序。";
-        ordinary_wait = "In ordered consumption, a slow or failing message holds up its queue. More queues separate different orders. Within one order, only faster calls or a finer key help.", "顺序消费时，缓慢或失败的消息会挡住所在队列。增加队列可以分开不同的订单；同一订单内，只能加快处理或使用更细的分区键。";
+        ordinary_wait = "The messages of one order are processed one at a time, so only a finer key or faster calls shorten their wait. More queues separate only different orders.", "同一订单的消息只能逐条处理，因此只有更细的分区键或更快的处理才能缩短等待。增加队列只能分开不同的订单。";
+        retries = "No message fails for long in this run, so the retry settings can stay.", "本次运行中没有消息持续失败，重试配置可以保持不变。";
+        retries_cost = "In ordered consumption, later messages wait during the retries. A lower limit could dead-letter good messages.", "顺序消费时，重试期间后续消息须等待。若调低上限，正常的消息可能进入死信队列。";
     }
     with {
         still(value: &str) = "still {value}", "仍为 {value}";
         was(value: usize) = "was {value}", "原为 {value}";
         replayed(title: &str) = "Same actions, replayed with “{title}”.", "同样的操作，按“{title}”重放。";
         by(time: &str, figures: &str) = "In a run of {time}: {figures}", "运行 {time} 后：{figures}";
+        method(release: &str) = "The figures come from replaying your actions to the end of the run, on RocketMQ {release}.", "各项数字来自在 RocketMQ {release} 上把你的操作重放到运行结束。";
         lease(time: &str) = "`lockMaxLiveTime` {time}, and two client settings", "`lockMaxLiveTime` {time}，以及两项客户端配置";
     }
 }
@@ -64,7 +67,15 @@ impl FixText {
         }
     }
 
-    pub(super) fn title(self, kind: Kind) -> &'static str {
+    pub(super) fn title_of(self, remedy: &Remedy) -> &'static str {
+        if remedy.retry_limit.is_some_and(|limit| limit.is_temporary) {
+            self.0.pick("Set the message aside", "先搁置该消息")
+        } else {
+            self.title(remedy.kind)
+        }
+    }
+
+    fn title(self, kind: Kind) -> &'static str {
         let (en, zh) = match kind {
             Kind::Idempotence => ("Ignore repeated messages", "忽略重复的消息"),
             Kind::GracefulShutdown => ("Shut down gracefully", "优雅停机"),
@@ -75,11 +86,16 @@ impl FixText {
             Kind::ShorterPause => ("Retry sooner", "更快地重试"),
             Kind::KeepRetrying => ("Keep retrying", "保持重试"),
             Kind::FixListener | Kind::RepairConsumer => ("Repair the listener", "修复监听器"),
-            Kind::DeadLetterHandling | Kind::Resend => ("Send the message again", "重新发送消息"),
+            Kind::CatchErrors => ("Catch permanent errors", "捕获永久性错误"),
+            Kind::DeadLetterHandling => ("Send the dead letters again", "重新发送死信"),
+            Kind::Resend => ("Send the message again", "重新发送消息"),
+            Kind::BoundedCalls => ("Find and bound the slow call", "查明慢调用并设置超时"),
+            Kind::InvestigateHang => ("Find the cause of the hang", "查明假死原因"),
+            Kind::CheckResetTarget => ("Check the reset", "确认重置位置"),
             Kind::ShorterCalls => ("Process faster", "加快处理"),
             Kind::Threads => ("Add threads", "增加线程"),
             Kind::MoreQueues => ("Add queues", "增加队列"),
-            Kind::MoreConsumers => ("Add queues and consumers", "增加队列和消费者"),
+            Kind::MoreConsumers => ("Scale out", "扩容"),
             Kind::FinerMessageGroups => ("Use a finer key", "使用更细的分区键"),
             Kind::InvisibleDuration | Kind::ProxyInvisibleTime => {
                 ("Change the invisible time", "修改不可见时间")
@@ -129,16 +145,22 @@ impl FixText {
         })
     }
 
-    /// Returns advice and its cost, for a problem of which nothing is left at the end of the run.
-    pub(super) fn without_issue(self, concern: Concern) -> [&'static str; 2] {
+    /// Returns a title, advice and its cost, for a problem of which nothing is left at the end of the run.
+    pub(super) fn without_issue(self, concern: Concern) -> [&'static str; 3] {
+        let title = self.in_application();
         match concern {
-            Concern::Disorder => [self.same_queue(), self.same_queue_cost()],
-            Concern::Loss | Concern::FailedSend => [self.resend(), self.resend_cost()],
-            Concern::Duplicate => [self.idempotent(), ""],
-            Concern::Stall => [self.short_stall(), ""],
-            Concern::Failures | Concern::Backlog => {
-                [self.ordinary_wait(), self.ordinary_wait_cost()]
+            Concern::Disorder => [title, self.same_queue(), self.same_queue_cost()],
+            Concern::Loss | Concern::FailedSend => [title, self.resend(), self.resend_cost()],
+            Concern::Duplicate => [title, self.idempotent(), ""],
+            Concern::Stall => [title, self.short_stall(), ""],
+            Concern::Failures => {
+                [self.title(Kind::KeepRetrying), self.retries(), self.retries_cost()]
             }
+            Concern::Backlog => [
+                self.title(Kind::FinerMessageGroups),
+                self.ordinary_wait(),
+                self.ordinary_wait_cost(),
+            ],
         }
     }
 

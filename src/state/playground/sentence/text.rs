@@ -72,6 +72,7 @@ catalogue! {
         route_is_pinned() = "orderTopicConf pins the list of queues, so no key moves to another broker.", "orderTopicConf 固定了队列列表，因此任何键都不会改投其他 Broker。";
 
         // Failed sends
+        stored_despite_failure(label: &str, client: &str) = "The send of {label} reported a failure, but the broker had stored it, and {client} has processed it. Sending it again would make a duplicate.", "{label} 的发送报告失败，但 Broker 已将其写入，{client} 也已处理。再次发送会造成重复。";
         send_failed(label: &str, why: &str) = "The send of {label} failed: {why}.", "{label} 发送失败：{why}。";
         selector_threw() = "the selector chose a queue that does not exist", "选择器选中了不存在的队列";
         timed_out() = "no response came in time", "等待响应超时";

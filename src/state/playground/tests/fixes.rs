@@ -1,11 +1,15 @@
 //! "Fix it".
 
 use super::super::fix::{find, Figure, Fix, FixText, Rating};
-use super::super::{Clients, Control, ManualRun, Question};
+use super::super::{Behaviour, Clients, Concern, Control, ManualRun, Question, STARTER};
 use super::questions::{asked, WATCHED_MS};
 use super::{play_randomly, start, Player};
 
 const SEEDED_RUNS: usize = 100;
+
+fn titles(fixes: &[Fix]) -> Vec<&str> {
+    fixes.iter().map(|fix| fix.title.as_str()).collect()
+}
 
 impl Player {
     pub(super) fn fixes(&mut self) -> Vec<Fix> {
@@ -69,14 +73,71 @@ fn a_crash_gets_a_graceful_stop_a_shorter_lease_and_idempotence() {
 }
 
 #[test]
-fn a_stall_that_outlasts_the_run_has_no_length() {
-    let mut player = asked(Question::with_id("poison-message").unwrap(), Clients::Remoting);
-    player.wait(WATCHED_MS);
+fn a_poison_message_is_repaired_or_set_aside_with_or_without_a_limit() {
+    let mut unlimited = asked(Question::with_id("poison-message").unwrap(), Clients::Remoting);
+    unlimited.wait(WATCHED_MS);
 
-    let text = FixText(player.locale);
-    let limit = &player.fixes()[0];
+    let mut shop = Player::starter();
+    shop.send_each("A");
+    shop.toggle("A1", Behaviour::FailAlways);
+    shop.send_each("C");
+    shop.wait(4_000);
+
+    for player in [&mut unlimited, &mut shop] {
+        assert_eq!(
+            titles(&player.fixes()),
+            ["Repair the listener", "Set the message aside", "Catch permanent errors"]
+        );
+        assert_eq!(player.try_each_fix(), 2);
+    }
+
+    let text = FixText(unlimited.locale);
+    let limit = &unlimited.fixes()[1];
     assert!(text.improvements(limit).contains("longest stall ongoing → "), "{limit:?}");
     assert_eq!(text.shortcomings(limit), "Side effects: dead letters 0 → 1.");
+}
+
+#[test]
+fn a_concurrent_listener_under_traffic_gets_order_alone_and_then_capacity() {
+    let traffic = "at 3s p1 sends 2000 messages over 400 groups, 5 a second\nat 4s billing handles in 1s..3s\n";
+    let player = Player::new(&(STARTER.replace("orderly", "concurrent") + traffic), 200_000);
+
+    let fixes = find(&player.text(), Concern::Disorder, player.now_ms, player.locale).unwrap();
+    assert_eq!(titles(&fixes), ["Consume in order", "Consume in order + Add queues"]);
+    assert!(fixes[0].cost.starts_with("The capacity falls from about"), "{:?}", fixes[0]);
+    assert_eq!(fixes[0].release, "5.5.0");
+}
+
+#[test]
+fn each_question_starts_with_its_expected_fix() {
+    let mut missed = Vec::new();
+    for question in Question::all() {
+        let mut lines = include_str!("first-fixes.txt").lines();
+        let wanted = lines.find_map(|line| line.strip_prefix(question.id)?.strip_prefix(' '));
+
+        for clients in [Clients::Remoting, Clients::Grpc] {
+            let mut player = asked(*question, clients);
+            let mut last = None;
+            while player.now_ms < WATCHED_MS {
+                player.wait(2_000);
+                last =
+                    player.report().board.concern.map(|concern| (concern, player.now_ms)).or(last);
+            }
+
+            let fixes = last.map(|(concern, at_ms)| {
+                find(&player.text(), concern, at_ms, player.locale).unwrap()
+            });
+            let first = fixes.as_ref().map_or("none", |fixes| &fixes[0].title);
+            if Some(first) != wanted {
+                missed.push(format!(
+                    "{} {clients:?} {last:?}: {:?}",
+                    question.id,
+                    fixes.as_deref().map(titles)
+                ));
+            }
+        }
+    }
+    assert!(missed.is_empty(), "{}", missed.join("\n"));
 }
 
 #[test]

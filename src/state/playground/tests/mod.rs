@@ -68,7 +68,7 @@ impl Player {
     }
 
     /// Returns the source that a link would carry.
-    fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         with_injected_commands(&self.source, &self.session)
     }
 

@@ -325,3 +325,14 @@ fn a_later_send_does_not_hide_the_lock_of_a_dead_consumer() {
     assert!(report.has_why && report.board.concern.is_some());
     assert!(!report.note.contains("Every message"), "{}", report.note);
 }
+
+#[test]
+fn a_send_that_timed_out_is_not_reported_as_a_plain_success() {
+    let lost = "at 2s lose next send-answer from broker to p1\n";
+    let mut player = Player::new(&format!("{}{lost}", super::STARTER), 2_500);
+    player.send("A");
+    player.wait(5_000);
+
+    let sentence = player.says();
+    assert!(sentence.contains("reported a failure, but the broker had stored it"), "{sentence}");
+}

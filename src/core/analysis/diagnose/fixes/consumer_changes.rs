@@ -7,7 +7,7 @@ use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, PopFact, PopSetting, SimpleMode};
 use lockstep_sim::protocol::property::Property;
 
-use super::{Candidate, Scope};
+use super::{round_up, Candidate, Scope};
 use crate::counterfactual::edit::{instead, without};
 use crate::counterfactual::safety::min_invisible_ms;
 use crate::counterfactual::Change;
@@ -99,11 +99,11 @@ impl Scope<'_> {
         })
     }
 
-    /// Raises the threads to RocketMQ's default or twice their number, whichever is higher.
-    pub(super) fn more_threads(&self) -> Candidate {
+    /// Raises the threads to RocketMQ's default, twice their number or `least`, whichever is highest.
+    pub(super) fn more_threads(&self, least: Ms) -> Candidate {
         let members =
             self.run.world.clients.iter().filter(|process| self.groups.contains(&process.group()));
-        let most = 2 * members.map(thread_count).max().unwrap_or(0);
+        let most = round_up(least).max(2 * members.map(thread_count).max().unwrap_or(0));
         let count = u16::try_from(most.max(self.run.world.shared.model.consume_threads))
             .unwrap_or(u16::MAX);
         let change = instead(self.run, |command| {
@@ -283,30 +283,5 @@ impl Scope<'_> {
             self.run.journal.iter().filter(|(at_ms, _)| *at_ms <= self.observer.until_ms);
         let (_, reset) = past.rfind(|(_, command)| matches!(command, Command::ResetOffset { group, .. } if self.has_group(group)))?;
         Some(Change::Now(vec![reset.clone()]))
-    }
-
-    /// Adds queues, and `factor` new consumers for each existing one.
-    pub(super) fn more_consumers(&self, queues: u16, factor: u16) -> Option<Change> {
-        let starts = self.run.journal.iter().filter(|(_, command)| {
-            matches!(command, Command::StartConsumer { group, .. } | Command::Pop(PopCommand::Start { group, .. }) if self.has_group(group))
-        });
-        let at_ms = starts.clone().next()?.0;
-        let starts = starts.filter(|(ms, _)| *ms == at_ms);
-        let mut commands = vec![Command::UpdateTopic {
-            name: self.topic_name()?.to_owned(),
-            read_queues: queues,
-            write_queues: queues,
-        }];
-        for (number, (_, start)) in (1..).zip((0..factor.min(queues)).flat_map(|_| starts.clone()))
-        {
-            let mut start = start.clone();
-            if let Command::StartConsumer { name, .. }
-            | Command::Pop(PopCommand::Start { name, .. }) = &mut start
-            {
-                *name = format!("c-new-{number}");
-            }
-            commands.push(start);
-        }
-        Some(Change::From { at_ms, commands })
     }
 }

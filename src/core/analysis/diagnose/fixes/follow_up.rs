@@ -125,8 +125,7 @@ impl Verifier<'_> {
             grouping::by_cause(&measurement).into_iter().filter(is_wanted).take(MAX_ISSUES)
         {
             let scope = Scope::new(&measurement.observer, &bucket);
-            let candidates = scope.candidates(&bucket.examples).into_iter();
-            for candidate in candidates.filter(|one| !one.kind.is_trade_off()) {
+            for candidate in scope.open_candidates(&bucket.examples) {
                 for (value, change) in candidate.variants.unwrap_or_default() {
                     let change = in_original_journal(change, &kept);
                     found.extend(
@@ -137,6 +136,7 @@ impl Verifier<'_> {
                 }
             }
         }
+        found.retain(|(_, step)| step.can_be_planned());
         Some(found)
     }
 }

@@ -2,7 +2,7 @@
 
 mod bad_consumers;
 mod broker_changes;
-mod candidates;
+mod capacity;
 mod checks;
 mod combine;
 mod consumer_changes;
@@ -10,17 +10,20 @@ mod follow_up;
 mod outcome;
 mod plan;
 mod producer_changes;
+mod recoveries;
+mod resizing;
 mod retry_limits;
+mod table;
 mod verdict;
 mod verify;
 
-use lockstep_sim::base::ids::{GroupId, MsgId, TopicId};
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId, TopicId};
 
 pub(super) use checks::{injected_faults, is_limited_by_pauses, right_release, right_setting};
 pub(super) use verify::Verifier;
 
 use super::grouping::Bucket;
-use super::{Cause, Problem, RemedyKind, RootFactor};
+use super::{Cause, Problem, RemedyKind, RootFactor, SymptomKind};
 use crate::counterfactual::Change;
 use crate::measure::{Observer, Occurrence};
 use crate::status::Run;
@@ -31,12 +34,20 @@ struct Candidate {
     /// The values to try, the mildest first, each with its change. Advice that cannot be replayed
     /// has `None`.
     variants: Option<Vec<(i64, Change)>>,
+    /// Whether it remains good advice if the replay cannot show its effect.
+    is_advisable: bool,
+}
+
+impl Candidate {
+    fn or_advice(self) -> Self {
+        Self { is_advisable: true, ..self }
+    }
 }
 
 impl RemedyKind {
     fn with(self, variants: impl IntoIterator<Item = (i64, Option<Change>)>) -> Candidate {
         let variants = variants.into_iter().filter_map(|(value, change)| Some((value, change?)));
-        Candidate { kind: self, variants: Some(variants.collect()) }
+        Candidate { kind: self, variants: Some(variants.collect()), is_advisable: false }
     }
 
     /// Returns a candidate whose changes have no value to show.
@@ -45,7 +56,7 @@ impl RemedyKind {
     }
 
     fn as_advice(self) -> Candidate {
-        Candidate { kind: self, variants: None }
+        Candidate { kind: self, variants: None, is_advisable: true }
     }
 }
 
@@ -58,6 +69,8 @@ struct Scope<'a> {
     factor: Option<&'a RootFactor>,
     groups: Vec<GroupId>,
     topic: Option<TopicId>,
+    /// The time at which the operator acts.
+    now_ms: Ms,
 }
 
 impl<'a> Scope<'a> {
@@ -76,7 +89,16 @@ impl<'a> Scope<'a> {
             _ => {}
         }
         let factor = bucket.examples[0].factor.as_ref();
-        Self { observer, run, occurrences: &bucket.occurrences, example, factor, groups, topic }
+        Self {
+            observer,
+            run,
+            occurrences: &bucket.occurrences,
+            example,
+            factor,
+            groups,
+            topic,
+            now_ms: observer.until_ms,
+        }
     }
 
     fn messages(&self) -> impl Iterator<Item = MsgId> + '_ {
@@ -97,7 +119,26 @@ impl<'a> Scope<'a> {
             .is_some_and(|client| self.groups.contains(&self.observer.group_of(client)))
     }
 
+    fn has_symptom(&self, kind: SymptomKind) -> bool {
+        self.occurrences.iter().any(|one| one.kind == kind)
+    }
+
     fn topic_name(&self) -> Option<&'a str> {
         Some(&self.run.world.shared.names.topics[self.topic?.index()].name)
     }
+}
+
+/// Returns the largest power of ten that does not exceed a positive number.
+fn magnitude(number: i64) -> i64 {
+    10_i64.pow(number.max(1).ilog10())
+}
+
+/// Rounds down to one significant digit.
+fn round_down(number: i64) -> i64 {
+    number - number % magnitude(number)
+}
+
+/// Rounds up to one significant digit.
+fn round_up(number: i64) -> i64 {
+    round_down(number + magnitude(number) - 1)
 }

@@ -1,6 +1,6 @@
 //! The result of a run, reduced to what the verification of a change compares.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
@@ -12,7 +12,7 @@ use crate::counterfactual::safety::PoisonMessages;
 use crate::diagnose::cause::Key;
 use crate::diagnose::grouping::Bucket;
 use crate::diagnose::{RemedyEffect, SymptomKind};
-use crate::measure::{Detail, Measurement, Occurrence, LONG_STALL_MS};
+use crate::measure::{Detail, Measurement, Occurrence, Throughput, LONG_STALL_MS};
 use crate::summary::Summary;
 
 /// The number of further unfinished messages, or of further hindered sends, that is a backlog.
@@ -80,6 +80,7 @@ pub(super) struct Outcome {
     overtakings: u32,
     call_times_ms: i64,
     pub summary: Summary,
+    pub throughputs: BTreeMap<GroupId, Throughput>,
     /// Whether a guarantee is violated that held in the original run.
     pub has_new_violation: bool,
     /// Whether the traffic still exceeds the capacity of a group whose lag grew in the original run.
@@ -105,7 +106,6 @@ impl Outcome {
     pub(super) fn of(
         measurement: &Measurement<'_>,
         buckets: &[Bucket<'_>],
-
         summary: Summary,
     ) -> Self {
         let (mut issues, mut amounts, mut inversions) =
@@ -143,7 +143,10 @@ impl Outcome {
             measurement.occurrences.iter().filter(|one| one.kind == SymptomKind::Reordered);
         let lags = measurement.occurrences.iter().filter(|one| one.kind == SymptomKind::GrowingLag);
         let lagging: BTreeSet<GroupId> = lags.filter_map(|one| one.group).collect();
+        let groups: BTreeSet<GroupId> = measurement.tallies.iter().map(|one| one.group).collect();
+        let throughput = |group| Some((group, Throughput::of(measurement, group)?));
         Self {
+            throughputs: groups.into_iter().filter_map(throughput).collect(),
             lagging: lagging.into_iter().map(|group| shared.group(group).name.clone()).collect(),
             issues,
             amounts,
@@ -159,6 +162,10 @@ impl Outcome {
             has_lost_headroom: false,
             has_other_release: false,
         }
+    }
+
+    pub(super) fn lacks_headroom(&self, group: GroupId) -> bool {
+        self.throughputs.get(&group).is_some_and(Throughput::lacks_headroom)
     }
 
     pub(super) fn issue(&self, key: Key) -> Option<&[(SymptomKind, i64)]> {

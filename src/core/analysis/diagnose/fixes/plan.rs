@@ -4,6 +4,8 @@
 
 use std::rc::Rc;
 
+use lockstep_sim::base::compact_sort::CompactSort as _;
+
 use super::combine::combined;
 use super::outcome::Outcome;
 use super::Verifier;
@@ -25,8 +27,8 @@ pub(in crate::diagnose) struct Options {
 
 impl Options {
     pub(super) fn new(issue: &Issue, mut singles: Vec<Remedy>, mut all_parts: Vec<Remedy>) -> Self {
-        singles.retain(|one| !one.kind.is_trade_off());
-        all_parts.retain(|one| !one.kind.is_trade_off());
+        singles.retain(Remedy::can_be_planned);
+        all_parts.retain(Remedy::can_be_planned);
 
         let is_about_order = issue.symptoms.iter().any(|one| one.kind == SymptomKind::Reordered);
         let is_severe = issue.symptoms.iter().any(|one| {
@@ -86,19 +88,32 @@ impl Verifier<'_> {
         };
         let mut steps = self.smallest(steps, is_as_good);
 
-        // Faster consumers can hide that a message group is spread over queues, but only by chance.
-        let remedies = diagnosis.issues.iter().flat_map(|issue| &issue.remedies);
-        let selectors = remedies.filter(|remedy| remedy.kind == RemedyKind::HashSelector);
-        // It is chance too if a graceful shutdown meets no running call.
-        let wait =
-            wait.filter(|_| steps.iter().any(|step| step.kind == RemedyKind::GracefulShutdown));
-        for needed in selectors.chain(&wait) {
-            let longer = [&steps[..], std::slice::from_ref(needed)].concat();
-            let is_missing = steps.iter().all(|step| step.kind != needed.kind);
-            if is_missing && self.replay_steps(&longer).is_some_and(|after| is_as_good(&after)) {
+        // A replay can escape a fault by chance: faster consumers hide that a message group is spread
+        // over queues, the next crash is no deployment, and the next shutdown meets a running call.
+        let mut needed = Vec::new();
+        for issue in &diagnosis.issues {
+            let is_unavoidable =
+                issue.remedies.first().is_some_and(|one| one.kind == RemedyKind::Idempotence);
+            needed.extend(issue.remedies.iter().filter(|one| match one.kind {
+                RemedyKind::HashSelector => true,
+                RemedyKind::Idempotence | RemedyKind::GracefulShutdown => is_unavoidable,
+                _ => false,
+            }));
+        }
+        for step in needed.into_iter().chain(&wait) {
+            let has = |kind| steps.iter().any(|known| known.kind == kind);
+            let is_useless =
+                step.kind == RemedyKind::AwaitTermination && !has(RemedyKind::GracefulShutdown);
+            if has(step.kind) || is_useless {
+                continue;
+            }
+
+            let longer = [&steps[..], std::slice::from_ref(step)].concat();
+            if self.replay_steps(&longer).is_some_and(|after| is_as_good(&after)) {
                 steps = longer;
             }
         }
+        steps.order_by_key(|step| position_in_table(&diagnosis.issues, step));
 
         // An early unlock risks two owners, so it has to improve a figure of the run.
         let mut safer = steps.clone();
@@ -111,6 +126,7 @@ impl Verifier<'_> {
             steps = safer;
         }
 
+        drop_contradictions(&mut diagnosis.issues, &steps);
         let (Some(changes), Some(after)) = (self.changes(&steps), self.replay_steps(&steps)) else {
             diagnosis.plan.unaddressed = why_unaddressed(&diagnosis.issues[0]);
             return;
@@ -174,6 +190,11 @@ impl Verifier<'_> {
                 .is_some_and(|after| self.before.falls_behind(&after) || after.has_lost_headroom)
             {
                 longer = self.with_capacity(longer);
+                // With enough capacity, only a stall can leave a backlog.
+                if self.replay_steps(&longer).is_some_and(|after| self.before.falls_behind(&after))
+                {
+                    longer = self.with_remaining_fixes(longer);
+                }
             }
 
             let Some(after) = self.replay_steps(&longer) else { continue };
@@ -268,6 +289,31 @@ pub(super) fn is_better(before: &Outcome, after: &Outcome) -> bool {
         && verdicts.next().unwrap_or_else(|| before.has_other_issue_than(after))
 }
 
+/// Returns the place of a step among the remedies of all issues. One that no issue lists comes last.
+fn position_in_table(issues: &[Issue], step: &Remedy) -> usize {
+    let is_its_place = |remedy: &Remedy| {
+        let is_its_shutdown = step.kind == RemedyKind::AwaitTermination
+            && remedy.kind == RemedyKind::GracefulShutdown;
+        remedy.kind == step.kind || is_its_shutdown
+    };
+    issues.iter().flat_map(|issue| &issue.remedies).take_while(|one| !is_its_place(one)).count()
+}
+
+/// Replaces the advice to keep a group's retry settings, if another remedy changes them.
+fn drop_contradictions(issues: &mut [Issue], steps: &[Remedy]) {
+    let all = issues.iter().flat_map(|issue| &issue.remedies).chain(steps);
+    let changing =
+        all.filter(|one| matches!(one.kind, RemedyKind::RetryLimit | RemedyKind::ShorterPause));
+    let changed: Vec<_> = changing.flat_map(|one| one.groups.clone()).collect();
+
+    for remedy in issues.iter_mut().flat_map(|issue| &mut issue.remedies) {
+        let is_changed = remedy.groups.iter().any(|group| changed.contains(group));
+        if remedy.kind == RemedyKind::KeepRetrying && is_changed {
+            remedy.kind = RemedyKind::FixListener;
+        }
+    }
+}
+
 /// Returns why no remedy of an issue is in the plan; `None` if it has no symptom to measure one by.
 fn why_unaddressed(issue: &Issue) -> Option<Unaddressed> {
     let has = |is_it: fn(&Remedy) -> bool| issue.remedies.iter().any(is_it);
@@ -276,11 +322,9 @@ fn why_unaddressed(issue: &Issue) -> Option<Unaddressed> {
         None
     } else if has(|one| one.kind == RemedyKind::KeepRetrying) {
         Some(Unaddressed::Recovered)
-    } else if has(|one| one.retry_limit.is_some() && one.resumes_at_ms.is_some() && !one.is_harmful)
-    {
-        Some(Unaddressed::RunTooShort)
     } else if has(|one| {
-        one.kind != RemedyKind::Recovery
+        !one.kind.is_recovery()
+            && !one.is_temporary_limit()
             && (one.is_harmful || one.kind.is_trade_off() || !one.side_effects.is_empty())
     }) {
         Some(Unaddressed::TradeOff)

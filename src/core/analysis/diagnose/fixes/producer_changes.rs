@@ -18,7 +18,7 @@ const MESSAGES_PER_GROUP: u32 = 5;
 
 impl<'a> Scope<'a> {
     /// Returns the names of the series with affected messages.
-    pub(super) fn series(&self) -> BTreeSet<&'a str> {
+    fn series(&self) -> BTreeSet<&'a str> {
         let shared = &self.run.world.shared;
         self.messages()
             .map(|msg| shared.names.series[shared.message(msg).series.index()].name.as_str())
@@ -202,48 +202,6 @@ impl<'a> Scope<'a> {
             labels.contains(&spec.label)
                 && std::mem::replace(&mut spec.timer_delay_ms, limit_ms) > limit_ms
         })
-    }
-
-    pub(super) fn more_queues(&self, counts: impl IntoIterator<Item = u16>) -> Candidate {
-        let set = |count: u16| {
-            instead(self.run, |command| match command {
-                Command::CreateTopic { name, read_queues, write_queues, .. }
-                | Command::UpdateTopic { name, read_queues, write_queues }
-                    if Some(&**name) == self.topic_name() =>
-                {
-                    *read_queues = count;
-                    std::mem::replace(write_queues, count) != count
-                }
-                _ => false,
-            })
-        };
-        Kind::MoreQueues.with(counts.into_iter().map(|count| (count.into(), set(count))))
-    }
-
-    /// Keeps as many read queues as the topic ever had write queues.
-    pub(super) fn readable_queues(&self) -> Candidate {
-        let most = self.run.journal.iter().filter_map(|(_, command)| match command {
-            Command::CreateTopic { name, write_queues, .. }
-            | Command::UpdateTopic { name, write_queues, .. } => {
-                (Some(&**name) == self.topic_name()).then_some(*write_queues)
-            }
-            _ => None,
-        });
-        let most = most.max().unwrap_or(1);
-        let change = instead(self.run, |command| match command {
-            Command::CreateTopic { name, read_queues, write_queues, .. }
-                if Some(&**name) == self.topic_name() =>
-            {
-                std::mem::replace(read_queues, *write_queues) < *write_queues
-            }
-            Command::UpdateTopic { name, read_queues, .. }
-                if Some(&**name) == self.topic_name() =>
-            {
-                std::mem::replace(read_queues, most) < most
-            }
-            _ => false,
-        });
-        Kind::ReadQueues.with([(most.into(), change)])
     }
 
     /// Lists the queues of all brokers in an order conf.

@@ -1,5 +1,5 @@
-//! Retry limits. A limit cannot tell a poison message from an outage of the listener, so every
-//! suggested limit outlasts [`OUTAGE_MS`], and a lower one is suggested only for a poison message.
+//! The remedies for failing messages. A retry limit treats a poison message like an outage of the
+//! listener, so a lasting limit outlasts [`OUTAGE_MS`]. A low one is only for a poison message, for now.
 
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::base::listener::ListenerKind;
@@ -9,11 +9,11 @@ use lockstep_sim::rules::retry::{limit_makes_dead_letters, suspend_ms};
 use lockstep_sim::world::World;
 
 use super::{Candidate, Scope};
-use crate::counterfactual::safety::PoisonMessages;
+use crate::counterfactual::safety::{PoisonMessages, SET_ASIDE_RETRIES};
 use crate::counterfactual::Change;
-use crate::diagnose::{RemedyKind as Kind, RetryLimit};
-use crate::measure::Occurrence;
-use crate::status::ownership;
+use crate::diagnose::{RemedyKind as Kind, RetryLimit, SymptomKind};
+use crate::measure::{Occurrence, LONG_STALL_MS};
+use crate::status::{config_history, ownership, Run};
 
 /// The outage that a suggested limit outlasts. Core lesson 9 advises the same.
 const OUTAGE_MS: Ms = 600_000;
@@ -21,6 +21,8 @@ const OUTAGE_MS: Ms = 600_000;
 const MAX_RETRIES: u32 = 60_000;
 /// The factor by which a limit is raised if the run has a longer outage.
 const LONGER_OUTAGE: u32 = 10;
+/// A higher limit than this is rounded up to a multiple of it.
+const LIMIT_STEP: u32 = 10;
 /// The delay level of a concurrent listener's first retry.
 const FIRST_RETRY_LEVEL: i32 = 3;
 
@@ -80,6 +82,22 @@ fn outlasting_limit(world: &World, group: GroupId) -> Option<u32> {
     None
 }
 
+/// Whether a lower limit would let the messages behind a failing one go on sooner.
+fn can_set_aside(run: &Run<'_>, id: GroupId) -> bool {
+    let model = &run.world.shared.model;
+    let group = run.world.shared.group(id);
+
+    let is_grpc = ownership::is_grpc(run.world, id);
+    let present = if is_grpc {
+        group.pop.retry_max_times
+    } else {
+        group.effective_max_reconsume_times(model)
+    };
+    config_history::is_ordered_at(run, id, run.facts.len())
+        && (is_grpc || limit_makes_dead_letters(model.version))
+        && !(0..=SET_ASIDE_RETRIES as i32).contains(&present)
+}
+
 impl Scope<'_> {
     fn outlasting_limit(&self) -> Option<u32> {
         self.groups.iter().filter_map(|group| outlasting_limit(self.run.world, *group)).max()
@@ -92,14 +110,13 @@ impl Scope<'_> {
 
     /// Returns limits of at least `retries`, for messages that were given up too early.
     pub(super) fn higher_retry_limit(&self, retries: u32) -> Candidate {
-        let limit = retries.max(self.outlasting_limit().unwrap_or(0));
+        let least = retries.max(self.outlasting_limit().unwrap_or(0));
+        let limit = if least > LIMIT_STEP { least.next_multiple_of(LIMIT_STEP) } else { least };
         self.retry_limits(&[limit, limit.saturating_mul(LONGER_OUTAGE)])
     }
 
-    /// Returns the remedies for messages that are retried for a long time. `msg` is one of them, and
-    /// `attempt_limit` the present limit.
-    pub(super) fn for_failures(&self, msg: MsgId, attempt_limit: Option<u32>) -> Vec<Candidate> {
-        let world = self.run.world;
+    /// Returns the remedies for messages that are retried for a long time. `msg` is one of them.
+    pub(super) fn for_failures(&self, msg: MsgId) -> Vec<Candidate> {
         let has_recovered = |one: &&Occurrence| {
             self.observer.history(one.msg, one.group).calls.iter().any(|call| call.succeeded)
         };
@@ -107,19 +124,40 @@ impl Scope<'_> {
             return vec![Kind::KeepRetrying.as_advice()];
         }
 
-        let poison = PoisonMessages::of(world);
-        let is_poison = self.groups.iter().any(|group| poison.contains(msg, *group));
-        let can_end = limit_makes_dead_letters(world.shared.model.version)
-            || self.groups.iter().all(|group| ownership::is_grpc(world, *group));
-        let is_lower = |retries: &u32| attempt_limit.is_none_or(|attempts| retries + 1 < attempts);
-
-        let mut candidates = Vec::new();
-        if is_poison && can_end {
-            let limit = self.outlasting_limit().filter(is_lower);
-            candidates.push(self.retry_limits(limit.as_slice()));
+        let poison = PoisonMessages::of(self.run.world);
+        if self.groups.iter().any(|group| poison.contains(msg, *group)) {
+            self.for_poison_message()
+        } else {
+            vec![Kind::FixListener.as_advice()]
         }
-        candidates.push(Kind::FixListener.as_advice());
-        candidates
+    }
+
+    pub(super) fn for_poison_message(&self) -> Vec<Candidate> {
+        let mut all = vec![self.repair()];
+
+        // Once the message is a dead letter, only a long stall is worth the risk of a low limit.
+        let was_long = |one: &&Occurrence| one.duration_ms() >= Some(LONG_STALL_MS);
+        let is_worthwhile = !self.has_dead_letter() || self.occurrences.iter().any(was_long);
+        if is_worthwhile && self.groups.iter().all(|group| can_set_aside(self.run, *group)) {
+            all.push(self.retry_limits(&[SET_ASIDE_RETRIES]));
+        }
+
+        all.push(Kind::CatchErrors.as_advice());
+        all
+    }
+
+    /// Returns the first step against failures, which depends on whether they have made dead letters yet.
+    pub(super) fn repair(&self) -> Candidate {
+        if self.has_dead_letter() {
+            Kind::DeadLetterHandling.as_advice()
+        } else {
+            Kind::FixListener.as_advice()
+        }
+    }
+
+    fn has_dead_letter(&self) -> bool {
+        let mut dead = self.occurrences.iter().filter(|one| one.kind == SymptomKind::DeadLettered);
+        dead.any(|one| one.until_ms <= self.now_ms)
     }
 
     /// Shortens the pause after a failure, which only a classic orderly listener has. A retry limit
@@ -154,7 +192,8 @@ impl Scope<'_> {
             .max()?;
 
         let outage_ms = present_ms.max(OUTAGE_MS);
-        Some(RetryLimit { retries: u32::try_from(outage_ms / pause_ms).ok()?, outage_ms })
+        let retries = u32::try_from(outage_ms / pause_ms).ok()?;
+        Some(RetryLimit { retries, outage_ms, is_temporary: false })
     }
 
     /// Returns the retry limit that a remedy with this value sets.
@@ -169,7 +208,8 @@ impl Scope<'_> {
                     })
                 };
                 let outage_ms = self.groups.iter().filter_map(outage_ms).min()?;
-                Some(RetryLimit { retries, outage_ms })
+                let is_temporary = retries == SET_ASIDE_RETRIES && outage_ms < OUTAGE_MS;
+                Some(RetryLimit { retries, outage_ms, is_temporary })
             }
             _ => None,
         }

@@ -10,8 +10,7 @@ use std::rc::Rc;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
-use lockstep_sim::protocol::command::{Command, GroupSetting, Label};
-use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::command::Label;
 use lockstep_sim::session::Session;
 
 use super::bad_consumers::{suspects, Suspect};
@@ -20,29 +19,27 @@ use super::outcome::Outcome;
 use super::plan::Options;
 use super::{Candidate, Scope};
 use crate::counterfactual::branch::new_violations;
-use crate::counterfactual::safety::PoisonMessages;
-use crate::counterfactual::{verified_fixes, with_change, Change, AFTERMATH_MS};
+use crate::counterfactual::{with_change, Change};
 use crate::diagnose::cause::Key;
 use crate::diagnose::grouping::{self, Bucket};
 use crate::diagnose::replay::{ChangedRun, Matcher};
 use crate::diagnose::rules::LATE_CAUSE_MS;
 use crate::diagnose::{Cause, Issue, Remedy, RemedyKind, RootFactor, SymptomKind};
-use crate::explain::{why, About};
 use crate::guarantee::Missing;
 use crate::measure::{Detail, Measurement, Proof, Throughput};
-use crate::processed::{Mark, Processed, Tally};
 use crate::summary::Summary;
 
 /// The part of a finding's stalls that may remain without the consumer that it names, in percent.
 const MAX_REMAINING_STALLS: i64 = 10;
 
-/// Maximum number of ways to end an ongoing incident.
-const MAX_RECOVERIES: usize = 2;
-
 /// Replays changes to one run.
 pub(in crate::diagnose) struct Verifier<'a> {
     pub(super) measurement: &'a Measurement<'a>,
     pub(super) before: Rc<Outcome>,
+    /// The time at which the operator acts.
+    now_ms: Ms,
+    /// The run up to that time, unless it is the end.
+    pub(super) present: Option<Session>,
     /// The index of each issue's example among the occurrences.
     examples: Vec<(Key, usize)>,
     suspects: Vec<Suspect>,
@@ -63,6 +60,7 @@ impl<'a> Verifier<'a> {
         buckets: &[Bucket<'_>],
         count: usize,
         summary: &Summary,
+        now_ms: Ms,
     ) -> Self {
         let example = |bucket: &Bucket<'_>| {
             let own = bucket.example()?;
@@ -74,6 +72,13 @@ impl<'a> Verifier<'a> {
         let examples = buckets[..count].iter().filter_map(example).collect();
         let before = Rc::new(Outcome::of(measurement, buckets, summary.clone()));
 
+        let present = (now_ms < measurement.observer.until_ms).then(|| {
+            let mut session =
+                with_change(measurement.session, &Change::Without(Vec::new()), now_ms);
+            session.run_until(now_ms);
+            session
+        });
+
         let mut keeping_up: BTreeSet<GroupId> =
             measurement.tallies.iter().map(|tally| tally.group).collect();
         keeping_up.retain(|group| {
@@ -84,11 +89,13 @@ impl<'a> Verifier<'a> {
             with_headroom: keeping_up
                 .iter()
                 .copied()
-                .filter(|group| !lacks_headroom(measurement, *group))
+                .filter(|group| !before.lacks_headroom(*group))
                 .collect(),
             keeping_up,
             measurement,
             before,
+            now_ms,
+            present,
             examples,
             suspects: suspects(measurement),
             follow_ups_left: MAX_FOLLOW_UPS,
@@ -120,7 +127,7 @@ impl<'a> Verifier<'a> {
             .iter()
             .any(|(is_order, group)| !is_order || !self.has_less_disorder(group, &outcome));
         outcome.has_lost_headroom =
-            self.with_headroom.iter().any(|group| lacks_headroom(&measurement, *group));
+            self.with_headroom.iter().any(|group| outcome.lacks_headroom(*group));
         outcome.has_other_release = changes.iter().any(|one| matches!(one, Change::Release(_)));
         outcome.is_overloaded = self.remains_overloaded(&measurement);
         Some(outcome)
@@ -191,9 +198,9 @@ impl<'a> Verifier<'a> {
         issue: &mut Issue,
         bucket: &Bucket<'_>,
     ) -> Options {
-        let scope = Scope::new(&self.measurement.observer, bucket);
+        let scope = Scope { now_ms: self.now_ms, ..Scope::new(&self.measurement.observer, bucket) };
         let (mut verified, mut ineffective, mut parts) = (Vec::new(), Vec::new(), Vec::new());
-        let mut candidates = scope.candidates(&bucket.examples);
+        let mut candidates = scope.open_candidates(&bucket.examples);
         if let Some(repair) = self.repair_of_consumer(&scope, issue) {
             // Settings that make up for a bad consumer only hide it.
             candidates.retain(|one| {
@@ -208,6 +215,10 @@ impl<'a> Verifier<'a> {
         for candidate in candidates {
             let (kind, part) = (candidate.kind, scope.strongest(&candidate));
             let remedy = self.verify(&scope, bucket.key, candidate);
+            // A low retry limit is not worth the dead letters of good messages.
+            if remedy.as_ref().is_some_and(|(one, _)| one.is_harmful && one.is_temporary_limit()) {
+                continue;
+            }
             if remedy.is_none() && part.is_some() {
                 ineffective.push(kind);
             }
@@ -227,34 +238,40 @@ impl<'a> Verifier<'a> {
         issue.still_out_of_order =
             verified.iter().find_map(|(_, pair)| self.find_pair(pair.as_ref()?));
         issue.remedies = verified.into_iter().map(|(remedy, _)| remedy).collect();
-        drop_needless_consumers(&mut issue.remedies);
-        issue.remedies.order_by_key(|one| {
-            (
-                one.consumer.is_none(),
-                one.is_harmful || one.kind.is_trade_off(),
-                one.change.is_none(),
-                one.kind == RemedyKind::Idempotence,
-                !one.is_complete,
-            )
-        });
         let is_prevented = issue.remedies.iter().any(|one| {
             one.is_complete
                 && one.side_effects.is_empty()
-                && one.kind != RemedyKind::Idempotence
+                && !matches!(one.kind, RemedyKind::Idempotence | RemedyKind::DrainBeforeResize)
                 && !one.kind.is_trade_off()
         });
+        // Some more capacity is no answer beside enough of it.
+        if scope.has_symptom(SymptomKind::GrowingLag)
+            && issue.remedies.iter().any(|one| one.is_complete)
+        {
+            issue.remedies.retain(|one| one.is_complete || one.change.is_none());
+        }
+        // A mistake in the setup lasts until it is corrected.
+        if !issue.remedies.iter().any(|one| one.is_complete && one.kind.corrects_setup()) {
+            self.add_recoveries(&scope, &mut issue.remedies);
+        }
+        issue.remedies.order_by_key(|one| {
+            let is_rejected = one.is_harmful && !one.kind.corrects_setup();
+            (one.consumer.is_none(), is_rejected, !one.kind.is_recovery())
+        });
+
         // More capacity does not say what overloaded the consumers for a while.
         let is_temporary =
             matches!(&issue.factor, Some(RootFactor::Limit(limit)) if limit.period.is_some());
         if !is_prevented || is_temporary {
+            let mut superseded = scope.superseded_candidates(&bucket.examples).into_iter();
+            let made =
+                superseded.find_map(|one| self.best(bucket.key, one.variants?, Some(one.kind)));
             let checks = scope.checks(issue.cause).into_iter().map(|change| (0, change)).collect();
-            let check = self.best(bucket.key, checks, None).filter(|(.., after)| {
-                issue.still_out_of_order.is_some() || after.left_pair(&scope).is_none()
-            });
+            let check =
+                made.or_else(|| self.best(bucket.key, checks, None)).filter(|(.., after)| {
+                    issue.still_out_of_order.is_some() || after.left_pair(&scope).is_none()
+                });
             issue.checks.extend(check.map(|(_, change, _)| change));
-        }
-        if !is_prevented {
-            issue.remedies.extend(self.recoveries(&scope));
         }
         if issue.cause == Cause::Unknown {
             blame_checked_fault(&scope, bucket, issue);
@@ -310,11 +327,10 @@ impl<'a> Verifier<'a> {
         candidate: Candidate,
     ) -> Option<(Remedy, Option<[Label; 2]>)> {
         let kind = candidate.kind;
-        let Some(variants) = candidate.variants else { return Some((scope.remedy(kind), None)) };
-        let (first_value, first_change) = variants.first()?.clone();
+        let variants = candidate.variants.unwrap_or_default();
+        let value = variants.first().map_or(0, |(value, _)| *value);
         let Some((value, change, after)) = self.best(key, variants, Some(kind)) else {
-            let remedy = scope.variant(kind, first_value, first_change);
-            return Some((self.verify_in_longer_run(scope, remedy)?, None));
+            return candidate.is_advisable.then(|| (Remedy { value, ..scope.remedy(kind) }, None));
         };
 
         let effect = |kind: &SymptomKind| self.before.effect(*kind, &after);
@@ -337,117 +353,14 @@ impl<'a> Verifier<'a> {
                 is_harmful,
                 hindered_sends,
                 overtaking_calls: self.before.added_overtakings(&after),
+                capacities: scope
+                    .groups
+                    .iter()
+                    .find_map(|id| lost_capacity(*id, &self.before, &after)),
                 ..scope.variant(kind, value, change)
             },
             pair,
         ))
-    }
-
-    /// Returns a retry limit if it gives up on a message that still fails, however late.
-    fn verify_in_longer_run(&mut self, scope: &Scope<'_>, remedy: Remedy) -> Option<Remedy> {
-        let limit = remedy.retry_limit.filter(|_| remedy.kind == RemedyKind::RetryLimit)?;
-        let failing = scope.example.filter(|one| one.is_ongoing)?;
-        let change = remedy.change.as_ref()?;
-        let after = self.replay(std::slice::from_ref(change))?;
-
-        let until_ms = scope.observer.until_ms;
-        let calls_ms = Ms::from(limit.retries + 1) * scope.longest_call_ms();
-        let mut longer = with_change(self.measurement.session, change, until_ms);
-        let end_ms = until_ms + limit.outage_ms + calls_ms + AFTERMATH_MS;
-        longer.run_until(end_ms);
-
-        let label = scope.run.world.shared.label(failing.msg);
-        let given_up = longer.facts().iter().find(|record| match record.fact {
-            Fact::DeadLettered { group, msg, .. }
-            | Fact::MessageScheduled { msg, dead_for: Some(group), .. } => {
-                Some(group) == failing.group && longer.world().shared.label(msg) == label
-            }
-            _ => false,
-        })?;
-
-        let side_effects = self.before.side_effects(&after, false);
-        let later_duplicates = self.added_duplicates(&longer, end_ms);
-
-        let poison = PoisonMessages::of(longer.world());
-        let mut later = longer.facts().iter().filter(|record| record.at_ms > until_ms);
-        let loses_good_message = later.any(|record| match record.fact {
-            Fact::DeadLettered { group, msg, .. } => !poison.contains(msg, group),
-            _ => false,
-        });
-        let is_harmful = loses_good_message || self.before.is_harmed(&after, false);
-        Some(Remedy {
-            resumes_at_ms: Some(given_up.at_ms),
-            side_effects,
-            later_duplicates,
-            is_harmful,
-            ..remedy
-        })
-    }
-
-    /// Compares the duplicates of a longer replay with those of the run, continued for as long.
-    fn added_duplicates(&self, longer: &Session, end_ms: Ms) -> Option<u32> {
-        let count = |session: &Session| {
-            Tally::all(&Processed::of(session), session.world())
-                .iter()
-                .map(|tally| tally.marked(Mark::Repeated).count() as u32)
-                .sum::<u32>()
-        };
-        let after = count(longer);
-        if after == 0 {
-            return None;
-        }
-
-        let mut unchanged =
-            with_change(self.measurement.session, &Change::Without(Vec::new()), end_ms);
-        unchanged.run_until(end_ms);
-        let before = count(&unchanged);
-        (after > before).then(|| after - before)
-    }
-
-    /// Returns the immediate actions that let a message which is still waiting go on.
-    fn recoveries(&mut self, scope: &Scope<'_>) -> Vec<Remedy> {
-        let ongoing =
-            scope.example.filter(|one| one.is_ongoing && one.kind != SymptomKind::GrowingLag);
-        let explanation = ongoing
-            .and_then(|one| why(scope.run, About::Message { msg: one.msg, group: one.group }));
-        let Some(mut explanation) = explanation else { return Vec::new() };
-        // No operator can make a listener succeed, and a running process keeps its constants.
-        let is_action = |command: &Command| {
-            !matches!(
-                command,
-                Command::Handle(_)
-                    | Command::OwnKey { .. }
-                    | Command::SetConstant { .. }
-                    | Command::SetGroup { setting: GroupSetting::MaxReconsumeTimes(_), .. }
-            )
-        };
-        explanation.counterfactuals.retain(
-            |one| matches!(&one.change, Change::Now(commands) if commands.iter().all(is_action)),
-        );
-        let mut remedies = Vec::new();
-        for (one, attempt) in verified_fixes(self.measurement.session, &explanation) {
-            // A master that returns with an empty disk, for example, destroys more than it releases.
-            let after = self.replay(std::slice::from_ref(&one.change));
-            let harms =
-                after.map(|after| self.before.side_effects(&after, true)).unwrap_or_default();
-            if !harms
-                .iter()
-                .any(|harm| matches!(harm.kind, SymptomKind::Lost | SymptomKind::NeverDelivered))
-            {
-                let (change, resumes_at_ms) = (Some(one.change), attempt.with_ms);
-                remedies.push(Remedy {
-                    change,
-                    resumes_at_ms,
-                    is_harmful: harms.iter().any(|harm| harm.kind == SymptomKind::Reordered),
-                    side_effects: harms,
-                    ..scope.remedy(RemedyKind::Recovery)
-                });
-            }
-            if remedies.len() == MAX_RECOVERIES {
-                break;
-            }
-        }
-        remedies
     }
 
     /// Returns the messages of this run with these labels.
@@ -460,21 +373,11 @@ impl<'a> Verifier<'a> {
     }
 }
 
-fn lacks_headroom(measurement: &Measurement<'_>, group: GroupId) -> bool {
-    Throughput::of(measurement, group).is_some_and(|limit| limit.lacks_headroom())
-}
-
-/// Removes the remedy that adds queues and consumers, unless it does more than the queues alone.
-fn drop_needless_consumers(remedies: &mut Vec<Remedy>) {
-    let left = |kind| {
-        let remedy = remedies.iter().find(|remedy: &&Remedy| remedy.kind == kind)?;
-        Some(remedy.effects.first().map_or(0, |effect| effect.after))
-    };
-    if let (Some(queues), Some(both)) =
-        (left(RemedyKind::MoreQueues), left(RemedyKind::MoreConsumers))
-    {
-        remedies.retain(|remedy| remedy.kind != RemedyKind::MoreConsumers || both < queues);
-    }
+/// Returns a group's throughput in both runs, if `after` has lost much of the capacity.
+fn lost_capacity(group: GroupId, before: &Outcome, after: &Outcome) -> Option<[Throughput; 2]> {
+    let old = before.throughputs.get(&group)?;
+    let new = after.throughputs.get(&group)?;
+    (new.capacity > 0.0 && new.capacity < old.capacity / 2.0).then(|| [old.clone(), new.clone()])
 }
 
 impl Scope<'_> {
@@ -489,7 +392,7 @@ impl Scope<'_> {
         Remedy { value, change: Some(change), retry_limit, ..self.remedy(kind) }
     }
 
-    fn remedy(&self, kind: RemedyKind) -> Remedy {
+    pub(super) fn remedy(&self, kind: RemedyKind) -> Remedy {
         Remedy {
             kind,
             value: 0,
@@ -507,6 +410,7 @@ impl Scope<'_> {
             hindered_sends: None,
             overtaking_calls: None,
             later_duplicates: None,
+            capacities: None,
         }
     }
 }

@@ -1,4 +1,8 @@
-//! The remedies to try for each cause. A setting is listed only if the modelled release has it.
+//! The table of remedies. Each cause lists its own in the order in which an operator would act: recover
+//! now, then prevent. A replay drops those that do not help, but does not rank the others. A setting
+//! is listed only if the modelled release has it.
+
+use std::mem::discriminant;
 
 use lockstep_sim::base::ids::{Ms, MsgId, Party};
 use lockstep_sim::model::Version;
@@ -15,10 +19,9 @@ use crate::counterfactual::{self, Change, SHORT_IDLE_MS};
 use crate::diagnose::rules::{Attribution, WITH_RENEWAL};
 use crate::diagnose::{Cause, Held, Problem, RemedyKind as Kind, RootFactor, SymptomKind};
 use crate::guarantee::{can_await_termination, Missing};
-use crate::measure::Bottleneck;
 use crate::problem::RootCause;
 use crate::status::calls::succeeds_at;
-use crate::status::{config_history, ownership, FailoverObstacle, Reason};
+use crate::status::{ownership, FailoverObstacle, Reason};
 
 /// Suggested duration of a listener call that is too slow.
 const SHORT_CALL_MS: Ms = 1_000;
@@ -36,10 +39,6 @@ const WITH_ORDERLY_BROADCASTING: Version = Version(5, 3, 3);
 const WITH_DELAY_CORRECTION: Version = Version(4, 9, 7);
 /// The first release that corrects an offset beyond the end of a queue to that end.
 const WITH_CORRECTION_TO_END: Version = Version(4, 9, 4);
-/// Suggested values of `suspendCurrentQueueTimeMillis`. The client allows no less than the last.
-const PAUSES_MS: [Ms; 2] = [100, 10];
-/// The highest queue count to suggest.
-const MAX_QUEUES: u16 = 64;
 /// A release with a timer wheel that its proxy uses.
 const WITH_TIMERS: Version = Version(5, 3, 3);
 
@@ -76,8 +75,57 @@ fn with_margin(ms: Ms) -> Ms {
     (2 * ms / 60_000 + 1) * 60_000
 }
 
+fn is_same_setting(first: &Command, second: &Command) -> bool {
+    match (first, second) {
+        (Command::SetConstant { name, .. }, Command::SetConstant { name: other, .. })
+        | (Command::SetOrderConf { topic: name, .. }, Command::SetOrderConf { topic: other, .. }) => {
+            name == other
+        }
+        (
+            Command::SetGroup { group, setting },
+            Command::SetGroup { group: other_group, setting: other },
+        ) if group == other_group => match (setting, other) {
+            (GroupSetting::Pop(setting), GroupSetting::Pop(other)) => {
+                discriminant(setting) == discriminant(other)
+            }
+            _ => discriminant(setting) == discriminant(other),
+        },
+        _ => false,
+    }
+}
+
 impl Scope<'_> {
-    /// Returns the candidates for the examples of an issue, one of each kind, best first.
+    /// Returns the candidates without the changes whose setting the run has changed since.
+    pub(super) fn open_candidates(&self, examples: &[Attribution]) -> Vec<Candidate> {
+        self.candidates_where(examples, |change| !self.is_superseded(change))
+    }
+
+    /// Returns the candidates with only those changes. They no longer help, but confirm the cause.
+    pub(super) fn superseded_candidates(&self, examples: &[Attribution]) -> Vec<Candidate> {
+        self.candidates_where(examples, |change| self.is_superseded(change))
+    }
+
+    fn candidates_where(
+        &self,
+        examples: &[Attribution],
+        is_wanted: impl Fn(&Change) -> bool,
+    ) -> Vec<Candidate> {
+        let mut all = self.candidates(examples);
+        for variants in all.iter_mut().filter_map(|one| one.variants.as_mut()) {
+            variants.retain(|(_, change)| is_wanted(change));
+        }
+        all
+    }
+
+    fn is_superseded(&self, change: &Change) -> bool {
+        let Change::From { at_ms, commands } = change else { return false };
+        let period = at_ms + 1..=self.observer.until_ms;
+
+        let mut later = self.run.journal.iter().filter(|(ms, _)| period.contains(ms));
+        later.any(|(_, other)| commands.iter().any(|own| is_same_setting(own, other)))
+    }
+
+    /// Returns the candidates for the examples of an issue, one of each kind.
     pub(super) fn candidates(&self, examples: &[Attribution]) -> Vec<Candidate> {
         let mut all = Vec::new();
         // An invariant that was violated for a more specific reason has that reason's remedies.
@@ -85,12 +133,8 @@ impl Scope<'_> {
             all.extend(self.for_cause(example.cause));
             all.extend(self.for_advice(example.advice));
         }
-        if self.occurrences.iter().any(|one| one.kind == SymptomKind::Duplicated) {
-            all.push(
-                Kind::Idempotence
-                    .by([self.for_groups(|group| Property::Idempotent { group }.command())]),
-            );
-        }
+        all.extend(self.idempotence());
+
         let mut kinds = Vec::new();
         all.retain(|candidate| {
             !kinds.contains(&candidate.kind) && {
@@ -99,6 +143,17 @@ impl Scope<'_> {
             }
         });
         all
+    }
+
+    fn idempotence(&self) -> Option<Candidate> {
+        let change = || self.for_groups(|group| Property::Idempotent { group }.command());
+        self.has_symptom(SymptomKind::Duplicated).then(|| Kind::Idempotence.by([change()]))
+    }
+
+    /// Returns the remedies for an incident that no setting rules out, so that the listener must
+    /// first of all tolerate its duplicates.
+    fn idempotence_and(&self, then: Candidate) -> Vec<Candidate> {
+        self.idempotence().into_iter().chain([then]).collect()
     }
 
     /// Returns the settings that order needs, if the issue is about order. One mistake can hide
@@ -125,8 +180,7 @@ impl Scope<'_> {
             return None;
         }
 
-        let calls_ms = self.groups.iter().map(|group| world.shared.group(*group).handle_ms.1);
-        let mut wait = self.await_termination(calls_ms.fold(self.longest_call_ms(), Ms::max));
+        let mut wait = self.await_termination(self.longest_call_ms().max(self.usual_call_ms()));
         wait.variants.as_mut()?.truncate(1);
         Some(wait)
     }
@@ -144,8 +198,22 @@ impl Scope<'_> {
         calls.map(|call| self.observer.duration_ms(call)).max().unwrap_or(0)
     }
 
-    fn shorter(&self, limits_ms: &[Ms]) -> Candidate {
+    pub(super) fn shorter(&self, limits_ms: &[Ms]) -> Candidate {
         Kind::ShorterCalls.with(limits_ms.iter().map(|ms| (*ms, self.shorter_calls(*ms))))
+    }
+
+    pub(super) fn bounded(&self, limits_ms: [Ms; 2]) -> Candidate {
+        Kind::BoundedCalls.with(limits_ms.map(|ms| (ms, self.shorter_calls(ms)))).or_advice()
+    }
+
+    /// Returns the longest time that the groups' listeners normally take, in ms.
+    pub(super) fn usual_call_ms(&self) -> Ms {
+        let groups = self.groups.iter().map(|group| self.run.world.shared.group(*group));
+        groups.map(|group| group.handle_ms.1).max().unwrap_or(0)
+    }
+
+    fn for_stuck_call(&self) -> Candidate {
+        self.bounded([self.usual_call_ms().max(SHORT_CALL_MS), SHORT_CALL_MS])
     }
 
     fn for_advice(&self, advice: Option<Missing>) -> Option<Candidate> {
@@ -162,7 +230,7 @@ impl Scope<'_> {
             Missing::OneMessageRequests(_) => {
                 Kind::SingleMessageSends.by([self.single_message_sends()])
             }
-            Missing::FixedQueues(_) => Kind::DrainBeforeResize.as_advice(),
+            Missing::FixedQueues(_) => self.drain_before_resize(),
             Missing::FinerGroup(series) => Kind::FinerMessageGroups.by([self.finer_groups(series)]),
             Missing::NoDelay(_) => Kind::NoDelay.by([self.no_delays()]),
             Missing::SyncFlush => sync_flush(),
@@ -205,7 +273,9 @@ impl Scope<'_> {
             Cause::ShutdownDidNotWait { await_ms, .. } if can_await_termination(model.version) => {
                 vec![self.await_termination(await_ms)]
             }
-            Cause::ConsumerCrashed { .. } => vec![self.graceful_shutdown()],
+            Cause::ConsumerCrashed { .. } => self.idempotence_and(self.graceful_shutdown()),
+            Cause::QueueReassigned { .. } => self.idempotence_and(self.shorter(&[SHORT_CALL_MS])),
+            Cause::SkippedByReset { .. } => vec![Kind::CheckResetTarget.as_advice()],
             Cause::NotCommitted { .. } => {
                 vec![Kind::AutoCommit.by([self.set(GroupSetting::AutoCommit(true))])]
             }
@@ -268,44 +338,36 @@ impl Scope<'_> {
             Cause::NoAttempts { .. } => vec![self.higher_retry_limit(DEFAULT_RETRIES)],
             Cause::RetriesExhausted { msg, attempts, .. } => self.for_dead_letter(msg, attempts),
             Cause::RetriesBlockQueue { .. } => {
-                self.example.map(|one| self.for_failures(one.msg, None)).unwrap_or_default()
+                self.example.map(|one| self.for_failures(one.msg)).unwrap_or_default()
             }
-            Cause::KeepsFailing { group, msg, limit, .. } => {
-                // A lower limit gains nothing where no message has to wait.
-                if config_history::is_ordered_at(run, group, run.facts.len()) {
-                    self.for_failures(msg, limit)
-                } else {
-                    vec![Kind::FixListener.as_advice()]
-                }
-            }
+            Cause::KeepsFailing { msg, .. } => self.for_failures(msg),
             Cause::TransactionMismatch { msg, local } => {
                 vec![Kind::AnswerChecks
                     .by([scripted(run, msg, |script| script.checks = vec![local])])]
             }
             Cause::ConsumeTimeout { .. } => {
                 vec![
+                    self.for_stuck_call(),
                     constant(
                         Kind::ConsumeTimeout,
                         "consumeTimeout",
                         with_margin(self.longest_call_ms()),
                     ),
-                    self.shorter(&[SHORT_CALL_MS]),
                 ]
             }
-            Cause::QueueReassigned { .. }
-            | Cause::LockExpired { .. }
-            | Cause::CallHoldsOffset { .. }
-            | Cause::CallBlocksQueue { .. }
-            | Cause::BroadcastConsumerStuck { .. } => {
+            Cause::CallHoldsOffset { .. } | Cause::CallBlocksQueue { .. } => {
+                vec![self.for_stuck_call()]
+            }
+            Cause::LockExpired { .. } | Cause::BroadcastConsumerStuck { .. } => {
                 vec![self.shorter(&[SHORT_CALL_MS])]
             }
             Cause::UnlockDelayed { client, delay_ms }
             | Cause::UnlockAbandoned { client, delay_ms } => {
                 self.for_stall(Held::HandOver { client, delayed_ms: delay_ms })
             }
-            Cause::ConsumersBusy { .. } => vec![self.more_threads()],
+            Cause::ConsumersBusy { .. } => vec![self.more_threads(0)],
             Cause::ReceiveOnOtherBroker { .. } => vec![
-                self.more_threads(),
+                self.more_threads(0),
                 Kind::AwaitDuration.with([(5_000, self.shorter_await(5_000))]),
             ],
             Cause::CommittedTwice => {
@@ -370,16 +432,20 @@ impl Scope<'_> {
                 });
                 vec![Kind::CommitBeforeNextSend.by([at_once, self.next_send_after_commit()])]
             }
-            Problem::TwoOwners { .. } | Problem::Slow { .. } => {
-                vec![self.shorter(&[SHORT_CALL_MS])]
+            Problem::TwoOwners { .. } => vec![self.shorter(&[SHORT_CALL_MS])],
+            Problem::Slow { .. } => vec![self.for_stuck_call()],
+            Problem::Hung { .. }
+            | Problem::Returned { .. }
+            | Problem::Stands { reason: Reason::Hangs { .. }, .. } => {
+                self.idempotence_and(Kind::InvestigateHang.as_advice())
             }
             Problem::AnswersEarly { .. } => vec![Kind::Acknowledge.as_advice()],
             Problem::NeverAcknowledged { .. } => vec![Kind::Acknowledge.by([self.acknowledge()])],
             Problem::GivenUp { msg, attempts, .. } => self.for_dead_letter(msg, attempts),
             Problem::DeadTwice { .. } => {
-                vec![self.single_message_batches(), Kind::DeadLetterHandling.as_advice()]
+                vec![Kind::DeadLetterHandling.as_advice(), self.single_message_batches()]
             }
-            Problem::Poison { msg, limit, .. } => self.for_failures(msg, limit),
+            Problem::Poison { msg, .. } => self.for_failures(msg),
             Problem::Lost { .. } => {
                 let deletes = |(_, fact): (u32, Fact)| {
                     matches!(
@@ -411,11 +477,6 @@ impl Scope<'_> {
             }
             Problem::Held { by, .. } => self.for_stall(by),
             Problem::OneQueue { queues, .. } | Problem::FewQueues { queues, .. } => {
-                let counts = if queues == 1 {
-                    [8, 32]
-                } else {
-                    [queues.saturating_add(1), queues.saturating_mul(2)]
-                };
                 let conf = without(
                     run,
                     |c| matches!(c, Command::SetOrderConf { topic, .. } if Some(&**topic) == self.topic_name()),
@@ -424,7 +485,7 @@ impl Scope<'_> {
                 let mut all = vec![Kind::UnpinnedQueues.by([conf])];
                 // A resize needs a drained topic, and frees nothing that waits behind a poison message.
                 if self.example.is_some() || !self.has_poison_message() {
-                    all.push(self.more_queues(counts));
+                    all.push(self.spread_keys(queues));
                 }
                 all.push(self.keyed_selector());
                 all
@@ -435,6 +496,7 @@ impl Scope<'_> {
                 Kind::GroupPerListener.as_advice(),
             ],
             Problem::MixedStacks { .. } => vec![Kind::OneClientType.by(self.one_client_type())],
+            Problem::WriteAboveRead { removed: true, .. } => self.for_shrinking(),
             Problem::WriteAboveRead { .. } => vec![self.readable_queues()],
             Problem::BeginsBehind { group, .. } => {
                 // The proxy always starts at the maximum offset.
@@ -453,6 +515,11 @@ impl Scope<'_> {
             Problem::SendsFailed { failure: SendFailure::GroupWithDelay, .. } => {
                 vec![Kind::NoDelay.by([self.no_delays()])]
             }
+            Problem::SendsFailed { failure: SendFailure::IllegalQueueId, .. }
+                if self.has_shrunk() =>
+            {
+                self.for_shrinking()
+            }
             Problem::SendsFailed { full: Some(_), .. } | Problem::NotPutBack { .. } => {
                 vec![Kind::DiskSpace.as_advice()]
             }
@@ -461,8 +528,8 @@ impl Scope<'_> {
                     let is_master = matches!(by, Held::Down { party: Party::Broker(_) });
                     // Sending again is of no use while the obstacle remains.
                     let kinds = [
-                        is_master.then_some(Kind::AutomaticFailover),
                         (!is_ongoing).then_some(Kind::Resend),
+                        is_master.then_some(Kind::AutomaticFailover),
                     ];
                     kinds.into_iter().flatten().map(Kind::as_advice).collect()
                 }
@@ -488,6 +555,8 @@ impl Scope<'_> {
                 retries.into_iter().chain([upgrade(WITH_DEAD_LETTERS)]).collect()
             }
             RootCause::TakenOver { .. } => vec![self.shorter(&[SHORT_CALL_MS])],
+            RootCause::QueuesChanged { .. } if self.has_shrunk() => self.for_shrinking(),
+            RootCause::Reset { .. } => vec![Kind::CheckResetTarget.as_advice()],
             RootCause::Application { .. } => vec![Kind::Acknowledge.as_advice()],
             _ => Vec::new(),
         }
@@ -528,7 +597,7 @@ impl Scope<'_> {
                 ),
                 self.shorter(&[SHORT_CALL_MS]),
             ],
-            Held::Threads { .. } => vec![self.more_threads()],
+            Held::Threads { .. } => vec![self.more_threads(0)],
             _ => Vec::new(),
         }
     }
@@ -548,69 +617,25 @@ impl Scope<'_> {
     }
 
     fn for_dead_letter(&self, msg: MsgId, attempts: u32) -> Vec<Candidate> {
-        let single = self.single_message_batches();
-
         // A message that never succeeds in this run may still be the victim of a long outage.
         let poison = PoisonMessages::of(self.run.world);
         let is_poison = self
             .occurrences
             .iter()
             .all(|one| one.group.is_some_and(|group| poison.contains(one.msg, group)));
-        let retries = self.retries_until_success(msg, attempts).unwrap_or(attempts);
-        let higher = (!is_poison).then(|| self.higher_retry_limit(retries));
+        if is_poison {
+            return self.for_poison_message();
+        }
 
+        let retries = self.retries_until_success(msg, attempts).unwrap_or(attempts);
         let skips_retries = |command: &Command| matches!(Property::of(command), Some(Property::NextDelayLevel { group, level: ..0 }) if self.has_group(&group));
         let retried = Kind::BrokerRetries.by([without(self.run, skips_retries)]);
-        higher.into_iter().chain([retried, single, Kind::DeadLetterHandling.as_advice()]).collect()
-    }
-
-    /// `arriving` and `processed` are messages per minute.
-    fn for_lag(&self, arriving: u32, processed: u32) -> Vec<Candidate> {
-        let groups = self.groups.iter().map(|group| self.run.world.shared.group(*group));
-        let limit = match self.factor {
-            Some(RootFactor::Limit(limit)) => Some(limit),
-            _ => None,
-        };
-        // The calls may have been slow only while the lag grew.
-        let call_ms = match limit {
-            Some(limit) if limit.period.is_some() => (limit.service_ms - limit.pause_ms) as Ms,
-            _ => groups.map(|group| group.handle_ms.1).max().unwrap_or(0),
-        };
-        // A stall lowers the measured rate, but one thread can process this many.
-        let processed = processed.max((60_000 / call_ms.max(1)) as u32).clamp(1, arriving.max(1));
-        let factor = u16::try_from(arriving.div_ceil(processed)).unwrap_or(u16::MAX);
-        let queues = self
-            .topic
-            .map_or(1, |topic| self.run.world.shared.names.topics[topic.index()].write_queues);
-        let queues = queues.saturating_mul(factor).saturating_mul(2).min(MAX_QUEUES).max(queues);
-        let shorter_ms = call_ms * Ms::from(processed) * 8 / (Ms::from(arriving) * 10).max(1);
-        let largest = self.largest_message_group().and_then(|series| self.finer_groups(series));
-        let mut all = Vec::new();
-        if limit.is_some_and(|limit| limit.pause_ms > 0.0) {
-            all.push(Kind::ShorterPause.with(PAUSES_MS.map(|ms| (ms, self.shorter_pause(ms)))));
-        }
-        // One message group stays in one queue, however many there are.
-        if let Some(limit) =
-            limit.filter(|limit| matches!(limit.bottleneck, Bottleneck::MessageGroup(_)))
-        {
-            let fitting_ms = (0.8 * call_ms as f64 * limit.capacity / limit.rate) as Ms;
-            let finer = largest.map_or(Kind::FinerMessageGroups.as_advice(), |change| {
-                Kind::FinerMessageGroups.by([Some(change)])
-            });
-            all.extend([finer, self.shorter(&[shorter_ms.min(fitting_ms)])]);
-            return all;
-        }
-        all.push(self.more_threads());
-        if self.series().len() > 1 || self.largest_message_group().is_none() {
-            all.push(
-                self.more_queues([queues, queues.saturating_mul(2).min(MAX_QUEUES).max(queues)]),
-            );
-            all.push(
-                Kind::MoreConsumers.with([(queues.into(), self.more_consumers(queues, factor))]),
-            );
-        }
-        all.extend([self.shorter(&[shorter_ms]), Kind::FinerMessageGroups.by([largest])]);
-        all
+        vec![
+            self.repair(),
+            retried,
+            self.single_message_batches(),
+            self.higher_retry_limit(retries),
+        ]
     }
 
     fn longer_transaction_timeout(

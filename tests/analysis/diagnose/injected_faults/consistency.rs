@@ -1,0 +1,50 @@
+//! No answer advises both changing and keeping a setting, or a value that the run ends with.
+
+use lockstep_analysis::diagnose::{Diagnosis, Remedy, RemedyKind};
+use lockstep_scenario::{load, play};
+use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::world::World;
+
+fn is_in_place(remedy: &Remedy, world: &World) -> bool {
+    let topic = remedy.topic.map(|id| &world.shared.names.topics[id.index()]);
+    let mut groups = remedy.groups.iter().map(|id| world.shared.group(*id));
+    let is_grpc = world.clients.iter().any(|client| client.grpc().is_some());
+
+    match remedy.kind {
+        RemedyKind::MoreQueues => {
+            topic.is_some_and(|one| i64::from(one.write_queues) >= remedy.value)
+        }
+        RemedyKind::RetryLimit if is_grpc => {
+            groups.all(|one| i64::from(one.pop.retry_max_times) == remedy.value)
+        }
+        RemedyKind::RetryLimit => {
+            groups.all(|one| i64::from(one.max_reconsume_times) == remedy.value)
+        }
+        RemedyKind::OrderlyListener => groups.all(|one| one.listener == ListenerKind::Orderly),
+        RemedyKind::OrderedGroup => groups.all(|one| one.pop.orderly),
+        RemedyKind::AwaitTermination => groups.all(|one| one.await_termination_ms >= remedy.value),
+        RemedyKind::SingleMessageBatches => groups.all(|one| one.batch_max == 1),
+        RemedyKind::ShorterPause => groups.all(|one| one.suspend_ms == remedy.value),
+        _ => false,
+    }
+}
+
+pub(super) fn check(text: &str, diagnosis: &Diagnosis) {
+    let session = play(&load(text).unwrap());
+    let of_issues = diagnosis.issues.iter().flat_map(|issue| &issue.remedies);
+    let all: Vec<&Remedy> = of_issues.chain(&diagnosis.plan.steps).collect();
+
+    for remedy in &all {
+        assert!(!is_in_place(remedy, session.world()), "{text}{remedy:?}");
+    }
+
+    // Each scenario has one consumer group.
+    let keeps = all.iter().any(|one| one.kind == RemedyKind::KeepRetrying);
+    let limits = || all.iter().filter_map(|one| one.retry_limit);
+    let lowers = limits().any(|limit| limit.is_temporary);
+    let raises = limits().any(|limit| !limit.is_temporary);
+    assert!(
+        [keeps, lowers, raises].iter().filter(|is_advised| **is_advised).count() <= 1,
+        "{text}"
+    );
+}
