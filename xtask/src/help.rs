@@ -205,7 +205,7 @@ failing run is shrunk, printed as a scenario and saved to a file.
 
 const REAL_BROKER: &str = "\
 Usage: cargo xtask real-broker [--release VERSION]... [--runs N] [--out DIR] [FILE...]
-       cargo xtask real-broker --advice [--changed]
+       cargo xtask real-broker --advice [--changed | --code]
        cargo xtask real-broker --labs [--lockstep PROGRAM]
        cargo xtask real-broker --spring [--out DIR]
 
@@ -219,6 +219,7 @@ Without files, repeats every existing recording. Needs Linux, JDK 17 and Maven.
 
 With --advice, checks the code of the lessons' \"In practice\" blocks against the
 releases that they name, and writes tests/real_broker/advice/checked.txt.
+With --code, it checks the files and commands of the Code pane instead.
 
   --changed          only the blocks that are not in that record
 

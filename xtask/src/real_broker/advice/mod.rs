@@ -2,6 +2,7 @@
 //! real releases. `docs/fidelity.md` is its manual.
 
 mod block;
+mod code;
 mod labels;
 mod lesson;
 mod plan;
@@ -23,27 +24,25 @@ pub fn check(args: &[&str]) -> Result<ExitCode> {
     let only_changed = match args {
         [] => false,
         ["--changed"] => true,
-        _ => return Err(Error::from("`--advice` takes no other argument than `--changed`")),
+        ["--code"] => return code::check(),
+        _ => {
+            return Err(Error::from(
+                "`--advice` takes no other argument than `--changed` or `--code`",
+            ))
+        }
     };
     let (checks, mut record) = (plan::checks()?, Record::read()?);
-    java::check_requirements()?;
-    let mut by_release: BTreeMap<_, Vec<&Check>> = BTreeMap::new();
-    for check in checks.iter().filter(|check| !(only_changed && record.has(check))) {
-        let is_grpc = *check.job.target == GRPC_JAVA;
-        by_release.entry((is_grpc, check.job.release)).or_default().push(check);
-    }
+    let pending: Vec<&Check> =
+        checks.iter().filter(|check| !(only_changed && record.has(check))).collect();
+
     let mut failed = 0;
-    for ((is_grpc, release), pending) in by_release {
-        let product = if is_grpc { "gRPC client" } else { "RocketMQ" };
-        println!("== {product} {release}: {} checks", pending.len());
-        for (check, failure) in pending.iter().zip(run(release, is_grpc, &pending)?) {
-            let as_required = check.accepts(&failure);
-            record.set(check, as_required);
-            failed += usize::from(!as_required);
-            report(check, &failure);
+    run_by_release(pending, |results| {
+        for (check, is_accepted) in results {
+            record.set(check, *is_accepted);
+            failed += usize::from(!is_accepted);
         }
-        record.write(&checks)?;
-    }
+        record.write(&checks)
+    })?;
     record.write(&checks)?;
     if failed > 0 {
         println!("Failed checks: {failed}. The server logs are in target/real-broker/advice.");
@@ -51,6 +50,32 @@ pub fn check(args: &[&str]) -> Result<ExitCode> {
     }
     println!("All {} checks are in the record.", checks.len());
     Ok(ExitCode::SUCCESS)
+}
+
+/// Runs the checks of one release at a time, and passes on whether each gave the required result.
+fn run_by_release<'a>(
+    checks: impl IntoIterator<Item = &'a Check>,
+    mut finish: impl FnMut(&[(&'a Check, bool)]) -> Result,
+) -> Result {
+    java::check_requirements()?;
+    let mut by_release: BTreeMap<_, Vec<&Check>> = BTreeMap::new();
+    for check in checks {
+        let is_grpc = *check.job.target == GRPC_JAVA;
+        by_release.entry((is_grpc, check.job.release)).or_default().push(check);
+    }
+
+    for ((is_grpc, release), pending) in by_release {
+        let product = if is_grpc { "gRPC client" } else { "RocketMQ" };
+        println!("== {product} {release}: {} checks", pending.len());
+
+        let mut results = Vec::new();
+        for (check, failure) in pending.iter().zip(run(release, is_grpc, &pending)?) {
+            report(check, &failure);
+            results.push((*check, check.accepts(&failure)));
+        }
+        finish(&results)?;
+    }
+    Ok(())
 }
 
 fn report(check: &Check, failure: &str) {

@@ -84,7 +84,7 @@ pub fn checks() -> Result<Vec<Check>> {
     Err(Error(format!("{}\nSee docs/writing-lessons.md#in-practice.", faults.join("\n"))))
 }
 
-type Checks = std::result::Result<Vec<Check>, String>;
+pub type Checks = std::result::Result<Vec<Check>, String>;
 
 /// Returns the checks of a lesson file.
 pub fn of_lesson(name: &str, text: &str, promises: &str) -> Checks {
@@ -96,7 +96,8 @@ pub fn of_lesson(name: &str, text: &str, promises: &str) -> Checks {
     }
 }
 
-fn of_remedy(entry: &str, promises: &str) -> Checks {
+/// Returns the checks of a block that starts with its name.
+pub fn of_remedy(entry: &str, promises: &str) -> Checks {
     let (name, code) = entry.split_once('\n').ok_or("expected code after `== NAME`")?;
     of_sections(name, &block::sections(code.trim_end())?, promises)
 }

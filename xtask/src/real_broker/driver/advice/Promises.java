@@ -19,6 +19,14 @@ final class Promises {
             switch (kind) {
                 case "prints" -> prints(fixture, script, values);
                 case "prints-dead-letters" -> printsDeadLetters(fixture, script);
+                case "runs" -> {
+                    fixture.createTopic(QUEUES);
+                    fixture.createGroup("");
+                    fixture.send(MESSAGES);
+                    fixture.listener.start();
+                    Resets.awaitOffsets(fixture, queue -> MESSAGES);
+                    fixture.run(script.pasted());
+                }
                 case "creates-topic" -> Topics.creates(fixture, script, Integer.parseInt(values.get(0)), values.get(1));
                 case "resizes" -> Topics.resizes(fixture, script, Integer.parseInt(values.get(0)), Integer.parseInt(values.get(1)));
                 case "pins" -> Topics.pins(fixture, script, Integer.parseInt(values.get(0)), job.nameServerSettings());

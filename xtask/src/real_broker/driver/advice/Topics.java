@@ -13,6 +13,9 @@ final class Topics {
     private Topics() {}
 
     static void creates(Fixture fixture, Script script, int queues, String type) throws Exception {
+        if (type.equals("MIXED")) {
+            Fixture.mqadmin("updateBrokerConfig -c " + Servers.CLUSTER + " -k enableMixedMessageType -v true");
+        }
         fixture.run(script.pasted());
         fixture.requireTopic(queues, queues, type);
     }
