@@ -202,6 +202,7 @@ impl Root {
     pub(super) fn chunk_indicator(&self) -> Html {
         let is_wanted = self.wants_workbench()
             || self.shows_playground()
+            || self.focus.shared.shows_code
             || self.chunk.has_waiting()
             || lazy::is_wanted(&self.frame, self.focus.shared.stop);
         let delay = if self.chunk.has_failed { Delay::Failed } else { Delay::Downloading };

@@ -79,6 +79,8 @@ pub(crate) enum Request {
     FixIt,
     /// Opens or folds the time charts of the lesson.
     ShowChart(bool),
+    /// Opens or closes the Code pane.
+    ShowCode(bool),
 }
 
 /// The object of a card, with its run in a comparison. Unlike a selection, it can be a broker or a proxy.
@@ -118,6 +120,7 @@ pub(crate) struct FocusView {
     pub card: Option<Card>,
     /// The user's choice to open or fold the time charts.
     pub shows_charts: Option<bool>,
+    pub shows_code: bool,
     pub send: Callback<Request>,
 }
 

@@ -6,6 +6,8 @@ pub mod actions;
 #[cfg_attr(fuzzing, allow(dead_code, unused_imports, reason = "the fuzzer draws no diagram"))]
 pub(crate) mod activity;
 pub mod clock;
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod code;
 #[cfg(target_arch = "wasm32")]
 pub mod comparison;
 #[cfg(any(target_arch = "wasm32", test))]

@@ -3,7 +3,8 @@
 use gloo_events::EventListener;
 use js_sys::Array;
 use wasm_bindgen::JsCast;
-use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, HtmlDialogElement, Url};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, HtmlDialogElement, Response, Url};
 
 use crate::i18n::storage::StorageText;
 use crate::i18n::tools::ToolsText;
@@ -18,6 +19,23 @@ pub(crate) fn save(name: &str, text: &str) {
     if blob.ok().and_then(|blob| save_blob(name, &blob)).is_none() {
         report_failure(name, text);
     }
+}
+
+/// Downloads a file of the site. The offline page has those only through `fetch`. If that fails, the
+/// browser gets the address, and says why.
+pub(crate) fn save_site_file(path: String) {
+    async fn fetch(path: &str) -> Option<Blob> {
+        let response = JsFuture::from(web_sys::window()?.fetch_with_str(path)).await.ok()?;
+        let response = response.dyn_into::<Response>().ok().filter(Response::ok)?;
+        JsFuture::from(response.blob().ok()?).await.ok()?.dyn_into().ok()
+    }
+
+    yew::platform::spawn_local(async move {
+        let name = path.rsplit('/').next().unwrap_or_default();
+        if fetch(&path).await.and_then(|blob| save_blob(name, &blob)).is_none() {
+            drop(web_sys::window().map(|window| window.open_with_url(&path)));
+        }
+    });
 }
 
 /// Downloads a blob as a file. Returns `None` if the download cannot start.

@@ -95,7 +95,15 @@ pub fn icon(icon: Icon) -> Html {
 
 /// Renders an icon at the given size.
 pub fn sized(icon: Icon, px: u32) -> Html {
-    let (lines, shapes) = icon.paths();
+    of_paths(icon.paths(), px)
+}
+
+/// Renders two angle brackets. [`Icon`] is released, so it cannot gain a variant for them.
+pub(crate) fn code_icon() -> Html {
+    of_paths(("M5.6 4.4L2 8l3.6 3.6M10.4 4.4L14 8l-3.6 3.6", ""), 16)
+}
+
+fn of_paths((lines, shapes): (&'static str, &'static str), px: u32) -> Html {
     html! {
         <svg class="icon" width={px.to_string()} height={px.to_string()} viewBox="0 0 16 16" aria-hidden="true" focusable="false">
             <path class="icon-line" d={lines} />

@@ -19,6 +19,7 @@ use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
 use crate::state::playground::context::Playground;
 use crate::ui::actions::{ActionsDialog, LastActionNote};
+use crate::ui::code::CodePane;
 use crate::ui::course::{Challenges, SearchProps, SearchResults};
 use crate::ui::diagram::{marks, motion_line, AccessibleList, Overlay};
 use crate::ui::keys::Legend;
@@ -42,6 +43,7 @@ pub(crate) enum Part<'a> {
     /// The timeline, the panel and the results.
     Workbench(&'a Callback<Msg>),
     RunEnd,
+    Code,
     LessonNotes,
     MotionLine,
     Timeline,
@@ -155,6 +157,7 @@ fn render(part: Part<'_>, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
         Part::LastAction(on_second) => html! { <LastActionNote {frame} {on} {on_second} /> },
         Part::Workbench(on_second) => regions(&frame, &on, on_second),
         Part::RunEnd => html! { <RunEnd {frame} {on} /> },
+        Part::Code => html! { <CodePane {frame} /> },
         Part::LessonNotes => html! { <Notes {frame} {on} /> },
         Part::MotionLine | Part::Timeline | Part::Overlay(_) | Part::DiagramList(_) => {
             render_in_lesson(part, &frame, &on)

@@ -12,6 +12,7 @@ use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
 use crate::state::playground::context::use_playground;
 use crate::state::setup::use_setup;
+use crate::ui::code::use_has_code;
 use crate::ui::diagram::Diagram;
 use crate::ui::keys::Keys;
 use crate::ui::lazy::{lazy, playground_parts, Part};
@@ -53,6 +54,7 @@ pub(crate) fn RunPage(props: &Props) -> Html {
     let Parts { mut class, top, stop, heading, playground, overlay, footer } =
         of_playground.unwrap_or_else(|| lesson::parts(props, &view));
 
+    let shows_code = use_has_code(calm) && view.shows_code;
     class.push(classes!(
         "focus-view",
         calm.presenting.then_some("is-slide"),
@@ -61,6 +63,7 @@ pub(crate) fn RunPage(props: &Props) -> Html {
         calm.panel_full.then_some("panel-full"),
         calm.pair.is_some().then_some("is-pair"),
         shows_results.then_some("shows-results"),
+        shows_code.then_some("with-code"),
     ));
 
     html! {
@@ -79,6 +82,7 @@ pub(crate) fn RunPage(props: &Props) -> Html {
                 { notice(calm, on) }
                 <div key="end">{ lazy(Part::RunEnd, calm, on) }</div>
             </main>
+            <key="code">if shows_code { { lazy(Part::Code, frame, on) } }</>
             <div key="workbench" class="workbench-parts">if view.is_workbench { { lazy(Part::Workbench(on_second), calm, on) } }</div>
             <key={format!("{key}-footer")}>{ footer }</>
             <Keys key="keys" frame={frame.clone()} on={on.clone()} />

@@ -41,6 +41,7 @@ pub(super) struct FocusState {
     card: Option<(Card, Rc<str>)>,
     /// The user's choice to open or fold the time charts, and the run that it belongs to.
     shows_charts: Option<(bool, u32)>,
+    shows_code: bool,
 }
 
 impl FocusState {
@@ -57,6 +58,7 @@ impl FocusState {
             opened: Opened::ByStep,
             card: None,
             shows_charts: None,
+            shows_code: false,
         }
     }
 
@@ -93,6 +95,7 @@ impl Root {
                 let name =
                     self.frame.core.read().session.world().shared.names.party_name(node).into();
                 self.focus.opened = Opened::Node(name);
+                self.focus.shows_code = false;
             }
             Request::ShowCard(card) => {
                 self.state.shows_results &= card.is_none();
@@ -102,6 +105,7 @@ impl Root {
                 self.focus.card = card.map(|card| (card, Rc::clone(&self.play.scenario.id)));
             }
             Request::ShowChart(is_open) => self.focus.shows_charts = Some((is_open, self.play.run)),
+            Request::ShowCode(is_open) => self.focus.shows_code = is_open,
             Request::LeavePlayground => {
                 self.state.shows_results = false;
                 self.send_to_chunk(RootMsg::Playground(playground::Request::Leave));
@@ -165,6 +169,7 @@ impl Root {
                 .shows_charts
                 .filter(|(_, run)| *run == self.play.run)
                 .map(|(is_open, _)| is_open),
+            shows_code: self.focus.shows_code,
             send: last.send.clone(),
         };
         self.play.opened = shared.opened.clone();

@@ -12,6 +12,7 @@ use crate::state::frame::Frame;
 use crate::state::msg::{Msg, Theme};
 use crate::state::setup::{self, Setup};
 use crate::state::teaching::context::{self as teaching, Dialog, Teaching};
+use crate::ui::code::CodeButton;
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
 
@@ -102,6 +103,7 @@ pub(super) fn more(
                 <button class="menu-item" hidden={!has_views} popovertarget="share-menu">{ Shell(frame.locale).share() }</button>
                 <>if has_views { { copy_link(frame.locale, on) } }</>
                 { language(frame.locale, "menu-item", on) }
+                <>if has_views { <CodeButton class="menu-item" frame={frame.clone()} /> }</>
                 { in_menu.clone() }
                 <hr />
             </div>

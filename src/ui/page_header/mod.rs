@@ -21,6 +21,7 @@ use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::setup::use_setup;
 use crate::state::teaching::context::use_teaching;
+use crate::ui::code::CodeButton;
 use crate::ui::icon::{icon, logo, Icon};
 use crate::ui::lazy::{lazy, Part};
 
@@ -73,6 +74,7 @@ pub(crate) fn PageHeader(props: &Props) -> Html {
             </div>
             <>{ props.beside_title.clone() }</>
             <div class="header-tools">
+                <>if *has_run && !setup.shows_results { <CodeButton class="button wide-only" frame={frame.clone()} /> }</>
                 <>if !setup.shows_results { { props.children.clone() } }</>
                 <>if *has_run && (setup.shows_results || frame.pair.is_some()) { { views::compare_button(frame, on) } }</>
             </div>

@@ -1,0 +1,97 @@
+//! The content of the Code pane: a run's code, and the messages whose calls are in its lines.
+
+mod calls;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+pub(crate) use calls::{calls, Marker};
+use lockstep_i18n::code::{Listing, Omission, Source};
+use lockstep_sim::base::ids::{ClientId, GroupId, Ms, ProducerId};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::world::subject::Subject;
+use lockstep_sim::world::World;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Part {
+    Producer,
+    Consumer,
+    Cluster,
+}
+
+impl Part {
+    pub(crate) const ALL: [Self; 3] = [Self::Producer, Self::Consumer, Self::Cluster];
+}
+
+/// The clients whose code is shown.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Clients {
+    pub producer: Option<ProducerId>,
+    pub group: Option<GroupId>,
+    /// A selected consumer of that group.
+    pub member: Option<ClientId>,
+}
+
+impl Clients {
+    /// Takes the selected client, or else the first. `group` is the one in the diagram.
+    pub(crate) fn of(world: &World, group: Option<GroupId>, selection: Option<Subject>) -> Self {
+        let group = group.filter(|id| id.index() < world.shared.names.groups.len());
+        let first = world.producers.first().map(|producer| producer.id);
+        let mut clients = Self { producer: first, group, member: None };
+
+        match selection {
+            Some(Subject::Producer(id)) if id.index() < world.producers.len() => {
+                clients.producer = Some(id)
+            }
+            Some(Subject::Client(id))
+                if world.clients.get(id.index()).is_some_and(|one| Some(one.group()) == group) =>
+            {
+                clients.member = Some(id);
+            }
+            _ => {}
+        }
+        clients
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Code {
+    listings: [Listing; 3],
+    pub omissions: Vec<(Omission, String)>,
+}
+
+impl Code {
+    pub(crate) fn of(world: &World, journal: &[(Ms, Command)], clients: Clients) -> Self {
+        let source = Source::new(world, journal);
+        let producer = clients.producer.map(|id| source.producer(id));
+        let consumer = clients.group.map(|id| source.consumer(id, clients.member));
+
+        Self {
+            listings: [
+                producer.unwrap_or_default(),
+                consumer.unwrap_or_default(),
+                source.cluster(clients.group),
+            ],
+            omissions: source.omissions(),
+        }
+    }
+
+    pub(crate) fn listing(&self, part: Part) -> &Listing {
+        &self.listings[part as usize]
+    }
+
+    pub(crate) fn has_same_lines(&self, other: &Self) -> bool {
+        self.listings == other.listings
+    }
+
+    /// Returns the indices of a part's lines that `before` lacks.
+    pub(crate) fn changed_lines(&self, before: &Self, part: Part) -> Vec<usize> {
+        let old = &before.listing(part).lines;
+        let lines = self.listing(part).lines.iter().enumerate();
+        let is_new = |text: &str| old.iter().all(|line| line.text.trim() != text.trim());
+        lines.filter(|(_, line)| is_new(&line.text)).map(|(index, _)| index).collect()
+    }
+
+    pub(crate) fn differs_in(&self, before: &Self, part: Part) -> bool {
+        self.listing(part).lines != before.listing(part).lines
+    }
+}

@@ -1,0 +1,120 @@
+//! The Code pane: the run's producer, consumer and `mqadmin` commands beside the diagram.
+
+mod button;
+mod changes;
+mod part;
+mod text;
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+pub(crate) use button::{use_has_code, CodeButton};
+use lockstep_i18n::code::Omission;
+use lockstep_sim::base::ids::GroupId;
+use part::CodePart;
+use text::CodeText;
+use yew::prelude::*;
+
+use crate::i18n::focus_view::FocusText;
+use crate::state::code::{calls, Clients, Code, Part};
+use crate::state::focus_view::{use_focus_view, Request};
+use crate::state::frame::Frame;
+use crate::ui::download::save_site_file;
+use crate::ui::icon::{icon, Icon};
+use crate::ui::prose::{producer_name, prose};
+
+const STYLE: &str = include_str!("../../../www/styles/code.css");
+/// A lower pane opens one part at a time, as a slide does.
+const MIN_HEIGHT_OF_SEVERAL_PARTS: u32 = 540;
+/// The number of statements that a line of omissions names.
+const MAX_OMISSIONS: usize = 2;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct Props {
+    pub frame: Rc<Frame>,
+}
+
+#[component]
+pub(crate) fn CodePane(Props { frame }: &Props) -> Html {
+    let text = CodeText(frame.locale);
+    let run = frame.core.read();
+    let world = run.shown_world();
+    let journal = run.session.journal();
+    let group = frame.stage.group.as_ref().map(|group| GroupId(group.index as u16));
+    let clients = Clients::of(world, group, frame.selection);
+
+    let applied = journal.iter().filter(|(at_ms, _)| *at_ms <= world.now_ms()).count();
+    let code = use_memo((frame.generation, applied, world.clients.len(), clients), |_| {
+        Code::of(world, journal, clients)
+    });
+    let markers = calls(world, run.session.facts(), clients);
+
+    let open = use_state_eq(|| BTreeSet::from([Part::Producer, Part::Consumer]));
+    let has_one_part = frame.presenting || frame.size.1 < MIN_HEIGHT_OF_SEVERAL_PARTS;
+    let reveal = |changed: BTreeSet<Part>| {
+        open.set(if has_one_part { changed } else { &*open | &changed });
+    };
+    let before = changes::use_code_before(frame, &code, clients, &reveal);
+    let close = use_focus_view().on(Request::ShowCode(false));
+    let close_label = FocusText(frame.locale).close();
+
+    let part = |part: Part| {
+        let is_open = if has_one_part { open.last() == Some(&part) } else { open.contains(&part) };
+        let open = open.clone();
+        let ontoggle = Callback::from(move |()| {
+            let mut parts = if has_one_part { BTreeSet::new() } else { BTreeSet::clone(&open) };
+            if is_open {
+                parts.remove(&part);
+            } else {
+                parts.insert(part);
+            }
+            open.set(parts);
+        });
+
+        let subject = match part {
+            Part::Producer => clients.producer.and_then(|id| producer_name(frame, id)),
+            Part::Consumer => clients.group.map(|id| match clients.member {
+                Some(member) => world.shared.names.clients[member.index()].clone(),
+                None => world.shared.group(id).name.clone(),
+            }),
+            Part::Cluster => Some(text.commands(code.listing(part).lines.len())),
+        };
+        let before = before.clone().filter(|before| code.differs_in(before, part));
+        html! {
+            if let Some(subject) = subject {
+                <CodePart frame={frame.clone()} {part} {subject} code={Rc::clone(&code)} {before} markers={markers.clone()} {is_open} {ontoggle} />
+            }
+        }
+    };
+
+    let is_grpc = code.listing(Part::Consumer).is_grpc;
+    let lab = format!("labs/lockstep-lab-client-{}.zip", if is_grpc { 5 } else { 4 });
+    html! {
+        <aside class="code-pane" aria-label={text.code()}>
+            <style>{ STYLE }</style>
+            <div class="code-parts">
+                { for Part::ALL.map(part) }
+                { omissions(&code, text) }
+            </div>
+            <footer>
+                <span>{ if is_grpc { text.grpc() } else { text.classic() } }</span>
+                <button class="button" title={text.lab_hint()} onclick={move |_| save_site_file(lab.clone())}>{ text.lab() }</button>
+                <button class="icon-button" aria-label={close_label} title={close_label} onclick={close}>{ icon(Icon::Cross) }</button>
+            </footer>
+        </aside>
+    }
+}
+
+fn omissions(code: &Code, text: CodeText) -> Html {
+    let line = |kind: Omission| {
+        let own = code.omissions.iter().filter(|(of, _)| *of == kind);
+        let statements: Vec<String> =
+            own.map(|(_, statement)| format!("`{}`", statement.replace('`', "'"))).collect();
+        html! {
+            if !statements.is_empty() {
+                <p class="code-omission">{ text.omission(kind) }{ " " }{ prose(&text.list(&statements, MAX_OMISSIONS)) }</p>
+            }
+        }
+    };
+    [Omission::Fault, Omission::Simulation, Omission::NotShown].map(line).into_iter().collect()
+}

@@ -1,0 +1,186 @@
+//! One folding part of the Code pane.
+
+use std::rc::Rc;
+
+use lockstep_i18n::code::{Call, Line};
+use yew::prelude::*;
+
+use super::text::CodeText;
+use crate::i18n::focus_view::FocusText;
+use crate::i18n::summary::SummaryText;
+use crate::state::code::{Code, Marker, Part};
+use crate::state::frame::Frame;
+use crate::ui::copy::CopyButton;
+use crate::ui::icon::{icon, Icon};
+use crate::ui::prose::{chip, prose};
+
+/// The number of tokens beside a line. More become a count.
+const MAX_TOKENS: usize = 2;
+/// The number of messages that the sentence names.
+const MAX_NAMED: usize = 3;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub frame: Rc<Frame>,
+    pub part: Part,
+    /// The producer or the consumer group.
+    pub subject: String,
+    pub code: Rc<Code>,
+    /// The code before the last change, if that affected this part.
+    pub before: Option<Rc<Code>>,
+    pub markers: Vec<Marker>,
+    pub is_open: bool,
+    pub ontoggle: Callback<()>,
+}
+
+#[component]
+pub(super) fn CodePart(props: &Props) -> Html {
+    let Props { frame, part, subject, code, before, is_open, ontoggle, .. } = props;
+    let text = CodeText(frame.locale);
+    let earlier = use_state_eq(|| None::<Rc<Code>>);
+    let shows_before = before.is_some() && *earlier == *before;
+
+    let (shown, other) = match before {
+        Some(before) if shows_before => (before, Some(code)),
+        _ => (code, before.as_ref()),
+    };
+    let changed = other.map(|other| shown.changed_lines(other, *part)).unwrap_or_default();
+    let lines = &shown.listing(*part).lines;
+    let labels_in = |call| if shows_before { Vec::new() } else { labels(props, call) };
+
+    // Without a `catch`, a failed call ends where the exception was thrown.
+    let catches = lines.iter().any(|line| line.call == Some(Call::Failure));
+    let row = |(index, line): (usize, &Line)| {
+        let ends_here = line.call == Some(if catches { Call::Failure } else { Call::Process });
+        let running = line.call.filter(|call| *call != Call::Failure).map(labels_in);
+        let failed = ends_here.then(|| labels_in(Call::Failure));
+        code_line(
+            frame,
+            line,
+            &running.unwrap_or_default(),
+            &failed.unwrap_or_default(),
+            changed.contains(&index),
+        )
+    };
+
+    let change = match changed.len() {
+        _ if shows_before => text.was().to_owned(),
+        0 => text.removed().to_owned(),
+        count => text.changed(count),
+    };
+    let next = before.clone().filter(|_| !shows_before);
+    let switch = move |_| earlier.set(next.clone());
+    let file = format!("code-file-{}", *part as usize);
+
+    html! {
+        <section class={classes!("code-part", (*part == Part::Cluster).then_some("is-shell"))} data-part={format!("{part:?}")}>
+            <header class={classes!(before.is_some().then_some("is-changed"))}>
+                <button aria-expanded={is_open.to_string()} onclick={ontoggle.reform(drop)}>
+                    { icon(if *is_open { Icon::Chevron } else { Icon::Right }) }
+                    <b>{ text.part(*part) }</b>
+                    <span>{ subject }</span>
+                </button>
+                <button class="code-link" hidden={!is_open} popovertarget={file.clone()}>{ text.whole_file() }</button>
+            </header>
+            if *is_open {
+                <div class="code-lines">{ for lines.iter().enumerate().map(row) }</div>
+                { notes(props) }
+                if before.is_some() {
+                    <p class="code-change is-changed">
+                        <span>{ change }</span>
+                        <button class="code-link" onclick={switch}>{ if shows_before { text.after() } else { text.before() } }</button>
+                    </p>
+                }
+                { whole_file(props, &file) }
+            }
+        </section>
+    }
+}
+
+fn labels(Props { frame, markers, .. }: &Props, call: Call) -> Vec<String> {
+    let run = frame.core.read();
+    let shared = &run.session.world().shared;
+    let own = markers
+        .iter()
+        .filter(|marker| marker.call == call && marker.msg.index() < shared.messages.len());
+    own.map(|marker| shared.label(marker.msg).to_string()).collect()
+}
+
+fn code_line(
+    frame: &Frame,
+    line: &Line,
+    running: &[String],
+    failed: &[String],
+    is_changed: bool,
+) -> Html {
+    let count = running.len() + failed.len();
+    let named = if count > MAX_TOKENS { MAX_TOKENS - 1 } else { count };
+    let all = running
+        .iter()
+        .map(|label| (label, "is-running"))
+        .chain(failed.iter().map(|label| (label, "is-failed")));
+    let tokens = all
+        .take(named)
+        .map(|(label, class)| html! { <span {class}>{ chip(frame, label, false) }</span> });
+
+    html! {
+        <div class={classes!("code-row", (count > 0).then_some("has-call"), is_changed.then_some("is-changed"))}>
+            <span class="code-tokens" aria-hidden="true">
+                { for tokens }
+                if count > named { <small>{ format!("+{}", count - named) }</small> }
+            </span>
+            <code>{ for line.text.split_inclusive(['(', '.']).map(|piece| html! { <>{ piece }<wbr /></> }) }</code>
+        </div>
+    }
+}
+
+/// Says in words what the tokens show, and what the lines do not.
+fn notes(props: &Props) -> Html {
+    let Props { frame, part, code, .. } = props;
+    let text = CodeText(frame.locale);
+    let sentence = |call, words: fn(CodeText, &str) -> String| {
+        let labels = labels(props, call);
+        (!labels.is_empty()).then(|| words(text, &text.list(&labels, MAX_NAMED)))
+    };
+
+    let has_many = labels(props, Call::Process).len() > 1;
+    let processing = if has_many { CodeText::processing_at_once } else { CodeText::processing };
+    let sentences = match part {
+        Part::Producer => vec![sentence(Call::Send, CodeText::sending)],
+        Part::Consumer => vec![
+            sentence(Call::Process, processing),
+            sentence(Call::Ack, CodeText::acknowledging),
+            sentence(Call::Failure, CodeText::failed),
+        ],
+        Part::Cluster => return Html::default(),
+    };
+    let sentences: Vec<String> = sentences.into_iter().flatten().collect();
+
+    let listing = code.listing(*part);
+    let is_consumer = *part == Part::Consumer;
+    let is_idempotent = listing.lines.iter().any(|line| line.text.contains("processOnce"));
+    html! {<>
+        <p class="code-sentence">
+            if sentences.is_empty() { { text.idle() } } else { <b>{ sentences.join(frame.locale.pick(" ", "")) }</b> }
+        </p>
+        if is_consumer && listing.is_grpc { <p>{ prose(text.group_decides()) }</p> }
+        if is_idempotent { <p>{ prose(text.own_code()) }</p> }
+    </>}
+}
+
+fn whole_file(Props { frame, part, code, .. }: &Props, id: &str) -> Html {
+    let text = SummaryText(frame.locale);
+    let close = FocusText(frame.locale).close();
+    let file = &code.listing(*part).file;
+
+    html! {
+        <div id={id.to_owned()} class="code-file" popover="auto">
+            <header>
+                <h2>{ CodeText(frame.locale).part(*part) }</h2>
+                <CopyButton text={file.clone()} name={text.code()} label={text.copy()} done={text.copied()} hint={text.copy_hint()} />
+                <button class="icon-button" popovertarget={id.to_owned()} aria-label={close} title={close}>{ icon(Icon::Cross) }</button>
+            </header>
+            <pre tabindex="0">{ file }</pre>
+        </div>
+    }
+}

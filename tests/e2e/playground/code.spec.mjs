@@ -1,0 +1,77 @@
+// The Code pane.
+import { readFileSync } from 'node:fs';
+
+import AxeBuilder from '@axe-core/playwright';
+
+import { openAt } from '../focus-view.mjs';
+import { fromMenu } from '../header.mjs';
+import { expect, pause, test } from '../page.mjs';
+
+test.use({ viewport: { width: 1440, height: 900 } });
+
+const pane = (page) => page.getByRole('complementary', { name: 'Code' });
+const part = (page, name) => pane(page).locator(`[data-part=${name}]`);
+const button = (scope, name) => scope.getByRole('button', { name, exact: typeof name === 'string' });
+
+async function openShopCode(page) {
+  await page.goto('./#playground');
+  await button(page, 'Code').click();
+  await expect(part(page, 'Consumer')).toContainText('MessageListenerOrderly');
+}
+
+test('a switch marks its lines, and tokens mark the running calls', { tag: '@journey' }, async ({ page }) => {
+  await openShopCode(page);
+  expect((await page.locator('#stage').boundingBox()).width).toBe(960);
+
+  await button(page, 'Concurrent').click();
+  await expect(part(page, 'Consumer').locator('.code-row.is-changed')).toHaveText([/MessageListenerConcurrently/, /CONSUME_SUCCESS/, /RECONSUME_LATER/]);
+  await button(pane(page), 'Show before').click();
+  await expect(part(page, 'Consumer').locator('.code-row.is-changed').first()).toContainText('MessageListenerOrderly');
+  await button(pane(page), 'Show after').click();
+
+  await button(page, /^Send A1/).click();
+  await expect(part(page, 'Consumer').locator('.code-row.has-call')).toHaveText(/^A1.*process\(msg\)/);
+  await pause(page);
+  await expect(part(page, 'Consumer')).toContainText('A1 is in your code.');
+  expect((await new AxeBuilder({ page }).include('.code-pane').analyze()).violations).toEqual([]);
+});
+
+test('with the 5.x client, the order changes a command and no Java', async ({ page }) => {
+  await page.goto('./#playground');
+  await button(page, '5.x client').click();
+  await button(page, 'Code').click();
+  await expect(part(page, 'Producer')).toContainText('setMessageGroup');
+  await expect(button(part(page, 'Cluster'), /^mqadmin/)).toHaveAttribute('aria-expanded', 'false');
+
+  await button(page, 'Concurrent').click();
+  await expect(pane(page).locator('.code-row.is-changed')).toHaveText(/updateSubGroup/);
+  await expect(pane(page).locator('.code-row.is-changed')).not.toContainText('-o true');
+});
+
+test('the whole file opens, and the lab of the shown client is a download', async ({ page }) => {
+  await openShopCode(page);
+  await button(part(page, 'Consumer'), 'Whole file').click();
+  await expect(page.locator('.code-file:visible')).toContainText('org.apache.rocketmq:rocketmq-client:5.5.0');
+  await page.keyboard.press('Escape');
+
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Lab project').click()]);
+  expect(download.suggestedFilename()).toBe('lockstep-lab-client-4.zip');
+  expect(readFileSync(await download.path()).subarray(0, 2).toString()).toBe('PK');
+});
+
+test('Look inside closes the pane', async ({ page }) => {
+  await openShopCode(page);
+  await button(page, /^Look inside.*broker/).click();
+  await expect(pane(page)).toHaveCount(0);
+});
+
+test('on a phone, the code replaces the diagram and names the crash that it lacks', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openAt(page, 'core-07-consumer-crash', 'b=2');
+  await fromMenu(page, 'Code');
+  await expect(pane(page)).toContainText('Not in the code: at 25s c1 crashes');
+  await expect(page.locator('#stage')).toBeHidden();
+
+  await button(pane(page), 'Close').click();
+  await expect(page.locator('#stage')).toBeVisible();
+});
