@@ -29,6 +29,16 @@ impl Speaker<'_> {
                     > i64::from(self.world.shared.group(group).pop.retry_max_times) + 1
         };
 
+        let outlasts_invisible_time = |group, attempts: u32| {
+            let shared = &self.world.shared;
+            let policy = shared.group(group).pop.backoff.policy();
+            let mut total_ms = 0;
+            (1..attempts).any(|attempt| {
+                total_ms += policy.next_attempt_delay_ms(attempt);
+                total_ms > shared.model.default_invisible_time_ms
+            })
+        };
+
         let problem = match issue.cause {
             Cause::RetriesExhausted { group, attempts, .. }
             | Cause::Problem { problem: Problem::GivenUp { group, attempts, .. }, .. }
@@ -42,10 +52,10 @@ impl Speaker<'_> {
             _ => return None,
         };
         match problem {
-            Problem::Poison { group, failures, limit: Some(limit), .. }
-                if failures > limit && is_not_renewed(group) =>
+            Problem::Poison { group, limit: Some(limit), .. }
+                if is_not_renewed(group) && outlasts_invisible_time(group, limit) =>
             {
-                Some(text.not_renewed().to_owned())
+                Some(self.two(text.not_renewed().to_owned(), text.limit_is_later().to_owned()))
             }
             Problem::Poison { .. } | Problem::GivenUp { with: 0, .. }
                 if issue.bad_consumer.is_none() =>
@@ -142,6 +152,9 @@ impl Speaker<'_> {
             RootFactor::SendPath { by, .. } => self.held_by(by),
             RootFactor::SendTimeout { timeout_ms, wait_ms, .. } => {
                 text.send_timeout(&span(timeout_ms), &span(wait_ms))
+            }
+            RootFactor::Resize { topic, at_ms, .. } => {
+                text.resized(self.topic(topic), &clock(at_ms))
             }
             _ => String::new(),
         }

@@ -60,7 +60,7 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("Retry inside the listener of {group}, for up to {value} attempts. In Spring Cloud Stream, this is `maxAttempts`.", "在 {group} 的监听器内部重试，最多尝试 {value} 次。在 Spring Cloud Stream 中对应 `maxAttempts`。"),
             ("The thread is occupied between attempts, and a message that fails them all is still dropped.", "两次尝试之间线程仍被占用；所有尝试都失败的消息仍会被丢弃。")),
         Kind::DeadLetterHandling => (
-            ("Repair what made the listener of {group} fail. Then send its dead letters again; the command shows whether there are any.", "排除导致 {group} 的监听器失败的原因，然后重新发送死信；可用下面的命令查看是否存在死信。"),
+            ("Repair what made the listener of {group} fail. Then send its dead letters again; the command counts those that have arrived.", "排除导致 {group} 的监听器失败的原因，然后重新发送死信；可用下面的命令查看已有多少死信到达。"),
             ("They arrive after later messages of their message groups, and a new send reaches every consumer group of the topic.", "它们会晚于同一消息组的后续消息到达，而且重新发送的消息会投递给该主题的每个消费组。")),
         Kind::SingleMessageBatches => (
             ("Set `consumeMessageBatchMaxSize` to 1 in {group}.", "把 {group} 的 `consumeMessageBatchMaxSize` 设为 1。"),
@@ -76,7 +76,7 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("A call that is stuck holds back the consumer offset for longer.", "卡住的调用会更久地阻止消费位点推进。")),
         Kind::ShorterCalls => (
             ("Keep listener calls in {group} within {time} by making their work faster.", "加快处理，把 {group} 的监听器调用控制在 {time} 以内。"),
-            ("The replay assumes that the shorter calls succeed. A timeout helps only a call that is stuck: work that needs longer would fail in every attempt.", "重放时假定缩短后的调用都能成功。超时只对卡住的调用有效：耗时更长的处理每次尝试都会失败。")),
+            ("The replay assumes that the shorter calls succeed. A timeout is no substitute: work that needs longer would fail in every attempt.", "重放时假定缩短后的调用都能成功。设置超时不能代替提速：耗时更长的处理每次尝试都会失败。")),
         Kind::Threads => (
             ("Give each consumer in {group} {value} threads.", "为 {group} 的每个消费者配置 {value} 个线程。"),
             ("More calls run at once against downstream services.", "下游服务会承受更多并发调用。")),
@@ -115,7 +115,7 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("Messages after the new offset are delivered again, and unconsumed ones before it are skipped. Cold reads of old messages load the broker.", "新位点之后的消息会重新投递，之前尚未消费的消息会被跳过。冷读历史消息会加重 Broker 的负载。")),
         Kind::SameSubscription => (
             ("Give every consumer in {group} the same topics and tags.", "让 {group} 的所有消费者订阅相同的主题和标签。"),
-            ("Each consumer must handle all of those messages.", "每个消费者都必须能处理所有这些消息。")),
+            ("Each consumer must handle all of those messages. Skipped messages stay on the broker until they expire: to get them, reset the offsets afterwards, which repeats the others.", "每个消费者都必须能处理所有这些消息。被跳过的消息在过期之前仍保存在 Broker 上：修改之后重置位点即可取回，但其余消息会重复投递。")),
         Kind::GroupPerListener => (
             ("Give each listener its own consumer group. One `@RocketMQMessageListener` takes only one topic.", "为每个监听器使用单独的消费组。一个 `@RocketMQMessageListener` 只能订阅一个主题。"),
             ("A new consumer group has no offsets, so choose where it starts. There is no order between consumer groups.", "新的消费组没有位点，需要确定其起始位置。不同消费组之间没有顺序保证。")),
@@ -227,6 +227,9 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
         Kind::AutomaticFailover => (
             ("Let a slave become master automatically, with the controller or, on 4.x, with DLedger.", "使用 Controller（4.x 则使用 DLedger），让从节点自动切换为主节点。"),
             ("Sends still fail during the switch, and it needs more nodes. Without synchronous replication, acknowledged messages can be lost. Lockstep does not simulate it.", "切换期间发送仍会失败，而且需要更多节点。如果不使用同步复制，已确认的消息可能丢失。Lockstep 不模拟这一功能。")),
+        Kind::MoreProxies => (
+            ("Run more than one proxy, behind a load balancer or in the clients' endpoints.", "部署多个 Proxy，通过负载均衡接入，或都写入客户端的接入点。"),
+            ("Requests to a stopped proxy still fail until the clients use another.", "在客户端改用其他 Proxy 之前，发往已停止 Proxy 的请求仍会失败。")),
         Kind::Upgrade => (
             ("Upgrade to RocketMQ {value}.", "升级到 RocketMQ {value}。"),
             ("Other defaults change between releases too.", "不同版本之间，其他默认值也有变化。")),

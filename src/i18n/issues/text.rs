@@ -28,6 +28,7 @@ crate::catalogue! {
         initial_queues = "The replay has these queues from its start.", "重放从一开始就使用这些队列。";
         assumes_success = "The replay assumes that the repaired calls succeed.", "重放时假定修复后的调用都能成功。";
         unlock_delay = "This client version delays the unlock when a rebalance, such as after a join, moves a queue with cached messages. The pause ends by itself.", "重平衡（例如有消费者加入）移走仍有缓存消息的队列时，该版本会延迟解锁。停顿会自行结束。";
+        limit_is_later = "Each delivery counts attempts of its own, so the limit is reached only after many more failures.", "每次投递都单独计算尝试次数，因此要再失败很多次才会达到上限。";
         not_renewed = "This proxy does not renew the invisible time, so retries beyond it repeat the whole batch, also after later messages.", "该版本的 Proxy 不会续期不可见时间，重试超过该时间后整批消息会重复投递，甚至晚于后续消息。";
         try_sizing = "If such waits matter, use Sizing (`lockstep sweep`) to find the queues or threads for this traffic.", "如果不能接受这样的等待，可用容量规划（`lockstep sweep`）确定这种流量需要的队列数或线程数。";
         needs_slave = "With `inSyncReplicas=2`, sends can fail while no slave is in sync.", "设置 `inSyncReplicas=2` 后，没有保持同步的从节点时，发送可能失败。";
@@ -41,7 +42,7 @@ crate::catalogue! {
         slow_consumer = "One consumer is slow", "某个消费者处理缓慢";
         recovered = "Change nothing for the first finding: the retries outlasted the failures.", "第一个问题无需修改：重试撑过了这次故障。";
         only_trade_offs = "No change is recommended for the first finding: each one that helps makes something else worse.", "第一个问题没有建议的修改：每种有效的修改都会使其他方面变差。";
-        not_replayed = "No setting was found that prevents the first finding. That finding lists what to do instead.", "没有找到能避免第一个问题的配置，应对方法见该问题的说明。";
+        not_replayed = "The first finding needs an action rather than a lasting setting, and lists what to do.", "第一个问题需要采取措施，而不是长期修改某项配置，做法见该问题的说明。";
         no_change_found = "No change was found that prevents the first finding.", "没有找到能避免第一个问题的修改。";
         plan = "Recommended changes", "建议的修改";
         together = "Measured together", "同时修改的实测效果";
@@ -66,6 +67,7 @@ crate::catalogue! {
         during(from: &str, until: &str) = "The rates are those from {from} to {until}, when the lag grew.", "这些速率取自堆积增长的时段，即 {from} 至 {until}。";
         master_down(name: &str) = "The master {name} was down; after its restart, sends can fail until the routes are refreshed.", "主节点 {name} 曾停机；它重启后，路由刷新之前发送仍可能失败。";
         slave_takes_no_sends(slave: &str) = "Its slave {slave} accepts no sends, so its queues cannot be written until the master returns.", "从节点 {slave} 不接受写入，因此在主节点恢复之前无法向其队列发送消息。";
+        resized(topic: &str, time: &str) = "The consumers divided the queues again because the queue count of {topic} changed at {time}.", "{topic} 的队列数在 {time} 发生变化，消费者因此重新分配了队列。";
         send_timeout(timeout: &str, wait: &str) = "The producer gives up after {timeout}, before the master answers: it waits for up to {wait} after it has stored the message.", "生产者等待 {timeout} 后即放弃，此时主节点尚未响应：它写入消息后最长会等待 {wait}。";
         with_end(change: &str, time: &str) = "{change}, with `run until {time}`", "{change}，并改为 `run until {time}`";
         side_effects(effects: &str) = "In this run: {effects}.", "本次运行中：{effects}。";
@@ -88,7 +90,7 @@ crate::catalogue! {
         has_waited(msg: &str, time: &str, parts: &str) = "{msg} has been in its queue for {time}: {parts}.", "{msg} 已在队列中停留 {time}：{parts}。";
         several_failed(count: usize) = "This affected {count} different ‹message|messages›, so check what their calls share, such as a dependency.", "共有 {count} 条不同的消息受到影响，请检查这些调用的共同点，例如所依赖的服务。";
         invisible_for(time: &str) = "Its batch took longer than the invisible duration of {time}.", "它所在批次的处理时间超过了 {time} 的不可见时间。";
-        rebalance_period(time: &str) = "That is normal when consumers join or leave: a missed queue waits up to {time} for the next rebalance, unless you lower `rocketmq.client.rebalance.waitInterval`.", "消费者加入或退出时这很常见：没有拿到的队列最长要等 {time} 才会再次重平衡，除非调低 `rocketmq.client.rebalance.waitInterval`。";
+        rebalance_period(time: &str) = "That is normal when consumers or queues are added or removed: a missed queue waits up to {time} for the next rebalance, unless you lower `rocketmq.client.rebalance.waitInterval`.", "消费者或队列增减时这很常见：没有拿到的队列最长要等 {time} 才会再次重平衡，除非调低 `rocketmq.client.rebalance.waitInterval`。";
         still_takes(time: &str) = "A message still takes up to {time} from its storing to its result.", "消息从写入到处理完成，最长仍需 {time}。";
         behind_work(percent: u32) = "{percent}% behind successful or running calls", "{percent}% 的时间在等待成功的或尚未结束的调用";
         behind_failures(percent: u32) = "{percent}% behind failures and retries", "{percent}% 的时间在等待失败的调用和重试";

@@ -50,7 +50,7 @@ fn the_verdict_says_what_held_and_what_did_not() {
         (HEALTHY.to_owned(), "No message was lost, duplicated or processed out of order."),
         (
             dead_letter(),
-            "Order was preserved and nothing was lost, but 1 message went to the dead-letter queue.",
+            "Order was preserved and nothing was lost, but 1 message became a dead letter.",
         ),
         (HEALTHY.replace("at 3s p1 sends A1 A2 A3\n", ""), "No messages were sent."),
         (
@@ -60,10 +60,7 @@ fn the_verdict_says_what_held_and_what_did_not() {
     ] {
         assert_eq!(verdict(&source, Locale::En), expected);
     }
-    assert_eq!(
-        verdict(&dead_letter(), Locale::Zh),
-        "消息没有乱序或丢失，但 1 条消息进入死信队列。"
-    );
+    assert_eq!(verdict(&dead_letter(), Locale::Zh), "消息没有乱序或丢失，但 1 条消息成为死信。");
 }
 
 #[test]

@@ -21,10 +21,11 @@ crate::catalogue! {
     }
     with {
         lost(count: &str) = "{count} ‹message was|messages were› lost", "{count} 条消息丢失";
+        skipped(count: &str) = "{count} ‹message was|messages were› never delivered", "{count} 条消息未被投递";
         out_of_order(count: &str) = "{count} ‹message was|messages were› out of order", "{count} 条消息乱序";
         overlapped(count: &str) = "the processing of {count} ‹message|messages› overlapped with that of a later one", "{count} 条消息与后续消息的处理发生重叠";
         stored_late(count: &str) = "{count} ‹message was|messages were› stored out of order", "{count} 条消息写入乱序";
-        dead_letters(count: &str) = "{count} ‹message|messages› went to the dead-letter queue", "{count} 条消息进入死信队列";
+        dead_letters(count: &str) = "{count} ‹message became a dead letter|messages became dead letters›", "{count} 条消息成为死信";
         failed_sends(count: &str) = "{count} ‹send|sends› failed", "{count} 条消息发送失败";
         stalled(time: &str) = "a queue stalled for {time}", "队列最长停滞 {time}";
         duplicates(count: &str) = "the run had {count} ‹duplicate|duplicates›", "发生 {count} 次重复消费";
@@ -87,10 +88,11 @@ fn clause(summary: &Summary, text: VerdictText) -> String {
         duplicates = duplicates.map(|all| text.stale(&all, &number(total.stale_duplicates.into())));
     }
 
+    let is_all_skipped = total.lost == total.account.skipped;
     let is_read = !summary.groups.is_empty();
     let mut problems: Vec<String> = [
         (summary.sent > 0 && !is_read).then(|| text.unread().to_owned()),
-        count(total.lost, VerdictText::lost),
+        count(total.lost, if is_all_skipped { VerdictText::skipped } else { VerdictText::lost }),
         count(total.disorder.overtaken, VerdictText::out_of_order),
         count(total.disorder.overlapped, VerdictText::overlapped),
         count(total.out_of_order, VerdictText::stored_late).filter(|_| total.disorder.is_empty()),

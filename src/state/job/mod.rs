@@ -154,7 +154,7 @@ mod tests {
         assert_eq!((&figures.verdicts, &figures.plan), (&all.verdicts, &None));
         assert!(early.remedies.is_empty() && early.no_remedy.is_none(), "{early:?}");
         assert!(
-            all.outlook.as_ref().is_some_and(|text| text.contains("what to do instead")),
+            all.outlook.as_ref().is_some_and(|text| text.contains("lists what to do")),
             "{all:?}"
         );
         let finding = &all.findings.as_ref().expect("a diagnosis")[0];

@@ -268,11 +268,11 @@ fn a_problem_without_an_error_is_still_reported() {
 fn a_report_states_the_limits_of_its_causes_and_changes() {
     for (name, wanted) in [
         ("dead-holder-and-busy-threads", "accounts for only part of this stall"),
-        ("plan-with-a-higher-peak", "The peak lag rises from 11 to 55."),
+        ("plan-with-a-higher-peak", "The peak lag rises from 11 to 276."),
         ("unordered-group-and-hang", "updateSubGroup"),
         ("power-loss-and-slow-consumer", "SYNC_FLUSH"),
         ("no-retry-queue-and-crashes", "-t %RETRY%mail -r 1 -w 1"),
-        ("hot-key", "A timeout helps only a call that is stuck"),
+        ("hot-key", "A timeout is no substitute"),
         ("failures-in-late-batches", "The other changes alone give a worse run."),
         ("mixed-strategies-and-overlap", "Use the same `allocateMessageQueueStrategy`"),
         ("round-robin-and-restarts", "SelectMessageQueueByHash"),

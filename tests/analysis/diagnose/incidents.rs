@@ -118,3 +118,24 @@ fn a_run_without_findings_says_what_may_surprise() {
     let as_asked = answer(&incident("start-ignored").replace("timestamp 50s", "first"));
     assert_eq!(as_asked, "No problems found.");
 }
+
+#[test]
+fn an_answer_has_the_fact_that_decides_what_to_do() {
+    for (name, fact) in [
+        ("resize-handover", "the queue count of shipments changed at 00:50.000"),
+        ("poison-without-renewal", "only after many more failures"),
+        ("other-tags", "48 messages were never delivered"),
+        ("other-tags", "reset the offsets afterwards"),
+        ("proxy-down", "Run more than one proxy"),
+    ] {
+        let short = answer(&incident(name));
+        assert!(short.contains(fact), "{short}");
+    }
+}
+
+#[test]
+fn an_early_unlock_is_in_no_plan() {
+    let (diagnosis, report) = diagnosed(&incident("resize-handover"));
+    assert!(kinds(&diagnosis.issues[0]).contains(&HandoverDelays), "{report}");
+    assert!(diagnosis.plan.steps.iter().all(|step| step.kind != HandoverDelays), "{report}");
+}

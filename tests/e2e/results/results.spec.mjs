@@ -163,12 +163,12 @@ test('Apply fix opens both runs at their divergence, with the changed setting an
 
   await card.getByRole('button', { name: 'All figures' }).click();
   await complete(page);
-  await expect(page.locator('.results-verdicts dd').nth(1)).toContainText('1 message went to the dead-letter queue');
+  await expect(page.locator('.results-verdicts dd').nth(1)).toContainText('1 message became a dead letter');
   await expect(figure(page, 'Dead letters')).toHaveText(['0', '1']);
 
   // Closing the comparison leaves the fixed source open.
   await page.getByRole('button', { name: 'Close comparison' }).click();
-  await expect(results(page).getByRole('heading', { level: 1 })).toContainText('1 message went to the dead-letter queue');
+  await expect(results(page).getByRole('heading', { level: 1 })).toContainText('1 message became a dead letter');
 });
 
 test('a chosen comparison opens at its divergence, and a linked one at the time of the link', async ({ page }) => {

@@ -270,6 +270,14 @@ pub enum RootFactor {
         /// The master's wait, in ms.
         wait_ms: Ms,
     },
+    /// A change of the queue count made the consumers hand queues over.
+    #[non_exhaustive]
+    Resize {
+        /// The topic.
+        topic: TopicId,
+        /// The time of the change.
+        at_ms: Ms,
+    },
 }
 
 /// A consumer whose listener does worse than the others of its group.

@@ -168,7 +168,7 @@ fn join_outage(measurement: &Measurement<'_>, buckets: &mut Vec<Bucket<'_>>) {
 }
 
 /// Returns one bucket for each cause, worst first: by the worst kind of symptom, then by its count.
-/// A stall that goes on is worse than any that have ended.
+/// A stall that has ended is less bad than one that goes on, and than a lag that still grows.
 pub(super) fn by_cause<'a>(measurement: &'a Measurement<'_>) -> Vec<Bucket<'a>> {
     by_corrected_cause(measurement, &Corrections::new())
 }
@@ -219,16 +219,18 @@ pub(super) fn by_corrected_cause<'a>(
         .into_iter()
         .map(|bucket| {
             let symptoms = bucket.symptoms().into_iter();
-            let has_recovered =
-                !bucket.occurrences.iter().any(|one| one.is_stall() && one.is_ongoing);
+            let goes_on =
+                |kind| bucket.occurrences.iter().any(|one| one.kind == kind && one.is_ongoing);
+            let is_stalled = bucket.occurrences.iter().any(|one| one.is_stall() && one.is_ongoing);
             let rank = |one: Observation| {
-                (
-                    one.kind.rank(),
-                    one.kind == SymptomKind::Stalled && has_recovered,
-                    Reverse(one.total),
-                )
+                let (kind, place) = match one.kind {
+                    SymptomKind::Stalled if is_stalled => (one.kind, 0),
+                    SymptomKind::GrowingLag if goes_on(one.kind) => (SymptomKind::Stalled, 1),
+                    kind => (kind, 2),
+                };
+                (kind.rank(), place, Reverse(one.total))
             };
-            (symptoms.map(rank).min().unwrap_or((usize::MAX, true, Reverse(0))), bucket)
+            (symptoms.map(rank).min().unwrap_or((usize::MAX, 0, Reverse(0))), bucket)
         })
         .collect();
     ranked.order_by_key(|(worst, _)| *worst);

@@ -9,7 +9,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 
 use super::rules::Attribution;
-use super::{Problem, Symptom};
+use super::{Problem, RootFactor, Symptom};
 use crate::guarantee::Missing;
 use crate::measure::{Detail, Measurement, Occurrence};
 use crate::status::{config_history, ownership};
@@ -55,7 +55,9 @@ pub(super) fn explaining(
         attribution.cause.problem(),
         Some(Problem::OneQueue { .. } | Problem::FewQueues { queues: 1, .. })
     );
-    (!is_single).then(|| attribution.clone())
+    let is_hot = matches!(attribution.cause.problem(), Some(Problem::HotGroup { .. }));
+    let limit = lag.limit.clone().filter(|_| is_hot).map(RootFactor::Limit);
+    (!is_single).then(|| attribution.clone().because_of(limit))
 }
 
 fn of_topic(

@@ -223,12 +223,13 @@ kinds! {
     CatchErrors "catch-errors" "Catch the errors that no retry cures, and store their messages.",
     InvestigateHang "investigate-hang" "Find out why a consumer hung.",
     CheckResetTarget "check-reset-target" "Check the target of an offset reset before running it.",
+    MoreProxies "more-proxies" "Run more than one proxy.",
 }
 
 impl RemedyKind {
     /// Whether a change has a risk that a replay of the same incident cannot show. No plan has it.
     pub fn is_trade_off(self) -> bool {
-        self == Self::ShorterLease
+        matches!(self, Self::ShorterLease | Self::HandoverDelays)
     }
 
     /// Whether a remedy ends or makes up for the present incident, rather than prevent the next.

@@ -115,6 +115,7 @@ impl FixText {
             Kind::SyncMaster => ("Wait for a slave", "同步复制"),
             Kind::SlaveReads | Kind::ActingMaster => ("Consume from a slave", "从从节点消费"),
             Kind::AutomaticFailover => ("Fail over automatically", "自动主从切换"),
+            Kind::MoreProxies => ("Add a proxy", "增加 Proxy"),
             Kind::Upgrade => ("Upgrade RocketMQ", "升级 RocketMQ"),
             Kind::Recovery | Kind::ResetOffset => ("Recover now", "立即恢复"),
             _ => ("Change the configuration", "修改配置"),

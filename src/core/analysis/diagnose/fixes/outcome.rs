@@ -294,10 +294,6 @@ impl Outcome {
         self.total(SymptomKind::Failing) > 0 || self.summary.total().is_blocked
     }
 
-    pub(super) fn has_same_amounts(&self, other: &Self) -> bool {
-        SymptomKind::ALL.iter().all(|kind| get(&self.amounts, *kind) == get(&other.amounts, *kind))
-    }
-
     pub(super) fn has_symptoms(&self) -> bool {
         self.issues.iter().any(|(_, weights)| !weights.is_empty())
     }

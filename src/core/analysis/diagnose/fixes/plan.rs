@@ -115,17 +115,6 @@ impl Verifier<'_> {
         }
         steps.order_by_key(|step| position_in_table(&diagnosis.issues, step));
 
-        // An early unlock risks two owners, so it has to improve a figure of the run.
-        let mut safer = steps.clone();
-        safer.retain(|step| step.kind != RemedyKind::HandoverDelays);
-        if self.replay_steps(&safer).is_some_and(|after| {
-            whole.has_same_amounts(&after)
-                && !after.has_new_violation
-                && !before.is_harmed(&after, false)
-        }) {
-            steps = safer;
-        }
-
         drop_contradictions(&mut diagnosis.issues, &steps);
         let (Some(changes), Some(after)) = (self.changes(&steps), self.replay_steps(&steps)) else {
             diagnosis.plan.unaddressed = why_unaddressed(&diagnosis.issues[0]);

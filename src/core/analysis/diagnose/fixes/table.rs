@@ -128,6 +128,9 @@ impl Scope<'_> {
     /// Returns the candidates for the examples of an issue, one of each kind.
     pub(super) fn candidates(&self, examples: &[Attribution]) -> Vec<Candidate> {
         let mut all = Vec::new();
+        if matches!(self.factor, Some(RootFactor::Resize { .. })) {
+            all.push(self.drain_before_resize());
+        }
         // An invariant that was violated for a more specific reason has that reason's remedies.
         for example in examples.iter().filter(|example| example.rank >= 0 || examples.len() == 1) {
             all.extend(self.for_cause(example.cause));
@@ -491,6 +494,8 @@ impl Scope<'_> {
                 all
             }
             Problem::FallsBehind { came, handled, .. } => self.for_lag(came, handled),
+            // Its rates are those of the limit.
+            Problem::HotGroup { .. } if self.factor.is_some() => self.for_lag(0, 0),
             Problem::Subscriptions { .. } => vec![
                 Kind::SameSubscription.by([self.same_subscription()]),
                 Kind::GroupPerListener.as_advice(),
@@ -526,10 +531,12 @@ impl Scope<'_> {
             Problem::SendsFailed { .. } => match self.factor {
                 Some(RootFactor::SendPath { by, is_ongoing, .. }) => {
                     let is_master = matches!(by, Held::Down { party: Party::Broker(_) });
+                    let is_proxy = matches!(by, Held::Down { party: Party::Proxy(_) });
                     // Sending again is of no use while the obstacle remains.
                     let kinds = [
                         (!is_ongoing).then_some(Kind::Resend),
                         is_master.then_some(Kind::AutomaticFailover),
+                        is_proxy.then_some(Kind::MoreProxies),
                     ];
                     kinds.into_iter().flatten().map(Kind::as_advice).collect()
                 }

@@ -264,8 +264,10 @@ impl<'a> Verifier<'a> {
             matches!(&issue.factor, Some(RootFactor::Limit(limit)) if limit.period.is_some());
         if !is_prevented || is_temporary {
             let mut superseded = scope.superseded_candidates(&bucket.examples).into_iter();
-            let made =
-                superseded.find_map(|one| self.best(bucket.key, one.variants?, Some(one.kind)));
+            let made = superseded.find_map(|one| {
+                let best = self.best(bucket.key, one.variants?, Some(one.kind));
+                best.filter(|(.., after)| after.issue(bucket.key).is_none())
+            });
             let checks = scope.checks(issue.cause).into_iter().map(|change| (0, change)).collect();
             let check =
                 made.or_else(|| self.best(bucket.key, checks, None)).filter(|(.., after)| {

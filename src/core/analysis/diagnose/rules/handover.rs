@@ -5,7 +5,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, GrantKind, StopKind};
 
 use super::stalls::Stalled;
-use super::{Attribution, Case, Cause, Problem, Symptom};
+use super::{Attribution, Case, Cause, Problem, RootFactor, Symptom};
 use crate::index::Category;
 use crate::measure::Detail;
 use crate::problem::Held;
@@ -221,4 +221,31 @@ impl Stalled<'_> {
             _ => None,
         })
     }
+}
+
+/// Whether a cause lies in the handover of a queue between two running consumers.
+pub(super) fn is_handover(cause: Cause) -> bool {
+    matches!(cause, Cause::UnlockDelayed { .. } | Cause::QueueReassigned { .. })
+        || matches!(cause.problem(), Some(Problem::Held { by: Held::HandOver { .. }, .. }))
+}
+
+/// Returns the resize that led to a handover, if no consumer or broker has started or stopped since.
+pub(super) fn resize_before(case: &Case<'_>) -> Option<RootFactor> {
+    let Case { observer, one, .. } = case;
+    let shared = &observer.run.world.shared;
+    let topic = shared.message(one.msg).topic;
+    let name = &shared.names.topics[topic.index()].name;
+
+    // Both consumers must fetch the new route, and then rebalance.
+    let reach_ms =
+        shared.model.poll_name_server_interval_ms + 2 * shared.model.rebalance_wait_interval_ms;
+    let journal = observer.run.journal;
+    let past = &journal[..journal.partition_point(|(at_ms, _)| *at_ms <= one.from_ms)];
+    let mut recent = past.iter().rev().take_while(|(at_ms, _)| one.from_ms - at_ms <= reach_ms);
+    let (at_ms, _) = *recent.find(
+        |(_, command)| matches!(command, Command::UpdateTopic { name: of, .. } if of == name),
+    )?;
+
+    let mut since = observer.incidents(observer.first_at(at_ms), observer.first_at(one.until_ms));
+    since.next().is_none().then_some(RootFactor::Resize { topic, at_ms })
 }

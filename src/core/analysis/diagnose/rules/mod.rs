@@ -247,7 +247,12 @@ pub(super) fn attribute_if(
     let is_allowed = &|found: &Attribution| is_allowed(found) && !is_late(context, one, found);
     let case = Case { is_allowed, ..Case::new(context, one) };
     let rules = if one.kind == SymptomKind::Failing { FAILURE_RULES } else { RULES };
-    rules.iter().find_map(|rule| rule(&case).filter(is_allowed))
+    let mut found = rules.iter().find_map(|rule| rule(&case).filter(is_allowed))?;
+
+    if handover::is_handover(found.cause) {
+        found.factor = handover::resize_before(&case);
+    }
+    Some(found)
 }
 
 /// Whether a queue had stalled well before everything that a cause cites.
