@@ -2,7 +2,7 @@
 
 pub(super) mod cause;
 
-use lockstep_analysis::diagnose::{Cause, Issue};
+use lockstep_analysis::diagnose::{Cause, Issue, Problem};
 use lockstep_analysis::explain::{why, About, Bound, Reason, Rule};
 use lockstep_analysis::processed::Mark;
 use lockstep_sim::base::ids::{GroupId, MsgId};
@@ -63,9 +63,14 @@ impl Why {
         let explainer = Explainer { run, group, speaker: Speaker { world: &run.world, locale } };
         let message = |msg| explainer.state(About::Message { msg, group: Some(group) });
         let lock = |queue| explainer.state(About::Lock { queue, group });
-        let diagnosed = issue
-            .filter(|issue| issue.cause != Cause::Unknown)
-            .map(|issue| explainer.speaker.issue_cause(issue));
+        let diagnosed = issue.and_then(|issue| match issue.cause {
+            Cause::Unknown => None,
+            // The issue's example may be in another message group than the sentence's.
+            Cause::Problem { problem: Problem::Broken { guilt, .. }, .. } => {
+                Some(explainer.speaker.guilt(&guilt))
+            }
+            _ => Some(explainer.speaker.issue_cause(issue)),
+        });
         let (cause, lesson) = match *consequence {
             Consequence::Anomaly(entry) => match entry.mark {
                 Mark::OutOfOrder { before } => {
