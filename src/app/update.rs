@@ -329,7 +329,11 @@ impl Root {
                 self.play.seek_time(at_ms);
                 self.adopt_step_view();
             }
-            Some(Start::Beat(beat)) => self.play.seek_beat(beat),
+            Some(Start::Beat(beat)) => {
+                // A link to a step that does not exist opens the introduction.
+                self.play.seek_time(0);
+                self.play.seek_beat(beat);
+            }
             None => self.play.clock.set_playing(!self.state.shows_results),
         }
     }
@@ -414,6 +418,10 @@ impl Root {
 
     /// Writes the current link to the URL, so that the run survives a reload.
     pub(super) fn update_url(&self, entry: Entry, at: Option<Ms>) {
+        if self.shows_linked_list() {
+            return;
+        }
+
         let entry = if self.teaching.keeps_history_entry { Entry::Same } else { entry };
         if self.course.is_open {
             self.write_course_link(entry);

@@ -270,3 +270,9 @@ test.describe('while a link loads', () => {
     });
   }
 });
+
+test('a link to a step that does not exist opens the introduction', async ({ page }) => {
+  await page.goto('./#s=core-08-poison-message&b=9');
+  await until(page, (now) => now.time === 0 && !now.playing);
+  await expect(page.locator('.diagram').first()).toContainText('q0');
+});

@@ -116,6 +116,13 @@ pub(in crate::app) fn linked_track() -> Option<String> {
 }
 
 impl Root {
+    /// Whether the URL names a built-in track whose list is open. That address stays, because
+    /// participants bookmark it and go back to it.
+    pub(in crate::app) fn shows_linked_list(&self) -> bool {
+        matches!(self.teaching.shared.dialog, Some(Dialog::Tracks(_)))
+            && linked_track().is_some_and(|value| !value.contains(['.', '&']))
+    }
+
     /// Shows the track or the slide in the page's URL.
     pub(in crate::app) fn show_linked_track(&mut self) {
         let Some(parameters) = linked_track() else { return };

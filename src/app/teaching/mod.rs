@@ -18,6 +18,7 @@ use std::rc::Rc;
 use js_sys::Date;
 use yew::prelude::*;
 
+use super::link::Entry;
 use super::Root;
 use crate::platform::popup::Popup;
 use crate::state::frame::Frame;
@@ -137,11 +138,16 @@ impl Root {
             Request::OpenNotes => self.teaching.open_notes(self.settings.locale),
             Request::CloseNotes => self.teaching.close_notes(),
             Request::Show(dialog) => {
+                let was_linked = self.shows_linked_list();
+                let shared = &mut self.teaching.shared;
                 if shared.is_loading {
                     self.teaching.task = Rc::default();
                 }
                 (shared.dialog, shared.is_loading, shared.missing_lesson) = (dialog, false, None);
                 self.update_summary_link();
+                if was_linked {
+                    self.update_url(Entry::Same, Some(self.play.now()));
+                }
                 self.state.picker_open = false;
                 self.play.clock.set_playing(false);
             }

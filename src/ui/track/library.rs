@@ -127,7 +127,7 @@ pub fn Library(props: &Props) -> Html {
     };
     html! {<>
         <p class="teaching-error" role="alert">{ error }</p>
-        <div class="track-library">
+        <div class={classes!("track-library", props.linked.is_some().then_some("is-linked"))}>
             <nav aria-label={text.tracks()}>
                 <h3 class="section-label">{ text.built_in() }</h3>
                 { list(true) }

@@ -40,3 +40,20 @@ test('the workshop is the only listed track for 90 minutes', async ({ page }) =>
   const dialog = await openTrack(page, 'half-day');
   await expect(dialog.locator('.track-entry', { hasText: /90.minute/ })).toHaveText([/8 lessons · 75 min/]);
 });
+
+test('the address stays while the list is open, and Back returns to it', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const dialog = await openTrack(page, TRACK);
+  await page.reload();
+  const lesson = dialog.locator('.picker-text', { hasText: /^C1 / });
+  await expect(lesson).toBeInViewport();
+  await expect(page).toHaveURL(/#track=workshop$/);
+
+  await lesson.click();
+  await expect(page).toHaveURL(/#s=core-01/);
+  await page.goBack();
+  await expect(dialog).toBeVisible();
+
+  await page.keyboard.press('Escape');
+  await expect(page).toHaveURL(/#s=core-01/);
+});
