@@ -17,8 +17,8 @@ catalogue! {
             "There are no steps yet. Close this dialog and send messages or crash a consumer: your actions become steps.",
             "还没有步骤。请关闭对话框，发送消息或让消费者崩溃：你的操作会成为步骤。";
         outdated =
-            "The run has changed since you edited these steps. Check that their text still fits the picture.",
-            "编辑这些步骤之后，运行已发生变化。请检查文字是否仍与图一致。";
+            "The run has changed. Check that the text you edited still fits the picture.",
+            "运行已发生变化。请检查你编辑过的文字是否仍与图一致。";
         caption = "Caption", "字幕";
         long_caption = "A slide may cut this caption off. Shorten it, or move the rest to a note.", "幻灯片可能显示不下这段字幕。请缩短，或把其余内容移到备注中。";
         note = "Speaker note", "演讲者备注";
