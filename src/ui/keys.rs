@@ -214,6 +214,11 @@ fn request_key(event: &KeyboardEvent, frame: &Frame, view: &FocusView) -> Option
     }
 
     match event.key().as_str() {
+        "Escape" if view.shows_code => {
+            let is_covered =
+                is_popover_open() || frame.hands.is_some() || frame.selection.is_some();
+            (!is_covered).then_some(Request::ShowCode(false))
+        }
         // Clickers send B to blank the screen, and it is an answer to some questions.
         "b" | "B"
             if view.is_playground

@@ -12,6 +12,9 @@ use lockstep_sim::runtime::names::{Group, TopicUse};
 use super::{Line, Listing, Source};
 
 const NAME_SERVER: &str = "-n localhost:9876";
+const WARNING: &str = "\
+# For a new topic and group. On existing ones, another queue count moves the keys,
+# and updateSubGroup resets every option that is omitted.";
 /// The first release with topic types, ordered groups and retry policies.
 const WITH_GRPC: Version = Version(5, 0, 0);
 
@@ -154,6 +157,6 @@ pub(super) fn listing(source: Source<'_>, group: Option<GroupId>) -> Listing {
         lines.push(format!("# {place}: {}", entry.replace(char::is_control, " ")));
     }
 
-    let file = lines.join("\n") + "\n";
+    let file = format!("{WARNING}\n{}\n", lines.join("\n"));
     Listing { lines: lines.into_iter().map(Line::from).collect(), file, is_grpc: false }
 }

@@ -355,7 +355,7 @@ impl Member<'_> {
     fn receive_loop(&self, batch_size: u32, invisible_ms: Ms) -> Vec<Line> {
         // An uncaught exception would end the loop.
         let work = Work { catches: true, ..self.work };
-        let failure = vec![Line::with_call("// No ack: it is delivered again.", Call::Failure)];
+        let failure = vec![Line::with_call("// Without an ack, it comes again.", Call::Failure)];
 
         let mut body: Vec<Line> =
             java::lines(&receive(&batch_size.to_string(), &duration(invisible_ms))).collect();

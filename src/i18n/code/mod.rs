@@ -14,6 +14,8 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::world::World;
 pub use omissions::Omission;
 
+use crate::Locale;
+
 /// The call in a line of code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -96,9 +98,9 @@ impl<'a> Source<'a> {
         admin::listing(self, group)
     }
 
-    /// Returns the statements so far that no code expresses.
-    pub fn omissions(self) -> Vec<(Omission, String)> {
-        omissions::of(self)
+    /// Describes the statements so far that no code expresses.
+    pub fn omissions(self, locale: Locale) -> Vec<(Omission, String)> {
+        omissions::of(self, locale)
     }
 
     /// Iterates over the commands so far, with their times.

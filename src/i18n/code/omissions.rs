@@ -1,6 +1,5 @@
 //! The statements of a run that its code does not express.
 
-use lockstep_scenario::say_behind;
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::model::Blocking;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
@@ -9,6 +8,20 @@ use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::protocol::property::Property;
 
 use super::{admin, Source};
+use crate::sentence::Speaker;
+use crate::{span, Locale};
+
+crate::catalogue! {
+    /// The words for what happens outside the code.
+    OmissionText;
+    plain {
+        blocking = "a failure blocks only its message group", "失败只阻塞所在的消息组";
+    }
+    with {
+        travels(label: &str, time: &str) = "{label} travels for {time}", "{label} 在途 {time}";
+        at(action: &str, time: &str) = "{action} at {time}", "第 {time} 时 {action}";
+    }
+}
 
 /// The reason why a statement has no code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,14 +35,26 @@ pub enum Omission {
     NotShown,
 }
 
-pub(super) fn of(source: Source<'_>) -> Vec<(Omission, String)> {
+pub(super) fn of(source: Source<'_>, locale: Locale) -> Vec<(Omission, String)> {
+    let text = OmissionText(locale);
+    let speaker = Speaker { world: source.world, locale };
+
     let mut all = Vec::new();
     if source.world.shared.model.blocking == Blocking::MessageGroup {
-        all.push((Omission::Simulation, "blocking message-group".to_owned()));
+        all.push((Omission::Simulation, text.blocking().to_owned()));
     }
 
     for (at_ms, command) in source.past() {
-        all.extend(omission(command).map(|kind| (kind, say_behind(&[], *at_ms, command))));
+        if let Command::Send { messages, .. } = command {
+            for message in messages.iter().filter(|one| one.travel_ms > 0) {
+                let words = text.travels(&message.label.to_string(), &span(message.travel_ms));
+                all.push((Omission::Simulation, words));
+            }
+        }
+
+        let Some(kind) = omission(command) else { continue };
+        let action = speaker.command(command);
+        all.push((kind, if *at_ms > 0 { text.at(&action, &span(*at_ms)) } else { action }));
     }
     all
 }
@@ -54,9 +79,6 @@ fn omission(command: &Command) -> Option<Omission> {
         }
 
         Command::SetLatency { .. } => Some(Omission::Simulation),
-        Command::Send { messages, .. } => {
-            messages.iter().any(|one| one.travel_ms > 0).then_some(Omission::Simulation)
-        }
 
         Command::Handle(rule) => {
             let has_other_result =
@@ -97,6 +119,7 @@ fn omission(command: &Command) -> Option<Omission> {
         | Command::CreateGroup { .. }
         | Command::SetGroup { .. }
         | Command::CreateProducer { .. }
+        | Command::Send { .. }
         | Command::SendLoad { .. }
         | Command::StartConsumer { .. }
         | Command::StopConsumer { .. }

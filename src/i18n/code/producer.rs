@@ -1,5 +1,7 @@
 //! The code of a producer.
 
+use std::collections::BTreeSet;
+
 use lockstep_sim::base::ids::ProducerId;
 use lockstep_sim::protocol::command::{Command, MessageSpec, Selector, SendMode};
 use lockstep_sim::runtime::names::TopicUse;
@@ -52,9 +54,11 @@ pub(super) fn listing(source: Source<'_>, id: ProducerId) -> Listing {
         messages.has_delivery_time |= std::mem::take(&mut messages.has_level);
     }
     let signature = format!("void send({}) throws Exception", messages.parameters());
+    let threads = threads_comment(source, name);
 
     if producer.is_grpc(shared) {
-        let lines = grpc_send(&topic, messages, producer.mode);
+        let mut lines = Vec::from_iter(threads);
+        lines.extend(grpc_send(&topic, messages, producer.mode));
         let build = format!("producer = provider.newProducerBuilder()\n  .setClientConfiguration(config).setTopics({topic}).build();");
         let (provider, config) = GRPC_SETUP.split_once('\n').unwrap_or_default();
         let members = [
@@ -69,7 +73,8 @@ pub(super) fn listing(source: Source<'_>, id: ProducerId) -> Listing {
 
     let timeout = source.constant("sendMsgTimeout").map(|ms| Setting::SendTimeout(ms).java());
     let timeout = timeout.unwrap_or_default();
-    let mut send = classic_message(&topic, messages, shared.model.version.0 >= 5);
+    let mut send = Vec::from_iter(threads);
+    send.extend(classic_message(&topic, messages, shared.model.version.0 >= 5));
     send.extend(classic_send(producer.selector, producer.mode));
 
     let create = format!(
@@ -96,6 +101,17 @@ pub(super) fn listing(source: Source<'_>, id: ProducerId) -> Listing {
     ]);
     let file = java::file(Some(shared.model.version), &imports, CLASS, &members);
     Listing { lines: java::lines(&timeout).chain(send).collect(), file, is_grpc: false }
+}
+
+/// Returns a comment if several threads send, because nothing in the code shows that.
+fn threads_comment(source: Source<'_>, name: &str) -> Option<Line> {
+    let threads = source.commands().filter_map(|command| match command {
+        Command::Send { producer, thread, .. } if producer == name => Some(thread),
+        _ => None,
+    });
+
+    let count = threads.collect::<BTreeSet<_>>().len();
+    (count > 1).then(|| format!("// {count} threads run this, independently.").into())
 }
 
 /// Returns the topic of a producer's first send, and the properties of all its messages.

@@ -25,6 +25,8 @@ const RECENT_FACTS: usize = 2_000;
 pub(crate) struct Marker {
     pub msg: MsgId,
     pub call: Call,
+    /// The consumer that makes the call.
+    pub client: Option<ClientId>,
 }
 
 /// `facts` may go on beyond the event of `world`.
@@ -35,18 +37,19 @@ pub(crate) fn calls(world: &World, facts: &[FactRecord], clients: Clients) -> Ve
     };
 
     let mut markers = Vec::new();
-    let mut mark = |msg, call| markers.push(Marker { msg, call });
+    let mut mark = |msg, call, client| markers.push(Marker { msg, call, client });
 
     // An asynchronous send returns at once.
     let producer = clients.producer.map(|id| &world.producers[id.index()]);
     for producer in producer.iter().filter(|producer| producer.mode == SendMode::Sync) {
-        producer.sending.iter().for_each(|sending| mark(sending.msg, Call::Send));
+        producer.sending.iter().for_each(|sending| mark(sending.msg, Call::Send, None));
     }
 
     // A call goes on after a graceful shutdown that did not wait for it.
     let has_died =
         |one: &Process| matches!(one.status(), Status::Ended(StopKind::Crash | StopKind::Silent));
     for process in world.clients.iter().filter(|one| is_shown(one.id()) && !has_died(one)) {
+        let mut mark = |msg, call| mark(msg, call, Some(process.id()));
         match process {
             Process::Classic(client) => {
                 let running = client.calls.iter().filter(|call| call.running);
@@ -74,7 +77,7 @@ pub(crate) fn calls(world: &World, facts: &[FactRecord], clients: Clients) -> Ve
         match record.fact {
             Fact::HandlingEnded { client, msg, outcome, .. } if is_shown(client) => {
                 if settled.insert(msg) && is_failure(outcome) {
-                    mark(msg, Call::Failure);
+                    mark(msg, Call::Failure, Some(client));
                 }
             }
             Fact::HandlingStarted { client, msg, .. }

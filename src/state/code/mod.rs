@@ -6,6 +6,7 @@ mod tests;
 
 pub(crate) use calls::{calls, Marker};
 use lockstep_i18n::code::{Listing, Omission, Source};
+use lockstep_i18n::Locale;
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, ProducerId};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::world::subject::Subject;
@@ -60,7 +61,12 @@ pub(crate) struct Code {
 }
 
 impl Code {
-    pub(crate) fn of(world: &World, journal: &[(Ms, Command)], clients: Clients) -> Self {
+    pub(crate) fn of(
+        world: &World,
+        journal: &[(Ms, Command)],
+        clients: Clients,
+        locale: Locale,
+    ) -> Self {
         let source = Source::new(world, journal);
         let producer = clients.producer.map(|id| source.producer(id));
         let consumer = clients.group.map(|id| source.consumer(id, clients.member));
@@ -71,7 +77,7 @@ impl Code {
                 consumer.unwrap_or_default(),
                 source.cluster(clients.group),
             ],
-            omissions: source.omissions(),
+            omissions: source.omissions(locale),
         }
     }
 

@@ -21,7 +21,7 @@ use crate::state::focus_view::{use_focus_view, Request};
 use crate::state::frame::Frame;
 use crate::ui::download::save_site_file;
 use crate::ui::icon::{icon, Icon};
-use crate::ui::prose::{producer_name, prose};
+use crate::ui::prose::producer_name;
 
 const STYLE: &str = include_str!("../../../www/styles/code.css");
 /// A lower pane opens one part at a time, as a slide does.
@@ -44,9 +44,8 @@ pub(crate) fn CodePane(Props { frame }: &Props) -> Html {
     let clients = Clients::of(world, group, frame.selection);
 
     let applied = journal.iter().filter(|(at_ms, _)| *at_ms <= world.now_ms()).count();
-    let code = use_memo((frame.generation, applied, world.clients.len(), clients), |_| {
-        Code::of(world, journal, clients)
-    });
+    let inputs = (frame.generation, applied, world.clients.len(), clients, frame.locale);
+    let code = use_memo(inputs, |_| Code::of(world, journal, clients, frame.locale));
     let markers = calls(world, run.session.facts(), clients);
 
     let open = use_state_eq(|| BTreeSet::from([Part::Producer, Part::Consumer]));
@@ -108,11 +107,10 @@ pub(crate) fn CodePane(Props { frame }: &Props) -> Html {
 fn omissions(code: &Code, text: CodeText) -> Html {
     let line = |kind: Omission| {
         let own = code.omissions.iter().filter(|(of, _)| *of == kind);
-        let statements: Vec<String> =
-            own.map(|(_, statement)| format!("`{}`", statement.replace('`', "'"))).collect();
+        let statements: Vec<String> = own.map(|(_, words)| words.clone()).collect();
         html! {
             if !statements.is_empty() {
-                <p class="code-omission">{ text.omission(kind) }{ " " }{ prose(&text.list(&statements, MAX_OMISSIONS)) }</p>
+                <p class="code-omission">{ text.omission(kind, &text.list(&statements, MAX_OMISSIONS)) }</p>
             }
         }
     };

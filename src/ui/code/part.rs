@@ -49,9 +49,9 @@ pub(super) fn CodePart(props: &Props) -> Html {
     let labels_in = |call| if shows_before { Vec::new() } else { labels(props, call) };
 
     // Without a `catch`, a failed call ends where the exception was thrown.
-    let catches = lines.iter().any(|line| line.call == Some(Call::Failure));
+    let last_call = if catches(lines) { Call::Failure } else { Call::Process };
     let row = |(index, line): (usize, &Line)| {
-        let ends_here = line.call == Some(if catches { Call::Failure } else { Call::Process });
+        let ends_here = line.call == Some(last_call);
         let running = line.call.filter(|call| *call != Call::Failure).map(labels_in);
         let failed = ends_here.then(|| labels_in(Call::Failure));
         code_line(
@@ -97,13 +97,29 @@ pub(super) fn CodePart(props: &Props) -> Html {
     }
 }
 
-fn labels(Props { frame, markers, .. }: &Props, call: Call) -> Vec<String> {
+fn catches(lines: &[Line]) -> bool {
+    lines.iter().any(|line| line.call == Some(Call::Failure))
+}
+
+/// Returns the label of each message in a call, with its consumer if another one has it too.
+fn named(Props { frame, markers, .. }: &Props, call: Call) -> Vec<(String, Option<String>)> {
     let run = frame.core.read();
     let shared = &run.session.world().shared;
     let own = markers
         .iter()
         .filter(|marker| marker.call == call && marker.msg.index() < shared.messages.len());
-    own.map(|marker| shared.label(marker.msg).to_string()).collect()
+
+    let name = |marker: &Marker| {
+        let is_shared = own.clone().any(|other| other.msg == marker.msg && other != marker);
+        let client = marker.client.filter(|_| is_shared);
+        let client = client.and_then(|id| shared.names.clients.get(id.index()).cloned());
+        (shared.label(marker.msg).to_string(), client)
+    };
+    own.clone().map(name).collect()
+}
+
+fn labels(props: &Props, call: Call) -> Vec<String> {
+    named(props, call).into_iter().map(|(label, _)| label).collect()
 }
 
 fn code_line(
@@ -129,9 +145,20 @@ fn code_line(
                 { for tokens }
                 if count > named { <small>{ format!("+{}", count - named) }</small> }
             </span>
-            <code>{ for line.text.split_inclusive(['(', '.']).map(|piece| html! { <>{ piece }<wbr /></> }) }</code>
+            <code>{ wrapping(&line.text) }</code>
         </div>
     }
+}
+
+/// Lets a command wrap only before an option, and Java also after a dot or a parenthesis.
+fn wrapping(code: &str) -> Html {
+    if let Some(options) = code.strip_prefix("mqadmin ") {
+        let option = |(index, option)| {
+            html! { <>{ " " }<span class="code-option">{ if index > 0 { "-" } else { "" } }{ option }</span></> }
+        };
+        return html! { <>{ "mqadmin" }{ for options.split(" -").enumerate().map(option) }</> };
+    }
+    code.split_inclusive(['(', '.']).map(|piece| html! { <>{ piece }<wbr /></> }).collect()
 }
 
 /// Says in words what the tokens show, and what the lines do not.
@@ -139,8 +166,11 @@ fn notes(props: &Props) -> Html {
     let Props { frame, part, code, .. } = props;
     let text = CodeText(frame.locale);
     let sentence = |call, words: fn(CodeText, &str) -> String| {
-        let labels = labels(props, call);
-        (!labels.is_empty()).then(|| words(text, &text.list(&labels, MAX_NAMED)))
+        let mut names = Vec::new();
+        for (label, client) in named(props, call) {
+            names.push(client.map(|client| text.on_consumer(&label, &client)).unwrap_or(label));
+        }
+        (!names.is_empty()).then(|| words(text, &text.list(&names, MAX_NAMED)))
     };
 
     let has_many = labels(props, Call::Process).len() > 1;
@@ -152,7 +182,7 @@ fn notes(props: &Props) -> Html {
             sentence(Call::Ack, CodeText::acknowledging),
             sentence(Call::Failure, CodeText::failed),
         ],
-        Part::Cluster => return Html::default(),
+        Part::Cluster => return html! { <p>{ prose(text.existing()) }</p> },
     };
     let sentences: Vec<String> = sentences.into_iter().flatten().collect();
 
@@ -164,6 +194,7 @@ fn notes(props: &Props) -> Html {
             if sentences.is_empty() { { text.idle() } } else { <b>{ sentences.join(frame.locale.pick(" ", "")) }</b> }
         </p>
         if is_consumer && listing.is_grpc { <p>{ prose(text.group_decides()) }</p> }
+        if is_consumer && !catches(&listing.lines) { <p>{ text.no_catch() }</p> }
         if is_idempotent { <p>{ prose(text.own_code()) }</p> }
     </>}
 }

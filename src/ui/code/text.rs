@@ -20,7 +20,9 @@ catalogue! {
         was = "The code before the change.", "修改前的代码。";
         removed = "The change removed code.", "此次修改删除了部分代码。";
         idle = "No call is running.", "没有正在执行的调用。";
-        group_decides = "With this client, order is no Java setting: `updateSubGroup -o true` decides it.", "使用该客户端时，顺序不由 Java 代码决定，而取决于 `updateSubGroup -o true`。";
+        group_decides = "With this client, order is not a Java setting: `updateSubGroup -o true` decides it.", "使用该客户端时，顺序不由 Java 代码决定，而取决于 `updateSubGroup -o true`。";
+        no_catch = "An exception counts as a failure, as if it were caught.", "抛出异常与捕获后返回失败的效果相同。";
+        existing = "These create the topic and the group. On an existing group, `updateSubGroup` resets every option that you omit.", "这些命令用于创建主题和消费组。对已有的消费组，`updateSubGroup` 会重置所有未指定的选项。";
         own_code = "`processOnce` is your own code.", "`processOnce` 需要自行实现。";
     }
     with {
@@ -31,6 +33,10 @@ catalogue! {
         processing_at_once(labels: &str) = "{labels} are in your code at once.", "{labels} 正同时在你的代码中处理。";
         acknowledging(labels: &str) = "The ack of {labels} is waiting for the broker.", "{labels} 的确认正在等待 Broker 响应。";
         failed(labels: &str) = "The last call for {labels} failed here.", "{labels} 的上一次调用在此处失败。";
+        on_consumer(label: &str, client: &str) = "{label} on {client}", "{client} 上的 {label}";
+        not_in_code(list: &str) = "Not in the code: {list}.", "不在代码中：{list}。";
+        simulation_only(list: &str) = "Simulation only: {list}.", "仅用于模拟：{list}。";
+        not_shown(list: &str) = "Not shown: {list}.", "未显示：{list}。";
         and(list: &str, last: &str) = "{list} and {last}", "{list} 和 {last}";
         and_more(list: &str, count: usize) = "{list} and {count} more", "{list} 及另外 {count} 项";
     }
@@ -45,11 +51,11 @@ impl CodeText {
         }
     }
 
-    pub(super) fn omission(self, omission: Omission) -> &'static str {
+    pub(super) fn omission(self, omission: Omission, list: &str) -> String {
         match omission {
-            Omission::Fault => self.0.pick("Not in the code:", "不在代码中："),
-            Omission::Simulation => self.0.pick("Simulation only:", "仅用于模拟："),
-            _ => self.0.pick("Not shown:", "未显示："),
+            Omission::Fault => self.not_in_code(list),
+            Omission::Simulation => self.simulation_only(list),
+            _ => self.not_shown(list),
         }
     }
 

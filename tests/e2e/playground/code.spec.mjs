@@ -6,6 +6,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { openAt } from '../focus-view.mjs';
 import { fromMenu } from '../header.mjs';
 import { expect, pause, test } from '../page.mjs';
+import { addressDialog, giveAddress } from '../teaching.mjs';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
@@ -69,9 +70,27 @@ test('on a phone, the code replaces the diagram and names the crash that it lack
   await page.setViewportSize({ width: 390, height: 844 });
   await openAt(page, 'core-07-consumer-crash', 'b=2');
   await fromMenu(page, 'Code');
-  await expect(pane(page)).toContainText('Not in the code: at 25s c1 crashes');
+  await expect(pane(page)).toContainText('Not in the code: c1 crashes at 25 s.');
   await expect(page.locator('#stage')).toBeHidden();
 
   await button(pane(page), 'Close').click();
   await expect(page.locator('#stage')).toBeVisible();
+});
+
+test('on a slide, Escape closes the code and not the presentation', async ({ page }) => {
+  await page.goto('./#track=workshop&slide=9');
+  await expect(addressDialog(page)).toBeVisible();
+  await giveAddress(page);
+  await button(page, 'Code').click();
+  await expect(pane(page)).toBeVisible();
+
+  await page.keyboard.press('Escape');
+  await expect(pane(page)).toHaveCount(0);
+  await expect(page.locator('#app > .is-slide')).toBeVisible();
+});
+
+test('a message in two consumers is named with each', async ({ page }) => {
+  await openAt(page, 'core-11-invisible-time', 'b=3');
+  await button(page, 'Code').click();
+  await expect(part(page, 'Consumer')).toContainText('A1 on c1 and A1 on c2 are in your code at once.');
 });

@@ -56,7 +56,7 @@ fn first_clients(session: &Session) -> Clients {
 }
 
 fn code_of(session: &Session, clients: Clients) -> Code {
-    Code::of(session.world(), session.journal(), clients)
+    Code::of(session.world(), session.journal(), clients, Locale::En)
 }
 
 fn lines(source: &str, part: Part) -> String {
@@ -227,13 +227,22 @@ fn a_switch_changes_only_its_own_lines() {
 fn the_omissions_are_those_of_the_past() {
     let mut session =
         finished(&format!("{STARTER}at 3s p1 sends A1 travel 2s\nat 25s c1 crashes\n"));
-    let kinds = |session: &Session| -> Vec<Omission> {
-        code_of(session, first_clients(session)).omissions.iter().map(|(kind, _)| *kind).collect()
-    };
-    assert_eq!(kinds(&session), [Omission::Simulation, Omission::Fault]);
+    let omissions = |session: &Session| code_of(session, first_clients(session)).omissions;
+    let all = [
+        (Omission::Simulation, "A1 travels for 2 s".to_owned()),
+        (Omission::Fault, "c1 crashes at 25 s".to_owned()),
+    ];
+    assert_eq!(omissions(&session), all);
 
     session.seek_time(10_000);
-    assert_eq!(kinds(&session), [Omission::Simulation]);
+    assert_eq!(omissions(&session), all[..1]);
+}
+
+#[test]
+fn the_code_says_when_several_threads_send() {
+    let source = "topic t 1 queue\nproducer p sync, 2 threads\nat 1s p sends A1\nat 1s p sends A2, on thread 2\n";
+    assert!(lines(source, Part::Producer).starts_with("// 2 threads"));
+    assert!(!lines(&source.replace("thread 2", "thread 1"), Part::Producer).contains("threads"));
 }
 
 /// A run whose topic and group have a name that the scenario language would not accept.
