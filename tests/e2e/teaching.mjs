@@ -54,7 +54,7 @@ export const ADDRESS = 'https://lockstep.example.com/';
 export const addressDialog = (page) => page.locator('.address-dialog');
 
 /** Enters the address for participants, if the slide or handout that has just opened asks for it. */
-async function giveAddress(page) {
+export async function giveAddress(page) {
   if ((await addressDialog(page).count()) === 0) return;
   await addressDialog(page).getByRole('textbox').fill(ADDRESS);
   await page.keyboard.press('Enter');
