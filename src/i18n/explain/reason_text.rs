@@ -12,7 +12,7 @@ crate::catalogue! {
         deleted = "The message was deleted by the retention policy before the consumer group acknowledged it.", "消费组尚未确认该消息，消息就已因过期被清理。";
         not_subscribed = "The consumer group does not subscribe to this topic, so it will not receive the message.", "该消费组未订阅此主题，因此不会收到这条消息。";
         nobody_reads = "No consumer group subscribes to this topic. The message stays in its queue until it is consumed or deleted by the retention policy.", "没有消费组订阅此主题。消息保留在队列中，直到被消费或过期清理。";
-        passed_filter = "The message was skipped because its tag did not match the filter. The consumer offset is already past it.", "该消息的标签不符合过滤条件，因此消费组跳过了该消息，消费位点已继续推进。";
+        passed_filter = "The message was skipped because its tag did not match the filter. The consumer has read past it.", "该消息的标签不符合过滤条件，因此消费组跳过了该消息，继续读取后面的消息。";
         passed_reset = "An offset reset moved the consumer offset past the message before it was acknowledged.", "该消息尚未被确认，位点重置就使消费位点越过了它。";
         passed_start = "The consumer group started consuming at an offset past this message. With no committed offset, a consumer group starts from its configured position.", "消费组没有已提交的位点，因此从配置的起始位置开始消费，而该消息位于起始位置之前。";
         passed_power_loss = "A power failure truncated the queue. This message was stored afterwards at an offset lower than the consumer offset, so it will never be consumed.", "Broker 所在主机曾断电，队列末尾的数据丢失。该消息在 Broker 重启后写入，消息位点小于消费位点，因此该消息不会被消费。";

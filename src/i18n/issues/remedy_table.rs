@@ -213,7 +213,7 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("Raise `fileReservedTime` to {value} hours.", "把 `fileReservedTime` 调大到 {value} 小时。"),
             ("This needs more disk space. A broker with a nearly full disk deletes files regardless.", "需要更多磁盘空间。磁盘接近写满时，Broker 仍会删除文件。")),
         Kind::DiskSpace => (
-            ("Monitor the broker's disk, and add space before it is full.", "监控 Broker 的磁盘，在写满之前扩容。"),
+            ("If the broker's disk is still full, free or add space, and then send any rejected messages again in their order. Monitor the disk from then on.", "如果 Broker 的磁盘仍然已满，请先清理或扩容，再按原顺序重新发送被拒绝的消息。此后应持续监控磁盘。"),
             ("Shorter retention also frees space, but can delete unconsumed messages.", "缩短保留时间也能释放空间，但可能删除尚未消费的消息。")),
         Kind::ShorterPause => (
             ("Shorten the pause after a failure in {group} to {time}.", "把 {group} 消费失败后的暂停时间缩短为 {time}。"),
@@ -230,6 +230,12 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
         Kind::MoreProxies => (
             ("Run more than one proxy, behind a load balancer or in the clients' endpoints.", "部署多个 Proxy，通过负载均衡接入，或都写入客户端的接入点。"),
             ("Requests to a stopped proxy still fail until the clients use another.", "在客户端改用其他 Proxy 之前，发往已停止 Proxy 的请求仍会失败。")),
+        Kind::SpacedRestarts => (
+            ("In a rolling restart, let a consumer run for longer than `unlockDelayTimeMills` (20 s by default) before you stop the next.", "滚动重启时，等一个消费者启动后运行超过 `unlockDelayTimeMills`（默认 20 秒），再停止下一个。"),
+            ("The deployment takes longer, and each handover can still pause a queue.", "部署时间会变长，而且每次移交仍可能让队列暂停。")),
+        Kind::StartServer => (
+            ("Start the broker or proxy that is still down. Then send the failed messages again in their order.", "启动仍处于停机状态的 Broker 或 Proxy，再按原顺序重新发送失败的消息。"),
+            ("A send that timed out may have been stored, so consumers must be idempotent.", "超时的发送可能已经写入，因此消费者必须幂等。")),
         Kind::Upgrade => (
             ("Upgrade to RocketMQ {value}.", "升级到 RocketMQ {value}。"),
             ("Other defaults change between releases too.", "不同版本之间，其他默认值也有变化。")),

@@ -127,6 +127,8 @@ fn an_answer_has_the_fact_that_decides_what_to_do() {
         ("other-tags", "48 messages were never delivered"),
         ("other-tags", "reset the offsets afterwards"),
         ("proxy-down", "Run more than one proxy"),
+        ("proxy-still-down", "Start the broker or proxy that is still down"),
+        ("close-restarts", "let a consumer run for longer than `unlockDelayTimeMills`"),
     ] {
         let short = answer(&incident(name));
         assert!(short.contains(fact), "{short}");
@@ -138,4 +140,11 @@ fn an_early_unlock_is_in_no_plan() {
     let (diagnosis, report) = diagnosed(&incident("resize-handover"));
     assert!(kinds(&diagnosis.issues[0]).contains(&HandoverDelays), "{report}");
     assert!(diagnosis.plan.steps.iter().all(|step| step.kind != HandoverDelays), "{report}");
+}
+
+#[test]
+fn filtered_messages_are_no_backlog() {
+    let short = answer(&incident("filtered-at-once"));
+    assert!(short.contains("22 messages were never delivered."), "{short}");
+    assert!(!short.contains("waited"), "{short}");
 }

@@ -224,6 +224,8 @@ kinds! {
     InvestigateHang "investigate-hang" "Find out why a consumer hung.",
     CheckResetTarget "check-reset-target" "Check the target of an offset reset before running it.",
     MoreProxies "more-proxies" "Run more than one proxy.",
+    SpacedRestarts "spaced-restarts" "Restart consumers further apart than the delay of an unlock.",
+    StartServer "start-server" "Start the broker or proxy that is still down.",
 }
 
 impl RemedyKind {

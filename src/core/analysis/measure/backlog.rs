@@ -6,7 +6,8 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId};
 
 use super::{Measurement, Throughput, WaitKind, Waits};
-use crate::processed::Tally;
+use crate::index::Category;
+use crate::processed::{Mark, Tally};
 use crate::status::config_history::is_ordered_at;
 
 /// The shortest wait that is worth reporting.
@@ -89,9 +90,17 @@ impl Passage {
             })
         };
 
+        // A message that a tag filter has passed over waits only for the commit of its offset.
+        let is_filtered = |one: &Self| {
+            let run = &observer.run;
+            let mut reads = run.ledger.newest_in(Category::Filtered(one.queue), run.facts.len());
+            reads.next().is_some_and(|fact| fact > one.stored)
+        };
+
         let mut all = Vec::new();
         for entry in tally.first_entries() {
-            all.extend(passage(entry.msg, entry.at_ms, false));
+            let own = passage(entry.msg, entry.at_ms, false);
+            all.extend(own.filter(|one| entry.mark != Mark::Missing || !is_filtered(one)));
         }
         for &(msg, is_delivered) in &tally.waiting {
             let last_call = || observer.history(msg, Some(tally.group)).calls.last().copied();

@@ -116,6 +116,8 @@ impl FixText {
             Kind::SlaveReads | Kind::ActingMaster => ("Consume from a slave", "从从节点消费"),
             Kind::AutomaticFailover => ("Fail over automatically", "自动主从切换"),
             Kind::MoreProxies => ("Add a proxy", "增加 Proxy"),
+            Kind::SpacedRestarts => ("Restart more slowly", "放慢重启节奏"),
+            Kind::StartServer => ("Start it again", "重新启动"),
             Kind::Upgrade => ("Upgrade RocketMQ", "升级 RocketMQ"),
             Kind::Recovery | Kind::ResetOffset => ("Recover now", "立即恢复"),
             _ => ("Change the configuration", "修改配置"),

@@ -366,7 +366,11 @@ impl Scope<'_> {
             }
             Cause::UnlockDelayed { client, delay_ms }
             | Cause::UnlockAbandoned { client, delay_ms } => {
-                self.for_stall(Held::HandOver { client, delayed_ms: delay_ms })
+                let mut all = self.for_stall(Held::HandOver { client, delayed_ms: delay_ms });
+                if matches!(cause, Cause::UnlockAbandoned { .. }) {
+                    all.insert(0, Kind::SpacedRestarts.as_advice());
+                }
+                all
             }
             Cause::ConsumersBusy { .. } => vec![self.more_threads(0)],
             Cause::ReceiveOnOtherBroker { .. } => vec![
@@ -534,6 +538,7 @@ impl Scope<'_> {
                     let is_proxy = matches!(by, Held::Down { party: Party::Proxy(_) });
                     // Sending again is of no use while the obstacle remains.
                     let kinds = [
+                        (*is_ongoing && (is_master || is_proxy)).then_some(Kind::StartServer),
                         (!is_ongoing).then_some(Kind::Resend),
                         is_master.then_some(Kind::AutomaticFailover),
                         is_proxy.then_some(Kind::MoreProxies),
