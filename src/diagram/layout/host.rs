@@ -70,8 +70,10 @@ impl Context<'_> {
 
         let is_closed_broker =
             matches!(host.id, ActionTarget::Broker(_)) && self.scene.inside.is_none();
-        let has_room =
-            self.has_host_buttons(metrics) && line.w >= LINE_WITH_OPEN_ICON_EM * metrics.px;
+        // The words for a fault need the room more than the button does.
+        let is_healthy = host.is_up && host.status.tone != Tone::Alert;
+        let least_em = if is_healthy { LINE_WITH_OPEN_ICON_EM } else { LINE_WITH_BUTTON_EM };
+        let has_room = self.has_host_buttons(metrics) && line.w >= least_em * metrics.px;
         if is_closed_broker && has_room {
             line.take_right(metrics.gap());
             let side = metrics.control();

@@ -400,7 +400,22 @@ fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
         // A node that only makes room for another has its new status at once, as the caption does.
         if has_moved && keeps_layout && !is_crossing {
             leaving.retain(|index| !old[*index].is_label());
-            for index in entering.extract_if(.., |index| new[*index].is_label()) {
+            // In a node that grows, a label has no room until the tokens have moved.
+            let tokens: Vec<Rect> = tracks[first_track..]
+                .iter()
+                .filter_map(|(_, track)| match track {
+                    Track::Stays { from, .. } => from.message().map(|_| from.rect),
+                    _ => None,
+                })
+                .collect();
+            let has_room = |label: &Item| {
+                let start = shifted(label.rect, by, -1.0);
+                let is_covered = tokens.iter().any(|token| token.overlap(&start) > TOLERANCE);
+                !is_text(label) || !is_covered
+            };
+
+            let is_ready = |index: &mut usize| new[*index].is_label() && has_room(&new[*index]);
+            for index in entering.extract_if(.., is_ready) {
                 let to = new[index].clone();
                 let from = Item { rect: shifted(to.rect, by, -1.0), ..to.clone() };
                 tracks.push((index, Track::Stays { from, to, turn_ms: 0.0 }));
