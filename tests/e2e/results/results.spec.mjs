@@ -9,14 +9,14 @@ import { fromTools } from '../workbench.mjs';
 
 const POISON = '05-1-poison-message';
 
-/** A run that is long enough to reach the suggested retry limit. */
-const LONG_POISON = `topic orders FIFO 1 queue
-group billing reads orders orderly, handles in 50ms
+/** A2 fails for longer than its retry limit allows. */
+const LOW_LIMIT = `topic orders FIFO 1 queue
+group billing reads orders orderly, max-reconsume-times 2
 producer p1
 consumer c1 in billing
-at 1s A2 fails always
+at 2s A2 fails 5 times
 at 3s p1 sends A1 A2 A3
-run until 20m
+run until 1m
 `;
 
 /** A2 succeeds on its third attempt in search, but is a dead letter in audit. */
@@ -86,6 +86,7 @@ test('the code of a change can be copied, and a shared link opens the results', 
   const clipboard = () => page.evaluate(() => navigator.clipboard.readText());
   await openLesson(page, POISON, 1000);
   await showResults(page);
+  await results(page).getByText('2 other changes').click();
   const code = page.locator('.finding-code').first();
   await code.getByRole('button', { name: 'Copy' }).click();
   await expect.poll(clipboard).toBe(await code.locator('pre').textContent());
@@ -148,14 +149,14 @@ test('the report is Markdown with the figures and the findings, in which names s
 });
 
 test('Apply fix opens both runs at their divergence, with the changed setting and its effect', async ({ page }) => {
-  await openText(page, LONG_POISON, 1000);
+  await openText(page, LOW_LIMIT, 1000);
   await showResults(page);
-  await expect(figure(page, 'Dead letters')).toHaveText(['0', '1']);
+  await expect(figure(page, 'Dead letters')).toHaveText(['1', '0']);
   await expect(page.getByTestId('lag')).toHaveAccessibleName(/Before: peak \d+; After: peak \d+/);
   await page.getByTestId('apply-fix').first().click();
   await expect(page.locator('.stage:visible')).toHaveCount(2);
   const card = page.getByTestId('whole-run');
-  await expect(card).toContainText(/Dead letters\s*0 → 1/);
+  await expect(card).toContainText(/Dead letters\s*1 → 0/);
   await expect(card).toContainText('max-reconsume-times');
   const atMs = await divergenceMs(page);
   expect(atMs).toBeGreaterThan(1000);
@@ -163,12 +164,12 @@ test('Apply fix opens both runs at their divergence, with the changed setting an
 
   await card.getByRole('button', { name: 'All figures' }).click();
   await complete(page);
-  await expect(page.locator('.results-verdicts dd').nth(1)).toContainText('1 message became a dead letter');
-  await expect(figure(page, 'Dead letters')).toHaveText(['0', '1']);
+  await expect(page.locator('.results-verdicts dd').nth(1)).toContainText('nothing was lost, but a queue stalled for 5.0 s');
+  await expect(figure(page, 'Dead letters')).toHaveText(['1', '0']);
 
   // Closing the comparison leaves the fixed source open.
   await page.getByRole('button', { name: 'Close comparison' }).click();
-  await expect(results(page).getByRole('heading', { level: 1 })).toContainText('1 message became a dead letter');
+  await expect(results(page).getByRole('heading', { level: 1 })).toContainText('nothing was lost, but a queue stalled for 5.0 s');
 });
 
 test('a chosen comparison opens at its divergence, and a linked one at the time of the link', async ({ page }) => {
@@ -229,7 +230,7 @@ run until 10m
 `, 60_000);
   await showResults(page);
   const plan = page.getByTestId('plan');
-  await expect(plan).toContainText(/hash of the sharding key[^]*MessageListenerOrderly[^]*out of order \d+ → 0/);
+  await expect(plan).toContainText(/MessageListenerOrderly[^]*hash of the sharding key[^]*out of order \d+ → 0/);
   await expect(plan.getByTestId('apply-fix')).toBeInViewport();
   await expect(figure(page, 'Failed to send').first()).not.toHaveText('0');
   await expect(page.getByTestId('lag')).toContainText('10 m');
