@@ -303,6 +303,8 @@ const DRIVEN = [
   '.caption-body', '.lesson-timeline input', '.chart-toggle', '[data-testid=what-if]',
   // playground/large-systems.spec: the list of nodes, and the buttons that scroll.
   '.node-list button', '.diagram-edge button',
+  // playground/code.spec.
+  '.code-button',
   // glossary.spec: terms.
   '.term', '.term-card .link', '.terms summary', '.terms .link',
   // panels.spec: views and their tables.

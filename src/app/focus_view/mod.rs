@@ -41,7 +41,8 @@ pub(super) struct FocusState {
     card: Option<(Card, Rc<str>)>,
     /// The user's choice to open or fold the time charts, and the run that it belongs to.
     shows_charts: Option<(bool, u32)>,
-    shows_code: bool,
+    /// The scenario whose code is shown. Another lesson starts with its diagram.
+    code: Option<Rc<str>>,
 }
 
 impl FocusState {
@@ -58,7 +59,7 @@ impl FocusState {
             opened: Opened::ByStep,
             card: None,
             shows_charts: None,
-            shows_code: false,
+            code: None,
         }
     }
 
@@ -95,7 +96,7 @@ impl Root {
                 let name =
                     self.frame.core.read().session.world().shared.names.party_name(node).into();
                 self.focus.opened = Opened::Node(name);
-                self.focus.shows_code = false;
+                self.focus.code = None;
             }
             Request::ShowCard(card) => {
                 self.state.shows_results &= card.is_none();
@@ -105,7 +106,9 @@ impl Root {
                 self.focus.card = card.map(|card| (card, Rc::clone(&self.play.scenario.id)));
             }
             Request::ShowChart(is_open) => self.focus.shows_charts = Some((is_open, self.play.run)),
-            Request::ShowCode(is_open) => self.focus.shows_code = is_open,
+            Request::ShowCode(is_open) => {
+                self.focus.code = is_open.then(|| Rc::clone(&self.play.scenario.id));
+            }
             Request::LeavePlayground => {
                 self.state.shows_results = false;
                 self.send_to_chunk(RootMsg::Playground(playground::Request::Leave));
@@ -150,6 +153,7 @@ impl Root {
             self.focus.opened = Opened::ByStep;
         }
         let has_moved_on = stop != last.stop && !last.is_playground;
+        self.focus.code.take_if(|id| *id != self.play.scenario.id);
         self.focus.card.take_if(|(_, id)| has_moved_on || *id != self.play.scenario.id);
 
         let follows = self.play.scenario.lesson_id().and_then(next_of).is_some();
@@ -169,7 +173,7 @@ impl Root {
                 .shows_charts
                 .filter(|(_, run)| *run == self.play.run)
                 .map(|(is_open, _)| is_open),
-            shows_code: self.focus.shows_code,
+            shows_code: self.focus.code.is_some(),
             send: last.send.clone(),
         };
         self.play.opened = shared.opened.clone();

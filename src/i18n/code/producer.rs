@@ -54,7 +54,7 @@ pub(super) fn listing(source: Source<'_>, id: ProducerId) -> Listing {
         messages.has_delivery_time |= std::mem::take(&mut messages.has_level);
     }
     let signature = format!("void send({}) throws Exception", messages.parameters());
-    let threads = threads_comment(source, name);
+    let threads = threads_comment(source, name).filter(|_| producer.threads.len() > 1);
 
     if producer.is_grpc(shared) {
         let mut lines = Vec::from_iter(threads);
@@ -103,15 +103,18 @@ pub(super) fn listing(source: Source<'_>, id: ProducerId) -> Listing {
     Listing { lines: java::lines(&timeout).chain(send).collect(), file, is_grpc: false }
 }
 
-/// Returns a comment if several threads send, because nothing in the code shows that.
+/// Says how many threads send, because nothing in the code shows that.
 fn threads_comment(source: Source<'_>, name: &str) -> Option<Line> {
     let threads = source.commands().filter_map(|command| match command {
         Command::Send { producer, thread, .. } if producer == name => Some(thread),
         _ => None,
     });
 
-    let count = threads.collect::<BTreeSet<_>>().len();
-    (count > 1).then(|| format!("// {count} threads run this, independently.").into())
+    match threads.collect::<BTreeSet<_>>().len() {
+        0 => None,
+        1 => Some("// Only one thread may send each key.".into()),
+        count => Some(format!("// {count} threads run this, independently.").into()),
+    }
 }
 
 /// Returns the topic of a producer's first send, and the properties of all its messages.

@@ -8,7 +8,7 @@ pub(crate) use calls::{calls, Marker};
 use lockstep_i18n::code::{Listing, Omission, Source};
 use lockstep_i18n::Locale;
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, ProducerId};
-use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::command::{Command, Selector, SendMode};
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 
@@ -21,6 +21,20 @@ pub(crate) enum Part {
 
 impl Part {
     pub(crate) const ALL: [Self; 3] = [Self::Producer, Self::Consumer, Self::Cluster];
+
+    /// Returns the part to open if only one fits: the producer, if one can break the order.
+    pub(crate) fn foremost(world: &World) -> Self {
+        let is_suspect = world.producers.iter().any(|one| {
+            one.selector == Selector::RoundRobin
+                || one.mode == SendMode::Async
+                || one.threads.len() > 1
+        });
+        if is_suspect {
+            Self::Producer
+        } else {
+            Self::Consumer
+        }
+    }
 }
 
 /// The clients whose code is shown.
@@ -33,11 +47,21 @@ pub(crate) struct Clients {
 }
 
 impl Clients {
-    /// Takes the selected client, or else the first. `group` is the one in the diagram.
-    pub(crate) fn of(world: &World, group: Option<GroupId>, selection: Option<Subject>) -> Self {
+    /// Takes the selected client, or else the producer that sent last. `past` has the commands so
+    /// far, and `group` is the one in the diagram.
+    pub(crate) fn of(
+        world: &World,
+        past: &[(Ms, Command)],
+        group: Option<GroupId>,
+        selection: Option<Subject>,
+    ) -> Self {
         let group = group.filter(|id| id.index() < world.shared.names.groups.len());
+        let last_sender = past.iter().rev().find_map(|(_, command)| match command {
+            Command::Send { producer, .. } => world.shared.names.producer(producer),
+            _ => None,
+        });
         let first = world.producers.first().map(|producer| producer.id);
-        let mut clients = Self { producer: first, group, member: None };
+        let mut clients = Self { producer: last_sender.or(first), group, member: None };
 
         match selection {
             Some(Subject::Producer(id)) if id.index() < world.producers.len() => {

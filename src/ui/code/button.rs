@@ -32,7 +32,7 @@ pub(crate) fn CodeButton(Props { class, frame }: &Props) -> Html {
     let onclick = view.on(Request::ShowCode(!view.shows_code));
 
     html! {
-        <button class={classes!(*class, "code-button")} hidden={!has_code} title={text.hint()} aria-pressed={view.shows_code.to_string()} {onclick}>
+        <button class={classes!(*class, "code-button")} hidden={!has_code} title={text.hint()} aria-label={text.code()} aria-pressed={view.shows_code.to_string()} {onclick}>
             { code_icon() }<span>{ text.code() }</span>
         </button>
     }

@@ -41,15 +41,21 @@ pub(crate) fn CodePane(Props { frame }: &Props) -> Html {
     let world = run.shown_world();
     let journal = run.session.journal();
     let group = frame.stage.group.as_ref().map(|group| GroupId(group.index as u16));
-    let clients = Clients::of(world, group, frame.selection);
+    let applied = journal.partition_point(|(at_ms, _)| *at_ms <= world.now_ms());
+    let clients = Clients::of(world, &journal[..applied], group, frame.selection);
 
-    let applied = journal.iter().filter(|(at_ms, _)| *at_ms <= world.now_ms()).count();
     let inputs = (frame.generation, applied, world.clients.len(), clients, frame.locale);
     let code = use_memo(inputs, |_| Code::of(world, journal, clients, frame.locale));
     let markers = calls(world, run.session.facts(), clients);
 
-    let open = use_state_eq(|| BTreeSet::from([Part::Producer, Part::Consumer]));
     let has_one_part = frame.presenting || frame.size.1 < MIN_HEIGHT_OF_SEVERAL_PARTS;
+    let open = use_state_eq(|| {
+        if has_one_part {
+            BTreeSet::from([Part::foremost(world)])
+        } else {
+            BTreeSet::from([Part::Producer, Part::Consumer])
+        }
+    });
     let reveal = |changed: BTreeSet<Part>| {
         open.set(if has_one_part { changed } else { &*open | &changed });
     };

@@ -21,7 +21,7 @@ catalogue! {
         removed = "The change removed code.", "此次修改删除了部分代码。";
         idle = "No call is running.", "没有正在执行的调用。";
         group_decides = "With this client, order is not a Java setting: `updateSubGroup -o true` decides it.", "使用该客户端时，顺序不由 Java 代码决定，而取决于 `updateSubGroup -o true`。";
-        no_catch = "An exception counts as a failure, as if it were caught.", "抛出异常与捕获后返回失败的效果相同。";
+        no_catch = "An exception fails the call, just as a failure status does.", "抛出异常与返回失败状态一样，都会使本次调用失败。";
         existing = "These create the topic and the group. On an existing group, `updateSubGroup` resets every option that you omit.", "这些命令用于创建主题和消费组。对已有的消费组，`updateSubGroup` 会重置所有未指定的选项。";
         own_code = "`processOnce` is your own code.", "`processOnce` 需要自行实现。";
     }

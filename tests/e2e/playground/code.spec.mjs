@@ -86,11 +86,35 @@ test('on a slide, Escape closes the code and not the presentation', async ({ pag
 
   await page.keyboard.press('Escape');
   await expect(pane(page)).toHaveCount(0);
-  await expect(page.locator('#app > .is-slide')).toBeVisible();
+  await expect(page.locator('#app > [data-slide]')).toBeVisible();
 });
 
 test('a message in two consumers is named with each', async ({ page }) => {
   await openAt(page, 'core-11-invisible-time', 'b=3');
   await button(page, 'Code').click();
   await expect(part(page, 'Consumer')).toContainText('A1 on c1 and A1 on c2 are in your code at once.');
+});
+
+test("in a low window, a lesson about a producer shows that producer and its exercise's change", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openAt(page, 'core-02-message-groups', 'b=4');
+  await button(page, 'Code').click();
+  await expect(part(page, 'Producer')).toContainText('producer.send(msg);');
+
+  await button(page, 'Try it').click();
+  await page.getByText('By order ID', { exact: true }).click();
+  await expect(part(page, 'Producer').locator('.code-row.is-changed').last()).toContainText('SelectMessageQueueByHash');
+
+  await openAt(page, 'core-08-poison-message', 'b=1');
+  await expect(pane(page)).toHaveCount(0);
+});
+
+test('in the workbench, the keyboard opens the code in place of the diagram', async ({ page }) => {
+  await openAt(page, '05-1-poison-message', 't=5000&view=workbench');
+  await button(page, 'Code').press('Enter');
+  await expect(part(page, 'Consumer')).toContainText('MessageListenerOrderly');
+  await expect(page.locator('#stage')).toBeHidden();
+
+  await button(page, 'Code').press('Enter');
+  await expect(page.locator('#stage')).toBeVisible();
 });

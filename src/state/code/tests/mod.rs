@@ -52,7 +52,7 @@ fn finished(source: &str) -> Session {
 }
 
 fn first_clients(session: &Session) -> Clients {
-    Clients::of(session.world(), Some(GroupId(0)), None)
+    Clients::of(session.world(), &[], Some(GroupId(0)), None)
 }
 
 fn code_of(session: &Session, clients: Clients) -> Code {
@@ -242,7 +242,21 @@ fn the_omissions_are_those_of_the_past() {
 fn the_code_says_when_several_threads_send() {
     let source = "topic t 1 queue\nproducer p sync, 2 threads\nat 1s p sends A1\nat 1s p sends A2, on thread 2\n";
     assert!(lines(source, Part::Producer).starts_with("// 2 threads"));
-    assert!(!lines(&source.replace("thread 2", "thread 1"), Part::Producer).contains("threads"));
+    assert!(lines(&source.replace("thread 2", "thread 1"), Part::Producer).contains("one thread"));
+}
+
+#[test]
+fn a_producer_that_can_break_the_order_is_the_foremost_part() {
+    let foremost = |source: &str| Part::foremost(finished(source).world());
+    assert_eq!(foremost(STARTER), Part::Consumer);
+    assert_eq!(foremost(&STARTER.replace("by hash", "by round-robin")), Part::Producer);
+}
+
+#[test]
+fn the_shown_producer_is_the_one_that_sent_last() {
+    let session = finished("topic t 1 queue\nproducer p\nproducer q\nat 1s q sends A1\n");
+    let shown = |past| Clients::of(session.world(), past, None, None).producer;
+    assert_eq!([shown(&[]), shown(session.journal())], [0, 1].map(|id| Some(ProducerId(id))));
 }
 
 /// A run whose topic and group have a name that the scenario language would not accept.
