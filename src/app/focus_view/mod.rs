@@ -41,8 +41,8 @@ pub(super) struct FocusState {
     card: Option<(Card, Rc<str>)>,
     /// The user's choice to open or fold the time charts, and the run that it belongs to.
     shows_charts: Option<(bool, u32)>,
-    /// The scenario whose code is shown. Another lesson starts with its diagram.
-    code: Option<Rc<str>>,
+    /// The title of the scenario whose code is shown. Another lesson starts with its diagram.
+    code: Option<String>,
 }
 
 impl FocusState {
@@ -107,7 +107,7 @@ impl Root {
             }
             Request::ShowChart(is_open) => self.focus.shows_charts = Some((is_open, self.play.run)),
             Request::ShowCode(is_open) => {
-                self.focus.code = is_open.then(|| Rc::clone(&self.play.scenario.id));
+                self.focus.code = is_open.then(|| self.play.scenario.program.title.en.clone());
             }
             Request::LeavePlayground => {
                 self.state.shows_results = false;
@@ -153,7 +153,7 @@ impl Root {
             self.focus.opened = Opened::ByStep;
         }
         let has_moved_on = stop != last.stop && !last.is_playground;
-        self.focus.code.take_if(|id| *id != self.play.scenario.id);
+        self.focus.code.take_if(|title| *title != self.play.scenario.program.title.en);
         self.focus.card.take_if(|(_, id)| has_moved_on || *id != self.play.scenario.id);
 
         let follows = self.play.scenario.lesson_id().and_then(next_of).is_some();

@@ -25,13 +25,15 @@ pub(super) fn use_code_before(
     clients: Clients,
     reveal: &dyn Fn(BTreeSet<Part>),
 ) -> Option<Rc<Code>> {
-    let shown = use_mut_ref(|| None::<Shown>);
+    // One for each choice of clients, because a replay can pass another producer on its way.
+    let shown = use_mut_ref(Vec::<Shown>::new);
     let mut shown = shown.borrow_mut();
     // A replay passes through the instant at which no client exists yet.
     clients.group?;
 
     let subject = (frame.scenario.program.title.en.clone(), clients);
-    let last = shown.take().filter(|last| last.subject == subject);
+    let index = shown.iter().position(|last| last.subject == subject);
+    let last = index.map(|index| shown.swap_remove(index));
     let before = last.and_then(|last| {
         if code.has_same_lines(&last.code) {
             return last.before;
@@ -43,7 +45,7 @@ pub(super) fn use_code_before(
         Some(last.code)
     });
 
-    *shown = Some(Shown {
+    shown.push(Shown {
         subject,
         generation: frame.generation,
         code: Rc::clone(code),
