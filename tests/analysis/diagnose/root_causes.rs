@@ -62,7 +62,7 @@ fn failed_sends_name_the_master_and_its_slave() {
             && report.contains("Its slave s1 accepts no sends"),
         "{report}"
     );
-    assert_eq!(kinds(&diagnosis.issues[0]), [AutomaticFailover]);
+    assert_eq!(kinds(&diagnosis.issues[0]), [StartServer, AutomaticFailover]);
     assert_eq!(diagnosis.summary.total().account.failed_to_send, 465);
 }
 

@@ -38,7 +38,8 @@ fn longest_absence(measurement: &Measurement<'_>, tally: &Tally) -> Option<(MsgI
                 running.insert(client);
             }
             Fact::ConsumerStopped { client, how } if how != StopKind::Hang => {
-                if running.remove(&client) && running.is_empty() {
+                let was_running = running.remove(&client);
+                if was_running && running.is_empty() {
                     stopped_ms = Some(observer.at_ms(index));
                 }
             }

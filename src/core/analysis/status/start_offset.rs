@@ -28,7 +28,8 @@ pub(crate) fn ignored(run: &Run<'_>, group: GroupId) -> Option<(MsgId, Refinemen
     for record in run.facts {
         match record.fact {
             Fact::MessageStored { msg, queue, offset, .. } => {
-                if config.subscriptions.iter().any(|one| one.topic == queue.topic) {
+                let is_read = config.subscriptions.iter().any(|one| one.topic == queue.topic);
+                if is_read {
                     stored.insert((queue, i64::from(offset)), (msg, record.at_ms));
                 }
             }
