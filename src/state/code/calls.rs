@@ -76,7 +76,8 @@ pub(crate) fn calls(world: &World, facts: &[FactRecord], clients: Clients) -> Ve
     for record in past.iter().rev().take(RECENT_FACTS) {
         match record.fact {
             Fact::HandlingEnded { client, msg, outcome, .. } if is_shown(client) => {
-                if settled.insert(msg) && is_failure(outcome) {
+                let is_last_call = settled.insert(msg);
+                if is_last_call && is_failure(outcome) {
                     mark(msg, Call::Failure, Some(client));
                 }
             }

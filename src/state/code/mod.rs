@@ -1,7 +1,8 @@
 //! The content of the Code pane: a run's code, and the messages whose calls are in its lines.
 
 mod calls;
-#[cfg(all(test, not(target_arch = "wasm32")))]
+#[cfg(test)]
+#[cfg(not(target_arch = "wasm32"))]
 mod tests;
 
 pub(crate) use calls::{calls, Marker};
