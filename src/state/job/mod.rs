@@ -153,10 +153,7 @@ mod tests {
         let early = &figures.findings.as_ref().expect("findings")[0];
         assert_eq!((&figures.verdicts, &figures.plan), (&all.verdicts, &None));
         assert!(early.remedies.is_empty() && early.no_remedy.is_none(), "{early:?}");
-        assert!(
-            all.outlook.as_ref().is_some_and(|text| text.contains("lists what to do")),
-            "{all:?}"
-        );
+        assert!(all.plan.as_ref().is_some_and(|plan| plan.source.is_some()));
         let finding = &all.findings.as_ref().expect("a diagnosis")[0];
         assert!(finding.example.contains("A2") && !finding.evidence.is_empty(), "{finding:?}");
         let fixed = finding.remedies[0].source.as_ref().expect("a fix");

@@ -12,7 +12,11 @@ fn a_poison_message_is_repaired_or_set_aside() {
     assert_eq!(kinds(&diagnosis.issues[0]), [FixListener, RetryLimit, CatchErrors], "{report}");
     assert!(report.contains("consumer.setMaxReconsumeTimes(2);"), "{report}");
     assert!(diagnosis.issues[0].remedies[0].resumes_at_ms.is_some(), "{report}");
-    assert_eq!(diagnosis.plan.steps, [], "a plan is meant to stay");
+    assert_eq!(diagnosis.plan.steps, [diagnosis.issues[0].remedies[1].clone()]);
+
+    // The limit must not be taken for a lasting setting.
+    assert!(report.contains("For now, lower the retry limit"), "{report}");
+    assert!(report.contains("raise the limit again after the repair"), "{report}");
 }
 
 #[test]

@@ -72,9 +72,8 @@ for (const [commit, folder] of Object.entries({ b5a7f928: 'released', c08e6805: 
     const released = (name) => new URL(`${folder}/${name}`, import.meta.url);
     const { program } = await import(released('program.mjs').href);
     const recorded = JSON.parse(read(released('results.json')));
-    // The recorded limit of 3 retries dead-letters good messages in a short outage. The limit that
-    // replaces it is reached after the end of this run, so it has no effect within it.
-    if (commit === 'c08e6805') recorded.remedy = { recommended: false, effects: [], side_effects: [] };
+    // The retry limit now allows 2 retries instead of 3.
+    if (commit === 'c08e6805') recorded.remedy.effects[0].after = 3200;
     expect(inNode(program)).toMatchObject(recorded);
 
     const declarations = read(released('lockstep.d.ts'));

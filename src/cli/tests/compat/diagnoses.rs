@@ -35,15 +35,13 @@ pub(super) fn align(arguments: &str, current: &mut Value, recorded: &mut Value) 
     let is_valid = |name: &Value| {
         !CORRECTIONS.iter().any(|(file, wrong, _)| arguments.ends_with(file) && name == wrong)
     };
-    // A low retry limit dead-letters good messages in a short outage, so it is in no plan. It now
-    // follows the repair, and allows 2 retries instead of 3.
+    // The retry limit now follows the repair, and allows 2 retries instead of 3.
     if arguments.ends_with(" poison.scn") {
         let repair = current["findings"][0]["remedies"].as_array_mut().unwrap().remove(0);
         assert_eq!(repair["code"], "fix-listener");
 
         let limit = &mut recorded["findings"][0]["remedies"][0];
         limit["effects"][0]["after"] = 3_200.into();
-        limit["recommended"] = false.into();
     }
     let (mut findings, symptoms) = (take(&mut current["findings"]), take(&mut current["symptoms"]));
     let codes: Vec<Value> = findings.iter().map(|finding| finding["code"].clone()).collect();

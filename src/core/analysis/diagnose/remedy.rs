@@ -50,8 +50,8 @@ pub struct Remedy {
 }
 
 impl Remedy {
-    /// Whether a plan may have it. A plan is meant to stay, and to add no risk.
-    pub(super) fn can_be_planned(&self) -> bool {
+    /// Whether a plan may add it to other changes. Those are meant to stay, and to add no risk.
+    pub(super) fn can_be_combined(&self) -> bool {
         !self.kind.is_trade_off() && !self.is_temporary_limit()
     }
 

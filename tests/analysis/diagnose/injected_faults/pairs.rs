@@ -156,13 +156,14 @@ fn harm(text: &str, diagnosis: &Diagnosis) -> Option<&'static str> {
     let planned = diagnosis.planned_source(text)?;
     let before = diagnosis.summary.total();
     let after = without_fixes(&planned).summary.total();
-    let mut limits = plan.steps.iter().filter_map(|step| step.retry_limit);
+    let limits = plan.steps.iter().filter_map(|step| step.retry_limit);
+    let mut lasting_limits = limits.filter(|limit| !limit.is_temporary);
     let harms = [
         (after.lost > before.lost, "adds loss"),
         (after.out_of_order > before.out_of_order, "adds disorder"),
         (after.is_lag_growing && !before.is_lag_growing, "adds a growing lag"),
         (good_dead_letters(&planned) > good_dead_letters(text), "dead-letters good messages"),
-        (limits.any(|limit| limit.outage_ms < 600_000), "survives only a short outage"),
+        (lasting_limits.any(|limit| limit.outage_ms < 600_000), "survives only a short outage"),
     ];
     harms.into_iter().find(|(applies, _)| *applies).map(|(_, harm)| harm)
 }

@@ -136,7 +136,7 @@ impl Verifier<'_> {
                 }
             }
         }
-        found.retain(|(_, step)| step.can_be_planned());
+        found.retain(|(_, step)| step.can_be_combined());
         Some(found)
     }
 }

@@ -27,8 +27,8 @@ pub(in crate::diagnose) struct Options {
 
 impl Options {
     pub(super) fn new(issue: &Issue, mut singles: Vec<Remedy>, mut all_parts: Vec<Remedy>) -> Self {
-        singles.retain(Remedy::can_be_planned);
-        all_parts.retain(Remedy::can_be_planned);
+        singles.retain(|one| !one.kind.is_trade_off());
+        all_parts.retain(Remedy::can_be_combined);
 
         let is_about_order = issue.symptoms.iter().any(|one| one.kind == SymptomKind::Reordered);
         let is_severe = issue.symptoms.iter().any(|one| {
