@@ -22,3 +22,4 @@ mod spelling;
 mod summary;
 mod sweep;
 mod trace;
+mod tutorial;
