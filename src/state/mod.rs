@@ -1,9 +1,9 @@
 //! Data that components read (`frame`) and send (`msg`). Only the app changes it.
+#![cfg_attr(fuzzing, allow(dead_code, unused_imports, reason = "the fuzzer only reads files"))]
 
 #[cfg(target_arch = "wasm32")]
 pub mod actions;
 #[cfg(any(target_arch = "wasm32", test, fuzzing))]
-#[cfg_attr(fuzzing, allow(dead_code, unused_imports, reason = "the fuzzer draws no diagram"))]
 pub(crate) mod activity;
 pub mod clock;
 #[cfg(any(target_arch = "wasm32", test))]
@@ -24,7 +24,7 @@ pub(crate) mod history;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod job;
 pub mod lesson;
-#[cfg(any(target_arch = "wasm32", test))]
+#[cfg(any(target_arch = "wasm32", test, fuzzing))]
 pub(crate) mod message;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod motion;

@@ -8,6 +8,7 @@
 mod browser;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod in_memory;
+#[cfg(test)]
 #[cfg(not(target_arch = "wasm32"))]
 mod tests;
 

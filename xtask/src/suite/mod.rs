@@ -126,6 +126,7 @@ fn remaining_checks(report: &mut Report, scope: Scope) -> Result {
     report.step("lints, native", steps::lints_native);
     report.step("documentation", steps::documentation);
     report.step("lints, xtask/bindgen", steps::lints_bindgen);
+    report.step("lints, fuzz", steps::lints_fuzz);
     report.step("lints, JavaScript", || tools().and_then(|_| steps::lints_javascript()));
     report.step("lints, wasm32", || steps::lints_wasm(tools()?));
     report.step("slow tests, native", || steps::slow_native_tests(scope));

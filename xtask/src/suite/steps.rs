@@ -17,8 +17,10 @@ const UNOPTIMISED_UNIT_TESTS: [&str; 4] =
 /// Checks formatting with rustfmt.
 pub fn formatting() -> Result<Counts> {
     let mut counts = cargo(&["fmt", "--all", "--check"], Runner::ExitStatus)?;
-    let bindgen = Process::new("cargo")?.args(["fmt", "--check"]);
-    counts += run(bindgen.current_dir(&bindgen_package()), Runner::ExitStatus)?;
+    for package in [bindgen_package(), fuzz_package()] {
+        let process = Process::new("cargo")?.args(["fmt", "--check"]);
+        counts += run(process.current_dir(&package), Runner::ExitStatus)?;
+    }
     Ok(counts)
 }
 
@@ -39,6 +41,20 @@ pub fn lints_bindgen() -> Result<Counts> {
 
 fn bindgen_package() -> PathBuf {
     paths::root().join(setup::BINDGEN_PACKAGE)
+}
+
+/// Runs Clippy on the fuzz targets, and on the page's crate as `cargo fuzz` configures it.
+pub fn lints_fuzz() -> Result<Counts> {
+    let process = Process::new("cargo")?
+        .args(["clippy", "--locked", "--no-default-features"])
+        .args([Path::new("--target-dir"), &paths::target().join("fuzz")])
+        .args(["--", "-D", "warnings"])
+        .env("RUSTFLAGS", "--cfg fuzzing");
+    run(process.current_dir(&fuzz_package()), Runner::ExitStatus)
+}
+
+fn fuzz_package() -> PathBuf {
+    paths::root().join("fuzz")
 }
 
 /// Runs Clippy on the page, the JavaScript API and the tests, compiled for wasm32.
