@@ -1,6 +1,6 @@
-//! Released scenarios whose run was corrected, as listed in `scenarios/corrections.txt`.
+//! Released scenarios whose run was corrected, as listed in `corrections.txt`.
 
-const CORRECTIONS: &str = include_str!("scenarios/corrections.txt");
+const CORRECTIONS: &str = include_str!("../data/compat/scenarios/corrections.txt");
 
 /// Returns the source that reproduces the released run of a corrected scenario; None for any other.
 /// The statements are appended, so that all other lines keep their numbers.

@@ -12,7 +12,7 @@ use crate::lessons::{append, in_checkout, lesson};
 
 /// One line per released version of a list: the lesson's id, the list's name and a digest of each
 /// English text. Lines are only ever appended.
-const RELEASED: &str = "tests/compat/lesson-order.txt";
+const RELEASED: &str = "tests/data/compat/lesson-order.txt";
 
 fn digests<'a>(texts: impl IntoIterator<Item = &'a Text>) -> Vec<String> {
     let digest = |text: &Text| format!("{:08x}", StableHasher::of(&text.en) >> 32);

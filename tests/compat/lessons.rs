@@ -11,7 +11,7 @@ use lockstep_core::scenario::{load, Ask, Program};
 
 /// One line per released version of a lesson: `id|beat times|questions|hints per goal|English
 /// title`. Lines are only ever appended.
-const RELEASED: &str = include_str!("lessons.txt");
+const RELEASED: &str = include_str!("../data/compat/lessons.txt");
 
 /// Questions that are asked earlier than in a release, before the diagram shows their answer: the
 /// lesson, the released time and the current one. Each is the only question of its lesson, so stored
@@ -72,7 +72,7 @@ fn freeze() {
         ];
         let columns = columns.map(|column| column.join(" ")).join("|");
         let hash = StableHasher::of(&source(id));
-        append("tests/compat/lessons.txt", &format!("{id}|{columns}|{title}"));
+        append("tests/data/compat/lessons.txt", &format!("{id}|{columns}|{title}"));
         append("src/state/lesson/released.txt", &format!("{id} {hash:016x}"));
         append("src/state/lesson/released_titles.txt", &format!("{id} {title}"));
     }

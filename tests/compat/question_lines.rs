@@ -3,7 +3,7 @@
 
 use lockstep_core::scenario::{load, parse, presentation};
 
-const SOURCE: &str = include_str!("scenarios/question-lines.scn");
+const SOURCE: &str = include_str!("../data/compat/scenarios/question-lines.scn");
 
 #[test]
 fn reasons_stay_with_their_answers() {

@@ -8,11 +8,11 @@ use lockstep_core::scenario::{check, load, play, Evidence, State};
 use crate::corrections::as_released;
 
 /// One line per file: name, number of events, run hash.
-const RECORDED: &str = include_str!("scenarios/hashes.txt");
+const RECORDED: &str = include_str!("../data/compat/scenarios/hashes.txt");
 
 #[test]
 fn released_scenarios_load_and_give_the_recorded_runs() {
-    let folder = Path::new(env!("LOCKSTEP_ROOT")).join("tests/compat/scenarios");
+    let folder = Path::new(env!("LOCKSTEP_ROOT")).join("tests/data/compat/scenarios");
     let mut files: Vec<_> = fs::read_dir(folder).unwrap().map(|e| e.unwrap().path()).collect();
     files.retain(|file| file.extension().is_some_and(|extension| extension == "scn"));
     files.sort();

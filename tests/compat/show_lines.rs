@@ -2,7 +2,7 @@
 
 use lockstep_core::scenario::{load, parse, presentation, Part, Presentation, Subject};
 
-const SOURCE: &str = include_str!("scenarios/show-parts.scn");
+const SOURCE: &str = include_str!("../data/compat/scenarios/show-parts.scn");
 
 /// Returns the declarations, and the line of each step.
 fn declared() -> (Presentation, Vec<u32>) {
@@ -60,7 +60,7 @@ fn steps_keep_their_time_charts() {
 
 #[test]
 fn a_folded_chart_keeps_its_rows() {
-    let source = include_str!("scenarios/question-lines.scn");
+    let source = include_str!("../data/compat/scenarios/question-lines.scn");
     let line = load(source).expect("the file is valid").beats[0].line;
     let declared = presentation(&parse(source).scenario);
 

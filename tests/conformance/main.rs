@@ -9,7 +9,7 @@
 //! `conformance.json` is the base collection and the `conformance-more` files add cases that follow
 //! from the same rules. `LOCKSTEP_CASES` names further files, separated by `:` or `,`. Arguments
 //! that do not start with `-` filter by case id. The whole collection has to pass with the counts
-//! in `golden/conformance.txt`, natively and in wasm (`tests/wasm_suite`); `LOCKSTEP_BLESS=1`
+//! in `data/golden/conformance.txt`, natively and in wasm (`tests/wasm_suite`); `LOCKSTEP_BLESS=1`
 //! regenerates the counts.
 
 mod self_check;
@@ -42,7 +42,7 @@ fn main() -> ExitCode {
         |case: &Case| words.is_empty() || words.iter().any(|part| case.id.contains(part.as_str()));
     let mut report = suite::run(wanted);
     if words.is_empty() && std::env::var_os("LOCKSTEP_BLESS").is_some() {
-        let path = concat!(env!("LOCKSTEP_ROOT"), "/tests/golden/conformance.txt");
+        let path = concat!(env!("LOCKSTEP_ROOT"), "/tests/data/golden/conformance.txt");
         if let Err(error) = std::fs::write(path, report.passed()) {
             report.broken(format!("{path}: {error}"));
         }

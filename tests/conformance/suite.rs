@@ -14,13 +14,13 @@ pub use support::report::Verdict;
 
 /// Name and contents of each case file.
 pub const FILES: [(&str, &str); 3] = [
-    ("conformance.json", include_str!("../conformance.json")),
-    ("conformance-more.json", include_str!("../conformance-more.json")),
-    ("conformance-more-pop.json", include_str!("../conformance-more-pop.json")),
+    ("conformance.json", include_str!("../data/conformance/conformance.json")),
+    ("conformance-more.json", include_str!("../data/conformance/conformance-more.json")),
+    ("conformance-more-pop.json", include_str!("../data/conformance/conformance-more-pop.json")),
 ];
 
 /// Expected counts of passing cases per area.
-pub const PASSED: &str = include_str!("../golden/conformance.txt");
+pub const PASSED: &str = include_str!("../data/golden/conformance.txt");
 
 /// Parses a case file.
 pub fn parse(name: &str, text: &str) -> Result<Vec<Case>, String> {

@@ -7,7 +7,7 @@ import { chooseInTools, openNotes } from './workbench.mjs';
 test.use({ chosenScreen: 'workbench' });
 
 /** Topics of every type, and a sender of every kind. */
-const FIVE_TOPICS = readFileSync(new URL('../scenarios/regressions/producers/five-types-of-topics.scn', import.meta.url), 'utf8');
+const FIVE_TOPICS = readFileSync(new URL('../data/scenarios/regressions/producers/five-types-of-topics.scn', import.meta.url), 'utf8');
 
 const LIFE = '01-2-life-of-a-message';
 const legend = (page) => page.locator('.legend');

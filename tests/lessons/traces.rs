@@ -1,4 +1,4 @@
-//! Each lesson's facts match its golden trace in `tests/golden/lessons`. The figures in a lesson's
+//! Each lesson's facts match its golden trace in `tests/data/golden/lessons`. The figures in a lesson's
 //! text come from that trace.
 //!
 //! `LOCKSTEP_BLESS=1 cargo test -p lockstep-tests lessons::traces` regenerates the traces.
@@ -106,7 +106,7 @@ fn names(folder: &Path, ending: &str) -> BTreeSet<String> {
 
 #[test]
 fn every_lesson_has_its_golden_trace() {
-    let golden = root("tests/golden/lessons");
+    let golden = root("tests/data/golden/lessons");
     let bless = std::env::var_os("LOCKSTEP_BLESS").is_some();
     if bless {
         std::fs::create_dir_all(&golden).unwrap();

@@ -1,4 +1,4 @@
-//! Applies the edits in `changes.txt` to each lesson. The last hint's edit reaches the goal, the
+//! Applies the edits in `lesson-changes.txt` to each lesson. The last hint's edit reaches the goal, the
 //! unchanged lesson and known workarounds do not, and the twist has its intended effect.
 
 use std::collections::BTreeSet;
@@ -8,7 +8,7 @@ use lockstep_scenario::{achieved, check, load, play, Evidence, Program, State};
 
 use super::core_course::is_core;
 
-/// A section of `tests/lessons/changes.txt`.
+/// A section of `tests/data/lesson-changes.txt`.
 struct Change {
     lesson: String,
     kind: String,
@@ -51,7 +51,7 @@ fn root(path: &str) -> PathBuf {
 }
 
 fn changes() -> Vec<Change> {
-    let text = std::fs::read_to_string(root("tests/lessons/changes.txt")).unwrap();
+    let text = std::fs::read_to_string(root("tests/data/lesson-changes.txt")).unwrap();
     let mut changes: Vec<Change> = Vec::new();
     for line in text.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
         if let Some(head) = line.strip_prefix("== ") {
@@ -160,7 +160,7 @@ fn every_goal_and_twist_has_an_entry() {
         missing.extend(wanted.filter(|name| !tried.contains(name)));
     }
     missing.sort();
-    assert!(missing.is_empty(), "not in tests/lessons/changes.txt: {}", missing.join(", "));
+    assert!(missing.is_empty(), "not in tests/data/lesson-changes.txt: {}", missing.join(", "));
 }
 
 #[test]

@@ -115,7 +115,7 @@ fn look(path: &Path) -> Vec<String> {
 #[test]
 fn stage_is_consistent_and_free_of_overlaps() {
     let mut all = support::files("www/lessons");
-    all.extend(support::files("tests/reports"));
+    all.extend(support::files("tests/data/scenarios/reports"));
     assert!(all.len() > 50, "the scenarios are missing");
     let found: Vec<String> = all.iter().flat_map(|path| look(path)).collect();
     let first: Vec<&str> = found.iter().take(20).map(String::as_str).collect();

@@ -14,7 +14,7 @@ const COUNT: usize = 20;
 fn every_drawn_scenario_is_kept_unchanged_and_recorded() {
     for (index, source) in generator::scenarios(SEED, COUNT).iter().enumerate() {
         let name = format!("drawn-{:02}", index + 1);
-        let file = format!("tests/real_broker/drawn/{name}.scn");
+        let file = format!("tests/data/scenarios/drawn/{name}.scn");
         if std::env::var_os("LOCKSTEP_BLESS").is_some() {
             fs::write(path(&file), source).unwrap();
         }

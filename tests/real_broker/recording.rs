@@ -41,7 +41,10 @@ pub static RECORDINGS: LazyLock<Vec<Recording>> = LazyLock::new(|| {
         Recording::parse(&fs::read_to_string(path).unwrap())
             .unwrap_or_else(|| panic!("{} is not a recording", path.display()))
     };
-    support::files_below(&path("tests/real_broker/recordings"), "txt").iter().map(read).collect()
+    support::files_below(&path("tests/data/real_broker/recordings"), "txt")
+        .iter()
+        .map(read)
+        .collect()
 });
 
 /// Resolves a path that is relative to the repository.
@@ -97,7 +100,7 @@ impl Recording {
     }
 
     pub fn is_drawn(&self) -> bool {
-        self.file.starts_with("tests/real_broker/drawn/")
+        self.file.starts_with("tests/data/scenarios/drawn/")
     }
 
     /// The scenario as it is in the repository; `None` if it is missing or invalid.

@@ -20,11 +20,11 @@ fn faults(name: &str, text: &str) -> Vec<String> {
 
 #[test]
 fn regressions_meet_their_expectations() {
-    support::each("tests/scenarios/regressions", 40, faults);
+    support::each("tests/data/scenarios/regressions", 40, faults);
 }
 
 /// `rocketmq/` holds outcomes that were observed on a running RocketMQ or read from its source.
 #[test]
 fn runs_have_the_outcomes_of_rocketmq() {
-    support::each("tests/scenarios/rocketmq", 17, faults);
+    support::each("tests/data/scenarios/rocketmq", 17, faults);
 }

@@ -1,4 +1,4 @@
-//! Public bug reports, replayed. Every file in `tests/reports` is canonically formatted and ends as
+//! Public bug reports, replayed. Every file in `tests/data/scenarios/reports` is canonically formatted and ends as
 //! reported or as RocketMQ's source dictates, with exactly the expected violations. Every report
 //! has a file or a reason for having none.
 
@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 use crate::support;
 
-const REPORTS: &str = "tests/reports";
+const REPORTS: &str = "tests/data/scenarios/reports";
 
 /// Reads a file in the reports folder.
 fn beside(name: &str) -> String {

@@ -194,5 +194,6 @@ fn the_rows_of_every_lesson_agree_with_the_run() {
 
 #[test]
 fn the_rows_of_every_regression_scenario_agree_with_the_run() {
-    each("tests/scenarios", 100, faults);
+    each("tests/data/scenarios/regressions", 100, faults);
+    each("tests/data/scenarios/rocketmq", 17, faults);
 }

@@ -9,7 +9,7 @@ use lockstep_view::routing::{
 use serde_json::Value;
 
 fn cases() -> Vec<Value> {
-    let text = include_str!("../conformance.json");
+    let text = include_str!("../data/conformance/conformance.json");
     let cases: Vec<Value> = serde_json::from_str(text).expect("the collection is JSON");
     cases.into_iter().filter(|case| case["area"] == "routing").collect()
 }

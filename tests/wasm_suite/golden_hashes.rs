@@ -1,5 +1,5 @@
 //! Every lesson has the same run hash natively and in wasm: both are compared with
-//! `tests/golden/hashes.txt`. The hash covers every event and fact.
+//! `tests/data/golden/hashes.txt`. The hash covers every event and fact.
 //!
 //! `LOCKSTEP_BLESS=1 cargo test -p lockstep-tests --test wasm_suite` regenerates the list.
 
@@ -9,7 +9,7 @@ use lockstep_sim::session::Session;
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_texts.rs"));
-const GOLDEN: &str = include_str!("../golden/hashes.txt");
+const GOLDEN: &str = include_str!("../data/golden/hashes.txt");
 
 /// A scenario with the features that draw random numbers or use floating point.
 const RANDOM: (&str, &str) = (
@@ -48,7 +48,8 @@ fn lesson_hashes_match_the_golden_list() {
     let found = hashes();
     #[cfg(not(target_arch = "wasm32"))]
     if std::env::var_os("LOCKSTEP_BLESS").is_some() {
-        std::fs::write(concat!(env!("LOCKSTEP_ROOT"), "/tests/golden/hashes.txt"), &found).unwrap();
+        std::fs::write(concat!(env!("LOCKSTEP_ROOT"), "/tests/data/golden/hashes.txt"), &found)
+            .unwrap();
         return;
     }
     assert_eq!(found, GOLDEN);

@@ -6,7 +6,7 @@ use crate::process::Process;
 use crate::{paths, Error, Result};
 
 /// The versions that have been recorded as released, one per line.
-const FROZEN_VERSIONS: &str = "tests/compat/frozen-versions.txt";
+const FROZEN_VERSIONS: &str = "tests/data/compat/frozen-versions.txt";
 
 /// Cargo's arguments for the test of the public API listing.
 pub const API_TEST: [&str; 5] = ["test", "--package", "xtask", "--test", "public_api"];

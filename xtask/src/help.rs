@@ -123,7 +123,7 @@ build. `.ci/run` includes them.
 const API: &str = "\
 Usage: cargo xtask api
 
-Rewrites tests/compat/public-api.txt from the source, without building the crates,
+Rewrites tests/data/compat/public-api.txt from the source, without building the crates,
 and fails if a released item has changed. Review the diff: the next release freezes
 every line of it.";
 
@@ -160,9 +160,9 @@ page's size, and compares the development build with the release build.
 const PICTURES: &str = "\
 Usage: cargo xtask pictures [NAME...]
 
-Saves screenshots of the existing dist/ in docs/pictures: all that the documentation
-shows, or the named ones, such as `two-runs`. No test compares them. Commit only those
-that a reader would find outdated, because each version stays in the history.";
+Saves screenshots of the existing dist/ in docs/pictures, in both languages: all that the
+guides show, or the named ones, such as `two-runs`. No test compares them. Commit only
+those that a reader would find outdated, because each version stays in the history.";
 
 const FILMSTRIP: &str = "\
 Usage: cargo xtask filmstrip LESSON STEP [OPTIONS]
@@ -215,23 +215,23 @@ Without files, repeats every existing recording. Needs Linux, JDK 17 and Maven.
 
   --release VERSION  4.9.7, 5.3.3 or 5.5.0; may be repeated (default: all three)
   --runs N           runs of each scenario (default 3)
-  --out DIR          write to DIR/VERSION (default: tests/real_broker/recordings)
+  --out DIR          write to DIR/VERSION (default: tests/data/real_broker/recordings)
 
 With --advice, checks the code of the lessons' \"In practice\" blocks against the
-releases that they name, and writes tests/real_broker/advice/checked.txt.
+releases that they name, and writes tests/data/real_broker/advice/checked.txt.
 With --code, it checks the files and commands of the Code pane instead.
 
   --changed          only the blocks that are not in that record
 
 With --labs, unpacks the page's two lab projects, runs each before and after its fix,
-checks its messages, sockets and processes, and writes tests/real_broker/labs.txt.
+checks its messages, sockets and processes, and writes tests/data/real_broker/labs.txt.
 
   --lockstep PROGRAM confirm the predictions with this `lockstep` instead of building it
 
-With --spring, starts the fixtures in tests/real_broker/spring with real Spring starters
+With --spring, starts the fixtures in tests/data/real_broker/spring with real Spring starters
 and binders, and records the effective settings of their consumers and producers.
 
-  --out DIR          write to DIR/KIND (default: tests/real_broker/spring/recordings)";
+  --out DIR          write to DIR/KIND (default: tests/data/real_broker/spring/recordings)";
 
 const ENV: &str = "\
 Usage: eval \"$(cargo xtask env)\"

@@ -31,7 +31,7 @@ const FALSE_VIOLATIONS: [(&str, u32); 2] =
     [("offset-correction.scn", 33_000), ("offset-correction.scn", 63_000)];
 
 fn scenarios() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compat/scenarios")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/data/compat/scenarios")
 }
 
 /// A folder with copies of the frozen scenarios and inputs, and with files that the commands reject.

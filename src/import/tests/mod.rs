@@ -1,4 +1,4 @@
-//! Tests of the importer. The inputs are those of the fuzz corpus, `tests/fuzz/import`, and those
+//! Tests of the importer. The inputs are those of the fuzz corpus, `tests/data/fuzz/import`, and those
 //! in `cases`.
 
 mod accounting;
@@ -22,7 +22,7 @@ use crate::{import, import_sources, Condition, Import, Source, Status, Verdict};
 
 macro_rules! fixtures {
     ($($name:ident $file:literal)*) => {
-        $(const $name: &str = include_str!(concat!("../../../tests/fuzz/import/", $file));)*
+        $(const $name: &str = include_str!(concat!("../../../tests/data/fuzz/import/", $file));)*
         const ALL: &[&str] = &[$($name),*];
     };
 }

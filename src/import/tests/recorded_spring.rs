@@ -87,7 +87,7 @@ fn difference(result: &Import, recorded: &[&str]) -> Option<String> {
 
 #[test]
 fn importer_agrees_with_real_spring() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/real_broker/spring");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/data/real_broker/spring");
     let (mut compared, mut wrong) = (0, Vec::new());
     for (kind, question) in [("starter", "starter"), ("stream", "binder")] {
         for recording in files(&root.join("recordings").join(kind)) {

@@ -35,7 +35,7 @@ mod tests {
 
     #[test]
     fn every_released_lesson_has_a_hash() {
-        for line in include_str!("../../../tests/compat/lessons.txt").lines() {
+        for line in include_str!("../../../tests/data/compat/lessons.txt").lines() {
             let id = line.split('|').next().unwrap_or_default();
             assert!(hashes(id).next().is_some(), "{id}");
         }

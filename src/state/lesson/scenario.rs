@@ -325,7 +325,7 @@ mod tests {
     fn a_released_source_is_still_the_lesson() {
         let id = "09-1-hot-group";
         let current = std::fs::read_to_string(format!("www/lessons/{id}.scn")).unwrap();
-        let released = include_str!("../../../tests/released/09-1-hot-group.scn");
+        let released = include_str!("../../../tests/data/compat/09-1-hot-group.scn");
         assert_ne!(released, current);
         let opened = Scenario::of_link(released, id, &current).unwrap();
         assert_eq!((&*opened.id, opened.changed), (id, None));

@@ -141,7 +141,7 @@ fn the_long_run_has_its_golden_hash() {
     let (mut sliced, mut direct) = (session(LONG_RUN), session(LONG_RUN));
     finish(Seek::to_time(60_000), &mut Runs { first: &mut sliced, second: None });
     direct.run_until(60_000);
-    let golden = include_str!("../../../tests/golden/long-run.txt").trim();
+    let golden = include_str!("../../../tests/data/golden/long-run.txt").trim();
     assert_eq!(format!("{:016x}", direct.hash()), golden);
     assert_eq!(sliced.hash(), direct.hash());
     assert!(direct.event() > 60_000);

@@ -52,10 +52,10 @@ mod rng;
 
 #[test]
 fn track_target_survives_corpus_and_mutations() {
-    mutation::fuzz("track", track, &mutation::files("tests/fuzz/track"));
+    mutation::fuzz("track", track, &mutation::files("tests/data/fuzz/track"));
 }
 
 #[test]
 fn progress_target_survives_corpus_and_mutations() {
-    mutation::fuzz("progress", progress, &mutation::files("tests/fuzz/progress"));
+    mutation::fuzz("progress", progress, &mutation::files("tests/data/fuzz/progress"));
 }

@@ -8,7 +8,7 @@ use super::reported_cases::{diagnosed, kinds};
 use crate::analysis::helpers::scenario;
 
 fn incident(name: &str) -> String {
-    scenario(&format!("tests/analysis/diagnose/incidents/{name}.scn"))
+    scenario(&format!("tests/data/scenarios/incidents/{name}.scn"))
 }
 
 fn overload(per_second: u32, keys: u32, option: &str) -> String {
@@ -22,7 +22,7 @@ fn overload(per_second: u32, keys: u32, option: &str) -> String {
 
 #[test]
 fn each_answer_starts_with_the_expected_remedy() {
-    for line in include_str!("incidents/first-remedies.txt").lines().skip(1) {
+    for line in include_str!("../../data/scenarios/incidents/first-remedies.txt").lines().skip(1) {
         let (name, expected) = line.split_once(' ').unwrap();
         let (diagnosis, report) = diagnosed(&incident(name));
 

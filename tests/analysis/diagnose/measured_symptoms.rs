@@ -75,7 +75,7 @@ fn assert_mentions(text: &str, part: &str) {
 }
 
 fn silent(name: &str) -> String {
-    scenario(&format!("tests/symptoms/silent-{name}.scn"))
+    scenario(&format!("tests/data/scenarios/symptoms/silent-{name}.scn"))
 }
 
 #[test]

@@ -4,7 +4,7 @@ use lockstep_analysis::diagnose::RemedyKind;
 
 use super::reported_cases::diagnosed;
 
-const CHECKED: &str = include_str!("../../real_broker/advice/remedies.txt");
+const CHECKED: &str = include_str!("../../data/real_broker/advice/remedies.txt");
 
 #[track_caller]
 fn assert_prints(report: &str, name: &str) {

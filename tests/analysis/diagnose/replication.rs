@@ -9,7 +9,7 @@ use super::measured_symptoms::{fixed_sources, issues};
 use crate::analysis::helpers::scenario;
 
 fn failover(name: &str) -> String {
-    scenario(&format!("tests/scenarios/rocketmq/failover-{name}.scn"))
+    scenario(&format!("tests/data/scenarios/rocketmq/failover-{name}.scn"))
 }
 
 fn has(text: &str, code: &str) -> bool {
@@ -162,7 +162,7 @@ fn ending_an_incident_changes_no_constant() {
 
 #[test]
 fn strict_locks_without_an_acting_master_are_named() {
-    let text = scenario("tests/scenarios/rocketmq/failover-strict-locks-alone.scn");
+    let text = scenario("tests/data/scenarios/rocketmq/failover-strict-locks-alone.scn");
     assert_fixed_by(&text, "no-lock-quorum", "enableSlaveActingMaster true");
 }
 

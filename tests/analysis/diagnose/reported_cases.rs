@@ -10,7 +10,7 @@ use lockstep_scenario::{load, play};
 use crate::analysis::helpers::scenario;
 
 pub(super) fn case(name: &str) -> String {
-    scenario(&format!("tests/analysis/diagnose/cases/{name}.scn"))
+    scenario(&format!("tests/data/scenarios/diagnoses/{name}.scn"))
 }
 
 /// The diagnosis of a run and its report in English.
@@ -301,7 +301,7 @@ fn outcomes_of_older_releases_have_their_own_cause_and_a_fix() {
         ("deployments/broadcasting-first-pull", "initial-offset-skips-messages", ConsumeFromFirst),
     ] {
         let (diagnosis, report) =
-            diagnosed(&scenario(&format!("tests/scenarios/regressions/{file}.scn")));
+            diagnosed(&scenario(&format!("tests/data/scenarios/regressions/{file}.scn")));
         assert_eq!(codes(&diagnosis), [code], "{report}");
         assert_eq!(kinds(&diagnosis.issues[0]).first(), Some(&remedy), "{report}");
     }

@@ -170,12 +170,12 @@ fn fixes_use_only_settings_of_the_modelled_release() {
 
 #[test]
 fn a_response_that_nobody_received_names_the_consumer_that_had_died() {
-    let text = scenario("tests/analysis/diagnose/incidents/dead-receiver.scn");
+    let text = scenario("tests/data/scenarios/incidents/dead-receiver.scn");
     assert_states(&page(&text, 40_000, "A1"), &["c1 died while it was waiting for messages"], &[]);
 }
 
 #[test]
 fn a_message_from_before_the_chosen_start_says_why_it_was_delivered() {
-    let text = scenario("tests/analysis/diagnose/incidents/start-ignored.scn");
+    let text = scenario("tests/data/scenarios/incidents/start-ignored.scn");
     assert_states(&page(&text, 100_000, "M1"), &["consumeFromWhere of g had no effect"], &[]);
 }

@@ -4,7 +4,7 @@ use super::refinements::{assert_states, page};
 use crate::analysis::helpers::scenario;
 
 fn failover(name: &str) -> String {
-    scenario(&format!("tests/scenarios/rocketmq/failover-{name}.scn"))
+    scenario(&format!("tests/data/scenarios/rocketmq/failover-{name}.scn"))
 }
 
 #[test]

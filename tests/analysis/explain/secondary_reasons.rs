@@ -137,7 +137,7 @@ fn failed_ack_reports_the_crash_and_suggests_a_restart() {
 fn message_waits_for_a_deleted_message_in_flight() {
     let path = concat!(
         env!("LOCKSTEP_ROOT"),
-        "/tests/scenarios/regressions/retries/a-deleted-message-becomes-no-dead-letter.scn"
+        "/tests/data/scenarios/regressions/retries/a-deleted-message-becomes-no-dead-letter.scn"
     );
     let text = std::fs::read_to_string(path).unwrap();
     let behind = reason_at(&text, 110_000, "B17");
@@ -162,7 +162,7 @@ fn message_waits_for_a_deleted_message_in_flight() {
 fn ack_lost_on_a_full_disk_reports_the_disk() {
     let path = concat!(
         env!("LOCKSTEP_ROOT"),
-        "/tests/scenarios/regressions/storage/an-ack-on-a-full-disk.scn"
+        "/tests/data/scenarios/regressions/storage/an-ack-on-a-full-disk.scn"
     );
     let text = std::fs::read_to_string(path).unwrap();
     for thing in ["A1", "q0", "c1", "group G"] {

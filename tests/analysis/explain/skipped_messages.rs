@@ -39,7 +39,7 @@ fn repair_of_start(text: &str) -> Vec<(String, Vec<Change>)> {
 
 #[test]
 fn pop_group_does_not_get_the_classic_start_offset_fix() {
-    let report = scenario("tests/reports/R56-pop.scn");
+    let report = scenario("tests/data/scenarios/reports/R56-pop.scn");
     let (session, fact_index) = run_to(&report, 20_000);
     let group = session.world().shared.names.group("cold");
     let run = lockstep_analysis::explain::Run::of(&session, &fact_index);
@@ -104,7 +104,7 @@ fn rewound_message_waits_for_the_pending_reset() {
     assert_eq!(reason_of(&lesson, 16_000, "A7"), Reason::ResetPending { offset: 4, drops: None });
     assert_eq!(reason_of(&lesson, 16_000, "A4"), Reason::Done);
     assert_eq!(reason_of(&lesson, 30_000, "A7"), Reason::Done);
-    let report = scenario("tests/reports/R61-handler-15s.scn");
+    let report = scenario("tests/data/scenarios/reports/R61-handler-15s.scn");
     for at_ms in [21_500, 26_100, 30_900] {
         let why = reason_of(&report, at_ms, "A7");
         let Reason::ResetPause { until_ms: 31_000, .. } = why else { panic!("{at_ms}: {why:?}") };
@@ -266,7 +266,7 @@ run until 60s
 
 #[test]
 fn filtered_message_reports_the_receiver_that_filtered_it() {
-    let text = scenario("tests/reports/R53-grpc.scn");
+    let text = scenario("tests/data/scenarios/reports/R53-grpc.scn");
     let one = at(&text, 30_000, "B1");
     assert_eq!(one.1.rule, Rule::ReceiveFilter);
     let of = |c: &Command| match c {
@@ -279,7 +279,7 @@ fn filtered_message_reports_the_receiver_that_filtered_it() {
     let reported = |f: &Finding| matches!(f.problem, Problem::Subscriptions { pop: true, .. });
     assert!(findings(&text).iter().any(reported));
 
-    let push = scenario("tests/reports/R53-push.scn");
+    let push = scenario("tests/data/scenarios/reports/R53-push.scn");
     let one = at(&push, 30_000, "B1");
     assert_eq!(one.1.rule, Rule::TagFilter);
     let members: Vec<String> = commands(&one).iter().filter_map(of).collect();

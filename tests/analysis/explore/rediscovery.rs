@@ -29,9 +29,9 @@ const CASES: &[(&str, Goal, &[&str])] = &[
     ("www/lessons/10-1-key-shared", Goal::Order, &["at 2s A1 fails once"]),
     ("www/lessons/10-3-sessions", Goal::Order, &["at 2s A3 fails once"]),
     ("www/lessons/10-5-active-consumer-stops", Goal::OneOwner, &["at 4s c1 stops"]),
-    ("tests/reports/R17-jump-hash", Goal::Order, &["at 4s T 8 queues"]),
-    ("tests/reports/R25-5.0-max-2", Goal::Order, &["at 2s A1 fails always"]),
-    ("tests/reports/R72-retry-topic", Goal::Order, &["at 0 A1 fails once"]),
+    ("tests/data/scenarios/reports/R17-jump-hash", Goal::Order, &["at 4s T 8 queues"]),
+    ("tests/data/scenarios/reports/R25-5.0-max-2", Goal::Order, &["at 2s A1 fails always"]),
+    ("tests/data/scenarios/reports/R72-retry-topic", Goal::Order, &["at 0 A1 fails once"]),
 ];
 
 /// Drops the lesson text and expectations, which may name a consumer that a fault line starts.

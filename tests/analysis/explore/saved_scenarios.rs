@@ -55,7 +55,9 @@ fn title_cannot_add_statements() {
 #[test]
 fn counterexamples_of_the_corpus_pass_check() {
     let mut checked = 0;
-    for (name, text) in [support::texts("www/lessons"), support::texts("tests/reports")].concat() {
+    for (name, text) in
+        [support::texts("www/lessons"), support::texts("tests/data/scenarios/reports")].concat()
+    {
         let search = Search::new(&text, Options::default().with_goals(&Goal::ALL)).unwrap();
         if search.events() > 5_000 {
             continue;

@@ -18,13 +18,13 @@ use lockstep_sim::session::Session;
 use crate::support;
 
 /// Folder of the public reports.
-pub const REPORTS: &str = "tests/reports";
+pub const REPORTS: &str = "tests/data/scenarios/reports";
 /// Folder of the lessons.
 pub const LESSONS: &str = "www/lessons";
 /// Folder with one scenario for each symptom of the troubleshooting checklist.
-pub const SYMPTOMS: &str = "tests/symptoms";
+pub const SYMPTOMS: &str = "tests/data/scenarios/symptoms";
 /// Folder of the regression scenarios.
-pub const REGRESSIONS: &str = "tests/scenarios/regressions";
+pub const REGRESSIONS: &str = "tests/data/scenarios/regressions";
 
 /// A scenario file of the corpus.
 pub struct Scenario {

@@ -91,7 +91,7 @@ test('the manifest is exported, as bundlers expect', () => {
 });
 
 test('facts and violations are those of the command line, for a lesson and the compatibility scenarios', () => {
-  const folder = inCheckout('tests/compat/scenarios');
+  const folder = inCheckout('tests/data/compat/scenarios');
   const files = [POISON, ...readdirSync(folder).filter((name) => name.endsWith('.scn')).map((name) => join(folder, name))];
   const runs = inNode(async ({ load }, sources) => {
     const all = await Promise.all(sources.map(load));

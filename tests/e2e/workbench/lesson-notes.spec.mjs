@@ -120,7 +120,7 @@ test('a link to an edited lesson keeps the tab and leads back to the original', 
 });
 
 /** The edit that solves each exercise, from the list of the native tests. */
-const SOLUTIONS = readFileSync(new URL('../../lessons/changes.txt', import.meta.url), 'utf8')
+const SOLUTIONS = readFileSync(new URL('../../data/lesson-changes.txt', import.meta.url), 'utf8')
   .split(/^== /m)
   .slice(1)
   .map((section) => section.trimEnd().split('\n'))

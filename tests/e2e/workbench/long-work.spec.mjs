@@ -6,7 +6,7 @@ const read = (path) => readFileSync(new URL(`../${path}`, import.meta.url), 'utf
 const SOURCE = read('long-run.scn');
 const END_MS = 60_000;
 /** The engine's hash at the end of that run, verified by a native test. */
-const END_HASH = read('../golden/long-run.txt').trim();
+const END_HASH = read('../data/golden/long-run.txt').trim();
 
 test.use({ reducedMotion: 'reduce' });
 

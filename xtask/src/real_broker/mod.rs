@@ -25,7 +25,7 @@ pub fn record(options: &Options) -> Result<ExitCode> {
     let mut complete = true;
     for release in &options.releases {
         println!("== RocketMQ {release}");
-        let committed = paths::root().join("tests/real_broker/recordings").join(release);
+        let committed = paths::root().join("tests/data/real_broker/recordings").join(release);
         let files = if files.is_empty() { recorded_files(&committed)? } else { files.clone() };
         let out = match &options.out {
             Some(out) => path::absolute(out.join(release))?,
@@ -44,7 +44,15 @@ fn record_release(release: &str, runs: u32, files: &[PathBuf], out: &Path) -> Re
     let (plans, cluster) = (scratch.join("plans"), scratch.join("cluster"));
     fs::create_dir_all(&plans)?;
     let planned = Process::new("cargo")?
-        .args(["run", "--quiet", "--example", "real_broker_plan", "--"])
+        .args([
+            "run",
+            "--quiet",
+            "--package",
+            "lockstep-tests",
+            "--example",
+            "real_broker_plan",
+            "--",
+        ])
         .args([&plans])
         .args(files)
         .run_interactive()?;

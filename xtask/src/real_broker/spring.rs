@@ -89,7 +89,7 @@ fn output_directory(args: &[&str]) -> Result<PathBuf> {
 }
 
 fn directory() -> PathBuf {
-    paths::root().join("tests/real_broker/spring")
+    paths::root().join("tests/data/real_broker/spring")
 }
 
 #[cfg(test)]

@@ -23,9 +23,9 @@ use resolve::Resolver;
 use serde_json::Value;
 use source::{Read, NATIVE, WASM};
 
-const CURRENT: &str = "tests/compat/public-api.txt";
+const CURRENT: &str = "tests/data/compat/public-api.txt";
 /// Only `cargo xtask compat --freeze` changes it.
-const RELEASED: &str = "tests/compat/public-api-released.txt";
+const RELEASED: &str = "tests/data/compat/public-api-released.txt";
 
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap()

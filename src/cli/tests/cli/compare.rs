@@ -164,7 +164,7 @@ fn run_beyond_the_event_limit_is_reported_within_2_gb() {
 
 #[test]
 fn a_late_attempt_leaves_a_message_acknowledged() {
-    let source = include_str!("../../../../tests/analysis/diagnose/cases/stale-repeat.scn");
+    let source = include_str!("../../../../tests/data/scenarios/diagnoses/stale-repeat.scn");
     let out = Folder::new(&[("a.scn", source)]).run("compare a.scn --with model-5.5").out;
     assert_contains(&out, "A1\n    Run 1: acknowledged at 01:10.120");
 }

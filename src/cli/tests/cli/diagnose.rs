@@ -67,7 +67,7 @@ fn json_counts_violations_of_an_order_that_is_not_guaranteed() {
 
 #[test]
 fn a_symptom_is_reported_with_its_cause_in_json_and_in_both_languages() {
-    let source = include_str!("../../../../tests/symptoms/silent-duplicates.scn");
+    let source = include_str!("../../../../tests/data/scenarios/symptoms/silent-duplicates.scn");
     let folder = Folder::new(&[("a.scn", source)]);
     let result = folder.run("diagnose --json a.scn").exits(1).result();
     assert_eq!(column(&result["findings"], "code"), json!(["shutdown-did-not-wait"]));

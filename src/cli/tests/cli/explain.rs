@@ -131,8 +131,8 @@ fn consumers_with_one_client_id_both_hold_the_lock() {
 #[test]
 fn a_wait_names_the_dead_holder_or_the_queue_as_its_limit() {
     let folder = Folder::new(&[
-        ("dead.scn", include_str!("../../../../tests/analysis/diagnose/cases/dead-holder.scn")),
-        ("burst.scn", include_str!("../../../../tests/analysis/diagnose/cases/burst.scn")),
+        ("dead.scn", include_str!("../../../../tests/data/scenarios/diagnoses/dead-holder.scn")),
+        ("burst.scn", include_str!("../../../../tests/data/scenarios/diagnoses/burst.scn")),
     ]);
     for (arguments, note) in [
         ("dead.scn --at 40s A1", "c1 has died. Until the proxy notices"),

@@ -296,8 +296,9 @@ fn other_groups_show_local_offsets_and_unique_marks() {
 
 #[test]
 fn delayed_half_and_rejected_messages_are_counted() {
-    let text =
-        include_str!("../../../../tests/scenarios/regressions/producers/five-types-of-topics.scn");
+    let text = include_str!(
+        "../../../../tests/data/scenarios/regressions/producers/five-types-of-topics.scn"
+    );
     let view = stage(text, 7_500, 8);
     let folded: Vec<_> =
         view.folded.iter().map(|t| (&*t.name, t.stored, t.scheduled, t.halves)).collect();

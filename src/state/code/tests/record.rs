@@ -9,7 +9,7 @@ use lockstep_sim::model::Version;
 
 use super::{all_code, built_in, finished, named, Code, Part, ODD_NAME};
 
-const RECORD: &str = "tests/real_broker/advice/checked-code.txt";
+const RECORD: &str = "tests/data/real_broker/advice/checked-code.txt";
 const LIST: &str = "target/real-broker/code.txt";
 
 /// Returns each piece of code under the heading that the advice check reads.

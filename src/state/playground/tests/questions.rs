@@ -68,7 +68,7 @@ fn the_final_counters_equal_the_summary() {
 /// A `#what-if=` link has only the id.
 #[test]
 fn every_released_question_keeps_its_id_and_outcome() {
-    for line in include_str!("../../../../tests/compat/questions.txt").lines() {
+    for line in include_str!("../../../../tests/data/compat/questions.txt").lines() {
         let (id, outcome) = line.split_once(' ').unwrap();
         let question = Question::with_id(id).unwrap_or_else(|| panic!("{id} is missing"));
 

@@ -4,7 +4,7 @@
 
 use super::*;
 
-const SAMPLE: &str = include_str!("../../../../tests/fuzz/track/slides.track");
+const SAMPLE: &str = include_str!("../../../../tests/data/fuzz/track/slides.track");
 
 #[test]
 fn a_file_and_a_link_lose_nothing() {
@@ -29,7 +29,8 @@ fn a_track_is_saved_in_the_lowest_version_that_holds_it() {
 
 #[test]
 fn a_teachers_lesson_can_have_a_fix_and_a_takeaway() {
-    let track = Track::parse(include_str!("../../../../tests/fuzz/track/own-fix.track")).unwrap();
+    let track =
+        Track::parse(include_str!("../../../../tests/data/fuzz/track/own-fix.track")).unwrap();
     assert_eq!((track.items[1].ending, track.address()), (Ending::ALL, Some("example.com/x")));
 }
 

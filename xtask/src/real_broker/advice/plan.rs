@@ -10,7 +10,7 @@ use crate::{paths, Error, Result};
 
 /// Returns the path of a file in the folder of the promises, the faulty blocks and the record.
 pub fn data_file(name: &str) -> PathBuf {
-    paths::root().join("tests/real_broker/advice").join(name)
+    paths::root().join("tests/data/real_broker/advice").join(name)
 }
 
 /// The input of the driver. Lessons with the same block share a job.

@@ -17,7 +17,7 @@ const HEADER: &str = "\
 const DIGEST_BYTES: usize = 8;
 
 pub(super) fn path() -> PathBuf {
-    paths::root().join("tests/real_broker/labs.txt")
+    paths::root().join("tests/data/real_broker/labs.txt")
 }
 
 /// Returns the record that a successful check of the repository's labs writes.

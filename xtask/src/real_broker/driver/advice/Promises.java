@@ -3,7 +3,7 @@ package lockstep;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Runs a shell section and checks its promise. {@code tests/real_broker/advice/promises.txt} describes them. */
+/** Runs a shell section and checks its promise. {@code tests/data/real_broker/advice/promises.txt} describes them. */
 final class Promises {
     private static final int QUEUES = 2;
     private static final int MESSAGES = 3;
