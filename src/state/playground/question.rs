@@ -1,5 +1,5 @@
 //! The ready questions of "What if…?". Each is a file of statements to add to the playground's own
-//! scenario; `docs/playground.md` describes the format.
+//! scenario; `docs/extending.md` describes the format.
 
 use lockstep_scenario::load;
 use lockstep_sim::base::ids::Ms;
