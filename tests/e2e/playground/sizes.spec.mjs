@@ -89,3 +89,14 @@ for (const [position, [name, sizes]] of Object.entries(WINDOWS).entries()) {
     });
   });
 }
+
+test('the title is not shortened on a laptop or a tablet', async ({ page }) => {
+  await page.goto('./#playground');
+  const title = page.locator('.page-header .scenario-title');
+  await expect(title).toHaveText('Playground');
+
+  for (const width of [1024, 1180, 1280, 1366]) {
+    await page.setViewportSize({ width, height: 720 });
+    await expect.poll(() => title.evaluate((element) => element.scrollWidth - element.clientWidth), `at ${width} px`).toBe(0);
+  }
+});
