@@ -44,7 +44,7 @@ async function record() {
     await page.waitForTimeout(350);
     await button.click();
   }
-  await page.waitForTimeout(5500);
+  await page.waitForTimeout(13_500);
   await devtools.send('Page.stopScreencast');
   await browser.close();
   return frames;
