@@ -63,7 +63,7 @@ async function problems(page, screenshot, { theme, locale }) {
   return found;
 }
 
-/** Waits until the page is at rest and painted correctly, and returns its screenshot. */
+/** Waits until the page is at rest and painted correctly. */
 export async function expectPainted(page, display) {
   const capture = () => page.screenshot({ animations: 'disabled' });
   let screenshot;
@@ -74,5 +74,4 @@ export async function expectPainted(page, display) {
       return screenshot.equals(previous) ? problems(page, screenshot, display) : ['the page is still changing'];
     })
     .toEqual([]);
-  return screenshot;
 }

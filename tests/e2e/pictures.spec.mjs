@@ -1,6 +1,4 @@
-// Scenes of the page in both themes, languages and widths. `cargo xtask pictures` runs these tests
-// and saves the screenshots that the documentation shows.
-import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
+// Scenes of the page in both themes, languages and widths.
 import { expectPainted } from './appearance.mjs';
 import { expect, openText, test, until } from './page.mjs';
 import { ORDERED, SIMPLE } from './second-stack.mjs';
@@ -63,30 +61,15 @@ const scenes = [
   { name: 'picker', open: picker, size: wide, theme: 'dark', locale: 'en-US' },
 ];
 
-const docs = new URL('../../docs/', import.meta.url);
-
-/** Returns the scenes to save: those named, or with `all` those that a document shows. */
-function scenesToSave(request) {
-  const names = scenes.map(({ name }) => name);
-  const documents = readdirSync(docs).filter((file) => file.endsWith('.md')).map((file) => readFileSync(new URL(file, docs), 'utf8'));
-  const isShown = (name) => documents.some((document) => document.includes(`pictures/${name}.png`));
-  const wanted = request === 'all' ? names.filter(isShown) : request.split(',');
-  const unknown = wanted.find((name) => !names.includes(name));
-  if (unknown !== undefined) throw new Error(`There is no picture "${unknown}". Choose from: ${names.join(', ')}.`);
-  return scenes.filter(({ name }) => wanted.includes(name));
-}
-
 /** Two of the eight variants of the main scene have every theme, language and width between them. */
 const isSampled = ({ name }) => !name.startsWith('main-') || ['main-dark-zh-1440', 'main-light-en-390'].includes(name);
-const save = process.env.LOCKSTEP_SAVE_PICTURES;
 
-for (const { name, open, size, theme, locale } of save ? scenesToSave(save) : sample(scenes, isSampled)) {
+for (const { name, open, size, theme, locale } of sample(scenes, isSampled)) {
   test.describe(name, () => {
     test.use({ viewport: size, colorScheme: theme, locale, reducedMotion: 'reduce', chosenScreen: 'workbench' });
     test('is laid out and painted', async ({ page }) => {
       await open(page);
-      const screenshot = await expectPainted(page, { theme, locale });
-      if (save) writeFileSync(new URL(`pictures/${name}.png`, docs), screenshot);
+      await expectPainted(page, { theme, locale });
     });
   });
 }

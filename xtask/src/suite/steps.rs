@@ -207,7 +207,7 @@ pub fn browser_tests(profile: Profile, scope: Scope, args: &[&str]) -> Result<Co
 /// Runs the spec of the documentation's scenes and makes it save their screenshots.
 pub fn save_pictures(names: &[&str]) -> Result<Counts> {
     let url = static_server::start(paths::dist())?;
-    let process = playwright(Profile::Release, &url, &["pictures.spec.mjs"])?;
+    let process = playwright(Profile::Release, &url, &["guide-pictures.spec.mjs"])?;
     let names = if names.is_empty() { "all".to_owned() } else { names.join(",") };
     run(process.env("LOCKSTEP_SAVE_PICTURES", names), Runner::Playwright)
 }
