@@ -61,7 +61,9 @@ fn point(
 ) {
     let metrics = picture.metrics;
     let (px, line) = (Style::Callout.measuring_px(metrics.px), metrics.line() + 2.0);
-    let room = room_around(picture, subject);
+    let mut room = room_around(picture, subject);
+    room.taken.extend(arrows(picture));
+
     let size = |lines: &[&str]| {
         let w = lines.iter().map(|line| width(line, px)).fold(0.0, f64::max) + metrics.px * 1.2;
         (w, lines.len() as f64 * line + metrics.px * 0.6)
@@ -76,11 +78,10 @@ fn point(
     };
 
     // On the card of another client, it would seem to describe that one.
-    let clear_room = |avoids_arrows: bool, wires: &[Rect]| {
-        let avoided = picture.anchors().filter(|(anchor, rect)| match anchor {
-            Anchor::Consumer(_) | Anchor::Producer(_) => rect.overlap(&subject) == 0.0,
-            Anchor::Arrow => avoids_arrows,
-            _ => false,
+    let clear_room = |wires: &[Rect]| {
+        let avoided = picture.anchors().filter(|(anchor, rect)| {
+            let is_client = matches!(anchor, Anchor::Consumer(_) | Anchor::Producer(_));
+            is_client && rect.overlap(&subject) == 0.0
         });
         let taken = avoided.map(|(_, rect)| rect).chain(&room.taken).chain(wires);
         Room { taken: taken.copied().collect(), ..room }
@@ -93,15 +94,14 @@ fn point(
         places.min_by_key(|(rect, ..)| room.distance(*rect))
     };
 
-    let off_wires = clear_room(true, &picture.stroked);
-    let off_arrows = clear_room(true, &[]);
+    let off_wires = clear_room(&picture.stroked);
+    let off_clients = clear_room(&[]);
     let is_near = |rect: Rect| f64::from(room.distance(rect)) <= NEAR_EM * metrics.px;
     let placed = point_within(&off_wires, NEAR_STEPS)
         .or_else(|| detached(&off_wires).filter(|(rect, ..)| is_near(*rect)))
-        .or_else(|| point_within(&off_arrows, NEAR_STEPS))
-        .or_else(|| point_within(&clear_room(false, &[]), NEAR_STEPS))
+        .or_else(|| point_within(&off_clients, NEAR_STEPS))
         .or_else(|| point_within(&room, MAX_STEPS))
-        .or_else(|| detached(&off_arrows))
+        .or_else(|| detached(&off_clients))
         .or_else(|| detached(&room));
 
     // A picture that scrolls can grow instead.
@@ -133,14 +133,17 @@ pub(super) fn room_around(picture: &Picture, subject: Rect) -> Room {
 
     // In an open broker, the arrows are the path that the step is about.
     let is_broker_open = picture.at(&Anchor::Log).is_some();
-    let arrows = picture.anchors().filter(|(anchor, _)| is_broker_open && *anchor == Anchor::Arrow);
-    let content = content.chain(arrows.map(|(_, rect)| *rect));
+    let content = content.chain(arrows(picture).filter(|_| is_broker_open));
 
     Room {
         whole: picture.metrics.whole().grown(-2.0),
         taken: content.chain(controls).chain([subject]).collect(),
         subject,
     }
+}
+
+fn arrows(picture: &Picture) -> impl Iterator<Item = Rect> + '_ {
+    picture.anchors().filter(|(anchor, _)| *anchor == Anchor::Arrow).map(|(_, rect)| *rect)
 }
 
 /// Returns a text on one line, and on two if it can be broken.

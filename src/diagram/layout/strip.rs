@@ -115,11 +115,9 @@ fn overflow(picture: &mut Picture, count: usize, token: Rect, side: Align) {
     let px = picture.metrics.px;
     let w = width(&text, px) + px / 2.0;
     let h = px * BADGE_EM;
-    let x = if side == Align::Start {
-        token.x - SLIVER_W - 2.0
-    } else {
-        token.right() + SLIVER_W + 2.0 - w
-    };
+
+    // The gap beside the token is for the markers of offsets.
+    let x = if side == Align::Start { token.x } else { token.right() - w };
     picture.add(Shape::Overflow(text), Rect { x, y: token.bottom() - h * 0.8, w, h });
 }
 

@@ -1,8 +1,8 @@
-//! Callouts and wires keep clear of the diagram's texts.
+//! Callouts and wires keep clear of the diagram's texts, and callouts of its arrows.
 
 use kurbo::{BezPath, PathEl, Point};
 
-use super::super::layout::{Picture, Shape, Style};
+use super::super::layout::{Anchor, Area as _, Picture, Shape, Style};
 use super::super::scene::Cue;
 use super::{texts, Player, LESSONS, VIEWPORTS};
 use crate::i18n::Locale;
@@ -46,6 +46,16 @@ pub(super) fn crossed_texts(picture: &Picture) -> Vec<String> {
     crossed
 }
 
+fn hides_arrow(picture: &Picture) -> bool {
+    let is_callout = |shape: &Shape| matches!(shape, Shape::Text(Style::Callout, ..));
+    let mut callouts = picture.items.iter().filter(|item| is_callout(&item.shape));
+
+    callouts.any(|callout| {
+        let mut arrows = picture.anchors().filter(|(anchor, _)| *anchor == Anchor::Arrow);
+        arrows.any(|(_, arrow)| arrow.overlap(&callout.rect) > 0.0)
+    })
+}
+
 #[test]
 fn no_callout_or_wire_covers_a_text_in_any_lesson() {
     let (mut found, mut callouts) = (Vec::new(), 0);
@@ -58,6 +68,8 @@ fn no_callout_or_wire_covers_a_text_in_any_lesson() {
                 for viewport in &VIEWPORTS[..3] {
                     let picture = Picture::of(&scene, &cue, *viewport, locale);
                     let mut faults = crossed_texts(&picture);
+                    faults.extend(hides_arrow(&picture).then(|| "a hidden arrow".to_owned()));
+
                     let mut added = texts(&picture);
                     for text in texts(&Picture::of(&scene, &bare, *viewport, locale)) {
                         match added.iter().position(|other| *other == text) {
