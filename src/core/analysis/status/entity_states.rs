@@ -107,7 +107,7 @@ pub(crate) fn lock(run: &Run<'_>, queue: MessageQueue, group: GroupId) -> Option
     }
     let Some(lock) = broker.locks.get(group, queue) else { return Some(LockState::Free) };
     let owner = lock.owner;
-    let until_ms = lock.last_update_ms + world.shared.model.rebalance_lock_max_live_time_ms;
+    let until_ms = lock.lease_end_ms(&world.shared.model);
     let status = world.clients.get(owner.index()).map(|p| p.status());
     let gone = status.is_none_or(|s| matches!(s, Status::Ended(_)));
     Some(match clocks::over_since(run, Party::Broker(broker.id), until_ms) {

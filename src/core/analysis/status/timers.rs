@@ -45,7 +45,7 @@ pub(crate) fn timer(run: &Run<'_>, part: Part) -> TimerState {
     let until = match part {
         Part::Lease { queue, group } => {
             let lock = world.serving(queue).and_then(|b| b.locks.get(group, queue));
-            lock.map(|l| l.last_update_ms + model.rebalance_lock_max_live_time_ms)
+            lock.map(|lock| lock.lease_end_ms(model))
         }
         Part::ClientLock { queue, group } => {
             let entry = ownership::holder(world, group, queue).filter(|(_, entry)| entry.locked);

@@ -161,8 +161,7 @@ fn of_queue(run: &Run<'_>, group: Option<GroupId>, queue: MessageQueue) -> Vec<V
         return values;
     }
     if let Some(lock) = world.serving(queue).and_then(|broker| broker.locks.get(group, queue)) {
-        let live_ms = world.shared.model.rebalance_lock_max_live_time_ms;
-        let left_ms = lock.last_update_ms + live_ms - world.now_ms();
+        let left_ms = lock.lease_end_ms(&world.shared.model) - world.now_ms();
         // An expired lock has no owner.
         if left_ms >= 0 {
             values.push(value(ValueName::LockOwner, Amount::Client(lock.owner)));

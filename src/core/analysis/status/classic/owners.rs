@@ -41,7 +41,7 @@ pub(super) fn lock_of_another(
     asks: Option<ClientId>,
 ) -> Option<Reason> {
     let lock = world.serving(queue)?.locks.get(group, queue)?;
-    let until_ms = lock.last_update_ms + world.shared.model.rebalance_lock_max_live_time_ms;
+    let until_ms = lock.lease_end_ms(&world.shared.model);
     let identity = |client| world.shared.names.identity(client);
     if asks.map(identity) == Some(identity(lock.owner)) || until_ms < world.now_ms() {
         return None;
