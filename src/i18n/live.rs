@@ -4,7 +4,7 @@ crate::catalogue! {
     /// Texts of the playground's controls.
     LiveText;
     plain {
-        what_if = "What if?", "如果…？";
+        what_if = "What if?", "如果……？";
         what_if_hint = "Continue this run with your own actions", "从此刻起，用你自己的操作继续运行";
         back_to_lesson = "Back to the lesson", "返回课程";
         import = "Import", "导入";

@@ -7,10 +7,10 @@ use lockstep_sim::runtime::names::TopicUse;
 use yew::prelude::*;
 
 use crate::i18n::compare::CompareText;
+use crate::i18n::keys::KeysText;
 use crate::i18n::number;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::shell::Shell;
-use crate::i18n::stage::StageText;
 use crate::i18n::timeline::{TimelineText, TransportText};
 use crate::i18n::Locale;
 use crate::platform::paint::Timed;
@@ -163,7 +163,7 @@ fn Tools(props: &ToolsProps) -> Html {
                 { item(own.next_bookmark(), ".", Msg::SeekBookmark(true)) }
             </div>
             <hr />
-            { item(StageText(*locale).legend(), "L", Msg::ToggleLegend) }
+            { item(KeysText(*locale).legend(), "L", Msg::ToggleLegend) }
             { item(CompareText(*locale).open_menu(), "C", Msg::ToggleCompare) }
         </Menu>
     }
