@@ -28,7 +28,9 @@ export function diagramFaults(sizes) {
     const meets = (b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
     for (const b of inks.slice(0, index).filter(meets)) found.push(`"${a.text.textContent}" overlaps "${b.text.textContent}"`);
   });
-  for (const { width, height } of all('.diagram-scroll .scene .token-body').map((body) => body.getBBox())) {
+  // A message that is being sent waits on its wire, at the size at which it travels.
+  const resting = all('.diagram-scroll .scene .token-body').filter((body) => !body.closest('.tok:not([data-of]) > .is-initialised'));
+  for (const { width, height } of resting.map((body) => body.getBBox())) {
     // The outline adds up to 2 px.
     if (width + 2 < wanted.token[0] || height + 2 < wanted.token[1]) found.push(`a token is ${width} x ${height}`);
   }

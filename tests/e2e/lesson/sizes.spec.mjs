@@ -34,8 +34,8 @@ function captionFaults(wanted) {
   const [whole, body] = ['.caption', '.caption-body'].map((selector) => document.querySelector(selector));
   if (box(whole).height !== wanted.captionArea) found.push(`the caption area is ${box(whole).height} px high`);
   if (body.scrollHeight > body.clientHeight + 1 || body.scrollWidth > body.clientWidth + 1) found.push('the caption does not fit');
-  // The view switch counts as one.
-  const controls = all('button, a[href], input, select').filter((control) => !control.closest('.diagram, #view-menu > [aria-pressed=false]'));
+  // The view switch counts as one, and Code comes in addition to the limit.
+  const controls = all('button, a[href], input, select').filter((control) => !control.closest('.diagram, .code-button, #view-menu > [aria-pressed=false]'));
   if (controls.length > 15) found.push(`${controls.length} controls`);
   return found;
 }

@@ -76,7 +76,7 @@ test('a teacher adds a text slide and chooses the ending of a lesson', { tag: '@
   await dialog.getByRole('checkbox', { name: 'Fixed run' }).check();
   await dialog.getByLabel('Note: Fixed run').fill('Watch.');
   await page.reload();
-  await (await openDialog(page, 'Tracks')).getByRole('button', { name: /^Untitled track/ }).click();
+  await dialog.getByRole('button', { name: /^Untitled track/ }).click();
   const slide = `slide ${MARKUP}\ntext One\ntext 第二\naddress https://example.com/"<b>\nnote Welcome.\n`;
   expect(String((await download(page, 'Save as file')).bytes)).toBe(`track 2\n\n${slide}\nlesson ${LESSON}\nending fix\nnote fix Watch.\n`);
   await present(page);
