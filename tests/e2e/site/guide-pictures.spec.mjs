@@ -25,9 +25,9 @@ async function send(page, ...labels) {
 
 async function crashOwner(page) {
   await page.goto('./#playground');
-  await send(page, 'A1', 'B1');
+  await send(page, 'A1', 'B1', 'A2');
   await button(page, /^(Crash|崩溃) c1$/).click();
-  await button(page, /^(Send|发送) A2/).click();
+  await button(page, /^(Send|发送) A3/).click();
   await expect(page.getByTestId('fix-it')).toBeVisible();
   await pauseAtRest(page);
 }
@@ -51,7 +51,7 @@ const TASKS = {
   },
 
   async inside(page) {
-    await openAt(page, 'core-08-poison-message', 'b=3&inside=c1');
+    await openAt(page, 'core-08-poison-message', 't=17400&inside=c1');
     await expect(button(page, /^(Close|关闭)/)).toBeVisible();
   },
 
