@@ -47,7 +47,13 @@ pub(super) fn without_fixes(text: &str) -> Diagnosis {
 fn names(fault: &Fault, issue: &Issue) -> bool {
     let is_mechanism = matches!(
         issue.cause,
-        Cause::QueueReassigned { .. } | Cause::Status { .. } | Cause::AckMissed { .. }
+        Cause::QueueReassigned { .. }
+            | Cause::Status { .. }
+            | Cause::AckMissed { .. }
+            | Cause::Problem {
+                problem: Problem::FallsBehind { .. } | Problem::Held { by: Held::Lost { .. }, .. },
+                ..
+            }
     ) || issue.code() == "two-owners";
     let cause = format!("{:?}", issue.cause);
     fault.causes.iter().any(|name| cause.contains(&format!("{name} ")))

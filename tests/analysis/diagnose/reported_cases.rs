@@ -337,3 +337,17 @@ fn an_uncommitted_message_is_not_said_to_await_consumption() {
     let (_, report) = diagnosed(&case("never-committed"));
     assert!(report.contains("Cause: billing has not committed A1. c1 processed"), "{report}");
 }
+
+#[test]
+fn an_overload_after_a_crash_names_the_missing_consumer() {
+    let (_, report) = diagnosed(&case("overload-after-crash"));
+    assert!(report.contains("c1 is no longer running"), "{report}");
+    assert!(report.contains("Remove `at 35.063s c1 crashes`"), "{report}");
+}
+
+#[test]
+fn a_queue_that_nobody_reads_waits_for_no_handover() {
+    let (diagnosis, report) = diagnosed(&case("release-of-unreadable-queue"));
+    assert!(report.contains("more write queues than read queues"), "{report}");
+    assert!(!format!("{:?}", diagnosis.issues).contains("HandOver"), "{report}");
+}

@@ -259,10 +259,9 @@ impl<'a> Verifier<'a> {
             (one.consumer.is_none(), is_rejected, !one.kind.is_recovery())
         });
 
-        // More capacity does not say what overloaded the consumers for a while.
-        let is_temporary =
-            matches!(&issue.factor, Some(RootFactor::Limit(limit)) if limit.period.is_some());
-        if !is_prevented || is_temporary {
+        // More capacity does not say what overloaded the consumers.
+        let is_overload = matches!(issue.factor, Some(RootFactor::Limit(_)));
+        if !is_prevented || is_overload {
             let mut superseded = scope.superseded_candidates(&bucket.examples).into_iter();
             let made = superseded.find_map(|one| {
                 let best = self.best(bucket.key, one.variants?, Some(one.kind));

@@ -143,6 +143,13 @@ pub(super) fn postponed_release(stalled: &Stalled<'_>) -> Option<Attribution> {
             break;
         }
     }
+
+    // Nobody takes over a queue that was unreadable before its release.
+    let readable = observer.run.world.shared.names.read_queues(stall.queue.topic);
+    if end.is_none() && !readable.contains(&stall.queue) {
+        return None;
+    }
+
     let waited_ms =
         stall.within((observer.at_ms(postponed), observer.end_ms(end.map(|(index, _)| index))));
     if end
