@@ -1,6 +1,6 @@
-//! Public bug reports, replayed. Every file in `tests/data/scenarios/reports` is canonically formatted and ends as
-//! reported or as RocketMQ's source dictates, with exactly the expected violations. Every report
-//! has a file or a reason for having none.
+//! Public bug reports, replayed. Every file in `tests/data/scenarios/reports` is canonically
+//! formatted and ends as reported or as RocketMQ's source dictates, with exactly the expected
+//! violations. Every report has a file or a reason for having none.
 
 use std::path::PathBuf;
 

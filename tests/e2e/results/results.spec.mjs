@@ -60,8 +60,8 @@ test('the results cover the whole run, and an example or its evidence leads to t
   expect(downloads).toEqual(ofPage);
   await expect(page.locator('.stage')).toBeHidden();
   await expect(results(page).getByRole('heading', { level: 1 })).toContainText('a queue stalled');
+  await expect(page.getByTestId('plan')).toContainText(/For now[^]*setMaxReconsumeTimes\(2\)/);
   const finding = page.getByTestId('finding').first();
-  await expect(finding).toContainText('setMaxReconsumeTimes(2)');
   await expect(finding).toContainText('A2');
 
   await finding.getByRole('button', { name: 'Show this moment' }).click();
@@ -86,7 +86,6 @@ test('the code of a change can be copied, and a shared link opens the results', 
   const clipboard = () => page.evaluate(() => navigator.clipboard.readText());
   await openLesson(page, POISON, 1000);
   await showResults(page);
-  await results(page).getByText('2 other changes').click();
   const code = page.locator('.finding-code').first();
   await code.getByRole('button', { name: 'Copy' }).click();
   await expect.poll(clipboard).toBe(await code.locator('pre').textContent());
