@@ -178,7 +178,7 @@ task('10: the requests of a takeover are shown by name', async (page, user) => {
 });
 
 task('11: Java, YAML and mqadmin output are imported', async (page, user) => {
-  const files = ['classic.java', 'stream.yml', 'progress.txt'].map((name) => readFileSync(new URL(`../../fuzz/import/${name}`, import.meta.url), 'utf8'));
+  const files = ['classic.java', 'stream.yml', 'progress.txt'].map((name) => readFileSync(new URL(`../../data/fuzz/import/${name}`, import.meta.url), 'utf8'));
   await user.press(button(page, 'Import your setup…'));
   await user.fill(page.getByRole('textbox', { name: 'Pasted text' }), files.join('\n'));
   await user.press(button(page, 'Run this scenario'));

@@ -32,7 +32,7 @@ test('the import dialog merges files, applies an answer and keeps its input when
   await expect(button(dialog, 'Run this scenario')).toBeDisabled();
 
   await pasted.fill('mqadmin updateTopic -t parcels -r 3 -w 3');
-  await dialog.getByTestId('import-files').setInputFiles(fileURLToPath(new URL('../../fuzz/import/grpc.java', import.meta.url)));
+  await dialog.getByTestId('import-files').setInputFiles(fileURLToPath(new URL('../../data/fuzz/import/grpc.java', import.meta.url)));
   await dialog.getByLabel(/Is tracking ordered/).selectOption('yes');
   await dialog.getByLabel(/Which type does the topic parcels/).selectOption('FIFO');
   await expect(dialog.locator('[data-status="read"]')).toContainText('grpc.java, line 4');
