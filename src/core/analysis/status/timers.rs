@@ -49,7 +49,7 @@ pub(crate) fn timer(run: &Run<'_>, part: Part) -> TimerState {
         }
         Part::ClientLock { queue, group } => {
             let entry = ownership::holder(world, group, queue).filter(|(_, entry)| entry.locked);
-            entry.map(|(_, entry)| entry.last_lock_ms + model.client_lock_max_live_time_ms)
+            entry.map(|(_, entry)| entry.lease_end_ms(model))
         }
         Part::Suspend { queue, group } => match ownership::holder(world, group, queue) {
             Some((_, entry)) => match entry.task {

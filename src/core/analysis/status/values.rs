@@ -171,8 +171,7 @@ fn of_queue(run: &Run<'_>, group: Option<GroupId>, queue: MessageQueue) -> Vec<V
     if let Some((_, entry)) = ownership::holder(world, group, queue) {
         values.push(value(ValueName::Cached, Amount::Count(entry.count() as i64)));
         if entry.locked {
-            let live_ms = world.shared.model.client_lock_max_live_time_ms;
-            let left_ms = (entry.last_lock_ms + live_ms - world.now_ms()).max(0);
+            let left_ms = (entry.lease_end_ms(&world.shared.model) - world.now_ms()).max(0);
             values.push(value(ValueName::ClientLockLeft, Amount::Left(left_ms)));
         }
     }
