@@ -1,12 +1,10 @@
 //! The words for the circumstance behind a cause.
 
-use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{BadConsumer, Cause, Held, RootFactor, SecondCause};
 use lockstep_analysis::diagnose::{Issue, Problem};
 use lockstep_analysis::sweep::{Bottleneck, Throughput};
-use lockstep_sim::base::ids::{GroupId, Party};
+use lockstep_sim::base::ids::Party;
 use lockstep_sim::nodes::consumer::process::Process;
-use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::pop::{GrpcKind, SimpleMode};
 
 use super::IssueText;
@@ -73,23 +71,11 @@ impl Speaker<'_> {
                 });
                 Some(text.invisible_for(&span(durations.min()??)))
             }
-            Problem::FallsBehind { group, .. }
-                if matches!(issue.checks[..], [Change::Without(_)]) =>
-            {
-                self.lost_consumer(group).map(|name| text.consumer_is_gone(name))
+            Problem::FallsBehind { .. } => {
+                issue.stopped_consumer.map(|client| text.consumer_is_gone(self.client(client)))
             }
             _ => None,
         }
-    }
-
-    /// Returns the name of a consumer that has ended and was not started again.
-    fn lost_consumer(&self, group: GroupId) -> Option<&str> {
-        let members = self.world.clients.iter().filter(|one| one.group() == group);
-        let (ended, running): (Vec<&Process>, Vec<&Process>) =
-            members.partition(|one| matches!(one.status(), Status::Ended(_)));
-
-        let mut names = ended.iter().map(|one| self.client(one.id()));
-        names.find(|name| running.iter().all(|one| self.client(one.id()) != *name))
     }
 
     pub(super) fn bad_consumer(&self, consumer: BadConsumer) -> String {

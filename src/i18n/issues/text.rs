@@ -89,7 +89,7 @@ crate::catalogue! {
         backlog(peak: &str, group: &str, time: &str, parts: &str) = "The lag reached {peak} in {group}, and messages waited up to {time}: {parts}.", "{group} 的堆积最多达到 {peak} 条，消息最长等待 {time}：{parts}。";
         has_waited(msg: &str, time: &str, parts: &str) = "{msg} has been in its queue for {time}: {parts}.", "{msg} 已在队列中停留 {time}：{parts}。";
         several_failed(count: usize) = "This affected {count} different ‹message|messages›, so check what their calls share, such as a dependency.", "共有 {count} 条不同的消息受到影响，请检查这些调用的共同点，例如所依赖的服务。";
-        consumer_is_gone(name: &str) = "The group is short of a consumer, because {name} is no longer running.", "{name} 已不再运行，消费组因此少了一个消费者。";
+        consumer_is_gone(name: &str) = "{name} is no longer running, and the group lacks its capacity.", "{name} 已不再运行，消费组缺少了它的处理能力。";
         invisible_for(time: &str) = "Its batch took longer than the invisible duration of {time}.", "它所在批次的处理时间超过了 {time} 的不可见时间。";
         rebalance_period(time: &str) = "That is normal when consumers or queues are added or removed: a missed queue waits up to {time} for the next rebalance, unless you lower `rocketmq.client.rebalance.waitInterval`.", "消费者或队列增减时这很常见：没有拿到的队列最长要等 {time} 才会再次重平衡，除非调低 `rocketmq.client.rebalance.waitInterval`。";
         still_takes(time: &str) = "A message still takes up to {time} from its storing to its result.", "消息从写入到处理完成，最长仍需 {time}。";

@@ -346,6 +346,16 @@ fn an_overload_after_a_crash_names_the_missing_consumer() {
 }
 
 #[test]
+fn an_overload_names_only_the_consumer_whose_stop_was_checked() {
+    let earlier_stop = "consumer c0 in g simple in a loop\nat 5s c0 stops\nconsumer    c1";
+    let source = case("overload-after-crash").replace("consumer    c1", earlier_stop);
+    let (_, report) = diagnosed(&source);
+
+    assert!(report.contains("Remove `at 35.063s c1 crashes`"), "{report}");
+    assert!(report.contains("c1 is no longer running"), "{report}");
+}
+
+#[test]
 fn a_queue_that_nobody_reads_waits_for_no_handover() {
     let (diagnosis, report) = diagnosed(&case("release-of-unreadable-queue"));
     assert!(report.contains("more write queues than read queues"), "{report}");

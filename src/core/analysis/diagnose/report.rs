@@ -1,7 +1,7 @@
 //! The result of a diagnosis, and its entry points.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
+use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId};
 use lockstep_sim::session::Session;
 
 use super::fixes::Verifier;
@@ -79,6 +79,8 @@ pub struct Issue {
     pub ineffective: Option<Vec<RemedyKind>>,
     /// The consumer without whose failures or slow calls a replay has far less of the issue.
     pub bad_consumer: Option<BadConsumer>,
+    /// For an overload, the consumer whose stop the check removes.
+    pub stopped_consumer: Option<ClientId>,
     /// The cause for which some occurrences remain in a replay without this one.
     pub second_cause: Option<SecondCause>,
     pub(crate) key: Key,
@@ -157,6 +159,7 @@ impl Issue {
             remedies: Vec::new(),
             checks: Vec::new(),
             bad_consumer: None,
+            stopped_consumer: None,
             second_cause: None,
             key: bucket.key,
             examples: bucket.examples.iter().cloned().zip(kinds).collect(),
@@ -203,6 +206,7 @@ impl From<Finding> for Issue {
             example: None,
             ineffective: None,
             bad_consumer: None,
+            stopped_consumer: None,
             second_cause: None,
             key: Key::Code(problem.code()),
             examples: Vec::new(),

@@ -1,8 +1,9 @@
 //! Changes that remove an incident from the scenario, to confirm that it is the cause.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::ids::{ClientId, Ms};
 use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::pop::PopCommand;
@@ -84,6 +85,20 @@ impl Scope<'_> {
             }
             _ => self.without_faults(),
         }
+    }
+
+    /// Returns the member that has ended, if the check removes nothing but its stop.
+    pub(super) fn stopped_consumer(&self, checks: &[Change]) -> Option<ClientId> {
+        let [Change::Without(removed)] = checks else { return None };
+        let [index] = removed[..] else { return None };
+        let Command::StopConsumer { name, .. } = &self.run.journal[index as usize].1 else {
+            return None;
+        };
+
+        let client = self.run.world.shared.names.client(name)?;
+        let process = self.observer.process(client);
+        let has_ended = matches!(process.status(), Status::Ended(_));
+        (has_ended && self.groups.contains(&process.group())).then_some(client)
     }
 
     /// Removes the rules and failure rates that fail messages, or the restriction of a consumer to a key.

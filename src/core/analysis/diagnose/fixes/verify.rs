@@ -274,6 +274,9 @@ impl<'a> Verifier<'a> {
                 });
             issue.checks.extend(check.map(|(_, change, _)| change));
         }
+        if is_overload {
+            issue.stopped_consumer = scope.stopped_consumer(&issue.checks);
+        }
         if issue.cause == Cause::Unknown {
             blame_checked_fault(&scope, bucket, issue);
         }
