@@ -44,6 +44,8 @@ catalogue! {
         with_delay(action: &str, time: &str) = "{action} with a delay of {time}", "{action}（延迟 {time}）";
         for_attempts(action: &str, count: u32) = "{action} for {count} ‹attempt|attempts›", "{action}（前 {count} 次）";
         rejected(action: &str, time: &str) = "“{action}” at {time} was rejected.", "{time} 的“{action}”被拒绝。";
+        crash(name: &str) = "Crash {name}", "让 {name} 崩溃";
+        restart(name: &str) = "Restart {name}", "重启 {name}";
         send_again(message: &Label) = "Send {message} again", "重新发送 {message}";
         read_and_write(read: u16, write: u16) = "Read {read} ‹queue|queues›, write to {write}", "读队列数 {read}，写队列数 {write}";
         and_more(count: usize) = "And {count} more.", "另有 {count} 项。";

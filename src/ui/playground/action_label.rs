@@ -6,7 +6,6 @@ use lockstep_sim::protocol::pop::PopCommand;
 
 use super::super::prose::producer_name;
 use crate::i18n::actions::DeedText;
-use crate::i18n::live::LiveText;
 use crate::i18n::sentence::Speaker;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
@@ -37,35 +36,31 @@ pub(super) fn action_label(frame: &Frame, board: &Board, control: &Control) -> O
 fn command_label(frame: &Frame, command: &Command) -> String {
     let run = frame.core.read();
     let world = run.session.world();
-    let text = LiveText(frame.locale);
+    let text = ControlText(frame.locale);
     let broker =
         |name: Option<String>| name.unwrap_or_else(|| world.shared.names.brokers[0].clone());
 
-    let (verb, name) = match with_labels(frame, command) {
-        Command::StopConsumer { name, how: StopKind::Crash } => (text.crash(), name),
-        Command::StopBroker { broker: name, how: BrokerStop::Crash } => {
-            (text.crash(), broker(name))
-        }
-        Command::StartBroker { broker: name } => (text.restart(), broker(name)),
+    match with_labels(frame, command) {
+        Command::StopConsumer { name, how: StopKind::Crash } => text.crash(&name),
+        Command::StopBroker { broker: name, how: BrokerStop::Crash } => text.crash(&broker(name)),
+        Command::StartBroker { broker: name } => text.restart(&broker(name)),
         Command::StartConsumer { name, .. } | Command::Pop(PopCommand::Start { name, .. }) => {
-            (text.restart(), name)
+            text.restart(&name)
         }
         Command::Subscribe { consumer, subscriptions } => {
-            let text = ControlText(frame.locale);
-            return match subscriptions.iter().find_map(|own| own.tags.first()) {
+            match subscriptions.iter().find_map(|own| own.tags.first()) {
                 Some(tag) => text.subscribe_to_tag(&consumer, tag),
                 None => text.subscribe_to_all(&consumer),
-            };
+            }
         }
         Command::Send { ref messages, .. } if let [only] = &messages[..] => {
-            return ControlText(frame.locale).send_again(&only.label)
+            text.send_again(&only.label)
         }
         Command::UpdateTopic { read_queues, write_queues, .. } => {
-            return ControlText(frame.locale).read_and_write(read_queues, write_queues)
+            text.read_and_write(read_queues, write_queues)
         }
-        other => return Speaker { world, locale: frame.locale }.deed(&other),
-    };
-    format!("{verb} {name}")
+        other => Speaker { world, locale: frame.locale }.deed(&other),
+    }
 }
 
 /// Returns a command with the diagram's names for its nodes.

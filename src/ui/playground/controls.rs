@@ -21,7 +21,7 @@ use crate::i18n::stage::StageText;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::playground::context::{use_playground, Playground, Request};
-use crate::state::playground::{Control, MAX_CONSUMERS, MAX_QUEUES};
+use crate::state::playground::{Control, ControlText, MAX_CONSUMERS, MAX_QUEUES};
 use crate::ui::diagram::{tabs, OpenButton};
 use crate::ui::icon::{icon, Icon};
 
@@ -196,12 +196,15 @@ pub(super) fn power_button(
     control: Control,
 ) -> Html {
     let text = LiveText(frame.locale);
-    let (sign, label) = match control {
-        Control::StopHost(ActionTarget::Proxy(_)) => (Icon::Bolt, DiagramText(frame.locale).stop()),
-        Control::Crash(_) | Control::StopHost(_) => (Icon::Bolt, text.crash()),
-        _ => (Icon::Play, text.restart()),
+    let named = ControlText(frame.locale);
+    let (sign, label, full) = match control {
+        Control::StopHost(ActionTarget::Proxy(_)) => {
+            let label = DiagramText(frame.locale).stop();
+            (Icon::Bolt, label, format!("{label} {name}"))
+        }
+        Control::Crash(_) | Control::StopHost(_) => (Icon::Bolt, text.crash(), named.crash(name)),
+        _ => (Icon::Play, text.restart(), named.restart(name)),
     };
-    let full = format!("{label} {name}");
 
     html! {
         <button class="button" aria-label={full.clone()} title={full} onclick={playground.on(Request::Use(control))}>

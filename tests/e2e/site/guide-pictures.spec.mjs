@@ -26,7 +26,7 @@ async function send(page, ...labels) {
 async function crashOwner(page) {
   await page.goto('./#playground');
   await send(page, 'A1', 'B1', 'A2');
-  await button(page, /^(Crash|崩溃) c1$/).click();
+  await button(page, /^(Crash c1|让 c1 崩溃)$/).click();
   await button(page, /^(Send|发送) A3/).click();
   await expect(page.getByTestId('fix-it')).toBeVisible();
   await pauseAtRest(page);

@@ -75,7 +75,7 @@ const STEPS = {
   async Crash(user) {
     await send(user, 'A3');
     await watchArrival(user, 'A3', 'c1');
-    await pressAndSettle(user, /^(Crash|崩溃) c1$/);
+    await pressAndSettle(user, /^(Crash c1|让 c1 崩溃)$/);
   },
 
   async 'Fix it'(user, page) {
