@@ -55,6 +55,7 @@ crate::catalogue! {
         delay_rounded = "The proxy replaced the requested delay with a fixed delay level (useDelayLevel, enabled by default before RocketMQ 5.1.1). A delay is rounded up to the next level and cannot exceed the highest level.", "Proxy 把请求的延迟时间换成了固定的延迟级别（useDelayLevel，RocketMQ 5.1.1 之前默认开启）。延迟时间会向上取到下一个级别，且不超过最高级别。";
         committed_twice = "The transaction was committed twice: the broker checked it before it had recorded the producer's own commit, and the check was answered with a commit too. The broker stores the message once for each commit.", "事务被提交了两次：Broker 尚未记录生产者的提交就发起了事务回查，回查结果也是提交。每次提交都会写入一份消息。";
         delay_levels_changed = "The broker restarted with different delay levels (messageDelayLevel). A waiting message is released at once if its delivery time is further away than its level's new delay, and it cannot overtake earlier messages at its level.", "Broker 重启后延迟级别配置（messageDelayLevel）发生了变化。如果等待中的消息距投递时间超过该级别的新延迟，消息会立即投递；同一级别的消息只能按写入顺序投递。";
+        different_ids = "The copies have different message IDs, so only a business key identifies the repeat.", "两份消息的消息 ID 不同，只能通过业务唯一键识别重复。";
         injected_fault = "The mechanism was not identified, but the symptom depends on the fault named in the evidence.", "具体机制未能确定，但该现象与诊断依据中列出的故障有关。";
         unknown = "Not identified. The evidence shows when the symptom occurred; the explanation of the message and the log have the details.", "未能确定。诊断依据列出了现象发生的时刻，详情请查看该消息的原因分析和日志。";
     }
@@ -82,6 +83,8 @@ crate::catalogue! {
         queue_returned(client: &str) = "A rebalance took the queue from {client} before it had committed its progress. When {client} got the queue back, it started from an older consumer offset.", "重平衡收回了 {client} 的队列，而它尚未提交消费进度。{client} 再次分配到该队列时，从较旧的位点开始消费。";
         broker_crashed(broker: &str) = "{broker} crashed and restarted from the state that it had last saved to disk. Progress made after that was lost, so the messages were delivered again.", "{broker} 崩溃后从上次持久化的状态恢复，之后的进度已丢失，消息因此被重新投递。";
         send_retried(producer: &str) = "{producer} did not receive a successful response in time and retried the send, although the broker stored the first attempt too. Both copies were delivered: deduplicate by message key in the listener.", "{producer} 未及时收到成功响应，于是重试发送，但第一次发送的消息也已写入 Broker。两份消息都会投递，消费端需要按消息 Key 去重。";
+        resent(msg: &str) = "{msg} was sent twice, and the broker stored both.", "{msg} 被发送了两次，Broker 两次都写入了消息。";
+        resent_after_failure(msg: &str) = "The send of {msg} reported a failure although the broker stored it, and the application sent it again.", "{msg} 发送时报告失败，但 Broker 已写入该消息，应用随后又发送了一次。";
         offset_rewound(group: &str) = "After an offset reset, {group} continued from an offset before messages that it had already processed.", "位点重置后，{group} 从较早的位点继续消费，已处理过的消息被重新投递。";
         consume_timeout(client: &str) = "A listener call on {client} exceeded consumeTimeout. The client sent the message back for retry without interrupting the call.", "{client} 的一次监听器调用超过了 consumeTimeout。客户端把消息发回 Broker 重试，但不会中断原来的调用。";
         not_committed(group: &str) = "autoCommit is off in {group}, so SUCCESS does not advance the consumer offset. A rollback or a new queue owner repeats every message since the last COMMIT.", "{group} 关闭了 autoCommit，返回 SUCCESS 不会推进消费位点。回滚或队列被接管后，上次 COMMIT 之后的消息都会重新处理。";
@@ -216,6 +219,12 @@ impl Speaker<'_> {
                 text.broker_crashed(self.party(Party::Broker(broker)))
             }
             Cause::SendRetried { producer } => text.send_retried(self.producer(producer)),
+            Cause::Resent { first, had_failed, .. } => {
+                let msg = self.msg(first);
+                let sends =
+                    if had_failed { text.resent_after_failure(&msg) } else { text.resent(&msg) };
+                self.two(sends, text.different_ids().to_owned())
+            }
             Cause::OffsetRewound { group } => text.offset_rewound(self.group(group)),
             Cause::ConsumeTimeout { client } => text.consume_timeout(self.client(client)),
             Cause::NotCommitted { group } => text.not_committed(self.group(group)),

@@ -69,11 +69,11 @@ pub struct GroupSummary {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Figures {
-    /// The state of every message, from which `processed`, `lost` and `waiting` derive.
+    /// The state of every message, from which `lost` and `waiting` derive.
     pub account: Account,
-    /// Distinct messages with a successful listener call.
+    /// Distinct messages with a successful listener call. Several sends of one label count once.
     pub processed: u32,
-    /// Successful calls beyond a message's first.
+    /// Successful calls beyond the first for a label.
     pub duplicates: u32,
     /// Such calls that an idempotent listener ignored. They are not duplicates.
     pub deduplicated: u32,
@@ -255,7 +255,7 @@ impl GroupSummary {
         let longest_stall_ms = measurement.longest_stall_ms(tally);
         let figures = Figures {
             account,
-            processed: account.processed,
+            processed: tally.processed().filter(|entry| entry.other_send.is_none()).count() as u32,
             duplicates: tally.marked(Mark::Repeated).count() as u32,
             stale_duplicates: tally.stale_duplicates,
             deduplicated: tally.marked(Mark::Deduplicated).count() as u32,

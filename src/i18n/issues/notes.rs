@@ -55,7 +55,10 @@ impl Speaker<'_> {
         if !has(SymptomKind::Reordered) {
             let mut breaches = session.watch().breaches(Guarantee::OrderStored, None);
             notes.extend(breaches.find_map(|breach| {
-                Some(text.split(&self.msg(breach.earlier?), &self.msg(breach.msg)))
+                // A resend follows later messages, or has the label of the other one.
+                let earlier = self.msg(breach.earlier.filter(|earlier| *earlier < breach.msg)?);
+                let later = self.msg(breach.msg);
+                (earlier != later).then(|| text.split(&earlier, &later))
             }));
         }
 

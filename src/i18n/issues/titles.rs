@@ -83,6 +83,7 @@ const TITLES: &[(&str, &str, &str)] = &[
     ("queue-reassigned", "Rebalances move queues before offsets are committed", "重平衡在提交位点之前移交队列"),
     ("receive-on-other-broker", "A SimpleConsumer waits on another broker", "SimpleConsumer 在另一个 Broker 上等待"),
     ("repeated-rollback", "A message is rolled back repeatedly", "消息反复回滚"),
+    ("resent", "The application sends a message again", "应用重复发送同一条消息"),
     ("reset-left-retries", "An offset reset does not cover retries", "位点重置不影响重试消息"),
     ("resumed-consumer", "A hung consumer resumes with stale messages", "假死的消费者恢复后处理旧消息"),
     ("retries-block-queue", "Retries block a queue", "重试导致队列阻塞"),

@@ -24,6 +24,7 @@ mod queue_selection;
 mod remedies;
 mod replication;
 mod reported_cases;
+mod resends;
 mod resets;
 mod resumed_consumers;
 mod retry_limits;

@@ -156,6 +156,10 @@ pub enum Cause {
     ProducerBacklog { producer: ProducerId, waited_ms: Ms },
     /// The listener of `client` returned `ROLLBACK`, which counts as success with `autoCommit`.
     RollbackAcknowledged { client: ClientId },
+    /// The application sent the label of `first` again, as `second`. With `had_failed`, the producer
+    /// had reported the first send as failed.
+    #[non_exhaustive]
+    Resent { first: MsgId, second: MsgId, had_failed: bool },
 }
 
 impl Cause {
@@ -227,6 +231,7 @@ impl Cause {
             Self::StaleOffset { .. } => "stale-offset",
             Self::ProducerBacklog { .. } => "producer-backlog",
             Self::RollbackAcknowledged { .. } => "rollback-acknowledged",
+            Self::Resent { .. } => "resent",
         })
     }
 

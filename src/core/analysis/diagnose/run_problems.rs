@@ -1,9 +1,9 @@
 //! Problems that no symptom of a message shows: rejected statements, ineffective resets, rejected
 //! long polls, early acks, producers that fall behind, unconfirmed sends and transactions that were decided both ways.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::protocol::command::Refusal;
 use lockstep_sim::protocol::detail::Detail;
 use lockstep_sim::protocol::fact::{Decision, Fact, ResetHow};
@@ -46,10 +46,11 @@ pub(super) fn find(measurement: &Measurement<'_>) -> Vec<Attribution> {
     }
     let listed = measurement.occurrences.iter().filter(|one| !one.is_minor);
     let with_symptoms: BTreeSet<_> = listed.map(|one| one.msg).collect();
+    let mut unconfirmed = Vec::new();
     for msg in measurement.scan.unusual_sends.iter().copied() {
         let history = observer.history(msg, None);
         if !with_symptoms.contains(&msg) {
-            found.extend(unconfirmed_send(observer, &history));
+            unconfirmed.extend(unconfirmed_send(observer, &history));
         }
         let rollback = history.find(|fact| {
             matches!(fact, Fact::TransactionEnded { decision: Decision::Rollback, .. })
@@ -60,7 +61,23 @@ pub(super) fn find(measurement: &Measurement<'_>) -> Vec<Attribution> {
             Attribution::of(Cause::CommittedAfterRollback { msg }, [rollback, stored])
         }));
     }
+    drop_resent(observer, &mut unconfirmed);
+    found.extend(unconfirmed);
     found
+}
+
+/// Removes the failures that the application has dealt with by sending the message again.
+fn drop_resent(observer: &Observer<'_>, unconfirmed: &mut Vec<Attribution>) {
+    if unconfirmed.is_empty() {
+        return;
+    }
+
+    let all = (0..observer.run.world.shared.messages.len() as u32).map(MsgId);
+    let last_sends: BTreeMap<_, MsgId> = all.map(|msg| (observer.identity(msg), msg)).collect();
+    unconfirmed.retain(|one| match one.cause {
+        Cause::StoredDespiteFailure { msg, .. } => last_sends[&observer.identity(msg)] == msg,
+        _ => true,
+    });
 }
 
 /// A steady load outruns a producer: its sends succeed, but each has waited longer than the last.

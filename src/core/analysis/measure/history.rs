@@ -4,7 +4,9 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::base::ids::{
+    ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, TopicId,
+};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::nodes::consumer::status::Status;
@@ -251,6 +253,19 @@ impl<'a> Observer<'a> {
         all.map(|history| (history.group, Rc::new(history))).collect()
     }
 
+    /// Iterates over the other messages with a message's label and topic. This reads all messages.
+    pub(crate) fn other_sends(&self, msg: MsgId) -> impl Iterator<Item = MsgId> + '_ {
+        let shared = &self.run.world.shared;
+        let all = (0..shared.messages.len() as u32).map(MsgId);
+        all.filter(move |other| *other != msg && self.identity(*other) == self.identity(msg))
+    }
+
+    /// Returns the series, number and topic of a message, which all sends of one event share.
+    pub(crate) fn identity(&self, msg: MsgId) -> (MessageGroupId, u32, TopicId) {
+        let message = self.run.world.shared.message(msg);
+        (message.series, message.number, message.topic)
+    }
+
     /// Returns the consumer group that a fact about a message concerns.
     pub(crate) fn group_in(&self, fact: &Fact) -> Option<GroupId> {
         let named = participants(fact);
@@ -341,7 +356,7 @@ fn is_incident(fact: &Fact) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use lockstep_sim::base::ids::{BrokerId, TopicId};
+    use lockstep_sim::base::ids::BrokerId;
 
     use super::*;
 

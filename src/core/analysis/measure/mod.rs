@@ -76,6 +76,7 @@ impl<'a> Measurement<'a> {
         let tallies = Tally::all(&processed, run.world);
 
         let mut found = order::violations(&observer, session, &scan);
+        order::drop_late_repeats(&processed, &tallies, &mut found);
         found.extend(outcomes::of_sends(&observer, &scan));
         for tally in &tallies {
             found.extend(outcomes::of_reader(&observer, tally));

@@ -85,7 +85,7 @@ impl SymptomKind {
     pub fn meaning(self) -> &'static str {
         match self {
             Self::Reordered => "A later message of a message group is stored first, or its processing starts before an earlier one has finished.",
-            Self::Duplicated => "A consumer group, or one broadcasting consumer, processes a message successfully again. A retry after a failed or interrupted call does not count, nor does a repeat that an idempotent listener ignores; a replay after an offset reset does.",
+            Self::Duplicated => "A consumer group, or one broadcasting consumer, processes a message successfully again, or a second send of its label to the same topic. A retry after a failed or interrupted call does not count, nor does a repeat that an idempotent listener ignores; a replay after an offset reset does.",
             Self::Lost => "A broker accepted a message, but it was destroyed, or skipped after a delivery, before the consumer group processed it.",
             Self::NeverDelivered => "A subscribed message was skipped, cannot be read, or was dead-lettered without a delivery.",
             Self::Stalled => "A queue with waiting messages was idle for 30 s (10 s with a known cause, or at the end). Or one message held up later ones for 60 s, in a slow call of 30 s, or through five failures. Time before the first consumer starts, or after all have shut down gracefully, does not count.",
@@ -216,7 +216,8 @@ pub(crate) enum Detail {
     /// Another message came first: in the store, or in a listener if there is a `violation`.
     /// `share` is the part of the run's disorder that this occurrence stands for.
     Overtaken { by: MsgId, violation: Option<Violation>, share: Disorder },
-    /// Two successful listener calls for the message, in start order. `is_first` if none precedes them.
+    /// Two successful listener calls for the message, or for two sends of its label, in start order.
+    /// `is_first` if none precedes them.
     Repeated { first: Call, second: Call, is_first: bool },
     /// Two consumers' simultaneous calls in one queue; the first is for the message.
     Overlap { first: Call, second: Call },

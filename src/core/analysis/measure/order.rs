@@ -1,6 +1,6 @@
 //! Measures reordering and two owners, as recorded by the monitors.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_sim::base::ids::{MessageGroupId, MsgId, TopicId};
 use lockstep_sim::monitor::guarantee::Guarantee;
@@ -10,7 +10,7 @@ use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 
 use super::{Detail, Observer, Occurrence, Scan, SymptomKind};
-use crate::processed::{Disorder, Mark, Tally};
+use crate::processed::{Disorder, Mark, Processed, Tally};
 
 /// Returns the messages that a later one overtook, in the store or in a consumer group, and the
 /// calls that a second owner overlapped.
@@ -47,6 +47,21 @@ pub(super) fn undelivered(observer: &Observer<'_>, scan: &Scan, tally: &Tally) -
     };
     let waiting = tally.waiting.iter().filter(|(_, is_delivered)| !is_delivered);
     waiting.filter_map(|(msg, _)| overtaken(*msg)).collect()
+}
+
+/// Removes the resends that were stored after later messages, unless a reader still needed them.
+pub(super) fn drop_late_repeats(
+    processed: &Processed,
+    tallies: &[Tally],
+    found: &mut Vec<Occurrence>,
+) {
+    let disorder = tallies.iter().flat_map(|tally| &tally.disorder);
+    let overtaken: BTreeSet<MsgId> = disorder.map(|(msg, _)| *msg).collect();
+
+    found.retain(|one| {
+        let is_stored_late = matches!(one.detail, Detail::Overtaken { violation: None, .. });
+        !is_stored_late || !processed.is_resend(one.msg) || overtaken.contains(&one.msg)
+    });
 }
 
 /// Divides the disorder of the tallies among the occurrences. A violation names only the oldest
@@ -104,6 +119,10 @@ fn in_store(observer: &Observer<'_>, scan: &Scan, breach: &Breach) -> Option<Occ
 
 fn in_listener(observer: &Observer<'_>, violation: &Violation) -> Option<Occurrence> {
     let ViolationKind::Order { earlier, later, .. } = violation.broken else { return None };
+    if observer.identity(earlier) == observer.identity(later) {
+        return None;
+    }
+
     let count = observer.run.facts.partition_point(|record| record.event <= violation.event) as u32;
     let [own, other] = [earlier, later].map(|msg| observer.history(msg, Some(violation.group)));
     let calls = [&own, &other].map(|history| history.calls.iter().rfind(|call| call.start < count));

@@ -43,10 +43,7 @@ pub(super) fn of_sends(observer: &Observer<'_>, scan: &Scan) -> Vec<Occurrence> 
         }
     }
     // A message that the application sent again successfully is not missing.
-    let identity = |msg: MsgId| {
-        let message = world.shared.message(msg);
-        (message.series, message.number, message.topic)
-    };
+    let identity = |msg| observer.identity(msg);
     let refused = found.iter().filter(|one| one.kind == SymptomKind::Refused);
     let mut missing: BTreeSet<_> = refused.map(|one| identity(one.msg)).collect();
     for msg in (0..world.shared.messages.len() as u32).map(MsgId) {
@@ -75,7 +72,14 @@ pub(super) fn of_reader(observer: &Observer<'_>, tally: &Tally) -> Vec<Occurrenc
     let (group, consumer) = (Some(tally.group), tally.consumer);
     let (mut found, mut obstacles) = (Vec::new(), Vec::new());
     let mut repeats: BTreeMap<MsgId, usize> = BTreeMap::new();
-    tally.marked(Mark::Repeated).for_each(|entry| *repeats.entry(entry.msg).or_default() += 1);
+    for entry in tally.marked(Mark::Repeated) {
+        match entry.other_send {
+            Some(other) => {
+                found.extend(resent(observer, &observer.history(entry.msg, group), other, consumer))
+            }
+            None => *repeats.entry(entry.msg).or_default() += 1,
+        }
+    }
     for (msg, count) in repeats {
         found.extend(
             duplicates(observer, &observer.history(msg, group), consumer).into_iter().take(count),
@@ -130,9 +134,14 @@ pub(super) fn of_history(
     let consumers: BTreeSet<_> =
         history.calls.iter().map(|call| observer.broadcast_consumer(call.client)).collect();
     let mut found: Vec<_> = consumers
-        .into_iter()
-        .flat_map(|consumer| duplicates(observer, history, consumer).into_iter().take(1))
+        .iter()
+        .flat_map(|consumer| duplicates(observer, history, *consumer).into_iter().take(1))
         .collect();
+    for other in observer.other_sends(history.msg) {
+        if found.is_empty() {
+            found.extend(consumers.iter().filter_map(|of| resent(observer, history, other, *of)));
+        }
+    }
     found.retain(|one| !names.is_idempotent(group, one.until_ms));
     let reason = message::reason(&observer.run, history.msg, Some(group));
     let missed = broadcasting::missed_by_any(observer, history);
@@ -163,17 +172,41 @@ fn duplicates(
             && observer.is_scripted(later.client)
             && !history.all(is_receive).any(|fact| (earlier.start..later.start).contains(&fact))
     });
-    let repeat = |(index, pair): (usize, &[Call])| {
-        let (first, second) = (pair[0], pair[1]);
-        let time = (observer.at_ms(first.start), observer.at_ms(second.start));
-        let evidence = [first.start, second.start].into_iter().chain(first.end);
-        let detail = Detail::Repeated { first, second, is_first: index == 0 };
-        Occurrence {
-            consumer,
-            ..Occurrence::new(SymptomKind::Duplicated, history, time, evidence, detail)
-        }
+    let pairs = calls.windows(2).enumerate();
+    pairs.map(|(index, pair)| repeat(observer, history, [pair[0], pair[1]], index == 0)).collect()
+}
+
+/// Pairs a reader's first successful calls for a message and for another send of its label.
+fn resent(
+    observer: &Observer<'_>,
+    history: &History,
+    other_send: MsgId,
+    consumer: Option<ClientId>,
+) -> Option<Occurrence> {
+    let first_success = |history: &History| {
+        let mut calls = history.calls.iter().copied();
+        calls.find(|call| call.succeeded && observer.broadcast_consumer(call.client) == consumer)
     };
-    calls.windows(2).enumerate().map(repeat).collect()
+    let own = first_success(history)?;
+    let other = first_success(&observer.history(other_send, history.group))?;
+
+    let calls = if other.start < own.start { [other, own] } else { [own, other] };
+    Some(repeat(observer, history, calls, true))
+}
+
+fn repeat(
+    observer: &Observer<'_>,
+    history: &History,
+    [first, second]: [Call; 2],
+    is_first: bool,
+) -> Occurrence {
+    let time = (observer.at_ms(first.start), observer.at_ms(second.start));
+    let evidence = [first.start, second.start].into_iter().chain(first.end);
+    let detail = Detail::Repeated { first, second, is_first };
+    Occurrence {
+        consumer: observer.broadcast_consumer(second.client),
+        ..Occurrence::new(SymptomKind::Duplicated, history, time, evidence, detail)
+    }
 }
 
 fn dead_letter(observer: &Observer<'_>, history: &History) -> Option<Occurrence> {

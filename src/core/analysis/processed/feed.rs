@@ -11,7 +11,7 @@ use lockstep_sim::protocol::pop::{ActKind, GrpcKind, PopFact, SimpleMode};
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::World;
 
-use super::order_key::{Stream, StreamOrder};
+use super::order_key::{Placement, Stream, StreamOrder};
 use super::reader::{Known, Moved, Reader, ReaderId};
 use super::subscriptions::{matches, Subscriptions};
 use super::Mark;
@@ -318,7 +318,7 @@ impl Feed {
         &mut self.readers[index]
     }
 
-    fn known(&self, msg: MsgId) -> Option<Known> {
+    pub(super) fn known(&self, msg: MsgId) -> Option<Known> {
         Some(self.stored.get(msg.index())?.as_ref()?.known)
     }
 
@@ -365,12 +365,13 @@ impl Feed {
     fn register(&mut self, world: &World, msg: MsgId, queue: MessageQueue) -> bool {
         let (message, names) = (world.shared.message(msg), &world.shared.names);
         let stream = (names.order_of(message.series), message.topic);
-        let (key, is_late) = self.orders.entry(stream).or_default().add(msg, message, queue);
+        let Placement { key, is_late, original } =
+            self.orders.entry(stream).or_default().add(msg, message, queue);
         let has_message_group = names.series[message.series.index()].key.is_some();
         if self.stored.len() <= msg.index() {
             self.stored.resize(msg.index() + 1, None);
         }
-        let known = Known { stream, key, has_message_group };
+        let known = Known { stream, key, has_message_group, original };
         self.stored[msg.index()] = Some(Stored { known, copies: Vec::with_capacity(1) });
         is_late
     }
@@ -403,7 +404,7 @@ impl Feed {
         let message = world.shared.message(msg);
         let stream = (world.shared.names.order_of(message.series), message.topic);
         let key = self.orders.entry(stream).or_default().unstored(msg, message);
-        let known = Known { stream, key, has_message_group: false };
+        let known = Known { stream, key, has_message_group: false, original: msg };
         for reader in &mut self.readers {
             if matches(&reader.subscriptions, message.topic, message.tag) {
                 reader.admit(record.event, known);

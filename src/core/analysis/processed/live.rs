@@ -41,7 +41,11 @@ impl LiveOutcomes {
         if latest.mark != Mark::Repeated {
             return None;
         }
-        let earlier = std::iter::successors(latest.previous, |at| entries[*at as usize].previous);
+        let before = match latest.other_send {
+            Some(other) => Some(reader.position(stream, other, record.event)? as u32),
+            None => latest.previous,
+        };
+        let earlier = std::iter::successors(before, |at| entries[*at as usize].previous);
         let previous = earlier.map(|at| &entries[at as usize]).find(|e| e.client.is_some())?;
         Some(Repeat { group: id.0, msg, previous_event: previous.event })
     }

@@ -5,10 +5,13 @@
 //! A message is processed when a listener call succeeds or, for a `SimpleConsumer` without a loop,
 //! when its ack is answered. A failed call adds no entry.
 //!
+//! A label stands for one business event in its topic, whichever producer sends it. If the application
+//! sends it again, the first send to be processed counts as processed, and the others as repeats.
+//!
 //! # Agreement with the order verdict
 //!
 //! [`Row::is_order_broken`] is true only if the order verdict reports a violation, and always if it
-//! reports one for the row's listener calls.
+//! reports one for the row's listener calls, other than between two sends of one label.
 //!
 //! - An entry is [`Mark::OutOfOrder`] only if it finished before an earlier message. The verdict
 //!   also counts a call that starts while an earlier message is unfinished. If the two still finish
@@ -123,6 +126,8 @@ pub struct Entry {
     pub mark: Mark,
     /// Whether the application finished the work, but its result was discarded or its ack rejected.
     pub is_discarded: bool,
+    /// The other send of its label that it repeats, if this message has not been processed before.
+    pub(crate) other_send: Option<MsgId>,
 }
 
 /// The kind of an outcome.
@@ -136,7 +141,7 @@ pub enum Mark {
         /// The earlier message.
         before: MsgId,
     },
-    /// Processed again.
+    /// Processed again, or after another send of its label.
     Repeated,
     /// Delivered again to an idempotent listener, which ignored it.
     Deduplicated,
@@ -196,6 +201,11 @@ impl Processed {
         let mut processed = Self::default();
         processed.feed(session);
         processed
+    }
+
+    /// Whether another send of a message's label was stored before it.
+    pub(crate) fn is_resend(&self, msg: MsgId) -> bool {
+        self.state.known(msg).is_some_and(|known| known.original != msg)
     }
 
     /// Iterates over the queues of each consumer group and each broadcasting consumer.

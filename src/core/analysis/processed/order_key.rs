@@ -1,5 +1,7 @@
 //! The intended order of the stored messages of each message group.
 
+use std::collections::BTreeMap;
+
 use lockstep_sim::base::ids::{MessageGroupId, MessageQueue, MsgId, TopicId};
 use lockstep_sim::protocol::message::Message;
 
@@ -16,12 +18,23 @@ pub(super) struct OrderKey {
     pub msg: MsgId,
 }
 
+/// The place of a message that is stored for the first time.
+pub(super) struct Placement {
+    pub key: OrderKey,
+    /// Whether a message with a higher number was stored before it.
+    pub is_late: bool,
+    /// The first stored message with its label, which is usually the message itself.
+    pub original: MsgId,
+}
+
 /// Assigns the keys of one stream.
 #[derive(Clone, Debug, Default)]
 pub(super) struct StreamOrder {
     count: u32,
-    /// For each series: the number and rank of each message that had the highest number so far.
-    highest: Vec<(MessageGroupId, Vec<(u32, u32)>)>,
+    /// For each series: the key of each message that had the highest number so far.
+    highest: Vec<(MessageGroupId, Vec<OrderKey>)>,
+    /// The first of the other messages with each series and number.
+    late: BTreeMap<(MessageGroupId, u32), MsgId>,
     queue: Option<MessageQueue>,
     /// Whether the messages were stored out of order or in several queues.
     pub is_broken: bool,
@@ -33,26 +46,29 @@ impl StreamOrder {
         OrderKey { rank: self.count, number: message.number, msg }
     }
 
-    /// Returns the key of a message that is stored for the first time, and whether it is late.
-    pub(crate) fn add(
-        &mut self,
-        msg: MsgId,
-        message: &Message,
-        queue: MessageQueue,
-    ) -> (OrderKey, bool) {
+    /// Adds a message that is stored for the first time.
+    pub(super) fn add(&mut self, msg: MsgId, message: &Message, queue: MessageQueue) -> Placement {
         let known = self.highest.iter().position(|(series, _)| *series == message.series);
         let index = known.unwrap_or_else(|| {
             self.highest.push((message.series, Vec::new()));
             self.highest.len() - 1
         });
-        let (highest, number) = (&mut self.highest[index].1, message.number);
-        let overtaker = highest.get(highest.partition_point(|(of, _)| *of <= number)).copied();
-        let rank = overtaker.map_or(self.count, |(_, rank)| rank);
+        let highest = &mut self.highest[index].1;
+        let number = message.number;
+
+        let same = highest.get(highest.partition_point(|key| key.number < number));
+        let mut original = same.filter(|key| key.number == number).map(|key| key.msg);
+
+        let overtaker = highest.get(highest.partition_point(|key| key.number <= number)).copied();
+        let key = OrderKey { rank: overtaker.map_or(self.count, |key| key.rank), number, msg };
         if overtaker.is_none() {
-            highest.push((number, rank));
+            highest.push(key);
+        } else if original.is_none() {
+            original = Some(*self.late.entry((message.series, number)).or_insert(msg));
         }
+
         self.count += 1;
         self.is_broken |= overtaker.is_some() || *self.queue.get_or_insert(queue) != queue;
-        (OrderKey { rank, number, msg }, overtaker.is_some())
+        Placement { key, is_late: overtaker.is_some(), original: original.unwrap_or(msg) }
     }
 }

@@ -22,6 +22,8 @@ pub(super) struct Known {
     pub stream: Stream,
     pub key: OrderKey,
     pub has_message_group: bool,
+    /// The first stored message with its label, which is usually the message itself.
+    pub original: MsgId,
 }
 
 /// A reader's progress with a message that it subscribes to or has received.
@@ -33,6 +35,9 @@ pub(super) struct Progress {
     latest: Option<u32>,
     is_waiting: bool,
     is_processed: bool,
+    /// The send of its label that was processed first, if that is another one. The message then has
+    /// no order to keep.
+    other_send: Option<MsgId>,
     order: Order,
     /// It was dead-lettered and has not been delivered since.
     is_dead: bool,
@@ -44,6 +49,13 @@ pub(super) struct Progress {
     pub holder: Option<ClientId>,
     /// No copy is left in the store.
     pub is_gone: bool,
+}
+
+impl Progress {
+    /// Whether the message, or another send of its label, has been processed.
+    fn is_repeat(&self) -> bool {
+        self.is_processed || self.other_send.is_some()
+    }
 }
 
 /// The reason why a reader's position in a queue has moved.
@@ -69,6 +81,8 @@ pub(super) struct Reader {
     row_of: BTreeMap<Stream, u32>,
     /// By message id.
     progress: Vec<Option<Progress>>,
+    /// The later sends of each label that has any, by its first.
+    resends: BTreeMap<MsgId, Vec<MsgId>>,
     /// The offsets that the reader has not passed yet, sorted by queue and then by offset.
     ahead: Vec<(MessageQueue, VecDeque<(u32, MsgId)>)>,
 }
@@ -85,6 +99,7 @@ impl Reader {
             rows: Vec::new(),
             row_of: BTreeMap::new(),
             progress: Vec::new(),
+            resends: BTreeMap::new(),
             ahead: Vec::new(),
         }
     }
@@ -126,6 +141,21 @@ impl Reader {
         self.progress.get(msg.index())?.as_ref()
     }
 
+    fn is_processed(&self, msg: MsgId) -> bool {
+        self.get(msg).is_some_and(|progress| progress.is_processed)
+    }
+
+    /// Iterates over the sends of the label that was first stored as `original`.
+    fn sends(&self, original: MsgId) -> impl Iterator<Item = MsgId> + '_ {
+        let resends = self.resends.get(&original).into_iter().flatten();
+        [original].into_iter().chain(resends.copied())
+    }
+
+    fn have_same_label(&self, first: MsgId, second: MsgId) -> bool {
+        let original = |msg| self.get(msg).map(|progress| progress.known.original);
+        original(first) == original(second)
+    }
+
     pub(crate) fn progress(&mut self, msg: MsgId) -> Option<&mut Progress> {
         self.progress.get_mut(msg.index())?.as_mut()
     }
@@ -142,6 +172,14 @@ impl Reader {
         if self.progress.len() <= index {
             self.progress.resize(index + 1, None);
         }
+        let mut other_send = None;
+        if self.progress[index].is_none() {
+            other_send = self.sends(known.original).find(|send| self.is_processed(*send));
+            if known.original != known.key.msg {
+                self.resends.entry(known.original).or_default().push(known.key.msg);
+            }
+        }
+
         let progress = self.progress[index].get_or_insert_with(|| {
             let row = *self.row_of.entry(known.stream).or_insert_with(|| {
                 self.rows.push(RowLog::new(known.stream));
@@ -153,6 +191,7 @@ impl Reader {
                 latest: None,
                 is_waiting: false,
                 is_processed: false,
+                other_send,
                 order: Order::Preserved,
                 is_dead: false,
                 is_delivered: false,
@@ -165,7 +204,9 @@ impl Reader {
         if is_new {
             progress.is_waiting = true;
             let row = &mut self.rows[progress.row as usize];
-            row.waiting.insert(known.key);
+            if progress.other_send.is_none() {
+                row.waiting.insert(known.key);
+            }
             row.totals(event).waiting += 1;
             self.lag_changes.push(known.key.msg);
         }
@@ -235,13 +276,16 @@ impl Reader {
     pub(crate) fn start(&mut self, client: ClientId, msg: MsgId) {
         let Some((progress, row)) = self.with_row(msg) else { return };
         (progress.holder, progress.is_delivered, progress.is_dead) = (Some(client), true, false);
-        if progress.is_waiting {
+        if progress.is_waiting && progress.other_send.is_none() {
             row.started.insert(progress.known.key);
         }
     }
 
     /// Records an order violation that the start of a call for `msg` revealed.
     pub(crate) fn violate(&mut self, event: u32, msg: MsgId, (earlier, later): (MsgId, MsgId)) {
+        if self.have_same_label(earlier, later) {
+            return;
+        }
         let Some((_, row)) = self.with_row(msg) else { return };
         row.first_violation.get_or_insert((event, (earlier, later)));
 
@@ -288,7 +332,7 @@ impl Reader {
     /// Marks the entries that should have followed a message which has not been processed.
     pub(crate) fn mark_overtakers(&mut self, event: u32, msg: MsgId) {
         let Some((progress, row)) = self.with_row(msg) else { return };
-        if progress.known.has_message_group && !progress.is_processed {
+        if progress.known.has_message_group && !progress.is_repeat() {
             row.mark_overtakers(event, progress.known.key);
             if row.highest > Some(progress.known.key) {
                 self.downgrade(event, msg, Order::Overtaken);
@@ -307,20 +351,22 @@ impl Reader {
         is_broken: bool,
         repeat: Mark,
     ) {
+        self.settle_other_sends(msg);
         if self.get(msg).is_some_and(|progress| progress.is_waiting) {
             self.mark_overtakers(record.event, msg);
         }
+
         let Some((progress, row)) = self.with_row(msg) else { return };
         let unfinished = if is_broken { &row.waiting } else { &row.started };
         let Known { key, has_message_group, .. } = progress.known;
         let mark = match unfinished.first_before(key).filter(|_| has_message_group) {
-            _ if progress.is_processed => repeat,
+            _ if progress.is_repeat() => repeat,
             Some(before) => Mark::OutOfOrder { before },
             None => Mark::InOrder,
         };
-        progress.is_processed = true;
-        row.highest = row.highest.max(Some(key));
-        if mark == Mark::Repeated && has_message_group && row.highest > Some(key) {
+        let highest = row.highest.map_or(key, |highest| highest.max(key));
+        row.highest = Some(highest);
+        if mark == Mark::Repeated && has_message_group && !self.have_same_label(highest.msg, msg) {
             self.stale_duplicates += 1;
         }
 
@@ -328,6 +374,20 @@ impl Reader {
             self.downgrade_before(record.event, msg, Order::Overtaken, is_broken);
         }
         self.add_entry(record, Some(client), msg, mark);
+    }
+
+    /// Makes the other sends of a label repeats, if `msg` is the first of them to be processed.
+    fn settle_other_sends(&mut self, msg: MsgId) {
+        let Some(first) = self.get(msg).filter(|progress| !progress.is_repeat()) else { return };
+        let others: Vec<MsgId> =
+            self.sends(first.known.original).filter(|send| *send != msg).collect();
+
+        for other in others {
+            let Some((progress, row)) = self.with_row(other) else { continue };
+            progress.other_send = Some(msg);
+            row.waiting.remove(progress.known.key);
+            row.started.remove(progress.known.key);
+        }
     }
 
     /// Whether a message is still waiting after a listener call that has ended.
@@ -357,7 +417,11 @@ impl Reader {
             row.totals(event).missing -= 1;
         }
         let (marked, discarded) = (event, 0..0);
-        let entry = Logged { key, event, at_ms, client, mark, marked, discarded, previous };
+        // Only the message's first success repeats the other send.
+        let other_send = progress.other_send.filter(|_| client.is_some() && !progress.is_processed);
+        progress.is_processed |= client.is_some();
+        let entry =
+            Logged { key, event, at_ms, client, mark, marked, discarded, previous, other_send };
         progress.latest = Some(row.push(entry));
     }
 

@@ -51,6 +51,8 @@ pub(super) struct Logged {
     pub discarded: std::ops::Range<u32>,
     /// Position of the message's previous entry.
     pub previous: Option<u32>,
+    /// See [`Entry::other_send`].
+    pub other_send: Option<MsgId>,
 }
 
 /// The counts of a row from an event on.
@@ -178,6 +180,7 @@ impl RowLog {
             client: entry.client,
             mark: if entry.marked <= event { entry.mark } else { Mark::InOrder },
             is_discarded: entry.discarded.contains(&event),
+            other_send: entry.other_send,
         };
         entries.iter().take(count).enumerate().map(shown).collect()
     }

@@ -42,9 +42,7 @@ impl Tally {
     pub(crate) fn first_entries(&self) -> Vec<&Entry> {
         let mut seen = BTreeSet::new();
         let own = self.entries.iter();
-        own.filter(|entry| !matches!(entry.mark, Mark::Repeated | Mark::Deduplicated))
-            .filter(|entry| seen.insert(entry.msg))
-            .collect()
+        own.filter(|entry| seen.insert(entry.msg)).collect()
     }
 
     fn of(reader: &Reader) -> Self {
@@ -94,8 +92,11 @@ impl Tally {
         self.entries.iter().filter(move |entry| entry.mark == mark)
     }
 
-    /// Iterates over the first successful processing of each message.
+    /// Iterates over the first successful processing of each message, even if it repeats another send.
     pub(crate) fn processed(&self) -> impl Iterator<Item = &Entry> {
-        self.entries.iter().filter(|e| matches!(e.mark, Mark::InOrder | Mark::OutOfOrder { .. }))
+        self.entries.iter().filter(|entry| {
+            matches!(entry.mark, Mark::InOrder | Mark::OutOfOrder { .. })
+                || entry.other_send.is_some()
+        })
     }
 }

@@ -100,8 +100,9 @@ impl<'a> Evidence<'a> {
                 let names = &self.world.shared.names;
                 let reader = (group, names.broadcasts(client).then(|| names.identity(client)));
                 // Only a group that becomes idempotent needs to be remembered.
-                let is_repeat =
-                    names.is_idempotent(group, Ms::MAX) && !processed.insert((reader, msg));
+                let message = self.world.shared.message(msg);
+                let key = (reader, message.topic, message.series, message.number);
+                let is_repeat = names.is_idempotent(group, Ms::MAX) && !processed.insert(key);
                 if is_repeat && names.is_idempotent(group, record.at_ms) {
                     continue;
                 }

@@ -1,6 +1,6 @@
 //! Incremental construction of the order strips from facts.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_sim::base::ids::{
     ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, ProducerId, TopicId,
@@ -58,6 +58,8 @@ pub(super) struct Track {
     pub twice: u32,
     pub failed: Option<(MsgId, u32)>,
     progress: BTreeMap<MsgId, Progress>,
+    /// The series and number of each processed message, which a resend shares.
+    processed: BTreeSet<(MessageGroupId, u32)>,
 }
 
 impl Track {
@@ -177,7 +179,12 @@ impl Order {
         let times = &mut progress.times[strip as usize];
         let nth = *times;
         *times += 1;
-        track.twice += u32::from(nth == 1);
+
+        let message = world.shared.message(msg);
+        let is_first_success = strip == Strip::Handled && nth == 0;
+        let is_resend =
+            is_first_success && !track.processed.insert((message.series, message.number));
+        track.twice += u32::from(nth == 1 || is_resend);
         if nth < MAX_TIMES {
             let (FactRecord { at_ms, event, .. }, dead) = (*record, progress.dead);
             let failures = progress.failures;

@@ -173,6 +173,7 @@ type Rule = fn(&Case<'_>) -> Option<Attribution>;
 
 /// The rules, from the most specific to the most general. The first match wins.
 const RULES: &[Rule] = &[
+    takeover::resent,
     failures::rollback_acknowledged,
     takeover::send_retried,
     takeover::committed_twice,

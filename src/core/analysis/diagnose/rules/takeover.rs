@@ -70,6 +70,21 @@ impl Case<'_> {
     }
 }
 
+/// The calls processed two messages with one label.
+pub(super) fn resent(case: &Case<'_>) -> Option<Attribution> {
+    let (a, b) = case.duplicate().filter(|(a, b)| a.msg != b.msg)?;
+    let first = case.observer.history(a.msg.min(b.msg), None);
+    let second = case.observer.history(a.msg.max(b.msg), None);
+
+    let failure = first.find(|fact| matches!(fact, Fact::SendFailed { .. }));
+    let cause =
+        Cause::Resent { first: first.msg, second: second.msg, had_failed: failure.is_some() };
+    Some(Attribution::of(
+        cause,
+        [first.accepted(), failure, second.accepted()].into_iter().flatten(),
+    ))
+}
+
 /// The calls processed two copies that separate send attempts had stored.
 pub(super) fn send_retried(case: &Case<'_>) -> Option<Attribution> {
     let (first, second) = case.duplicate()?;
