@@ -19,6 +19,9 @@ const WITH_REMOTING_PACKAGE: Version = Version(5, 1, 0);
 /// the await duration.
 const USUAL_RECEIVE: (u32, Ms, Ms) = (16, 30_000, 30_000);
 
+pub(super) const SHUTDOWN_HOOK: &str =
+    "Runtime.getRuntime().addShutdownHook(new Thread(consumer::shutdown));";
+
 /// The application's part of a consumer.
 #[derive(Clone, Copy)]
 pub(super) struct Work {

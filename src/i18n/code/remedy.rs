@@ -93,7 +93,7 @@ fn java_of(world: &World, remedy: &Remedy) -> Option<String> {
         (Kind::GracefulShutdown, _) if is_mixed => {
             "// In a shutdown hook:\nconsumer.shutdown(); // DefaultMQPushConsumer\nconsumer.close(); // gRPC consumer".to_owned()
         }
-        (Kind::GracefulShutdown, None) => "Runtime.getRuntime().addShutdownHook(new Thread(consumer::shutdown));".to_owned(),
+        (Kind::GracefulShutdown, None) => consumer::SHUTDOWN_HOOK.to_owned(),
         (Kind::GracefulShutdown, Some(_)) => "consumer.close(); // in a shutdown hook".to_owned(),
         (Kind::UniqueClientId, _) => "consumer.setInstanceName(UUID.randomUUID().toString());".to_owned(),
         (Kind::OrderlyListener, _) => {
