@@ -7,7 +7,7 @@ import { button } from '../teaching.mjs';
 test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 
 const challenges = [...recorded('68070456/challenges'), ...recorded('3ea264bd/challenges')];
-const links = [...recorded('68070456/links'), ...recorded('3ea264bd/links'), ...recorded('8110b70b/links')];
+const links = ['68070456', '3ea264bd', '8110b70b', '07225928'].flatMap((commit) => recorded(`${commit}/links`));
 const tabs = { ...recorded('68070456/storage').tabs, ...recorded('3ea264bd/storage').tabs, ...recorded('8110b70b/storage').tabs };
 
 const restore = (page, tab) => restoreTab(page, tab.local, tab);
@@ -66,6 +66,16 @@ test('a run with a fix is restored, and Undo takes the fix back', async ({ page 
   await restore(page, tabs.triedFix);
   await page.getByRole('button', { name: /^Undo/ }).click();
   await expectRun(page, tabs.triedFix.undone);
+});
+
+test('a fix that was being tried is restored with its name and its comparison', async ({ page }) => {
+  const { triedFix } = recorded('07225928/storage').tabs;
+  await restore(page, triedFix);
+  await expect(page.locator('.playground-footer')).toContainText('Shut down gracefully');
+  await expect(page.getByTestId('processed')).toHaveText(triedFix.processed);
+
+  await button(page, 'Undo the fix').click();
+  await expectRun(page, triedFix.undone);
 });
 
 test('the last run is offered with its actions and the way back to its lesson', async ({ page }) => {

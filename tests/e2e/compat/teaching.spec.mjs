@@ -56,7 +56,7 @@ test('the built-in tracks keep their links', async ({ page }) => {
 });
 
 // Each item with its number of slides, counted in the release's track and lesson files.
-for (const [id, released] of Object.entries({ ...recorded('68070456/track-slides'), ...recorded('3ea264bd/track-slides') })) {
+for (const [id, released] of Object.entries({ ...recorded('68070456/track-slides'), ...recorded('3ea264bd/track-slides'), ...recorded('07225928/track-slides') })) {
   test(`the link to ${id} opens the released slides`, async ({ page }) => {
     await openTrack(page, id);
     const items = (await saved(page, 'Save as file')).match(/^(lesson \S+|challenge \d+|slide|break)/gm);

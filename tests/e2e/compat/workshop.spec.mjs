@@ -1,4 +1,4 @@
-// Slide links and users' own lessons of commits 3ea264bd and 8110b70b open whole.
+// Slide links, the summary's address and users' own lessons of the released versions open whole.
 import { expectRun, recorded, recordedText, restoreTab } from './recordings.mjs';
 import { caption, skipToNext } from '../focus-view.mjs';
 import { share } from '../header.mjs';
@@ -13,12 +13,17 @@ const { savedDraft } = recorded('8110b70b/storage').tabs;
 test('a link to a slide opens the same slide', async ({ page }) => {
   await page.addInitScript(() => sessionStorage.setItem('lockstep.address', 'https://lockstep.example.com/'));
 
-  for (const { fragment, slide, run, pressed } of recorded('3ea264bd/slide-links')) {
+  for (const { fragment, slide, run, pressed } of [...recorded('3ea264bd/slide-links'), ...recorded('07225928/slide-links')]) {
     await page.goto(`./${fragment}`);
     await expect(page.locator('#app > [data-slide]')).toHaveAttribute('data-slide', slide);
     if (run) await expectRun(page, run);
     if (pressed) await expect(page.getByTestId(pressed)).toHaveAttribute('aria-pressed', 'true');
   }
+});
+
+test('#summary opens the summary of the course', async ({ page }) => {
+  await page.goto('./#summary');
+  await expect(page.locator('.order-summary')).toBeVisible();
 });
 
 test('the draft of a lesson is restored in its form', async ({ page }) => {
@@ -47,6 +52,19 @@ test('the draft of a closed tab is restored with its reasons, and saving it repl
   expect(track.match(/^scenario$/gm)).toHaveLength(1);
   expect(track).toContain(savedDraft.fields.Caption);
   expect(track).toContain(savedDraft.reason);
+});
+
+test('two runs with one title each get their own draft', async ({ page }) => {
+  const { local, drafts } = recorded('07225928/storage').tabs.draftsWithOneTitle;
+
+  for (const { fields, ...tab } of drafts) {
+    await restoreTab(page, local, tab);
+    await share(page, 'Make a lesson');
+
+    for (const [label, text] of Object.entries(fields)) {
+      await expect(page.getByRole('dialog').getByLabel(label).first()).toHaveValue(text);
+    }
+  }
 });
 
 test('a finished lesson stays in its track', async ({ page }) => {
