@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use syn::{Expr, ExprLit, Item, Lit, MetaNameValue};
+
 use crate::listing::Listing;
 use crate::resolve::{declaration, Definition, Resolver};
 
@@ -18,9 +20,24 @@ pub fn declared_at(resolver: &Resolver<'_>, definition: Definition) -> (String, 
         Definition::Module(module) => (resolver.modules[module].path.join("::"), "mod"),
         Definition::Item(module, index) => {
             let module = &resolver.modules[module];
-            let (name, kind, _) = declaration(&module.items[index].1).unwrap();
+            let item = &module.items[index].1;
+            let (name, kind, _) = declaration(item).unwrap();
+            let name = former_name(item).unwrap_or_else(|| name.to_string());
             (format!("{}::{name}", module.path.join("::")), kind)
         }
+    }
+}
+
+/// Returns the name in a struct's `#[doc(alias = "…")]`. A renamed struct without a public path has
+/// nothing to re-export, so this keeps its place in the listing.
+fn former_name(item: &Item) -> Option<String> {
+    let Item::Struct(item) = item else { return None };
+    let mut docs = item.attrs.iter().filter(|attribute| attribute.path().is_ident("doc"));
+    let alias = docs.find_map(|attribute| attribute.parse_args::<MetaNameValue>().ok())?;
+
+    match alias.value {
+        Expr::Lit(ExprLit { lit: Lit::Str(name), .. }) => Some(name.value()),
+        _ => None,
     }
 }
 

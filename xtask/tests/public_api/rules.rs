@@ -107,3 +107,14 @@ fn compatible_changes_are_accepted() {
         assert_eq!(breaks(from, to), [""; 0], "{to}");
     }
 }
+
+#[test]
+fn a_struct_without_a_path_may_be_renamed_with_a_doc_alias() {
+    let released = list(SOURCE, &Listing::default());
+    let renamed = SOURCE.replace("Unnamed", "Renamed");
+    let aliased =
+        renamed.replace("pub struct Renamed", "#[doc(alias = \"Unnamed\")] pub struct Renamed");
+
+    assert!(!list(&renamed, &released).breaks(&released).is_empty());
+    assert_eq!(list(&aliased, &released).breaks(&released), [""; 0]);
+}
