@@ -6,6 +6,7 @@
 pub(crate) mod components;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod draw;
+pub(crate) mod guide;
 mod lesson_search;
 #[cfg(target_arch = "wasm32")]
 pub mod question;

@@ -6,6 +6,8 @@ mod api;
 #[cfg(not(target_arch = "wasm32"))]
 mod corrections;
 #[cfg(not(target_arch = "wasm32"))]
+mod guide;
+#[cfg(not(target_arch = "wasm32"))]
 mod lesson_order;
 #[cfg(not(target_arch = "wasm32"))]
 mod lessons;
