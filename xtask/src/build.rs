@@ -76,7 +76,8 @@ pub fn prepare(profile: Profile) -> Result<WasmToolchain> {
     let wasm = setup::compiler(Permission::detect()?, profile)?;
     let estimate = match profile {
         Profile::Dev => "about 3 minutes",
-        Profile::Served | Profile::Release => "about 6 minutes",
+        Profile::Served => "about 5 minutes",
+        Profile::Release => "about 6 minutes",
     };
     println!("  .. compiling the page (the first time, {estimate} on two cores)");
     let module = precompile(wasm, profile)?;
