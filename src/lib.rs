@@ -13,6 +13,8 @@ mod diagram;
 pub mod measure;
 #[cfg(target_arch = "wasm32")]
 mod platform;
+#[cfg(any(target_arch = "wasm32", test))]
+mod player;
 #[cfg_attr(doc, doc(hidden))]
 pub mod state;
 #[cfg_attr(doc, doc(hidden))]

@@ -9,14 +9,13 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::{Differences, Side};
 use lockstep_view::stage::{project, LockView, Options, StageView};
 
-use super::actions::EditedSource;
 use super::comparison::ComparisonState;
-use super::playback::Playback;
 use super::view_state::ViewState;
 use crate::i18n::Locale;
+use crate::player::{EditedSource, Player};
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::{lang, Scenario};
-use crate::state::run::{RunData, RunOwner};
+use crate::state::run::RunData;
 use crate::state::selected_violation::SelectedViolation;
 use crate::state::settings::Settings;
 use crate::ui::workbench::stage::MAX_LANES;
@@ -26,16 +25,15 @@ const SLOTS_PER_QUEUE: usize = 12;
 
 /// Builds the frame for the current state, including the second run's frame in a comparison.
 pub(super) fn frame(
-    play: &Playback,
+    play: &Player,
     state: &ViewState,
     settings: Settings,
     revision: u64,
     comparison: Option<&mut ComparisonState>,
 ) -> Rc<Frame> {
     let one = View {
-        core: &play.core,
-        scenario: &play.scenario,
-        written: &play.written,
+        scenario: play.scenario(),
+        written: play.edited(),
         selection: state.selection,
         told: state.told.clone(),
         hover: state.hover,
@@ -47,17 +45,15 @@ pub(super) fn frame(
         found: None,
         parting: Rc::default(),
     };
-    let both = comparison.zip(play.second.as_ref());
+    let both = comparison.zip(play.second());
     let Some((comparison, second)) = both else {
         return Rc::new(one.frame(play, state, settings, revision));
     };
-    let event = |core: &RunOwner| core.read().session.event();
-    let found = comparison.found([event(&play.core), event(&second.core)]);
+    let found = comparison.found(Side::BOTH.map(|side| play.handle(side).read().session.event()));
     let [parting, others] = comparison.queues();
     let other = View {
-        core: &second.core,
         scenario: &second.scenario,
-        written: &second.written,
+        written: second.written.as_ref(),
         selection: comparison.selection,
         told: comparison.told.clone(),
         hover: comparison.hover,
@@ -95,9 +91,8 @@ fn apply_labels(stage: &mut StageView, scenario: &Scenario, locale: Locale) {
 
 /// Per-run inputs of a frame.
 struct View<'a> {
-    core: &'a RunOwner,
     scenario: &'a Rc<Scenario>,
-    written: &'a Option<EditedSource>,
+    written: Option<&'a EditedSource>,
     selection: Option<Subject>,
     told: Option<Rc<SelectedViolation>>,
     hover: Option<Subject>,
@@ -111,26 +106,24 @@ struct View<'a> {
 }
 
 impl View<'_> {
-    fn frame(
-        &self,
-        play: &Playback,
-        state: &ViewState,
-        settings: Settings,
-        revision: u64,
-    ) -> Frame {
-        self.core.write().renew(play.is_seeking());
+    fn frame(&self, play: &Player, state: &ViewState, settings: Settings, revision: u64) -> Frame {
+        let side = self.side.unwrap_or(Side::First);
+        play.prepare_render(side);
+
         let now_ms = play.shown_ms() as Ms;
-        let mut stage = self.shown_stage(now_ms);
+        let mut stage = self.shown_stage(&play.handle(side).read(), now_ms);
+        play.set_queue_count(side, stage.lanes.len());
         apply_labels(&mut stage, self.scenario, settings.locale);
-        let core = self.core.read();
+
+        let core = play.handle(side).read();
         Frame {
             revision,
             now_ms,
             event: core.session.world().event(),
-            playing: play.clock.playing(),
-            speed: play.clock.speed(),
+            playing: play.is_playing(),
+            speed: play.speed(),
             step: state.step,
-            stop: play.stop,
+            stop: play.stop(),
             tab: state.tab,
             panel_open: state.panel_open,
             panel_full: state.panel_full,
@@ -147,14 +140,14 @@ impl View<'_> {
             pair: None,
             beat: self.scenario.beat_at(play.caption_ms()),
             turned: state.turned,
-            given: Rc::clone(&play.given),
+            given: Rc::clone(play.answers()),
             asked: play.asked(),
             open_ms: play.open_ms(),
             stage: Rc::new(StageView { withheld: play.asked().is_some(), ..stage }),
             size: self.size,
-            bookmarks: play.bookmarks.all(),
+            bookmarks: play.bookmarks().all(),
             violations: core.session.violations().into(),
-            core: (**self.core).clone(),
+            core: play.handle(side).clone(),
             generation: core.generation,
             previous_text: state.previous_text.clone(),
             picker_open: state.picker_open,
@@ -165,8 +158,8 @@ impl View<'_> {
             notice: state.notice.clone(),
             hands: state.hands,
             done: state.done.clone(),
-            written: self.written.as_ref().map(|written| Rc::clone(&written.text)),
-            by_hand_ms: self.written.as_ref().map(|written| written.from_ms),
+            written: self.written.map(|written| Rc::clone(&written.text)),
+            by_hand_ms: self.written.map(|written| written.from_ms),
             zoom: state.zoom,
             offered: state.offered.clone(),
             locale: settings.locale,
@@ -176,10 +169,8 @@ impl View<'_> {
     }
 
     /// Projects what the stage shows: the present, or the state that travelling tokens have left.
-    fn shown_stage(&self, now_ms: Ms) -> StageView {
-        let mut core = self.core.write();
-        let shown = self.stage(&core, core.shown_world(), now_ms);
-        core.set_queue_count(shown.lanes.len());
+    fn shown_stage(&self, core: &RunData, now_ms: Ms) -> StageView {
+        let shown = self.stage(core, core.shown_world(), now_ms);
         match core.trail().travel() {
             Some(travel) => shown.without_departures(&travel.wave.legs),
             None => shown,

@@ -1,6 +1,6 @@
 //! The root Yew component, [`Root`].
 
-use super::welcome::is_first_visit;
+use super::welcome::{is_first_visit, start_welcome};
 use crate::state::lesson::scenario::{lang, Scenario, FIRST, FIRST_TEXT};
 use crate::state::lesson::stops::Stop;
 use crate::state::lesson::welcome::WELCOME_TEXT;
@@ -19,7 +19,6 @@ use super::focus_view::FocusState;
 use super::lesson_focus::Follower;
 use super::link::Link;
 use super::persistence::Persistence;
-use super::playback::Playback;
 use super::render_schedule::{RenderSchedule, RenderScope};
 use super::slices::Slices;
 use super::startup::StartupPhase;
@@ -28,8 +27,10 @@ use super::view_state::ViewState;
 use crate::app::setup::SetupState;
 use crate::platform::animation_frame::Frames;
 use crate::platform::body_attributes::Published;
+use crate::platform::embed::is_embedded;
 use crate::platform::flush_render;
 use crate::platform::paint::{Instant, Painter};
+use crate::player::{Player, Viewer};
 use crate::state::focus_view::{self, FocusView};
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, Notice};
@@ -68,7 +69,7 @@ pub(super) struct Props {
 
 /// The root component, and the only one that mutates application state.
 pub(super) struct Root {
-    pub(super) play: Playback,
+    pub(super) play: Player,
     pub(super) settings: Settings,
     pub(super) state: ViewState,
     /// The frame that the stage renders.
@@ -135,7 +136,7 @@ impl Component for Root {
         let is_home = Link::names_course();
         let (id, text) = if is_home { ("", WELCOME_TEXT) } else { (FIRST, FIRST_TEXT) };
         let scenario = Scenario::read(id, text).expect("tests read both scenarios");
-        let mut play = Playback::new(Rc::new(scenario));
+        let mut play = Player::new(Rc::new(scenario));
         let link = ctx.link().clone();
         let send = Callback::from(move |msg: RootMsg| {
             link.send_message(msg);
@@ -143,11 +144,13 @@ impl Component for Root {
         });
         let focus = FocusState::new(send.reform(RootMsg::Focus));
         if began_with_welcome {
-            play.start_welcome();
+            start_welcome(&mut play);
         } else {
             play.seek_time(0);
         }
-        play.prepare_embedding();
+        if is_embedded() {
+            play.embed();
+        }
         let on = ctx.props().sender.get_or_init(|| send.reform(RootMsg::Public)).clone();
         let tick = on.clone();
         let frames = Frames::new(move |real_ms| tick.emit(Msg::Tick(real_ms)));
@@ -217,7 +220,7 @@ impl Component for Root {
             if was_open && !self.state.panel_open {
                 focus::leave_panel();
             }
-            match walks && !self.play.clock.playing() && self.calm.is_past_of(&self.frame) {
+            match walks && !self.play.is_playing() && self.calm.is_past_of(&self.frame) {
                 true => self.schedule.hurry(),
                 false => self.refresh_throttled(),
             }
@@ -252,7 +255,7 @@ impl Root {
     /// Passes a message to its handler. Returns whether to render.
     fn route(&mut self, msg: RootMsg) -> bool {
         let (scenario, was_playground) =
-            (Rc::clone(&self.play.scenario), self.play.is_playground());
+            (Rc::clone(self.play.scenario()), self.play.is_playground());
         let render = match msg {
             RootMsg::Public(msg) => self.handle_public(msg),
             RootMsg::Focus(request) => {
@@ -271,10 +274,10 @@ impl Root {
                 self.receive_chunk(code);
                 true
             }
-            RootMsg::BookmarksChanged => return self.play.bookmarks.reload(),
+            RootMsg::BookmarksChanged => return self.play.bookmarks_mut().reload(),
         };
         // The playground leaves the position in a track as it is.
-        if !Rc::ptr_eq(&scenario, &self.play.scenario)
+        if !Rc::ptr_eq(&scenario, self.play.scenario())
             && !was_playground
             && !self.play.is_playground()
         {
@@ -311,37 +314,30 @@ impl Root {
     /// Handles an animation frame. Returns whether to render.
     fn tick(&mut self, real_ms: f64) -> bool {
         self.real_ms = real_ms;
-        let playing = self.play.clock.playing();
+        let playing = self.play.is_playing();
         let was_seeking = self.play.is_seeking();
         let sliced = self.run_slice();
         // Playback waits for a seek, and resumes after the frame that shows its result.
         let advances = !was_seeking && !self.play.is_seeking() && !self.awaits_link();
-        let state = &self.state;
-        // Questions do not pause a comparison.
-        let alone = self.comparison.is_none();
-        let asks = || alone;
         let second = self.comparison.as_ref().and_then(|comparison| comparison.selection);
-        let before = self.play.passage_position().filter(|_| advances);
-        let changed = advances
-            && self.play.tick(real_ms, lang(self.settings.locale), [state.selection, second], asks);
-        let moved = advances && !self.play.is_seeking() && self.play.animate_frame(real_ms);
-        if let Some(before) = before {
-            self.play.pause_passage(&before, self.state.selection);
-        }
-        let stops = playing != self.play.clock.playing();
+        let viewer =
+            Viewer { lang: lang(self.settings.locale), selection: [self.state.selection, second] };
+        let changes = if advances { self.play.frame(real_ms, viewer) } else { Default::default() };
+
+        let stops = playing != self.play.is_playing();
         if stops {
             self.repeat_welcome();
         }
         let started = self.advance_startup();
         let is_reported = self.update_playground();
-        let beat = self.play.scenario.beat_at(self.play.caption_ms());
+        let beat = self.play.scenario().beat_at(self.play.caption_ms());
         let is_new_beat = advances && self.frame.beat != beat;
         let turn = if stops || sliced || started || is_reported || is_new_beat {
             RenderScope::All
-        } else if moved {
+        } else if changes.has_new_picture {
             RenderScope::Stage
         } else {
-            self.schedule.turn(real_ms, changed)
+            self.schedule.turn(real_ms, changes.has_run_events)
         };
         let mut is_calm_due = turn != RenderScope::Stage;
         match turn {
@@ -382,9 +378,7 @@ impl Root {
         self.schedule.drawn(self.real_ms);
         self.panels_current = false;
         self.play.publish_pacing();
-        if let Some((events, at_ms)) = self.play.cut_short() {
-            self.play.clock.set_playing(false);
-            self.play.clock.set_now(at_ms as f64);
+        if let Some(events) = self.play.pause_at_event_limit() {
             self.state.notice = Some(Notice::CutShort(events));
         }
         self.note_welcomed();
@@ -412,12 +406,12 @@ impl Root {
         }
 
         let (play, shown) = (&self.play, self.state.group);
-        let place = (play.run, play.beat(), play.asked());
+        let place = (play.run_number(), play.beat(), play.asked());
         // Like a group, a topic that the user chose stays until the next beat.
         let moves = self.follower.moves(place);
         self.state.topic = self.state.topic.filter(|_| !moves);
-        let core = play.core.read();
-        let followed = self.follower.follow(place, &play.scenario, &core.session, shown);
+        let core = play.data();
+        let followed = self.follower.follow(place, play.scenario(), &core.session, shown);
         drop(core);
         self.state.turned = followed.is_some() || (self.state.turned && !moves);
         self.state.group = followed.unwrap_or(shown);
@@ -430,14 +424,11 @@ impl Root {
         let again = self.painter.paint(&Instant {
             now_ms: self.play.displayed_ms(),
             real_ms: self.real_ms,
-            playing: self.play.clock.playing(),
-            speed: self.play.clock.speed(),
+            playing: self.play.is_playing(),
+            speed: self.play.speed(),
             revision: self.frame.revision,
         });
-        if again
-            || self.play.clock.playing()
-            || self.play.is_animating()
-            || self.schedule.is_behind()
+        if again || self.play.is_playing() || self.play.is_animating() || self.schedule.is_behind()
         {
             self.frames.request();
         }
@@ -453,12 +444,12 @@ impl Root {
         }
         let is_settled =
             !frame.playing && !self.play.is_seeking() && self.startup == StartupPhase::Over;
-        let hash = is_settled.then(|| format!("{:016x}", self.play.core.read().session.hash()));
+        let hash = is_settled.then(|| format!("{:016x}", self.play.data().session.hash()));
         self.published.write([
             frame.event.to_string(),
             frame.now_ms.to_string(),
             frame.playing.to_string(),
-            self.play.run.to_string(),
+            self.play.run_number().to_string(),
             frame.scenario.id.to_string(),
             hash.unwrap_or_default(),
         ]);

@@ -12,6 +12,7 @@ use crate::i18n::Locale;
 use crate::platform::paint::Painter;
 use crate::state::focus_view::Request;
 use crate::state::frame::Frame;
+use crate::state::lesson::answers::Answers;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::progress::{Mark, Progress};
 use crate::state::lesson::resume::ResumePoint;
@@ -63,7 +64,7 @@ impl Root {
         if self.state.presenting {
             self.dispatch(Msg::Present(false));
         }
-        self.play.clock.set_playing(false);
+        self.play.pause();
         self.close_playground();
         self.request.forget();
         super::focus_view::follow_course();
@@ -101,14 +102,14 @@ impl Root {
         if is_preview && self.chunk.has_waiting() {
             return;
         }
-        let (id, run) = (point.place.lesson.id, self.play.run);
+        let (id, run) = (point.place.lesson.id, self.play.run_number());
         self.focus.is_chosen = true;
         self.dispatch(Msg::Opened { id: id.into(), text: source, at: None, with: None });
-        if self.play.run == run {
+        if self.play.run_number() == run {
             self.state.notice.take_if(|_| is_preview);
             return;
         }
-        self.play.given = Rc::new(point.answers);
+        self.play.set_answers(Rc::new(point.answers));
         self.play.seek_time(0);
         self.go_to(point.stop);
         self.course.is_open = is_preview;
@@ -124,12 +125,12 @@ impl Root {
     /// whose questions are answered.
     pub(super) fn record_position(&mut self) {
         // The learner did not choose the first run.
-        let counts = self.play.run > 1
+        let counts = self.play.run_number() > 1
             && !self.course.is_open
             && !self.state.presenting
             // A link opens the playground before the chunk creates its state.
             && !self.play.is_playground();
-        let Some(place) = LessonPosition::of_scenario(&self.play.scenario).filter(|_| counts)
+        let Some(place) = LessonPosition::of_scenario(self.play.scenario()).filter(|_| counts)
         else {
             return;
         };
@@ -140,7 +141,7 @@ impl Root {
             stop if stop.is_closing() => (stop, place.lesson.beats),
             stop => (stop, step),
         };
-        let (is_solved, answers) = (self.runs_solution(), (*self.play.given).clone());
+        let (is_solved, answers) = (self.runs_solution(), Answers::clone(self.play.answers()));
         let point = ResumePoint { place, stop, step, is_solved, answers };
         if self.course.recorded.as_ref() != Some(&point) {
             if stop == Stop::Takeaway && self.has_answered_all() && !place.lesson.is_repaired() {

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::link::Link;
-use super::playback::Playback;
 use super::Root;
 use crate::i18n::Locale;
 use crate::platform::embed::{is_embedded, option, page_url};
@@ -13,21 +12,9 @@ use crate::platform::paint::Painter;
 use crate::state::clock::SPEEDS;
 use crate::state::frame::Frame;
 use crate::state::guide::GUIDED;
-use crate::state::msg::{Msg, StopAt};
+use crate::state::msg::Msg;
 use crate::ui::embed::Player;
 use crate::ui::token::Patterns;
-
-impl Playback {
-    /// In embed mode, waits for the linked scenario. The player has no panel for questions and
-    /// violation reports, so it does not pause at them.
-    pub(super) fn prepare_embedding(&mut self) {
-        if is_embedded() {
-            self.clock.set_playing(false);
-            self.stop = StopAt::Never;
-            self.is_presented = true;
-        }
-    }
-}
 
 impl Root {
     /// Renders the player, or returns `None` outside embed mode.
@@ -36,7 +23,7 @@ impl Root {
             return None;
         }
         // The first run is the default lesson, which the link has not replaced yet.
-        let run = Some(self.play.run).filter(|run| *run > 1);
+        let run = Some(self.play.run_number()).filter(|run| *run > 1);
         let page = format!("{}{}", page_url(), Link::written());
         Some(html! {
             <ContextProvider<Locale> context={calm.locale}>

@@ -4,8 +4,8 @@ use super::link::{decode, Link, PLAYGROUND_PARAMETER, WORKBENCH_PARAMETER};
 use super::persistence::{subject, word};
 use super::Root;
 use crate::platform::embed::is_embedded;
-use crate::state::focus_view::Opened;
 use crate::state::msg::{Msg, Tab};
+use crate::state::opened::Opened;
 
 /// The views of a tab that have a name of their own.
 const SETUP: &str = "setup";

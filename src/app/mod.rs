@@ -10,8 +10,6 @@ pub mod render_schedule;
 #[cfg(target_arch = "wasm32")]
 pub mod actions;
 #[cfg(target_arch = "wasm32")]
-mod bookmarks;
-#[cfg(target_arch = "wasm32")]
 mod build_frame;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod chunk;
@@ -33,8 +31,6 @@ pub mod link;
 mod linked_panel;
 #[cfg(target_arch = "wasm32")]
 mod persistence;
-#[cfg(target_arch = "wasm32")]
-mod playback;
 #[cfg(target_arch = "wasm32")]
 mod playground;
 #[cfg(target_arch = "wasm32")]

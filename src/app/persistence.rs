@@ -12,8 +12,9 @@ use lockstep_sim::world::subject::Subject;
 use yew::Callback;
 
 use super::link::{Entry, Link};
-use super::{bookmarks, Root};
+use super::Root;
 use crate::platform::storage::{read_for_tab, tab_storage, write_for_tab};
+use crate::player::bookmarks;
 use crate::state::lesson::answers::Answers;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Msg, Tab};
@@ -79,10 +80,11 @@ impl Persistence {
 impl Root {
     /// Saves changed lesson state and schedules a URL update when the paused position changes.
     pub(super) fn persist(&mut self) {
-        if self.play.scenario.id.is_empty() {
-            self.play.bookmarks.follow_source(self.play.text());
+        if self.play.scenario().id.is_empty() {
+            let text = self.play.text();
+            self.play.bookmarks_mut().follow_source(text);
         }
-        let (given, scenario) = (Rc::clone(&self.play.given), &self.play.scenario);
+        let (given, scenario) = (Rc::clone(self.play.answers()), self.play.scenario());
         let saved = SavedLesson { given, tab: self.state.tab, selection: self.state.selection };
         let of = Rc::as_ptr(scenario) as usize;
         // Skip the first call, which precedes restoring the state for the URL. After that, opening
@@ -93,10 +95,10 @@ impl Root {
             saved.save(scenario);
         }
         (self.persistence.of, self.persistence.saved) = (of, saved);
-        let generation = self.play.core.read().generation;
-        let paused = !self.play.clock.playing() && !self.play.is_seeking();
-        let place =
-            paused.then(|| (self.play.run, generation, self.play.now(), self.view_parameters()));
+        let generation = self.play.data().generation;
+        let paused = !self.play.is_playing() && !self.play.is_seeking();
+        let place = paused
+            .then(|| (self.play.run_number(), generation, self.play.now(), self.view_parameters()));
         if self.persistence.place != place {
             let (on, address) = (self.on.clone(), Link::written());
             // The URL changes before `hashchange` fires; do not overwrite a link that is about to
@@ -125,18 +127,18 @@ impl Root {
     /// Saves the current time when the page is left during playback, since the URL does not have
     /// it.
     pub(super) fn leave(&self) {
-        if self.play.clock.playing() && !self.is_welcoming() {
+        if self.play.is_playing() && !self.is_welcoming() {
             write_for_tab(LEFT, &format!("{}\n{}", self.play.now(), Link::written()));
         }
     }
 
     /// Restores the saved answers, panel tab and selection.
     pub(super) fn restore_lesson_state(&mut self) {
-        let saved = SavedLesson::load(&self.play.scenario);
-        self.play.given = Rc::clone(&saved.given);
+        let saved = SavedLesson::load(self.play.scenario());
+        self.play.set_answers(Rc::clone(&saved.given));
         (self.state.tab, self.state.selection) = (saved.tab, saved.selection);
         (self.persistence.of, self.persistence.saved) =
-            (Rc::as_ptr(&self.play.scenario) as usize, saved);
+            (Rc::as_ptr(self.play.scenario()) as usize, saved);
     }
 }
 

@@ -13,7 +13,7 @@ impl Root {
         self.state.shows_results = is_shown;
         if is_shown {
             self.require_workbench();
-            self.play.clock.set_playing(false);
+            self.play.pause();
             self.state.act(Msg::SetPanel(false));
         }
     }

@@ -8,10 +8,10 @@ use lockstep_view::compare::Side;
 use yew::Callback;
 
 use super::link::Entry;
-use super::playback::SecondRun;
 use super::Root;
 use crate::i18n::panel::new_scenario;
 use crate::i18n::Locale;
+use crate::player::SecondRun;
 use crate::state::actions::LastAction;
 use crate::state::history::{History, Version};
 use crate::state::lesson::scenario::Scenario;
@@ -60,7 +60,7 @@ impl Root {
             place: self.chunk.code.and_then(|code| (code.playground_place)(self)),
             can_undo: state.history.can_undo(),
             can_redo: state.history.can_redo(),
-            keeps_input: state.opened.as_ref().is_some_and(|s| Rc::ptr_eq(s, &self.play.scenario)),
+            keeps_input: state.opened.as_ref().is_some_and(|s| Rc::ptr_eq(s, self.play.scenario())),
             send: state.send.clone(),
         }
     }
@@ -69,7 +69,7 @@ impl Root {
     /// to render.
     pub(super) fn act_with_history(&mut self, msg: Msg) -> bool {
         let (scenario, text, now_ms) =
-            (Rc::clone(&self.play.scenario), self.play.text(), self.play.now());
+            (Rc::clone(self.play.scenario()), self.play.text(), self.play.now());
         let is_in_editor = self.state.tab == Tab::Scenario && !self.setup.shows_setup;
         let (mut replaced, mut is_navigation) = (None, false);
         match msg.inner() {
@@ -91,7 +91,7 @@ impl Root {
         }
         let (is_share, is_action) = (matches!(msg, Msg::Share), matches!(msg, Msg::Do(_)));
         let render = self.act(msg);
-        if is_share && self.play.written.is_some() && self.comparison.is_none() {
+        if is_share && self.play.edited().is_some() && self.comparison.is_none() {
             // The run's hash counts scheduled commands, so an injected command and its source line
             // give the same events but different hashes. Continue as the link will.
             self.reopen(&Version { text: self.play.text(), at_ms: None });
@@ -102,11 +102,11 @@ impl Root {
             }
             self.record(replaced);
         }
-        if is_navigation && !Rc::ptr_eq(&scenario, &self.play.scenario) {
+        if is_navigation && !Rc::ptr_eq(&scenario, self.play.scenario()) {
             (self.setup.history, self.setup.shows_setup) = (History::default(), false);
-            let opened = &self.play.scenario;
+            let opened = Rc::clone(self.play.scenario());
             if opened.id.is_empty() {
-                self.play.bookmarks.open_linked(&opened.text, opened.lesson_id());
+                self.play.open_linked_bookmarks(&opened.text);
             }
             self.show_linked_panel();
         }
@@ -136,7 +136,7 @@ impl Root {
                     self.add_to_recent(None);
                 }
                 self.act(Msg::RunText(Rc::clone(new)));
-                self.setup.opened = Some(Rc::clone(&self.play.scenario));
+                self.setup.opened = Some(Rc::clone(self.play.scenario()));
                 // A preset is not a version of the scenario that it replaces.
                 let is_version =
                     matches!(request, Request::Restart(_)) && title_of(new) == title_of(&text);
@@ -171,7 +171,7 @@ impl Root {
     /// added in the same way.
     pub(super) fn add_to_recent(&mut self, earlier: Option<&Rc<str>>) {
         let text = self.play.text();
-        let is_lesson = self.play.scenario.lesson_id().is_some() && !self.play.is_playground();
+        let is_lesson = self.play.scenario().lesson_id().is_some() && !self.play.is_playground();
         if is_lesson || earlier == Some(&text) {
             return;
         }
@@ -199,7 +199,7 @@ impl Root {
 
         // Removing injected commands is cheaper than replaying the run, unless it needs a long seek.
         while self.play.text() != version.text
-            && self.play.written.is_some()
+            && self.play.edited().is_some()
             && !self.play.is_seeking()
         {
             self.act(Msg::TakeBack);
@@ -215,40 +215,32 @@ impl Root {
     /// Opens another version of the source. Playback and any comparison continue; so do the
     /// selection and the bookmarks, unless the version has its own time.
     pub(super) fn reopen(&mut self, version: &Version) {
-        let at_ms: Ms = version.at_ms.unwrap_or(self.play.now());
-        let was_playing = self.play.clock.playing();
+        self.reopen_at(version, version.at_ms.unwrap_or(self.play.now()));
+    }
+
+    /// Like [`Self::reopen`], at another time than the present.
+    pub(super) fn reopen_at(&mut self, version: &Version, at_ms: Ms) {
+        let was_playing = self.play.is_playing();
         let view = (self.state.selection, self.state.group, self.state.topic);
-        let second = self.play.second.as_ref().map(SecondRun::text);
+        let second = self.play.second().map(SecondRun::text);
         // Back returns to the unmodified lesson.
-        let is_lesson = !self.play.scenario.id.is_empty()
-            && self.play.written.is_none()
+        let is_lesson = !self.play.scenario().id.is_empty()
+            && self.play.edited().is_none()
             && !self.play.is_playground();
-        let bookmarks = std::mem::take(&mut self.play.bookmarks);
+        let bookmarks = std::mem::take(self.play.bookmarks_mut());
         let is_open = self.run("", &version.text, Some(Start::Instant(at_ms)));
         if !is_open || version.at_ms.is_none() {
-            self.play.bookmarks = bookmarks;
+            *self.play.bookmarks_mut() = bookmarks;
             (self.state.selection, self.state.group, self.state.topic) = view;
         }
         if !is_open {
             return;
         }
-        self.setup.opened = Some(Rc::clone(&self.play.scenario));
+        self.setup.opened = Some(Rc::clone(self.play.scenario()));
         self.update_url(if is_lesson { Entry::New } else { Entry::Same }, Some(self.play.now()));
         if let Some(second) = second {
             self.act(Msg::Compare(Against::Text(second)));
         }
-        self.play.clock.set_playing(was_playing);
-    }
-
-    /// Skips to the next due event. Without one, the clock goes to the end instead of back to the
-    /// last event.
-    pub(super) fn skip_idle_time(&mut self) {
-        let events =
-            |app: &Self| Side::BOTH.map(|side| app.play.core_of(side).read().session.event());
-        let before = events(self);
-        self.play.next_due();
-        if events(self) == before && !self.play.is_seeking() {
-            self.play.seek_time(self.play.until_ms());
-        }
+        self.play.set_playing(was_playing);
     }
 }

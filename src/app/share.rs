@@ -59,7 +59,7 @@ impl Root {
 
     /// Returns the title of the user's own scenario, which is empty if it is the starter's.
     fn own_title(&self) -> Option<AttrValue> {
-        let scenario = &self.play.scenario;
+        let scenario = self.play.scenario();
         let is_starter = scenario.title(Locale::En) == title_of(new_scenario(Locale::En));
         let title = if is_starter { "" } else { scenario.title(self.settings.locale) };
         (scenario.lesson_id().is_none() && !self.is_welcoming()).then(|| title.to_owned().into())
@@ -76,7 +76,7 @@ impl Root {
     fn embed_code(&self, link: &str) -> String {
         let (locale, fragment) = (self.settings.locale, link.split_once('#').unwrap_or_default().1);
         let src = format!("{}?embed&lang={}#{fragment}", page_url(), locale.tag());
-        let title = match self.play.scenario.title(locale) {
+        let title = match self.play.scenario().title(locale) {
             "" => "Lockstep".to_owned(),
             title => format!("Lockstep: {title}"),
         };

@@ -8,9 +8,9 @@ use std::rc::Rc;
 use lockstep_view::compare::Side;
 use yew::prelude::*;
 
-use super::playback::SeekKind;
 use super::Root;
 use crate::platform::real_time;
+use crate::player::SeekKind;
 use crate::state::lesson::divergence::DivergenceSearch;
 use crate::state::msg::{Against, Msg, StepSize};
 use crate::state::slice::{Slice, Status, FIRST_SLICE_MS, SLICE_MS};
@@ -106,7 +106,7 @@ impl Root {
     /// Drops the work for the previous scenario and starts that of the one just opened.
     pub(super) fn restart_slices(&mut self) {
         self.slices.waiting.clear();
-        self.slices.divergence = self.play.scenario.divergence_search();
+        self.slices.divergence = self.play.scenario().divergence_search();
         if let Some(code) = self.chunk.code {
             (code.compare)(self, FIRST_SLICE_MS);
         }
@@ -196,7 +196,7 @@ impl Root {
         let search = &mut self.slices.divergence;
         let finished = search.take_if(|search| slice.run(|| search.advance()) == Status::Done);
         if let Some(search) = &finished {
-            self.play.scenario.set_divergence_ms(search.divergence_ms());
+            self.play.scenario().set_divergence_ms(search.divergence_ms());
         }
         finished.is_some()
     }

@@ -20,7 +20,7 @@ impl Root {
     /// Whether the run is still the default lesson, and a download is about to replace it. The page
     /// then shows only a progress bar. An embedded player has its own.
     pub(super) fn awaits_link(&self) -> bool {
-        let is_default = self.play.run == 1 && *self.play.scenario.id == *FIRST;
+        let is_default = self.play.run_number() == 1 && *self.play.scenario().id == *FIRST;
         let is_loading = !self.has_read_link
             || self.request.is_pending()
             || self.chunk.has_waiting()

@@ -28,10 +28,10 @@ impl Root {
         if !has_moved && !is_new_step {
             return;
         }
-        let scenario = Rc::clone(&self.play.scenario);
+        let scenario = Rc::clone(self.play.scenario());
         let topic = scenario
             .focus(place.1, place.2)
-            .and_then(|declared| focus::topic(declared, self.play.core.read().session.world()));
+            .and_then(|declared| focus::topic(declared, self.play.data().session.world()));
         self.state.topic = topic.or(self.state.topic);
         if has_moved {
             self.close_step_view();
@@ -42,13 +42,13 @@ impl Root {
     /// Shows the consumer group and the topic of a step on the way to it, so that the diagram does
     /// not change its subject on arrival.
     pub(super) fn follow_destination(&mut self, step: usize) {
-        let place = (self.play.run, Some(step), None);
+        let place = (self.play.run_number(), Some(step), None);
         if !self.follower.moves(place) {
             return;
         }
 
-        let scenario = &self.play.scenario;
-        let session = &self.play.core.read().session;
+        let scenario = self.play.scenario();
+        let session = &self.play.data().session;
         let group = Follower::default().follow(place, scenario, session, self.state.group);
         let declared = scenario.focus(Some(step), None);
 
@@ -78,10 +78,10 @@ impl Root {
     }
 
     fn open_step_view(&mut self) {
-        let beat = self.play.beat().and_then(|beat| self.play.scenario.program.beats.get(beat));
+        let beat = self.play.beat().and_then(|beat| self.play.scenario().program.beats.get(beat));
         // A seek to some time after the step does not visit it.
         let is_visited =
-            self.play.clock.playing() || beat.is_some_and(|beat| beat.at_ms == self.play.now());
+            self.play.is_playing() || beat.is_some_and(|beat| beat.at_ms == self.play.now());
         let view = self.declared_view().filter(|_| is_visited && self.state.tab != Tab::Scenario);
         let Some(tab) = view else { return };
         self.step_views.tab = Some(tab);
@@ -96,16 +96,16 @@ impl Root {
     /// run, so a changed run or a comparison has none.
     fn declared_view(&self) -> Option<Tab> {
         let play = &self.play;
-        let is_changed = play.written.is_some() || play.scenario.told_before(play.until_ms());
+        let is_changed = play.edited().is_some() || play.scenario().told_before(play.until_ms());
         let has_panel = self.comparison.is_none() && self.wants_workbench();
         if is_changed || !has_panel || play.asked().is_some() {
             return None;
         }
-        let declared = play.scenario.focus(play.beat(), None)?;
+        let declared = play.scenario().focus(play.beat(), None)?;
         Some(focus::tab(&declared.view.as_ref()?.value))
     }
 
     fn lesson_place(&self) -> Place {
-        (self.play.run, self.play.beat(), self.play.asked())
+        (self.play.run_number(), self.play.beat(), self.play.asked())
     }
 }

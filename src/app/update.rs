@@ -8,7 +8,6 @@ use lockstep_sim::base::ids::{GroupId, Ms};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::Side;
 
-use super::bookmarks::is_other_scenario;
 use super::comparison::ComparisonState;
 use super::component::RootMsg;
 use super::fetch::{fetch_edited_lesson, fetch_lesson};
@@ -19,6 +18,7 @@ use super::teaching::linked_track;
 use super::Root;
 use crate::i18n::panel::new_scenario;
 use crate::platform::embed::is_embedded;
+use crate::player::bookmarks::is_other_scenario;
 use crate::state::focus_view;
 use crate::state::lesson::question;
 use crate::state::lesson::question::Relevance;
@@ -34,11 +34,11 @@ impl Root {
         let play = &mut self.play;
         match msg {
             Msg::Play => play.play(),
-            Msg::Pause => play.clock.set_playing(false),
+            Msg::Pause => play.pause(),
             Msg::Toggle => play.toggle(),
             Msg::StepForward(size) => play.forward(size),
             Msg::StepBack(size) => play.back(size),
-            Msg::NextDue => self.skip_idle_time(),
+            Msg::NextDue => play.skip_idle_time(),
             Msg::SeekTime(at_ms) => play.seek_time(at_ms),
             Msg::Scrub(at_ms) => {
                 play.seek_time(at_ms);
@@ -46,7 +46,7 @@ impl Root {
             }
             Msg::SeekEvent(event) => play.seek_event(Side::First, event),
             Msg::SeekBeat(beat) => play.walk_to_beat(beat),
-            Msg::Bookmark => play.bookmarks.toggle(play.clock.now_ms() as Ms),
+            Msg::Bookmark => play.toggle_bookmark(),
             Msg::SeekBookmark(next) => play.seek_bookmark(next),
             Msg::ChooseGroup(group) => {
                 self.follower.chosen();
@@ -58,12 +58,12 @@ impl Root {
             }
             Msg::Answer(ask, option) => {
                 self.record_answer(ask, option);
-                Rc::make_mut(&mut self.play.given).give(ask, option);
+                self.play.answers_mut().give(ask, option);
             }
-            Msg::MoreHints(goal) => Rc::make_mut(&mut play.given).open_hint(goal),
+            Msg::MoreHints(goal) => play.answers_mut().open_hint(goal),
             Msg::AskAgain(ask) => play.ask_again(ask),
             Msg::SetSpeed(speed) => play.set_speed(speed),
-            Msg::SetStop(stop) => play.stop = stop,
+            Msg::SetStop(stop) => play.set_stop(stop),
             // The menu has actions that a challenge does not allow.
             Msg::Hands(Some(_)) if self.shows_playground() && self.is_challenge() => {}
             Msg::Hands(hands) => self.set_action_menu(hands),
@@ -139,10 +139,7 @@ impl Root {
             Msg::Present(on) => {
                 (self.state.presenting, self.state.panel_open) = (on, false);
                 self.state.picker_open &= self.shows_workbench();
-                if self.play.scenario.program.beats.is_empty() {
-                    self.play.leave_passage();
-                }
-                self.play.is_presented = on || is_embedded();
+                self.play.set_presented(on || is_embedded());
                 settings::present(on);
             }
             Msg::ToggleLegend => {
@@ -186,13 +183,13 @@ impl Root {
             Msg::InSecond(msg) => return self.in_second(*msg),
             Msg::RunText(text) => {
                 let newer = self.comparison.as_ref().is_some_and(|comparison| comparison.is_newer);
-                let comparison = self.comparison.as_ref().and(self.play.second.as_ref());
+                let comparison = self.comparison.as_ref().and(self.play.second());
                 let comparison = comparison.map(|second| Rc::clone(&second.scenario.text));
                 let replaced = self.play.text();
                 let runs = self.run_custom(&text);
                 if runs {
                     if is_other_scenario(&replaced, &text) {
-                        self.play.bookmarks.open_linked(&text, self.play.scenario.lesson_id());
+                        self.play.open_linked_bookmarks(&text);
                     }
                     self.follow_edited_source(&replaced);
                 }
@@ -236,7 +233,7 @@ impl Root {
     /// Seeks to the time at which a question's answer is decided and explains the question's
     /// subject in the Why tab.
     fn see_why(&mut self, ask: usize) -> bool {
-        let scenario = Rc::clone(&self.play.scenario);
+        let scenario = Rc::clone(self.play.scenario());
         let program = &scenario.program;
         let (Some(asked), Some(decided_ms)) =
             (program.asks.get(ask), question::decided_ms(program, ask))
@@ -273,7 +270,7 @@ impl Root {
         }
         self.follow_lesson();
         let shown = GroupId(self.state.group as u16);
-        let core = self.play.core.read();
+        let core = self.play.data();
         let subject = question::about(program, ask, &core.session, shown);
         let ledger = core.ledger();
         (subject, question::tells(&Run::of(&core.session, &ledger), subject, shown))
@@ -283,7 +280,7 @@ impl Root {
     /// editor shows the errors.
     pub(super) fn run(&mut self, id: &str, text: &str, at: Option<Start>) -> bool {
         let scenario = match id {
-            "" => Scenario::of_own_deferred(text, &self.play.scenario),
+            "" => Scenario::of_own_deferred(text, self.play.scenario()),
             id => Scenario::read(id, text),
         };
         let Ok(scenario) = scenario else { return false };
@@ -334,7 +331,7 @@ impl Root {
                 self.play.seek_time(0);
                 self.play.seek_beat(beat);
             }
-            None => self.play.clock.set_playing(!self.state.shows_results),
+            None => self.play.set_playing(!self.state.shows_results),
         }
     }
 
@@ -361,7 +358,7 @@ impl Root {
         let of_page = Link::of_page().map(|page| Link { at: left.or(page.at), ..page });
         match of_page {
             Some(Link { what: What::Text(text), at, with }) => {
-                if let Some(id) = self.play.scenario.lesson_behind(&text) {
+                if let Some(id) = self.play.scenario().lesson_behind(&text) {
                     fetch_edited_lesson(&self.request, &self.on, id.into(), text, (at, with));
                     return false;
                 }
@@ -406,7 +403,7 @@ impl Root {
 
         match Link::of_page().map(|link| link.what) {
             Some(What::Text(text)) => title_of(&text) != title_of(&self.play.text()),
-            Some(What::Lesson(_)) => self.play.scenario.lesson_id().is_none(),
+            Some(What::Lesson(_)) => self.play.scenario().lesson_id().is_none(),
             _ => true,
         }
     }
@@ -434,7 +431,7 @@ impl Root {
     pub(super) fn link(&self, at: Option<Ms>) -> Link {
         let play = &self.play;
         let with = self.comparison.as_ref().and_then(|comparison| comparison.linked(play));
-        let text = play.written.as_ref().map(|written| &*written.text);
-        Link::of(&play.scenario, text, at, with)
+        let text = play.edited().map(|written| &*written.text);
+        Link::of(play.scenario(), text, at, with)
     }
 }

@@ -1,11 +1,11 @@
 //! The first visit: when the welcome scene is shown, and how it plays.
 
 use super::link::Link;
-use super::playback::Playback;
 use super::Root;
 use crate::platform::embed::is_embedded;
 use crate::platform::media::prefers_reduced_motion;
 use crate::platform::storage::{read, write};
+use crate::player::Player;
 use crate::state::lesson::progress::Progress;
 use crate::state::lesson::welcome::{is_welcome, start_ms, WELCOME_TEXT};
 
@@ -19,19 +19,18 @@ pub(super) fn is_first_visit() -> bool {
     is_bare && !is_embedded() && read(WELCOMED).is_none() && Progress::load() == Progress::default()
 }
 
-impl Playback {
-    /// Plays the welcome scene from its start. With reduced motion it waits for Play.
-    pub(super) fn start_welcome(&mut self) {
-        self.seek_time(start_ms(&self.scenario));
-        self.core.write().end_animation();
-        self.clock.set_playing(!prefers_reduced_motion());
-    }
+/// Plays the welcome scene from its start. With reduced motion it waits for Play.
+pub(super) fn start_welcome(player: &mut Player) {
+    player.jump_to(start_ms(player.scenario()));
+    player.set_playing(!prefers_reduced_motion());
 }
 
 impl Root {
     /// Whether the welcome scene is shown as it was written.
     pub(super) fn is_welcoming(&self) -> bool {
-        is_welcome(&self.play.scenario) && self.play.written.is_none() && self.comparison.is_none()
+        is_welcome(self.play.scenario())
+            && self.play.edited().is_none()
+            && self.comparison.is_none()
     }
 
     /// Shows the welcome scene for an address without a link, if this visit began with it. Returns
@@ -42,7 +41,7 @@ impl Root {
         if applies && !is_shown && self.run("", WELCOME_TEXT, None) {
             self.close_playground();
             self.state.panel_open = false;
-            self.play.start_welcome();
+            start_welcome(&mut self.play);
         }
         applies
     }
@@ -50,7 +49,7 @@ impl Root {
     /// Repeats the welcome scene when it has played to its end.
     pub(super) fn repeat_welcome(&mut self) {
         if self.is_welcoming() && self.play.now() >= self.play.until_ms() {
-            self.play.start_welcome();
+            start_welcome(&mut self.play);
         }
     }
 

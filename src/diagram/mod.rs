@@ -25,7 +25,7 @@ pub(crate) mod outline;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod scene;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod text;
 #[cfg(any(target_arch = "wasm32", test))]

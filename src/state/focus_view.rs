@@ -9,6 +9,7 @@ use lockstep_view::compare::Side;
 use yew::prelude::*;
 
 use super::lesson::stops::Stop;
+use super::opened::Opened;
 use crate::state::lesson::scenario::Scenario;
 
 /// The positions on the timeline from one stop to the next.
@@ -85,18 +86,6 @@ pub(crate) enum Request {
 
 /// The object of a card, with its run in a comparison. Unlike a selection, it can be a broker or a proxy.
 pub(crate) type Card = (ActionTarget, Option<Side>);
-
-/// The user's choice of the node whose inside is drawn.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) enum Opened {
-    /// The step decides.
-    #[default]
-    ByStep,
-    /// None, until the next stop.
-    Closed,
-    /// By its name, which outlasts a restart and a replay.
-    Node(Rc<str>),
-}
 
 /// The context value.
 #[derive(Clone, Debug, Default, PartialEq)]

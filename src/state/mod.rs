@@ -1,7 +1,7 @@
 //! Data that components read (`frame`) and send (`msg`). Only the app changes it.
 #![cfg_attr(fuzzing, allow(dead_code, unused_imports, reason = "the fuzzer only reads files"))]
 
-#[cfg(target_arch = "wasm32")]
+#[cfg(any(target_arch = "wasm32", test))]
 pub mod actions;
 #[cfg(any(target_arch = "wasm32", test, fuzzing))]
 pub(crate) mod activity;
@@ -28,8 +28,12 @@ pub mod lesson;
 pub(crate) mod message;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod motion;
-#[cfg(target_arch = "wasm32")]
+#[cfg(any(target_arch = "wasm32", test))]
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
 pub mod msg;
+#[cfg(any(target_arch = "wasm32", test))]
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
+pub(crate) mod opened;
 #[cfg(any(target_arch = "wasm32", test, fuzzing))]
 #[cfg_attr(
     not(target_arch = "wasm32"),
@@ -39,7 +43,8 @@ pub(crate) mod playground;
 #[cfg(any(target_arch = "wasm32", test))]
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
 pub(crate) mod recent;
-#[cfg(target_arch = "wasm32")]
+#[cfg(any(target_arch = "wasm32", test))]
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
 pub mod run;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod search;

@@ -311,13 +311,11 @@ impl Trail {
 #[cfg(any(target_arch = "wasm32", test))]
 impl Trail {
     /// Whether the traffic is light enough to show single decisions.
-    #[cfg(target_arch = "wasm32")]
     pub(crate) fn is_light(&self) -> bool {
         self.flow.is_empty() && self.load <= MAX_LOAD / 2.0
     }
 
     /// Whether a passage can take over: nothing moves, and tokens would be in sight.
-    #[cfg(target_arch = "wasm32")]
     pub(crate) fn allows_passage(&self) -> bool {
         !self.is_active() && self.queue_count <= MAX_TRAVEL_QUEUES
     }

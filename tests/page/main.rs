@@ -3,7 +3,6 @@
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
 mod lesson_questions;
-mod pacing;
 mod stage_layout;
 #[path = "../support/mod.rs"]
 mod support;

@@ -31,7 +31,7 @@ const ANALYSIS_LAYERS: [&str; 17] = [
 ];
 const NODE_KINDS: [&str; 4] = ["broker", "proxy", "producer", "consumer"];
 /// Modules of the page. Each may import only those before it.
-const PAGE_LAYERS: [&str; 5] = ["platform", "state", "diagram", "ui", "app"];
+const PAGE_LAYERS: [&str; 6] = ["platform", "state", "diagram", "player", "ui", "app"];
 
 /// A path used by a source file.
 struct Import {
@@ -132,6 +132,28 @@ fn node_kinds_do_not_import_each_other() {
 fn page_modules_import_only_lower_layers() {
     // `crate::i18n` is a re-export of `lockstep-i18n`.
     let violations = layer_violations("src", &PAGE_LAYERS, &["i18n"]);
+    assert!(violations.is_empty(), "\n{}", violations.join("\n"));
+}
+
+/// These fields are released, so the compiler cannot keep them private.
+#[test]
+fn the_app_reaches_no_field_of_the_player() {
+    let app = Path::new(env!("LOCKSTEP_ROOT")).join("src/app");
+    let fields = ["clock", "scenario", "stop", "given", "bookmarks", "run", "second", "written"];
+
+    let mut violations = Vec::new();
+    for file in files_below(&app, "rs") {
+        let source = std::fs::read_to_string(&file).unwrap();
+        let code = source.lines().map(str::trim).collect::<String>();
+
+        for rest in code.split("play.").skip(1) {
+            let end = rest.find(|c: char| !c.is_alphanumeric() && c != '_').unwrap_or(rest.len());
+            let (member, after) = rest.split_at(end);
+            if fields.contains(&member) && !after.starts_with('(') {
+                violations.push(format!("{}: `play.{member}`: call a method", file.display()));
+            }
+        }
+    }
     assert!(violations.is_empty(), "\n{}", violations.join("\n"));
 }
 

@@ -14,8 +14,8 @@ use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::{Comparison, Differences, Side};
 
-use super::playback::{session, Playback};
 use crate::platform::real_time;
+use crate::player::{session, Player};
 use crate::state::comparison::{ComparisonFrame, ComparisonOwner};
 use crate::state::frame::Frame;
 use crate::state::lesson::divergence::comparison_percent;
@@ -49,7 +49,7 @@ pub struct ComparisonState {
     /// Whether the second run is the newer version in a comparison with the previous source.
     pub is_newer: bool,
     compared: ComparisonOwner,
-    generations: (u32, u32),
+    generations: [u32; 2],
     found: Option<([u32; 2], Rc<Differences>)>,
     queues: Option<[Rc<BTreeSet<MessageQueue>>; 2]>,
 }
@@ -59,14 +59,14 @@ impl ComparisonState {
     ///
     /// # Errors
     /// Returns [`Notice::NoComparison`] if the scenario is invalid.
-    pub fn open(play: &mut Playback, against: Against, text: &str) -> Result<Self, Notice> {
+    pub fn open(play: &mut Player, against: Against, text: &str) -> Result<Self, Notice> {
         let id = match &against {
             Against::Lesson(id) => Rc::clone(id),
             _ => "".into(),
         };
         let scenario = Scenario::read(&id, text).map_err(|_| Notice::NoComparison)?;
         let run = match &against {
-            Against::Variant(_) => with_injected(&scenario, &play.core.read().session),
+            Against::Variant(_) => with_injected(&scenario, &play.data().session),
             _ => session(&scenario),
         };
         Ok(Self::of(play, against, Rc::new(scenario), run))
@@ -76,21 +76,21 @@ impl ComparisonState {
     ///
     /// # Errors
     /// Returns a notice if the variant is invalid or changes nothing.
-    pub fn vary(play: &mut Playback, variant: Variant) -> Result<Self, Notice> {
-        let text = vary(&play.scenario.text, variant).map_err(|_| Notice::NoComparison)?;
+    pub fn vary(play: &mut Player, variant: Variant) -> Result<Self, Notice> {
+        let text = vary(&play.scenario().text, variant).map_err(|_| Notice::NoComparison)?;
         let text = text.ok_or(Notice::NothingToCompare)?;
         Self::open(play, Against::Variant(variant), &text)
     }
 
     /// Starts a comparison with the current run plus a previewed change.
-    pub fn tried(play: &mut Playback, against: Against) -> Option<Self> {
+    pub fn tried(play: &mut Player, against: Against) -> Option<Self> {
         let Against::Tried(change) = &against else { return None };
-        let run = with_change(&play.core.read().session, change, play.now());
-        let scenario = Rc::clone(&play.scenario);
+        let run = with_change(&play.data().session, change, play.now());
+        let scenario = Rc::clone(play.scenario());
         Some(Self::of(play, against, scenario, run))
     }
 
-    fn of(play: &mut Playback, against: Against, scenario: Rc<Scenario>, run: Session) -> Self {
+    fn of(play: &mut Player, against: Against, scenario: Rc<Scenario>, run: Session) -> Self {
         play.put_beside(scenario, run);
         let (compared, generations) = compared(play);
         Self {
@@ -119,7 +119,7 @@ impl ComparisonState {
 
     /// Advances the look-ahead by one time slice. Returns true if this call finished it. A
     /// command injected into either run restarts the look-ahead.
-    pub fn look_ahead(&mut self, play: &Playback) -> bool {
+    pub fn look_ahead(&mut self, play: &Player) -> bool {
         let now = generations(play);
         if self.generations != now {
             (self.compared, self.generations) = compared(play);
@@ -154,14 +154,14 @@ impl ComparisonState {
     }
 
     /// Returns the progress of the look-ahead while it is running.
-    pub(super) fn look_ahead_percent(&self, play: &Playback) -> Option<u8> {
+    pub(super) fn look_ahead_percent(&self, play: &Player) -> Option<u8> {
         self.looks().then(|| comparison_percent(&self.compared.read(), play.until_ms()))
     }
 
     /// Returns the target that a link needs to reproduce this comparison, or `None` for a previewed
     /// change that has no source form.
-    pub fn linked(&self, play: &Playback) -> Option<Against> {
-        let second = play.second.as_ref()?;
+    pub fn linked(&self, play: &Player) -> Option<Against> {
+        let second = play.second()?;
         let its_own = || Some(Against::Text(second.text()));
         match &self.against {
             Against::Lesson(_) if second.written.is_some() => its_own(),
@@ -232,16 +232,13 @@ fn with_injected(scenario: &Scenario, other: &Session) -> Session {
     Session::new(program.seed, program.model.clone(), journal)
 }
 
-fn generations(play: &Playback) -> (u32, u32) {
-    let second = play.second.as_ref().map_or(0, |second| second.core.read().generation);
-    (play.core.read().generation, second)
+fn generations(play: &Player) -> [u32; 2] {
+    Side::BOTH.map(|side| play.handle(side).read().generation)
 }
 
 /// Creates a comparison of the current runs and returns it with their generations.
-fn compared(play: &Playback) -> (ComparisonOwner, (u32, u32)) {
-    let first = play.core.read();
-    let second = play.second.as_ref().map(|second| second.core.read());
-    let second = second.as_ref().map_or(&first.session, |second| &second.session);
-    let compared = Comparison::new([&first.session, second], play.until_ms());
+fn compared(play: &Player) -> (ComparisonOwner, [u32; 2]) {
+    let [first, second] = Side::BOTH.map(|side| play.handle(side).read());
+    let compared = Comparison::new([&first.session, &second.session], play.until_ms());
     (ComparisonOwner::new(compared), generations(play))
 }

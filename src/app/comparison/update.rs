@@ -8,9 +8,9 @@ use lockstep_view::compare::Side;
 use super::ComparisonState;
 use crate::app::fetch::{fetch_comparison, fetch_lesson};
 use crate::app::link::{Entry, Link};
-use crate::app::playback::SecondRun;
 use crate::app::slices::addressed;
 use crate::app::Root;
+use crate::player::SecondRun;
 use crate::state::actions::ActionMenu;
 use crate::state::msg::{Against, Msg, Notice, Start, Tab, With};
 use crate::state::selected_violation::SelectedViolation;
@@ -55,7 +55,7 @@ impl Root {
         let play = &mut self.play;
         let comparison = match against {
             Against::Lesson(id) => {
-                let own = Rc::clone(&play.scenario.id);
+                let own = Rc::clone(&play.scenario().id);
                 if own.strip_suffix("-repaired") != Some(&*id) {
                     return fetch_comparison(&self.request, &self.on, id);
                 }
@@ -91,7 +91,7 @@ impl Root {
     /// Ends the comparison. If it compared two versions of the source, the newer one stays open.
     pub(in crate::app) fn end_compare(&mut self) {
         let Some(comparison) = self.comparison.take() else { return };
-        let newer = self.play.second.as_ref().filter(|_| comparison.is_newer).map(SecondRun::text);
+        let newer = self.play.second().filter(|_| comparison.is_newer).map(SecondRun::text);
         let at = Start::Instant(self.play.now());
         self.play.take_away();
         if let Some(text) = newer {
@@ -125,11 +125,7 @@ impl Root {
         if self.wait_for_seek(&addressed(side, Msg::Tell(*breach))) {
             return true;
         }
-        let core = match (side, &self.play.second) {
-            (Side::Second, Some(second)) => &second.core,
-            _ => &self.play.core,
-        };
-        let told = SelectedViolation::of(&core.read(), breach).map(Rc::new);
+        let told = SelectedViolation::of(&self.play.handle(side).read(), breach).map(Rc::new);
         // Switch the stage to the violation's consumer group.
         let group = breach.group.map(|group| group.index());
         match (side, &mut self.comparison) {

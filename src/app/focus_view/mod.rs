@@ -11,10 +11,11 @@ use super::component::RootMsg;
 use super::Root;
 use crate::i18n::Locale;
 use crate::platform::paint::Painter;
-use crate::state::focus_view::{Card, FocusView, Opened, Request, Screen, TIMELINE_STEPS};
+use crate::state::focus_view::{Card, FocusView, Request, Screen, TIMELINE_STEPS};
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::next_of;
 use crate::state::lesson::stops::Stop;
+use crate::state::opened::Opened;
 use crate::state::playground::context::{self as playground, Playground};
 use crate::state::setup::Setup;
 use crate::state::teaching::context::{self as teaching, Teaching};
@@ -103,11 +104,13 @@ impl Root {
                 if self.shows_playground() || self.shows_workbench() {
                     self.pause_while(card.is_some());
                 }
-                self.focus.card = card.map(|card| (card, Rc::clone(&self.play.scenario.id)));
+                self.focus.card = card.map(|card| (card, Rc::clone(&self.play.scenario().id)));
             }
-            Request::ShowChart(is_open) => self.focus.shows_charts = Some((is_open, self.play.run)),
+            Request::ShowChart(is_open) => {
+                self.focus.shows_charts = Some((is_open, self.play.run_number()))
+            }
             Request::ShowCode(is_open) => {
-                self.focus.code = is_open.then(|| self.play.scenario.program.title.en.clone());
+                self.focus.code = is_open.then(|| self.play.scenario().program.title.en.clone());
             }
             Request::LeavePlayground => {
                 self.state.shows_results = false;
@@ -143,7 +146,7 @@ impl Root {
 
         // A caption appears when its events are drawn, and stays while they are replayed.
         let stop = match (self.current_stop(), self.frame.beat) {
-            _ if destination == Some(last.stop) && self.play.clock.playing() => last.stop,
+            _ if destination == Some(last.stop) && self.play.is_playing() => last.stop,
             _ if let Some(playhead) = self.play.playhead() => playhead.passage.from.0,
             (stop, _) if !is_travelling || stop.is_closing() || stop == Stop::Outcome => stop,
             (_, Some(step)) if has_new_step => Stop::Step(step),
@@ -153,17 +156,17 @@ impl Root {
             self.focus.opened = Opened::ByStep;
         }
         let has_moved_on = stop != last.stop && !last.is_playground;
-        self.focus.code.take_if(|title| *title != self.play.scenario.program.title.en);
-        self.focus.card.take_if(|(_, id)| has_moved_on || *id != self.play.scenario.id);
+        self.focus.code.take_if(|title| *title != self.play.scenario().program.title.en);
+        self.focus.card.take_if(|(_, id)| has_moved_on || *id != self.play.scenario().id);
 
-        let follows = self.play.scenario.lesson_id().and_then(next_of).is_some();
+        let follows = self.play.scenario().lesson_id().and_then(next_of).is_some();
         let shared = FocusView {
             is_workbench: self.shows_workbench(),
             is_playground: self.shows_playground(),
             stops: self.stops().into(),
             stop,
             destination,
-            is_moving: is_travelling || self.play.clock.playing(),
+            is_moving: is_travelling || self.play.is_playing(),
             has_sequel: follows || self.is_in_track(),
             original: self.original(),
             opened: self.focus.opened.clone(),
@@ -171,13 +174,13 @@ impl Root {
             shows_charts: self
                 .focus
                 .shows_charts
-                .filter(|(_, run)| *run == self.play.run)
+                .filter(|(_, run)| *run == self.play.run_number())
                 .map(|(is_open, _)| is_open),
             shows_code: self.focus.code.is_some(),
             send: last.send.clone(),
         };
-        self.play.opened = shared.opened.clone();
-        self.play.is_in_workbench = shared.is_workbench;
+        self.play.set_opened(shared.opened.clone());
+        self.play.set_workbench(shared.is_workbench);
 
         let has_changed = shared != *last;
         self.focus.shared = shared;

@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use lockstep_scenario::{solution, solution_with};
 use lockstep_sim::base::ids::Ms;
-use lockstep_view::compare::Side;
 
 use crate::app::component::RootMsg;
 use crate::app::link::Entry;
@@ -28,15 +27,15 @@ pub(super) struct Attempt {
 
 impl Root {
     pub(super) fn stops(&self) -> Vec<(Stop, Ms)> {
-        stops(&self.play.scenario.program, self.play.asks_questions())
+        stops(&self.play.scenario().program, self.play.asks_questions())
     }
 
     fn visited(&self) -> Option<Stop> {
-        self.focus.visited.filter(|(run, _)| *run == self.play.run).map(|(_, stop)| stop)
+        self.focus.visited.filter(|(run, _)| *run == self.play.run_number()).map(|(_, stop)| stop)
     }
 
     pub(in crate::app) fn visit(&mut self, stop: Stop) {
-        self.focus.visited = Some((self.play.run, stop));
+        self.focus.visited = Some((self.play.run_number(), stop));
         self.state.selection = None;
     }
 
@@ -49,7 +48,7 @@ impl Root {
     /// Completes the way to a stop at once, so that a second press skips no caption. Returns false at rest.
     pub(in crate::app) fn finish_passage(&mut self) -> bool {
         let Some(at_ms) = self.play.destination_ms() else { return false };
-        self.jump_to(at_ms);
+        self.play.jump_to(at_ms);
         true
     }
 
@@ -60,7 +59,7 @@ impl Root {
             Some(playhead) => playhead.place(&all),
             None => place(&all, (self.current_stop(), self.play.now())),
         };
-        let is_open = |index: &usize| matches!(all[*index].0, Stop::Question(ask) if self.play.given.answer(ask).is_none());
+        let is_open = |index: &usize| matches!(all[*index].0, Stop::Question(ask) if self.play.answers().answer(ask).is_none());
         let limit = (current.ceil() as usize..all.len()).find(is_open).unwrap_or(all.len() - 1);
 
         let position = wanted.min(limit as f64);
@@ -81,16 +80,16 @@ impl Root {
     /// Whether the run has diverged from the lesson, so that its steps no longer describe it.
     fn has_diverged(&self) -> bool {
         let (play, now_ms) = (&self.play, self.play.now());
-        play.scenario.told_before(now_ms)
-            || play.written.as_ref().is_some_and(|written| written.from_ms <= now_ms)
+        play.scenario().told_before(now_ms)
+            || play.edited().is_some_and(|written| written.from_ms <= now_ms)
     }
 
     /// Whether the focus view shows the exercise with a changed or replayed run. An edited lesson
     /// opens there, but a manual action first shows its own outcome.
     pub(in crate::app) fn is_in_exercise(&self) -> bool {
-        let has_goal = !self.play.scenario.program.goals.is_empty();
+        let has_goal = !self.play.scenario().program.goals.is_empty();
         let is_visited = self.visited() == Some(Stop::Exercise);
-        let is_edited = self.has_diverged() && self.play.written.is_none();
+        let is_edited = self.has_diverged() && self.play.edited().is_none();
         self.comparison.is_none() && has_goal && (is_visited || is_edited)
     }
 
@@ -101,7 +100,7 @@ impl Root {
             _ if self.is_in_exercise() => Stop::Exercise,
             _ if self.has_diverged() => Stop::Outcome,
             _ if self.state.presenting => self.position().kind().into(),
-            visited => locate(&self.stops(), self.play.now(), &self.play.given, visited),
+            visited => locate(&self.stops(), self.play.now(), self.play.answers(), visited),
         }
     }
 
@@ -121,7 +120,7 @@ impl Root {
         let Some(&(stop, at_ms)) = later.into_iter().find(is_ahead) else {
             return self.next_lesson();
         };
-        self.play.clock.set_playing(false);
+        self.play.pause();
         self.visit(stop);
         if !stop.is_closing() {
             self.play.play_to(current, (stop, at_ms));
@@ -132,10 +131,10 @@ impl Root {
         if self.is_in_track() {
             return self.next_in_track();
         }
-        match self.play.scenario.lesson_id().and_then(next_of) {
+        match self.play.scenario().lesson_id().and_then(next_of) {
             Some(next) => drop(self.dispatch(Msg::OpenScenario(next.lesson.id.into()))),
             None => {
-                let is_core = LessonPosition::of_scenario(&self.play.scenario)
+                let is_core = LessonPosition::of_scenario(self.play.scenario())
                     .is_some_and(|place| place.is_core());
                 self.go_to_course(false);
                 if is_core {
@@ -155,7 +154,7 @@ impl Root {
         let goes_by_time = current == Stop::Exercise && self.keeps_edits();
         let index = all.iter().position(|(stop, _)| *stop == current).filter(|_| !goes_by_time);
         let first_closing = all.iter().position(|(stop, _)| stop.is_closing());
-        if index.is_some() && index == first_closing && self.play.written.is_some() {
+        if index.is_some() && index == first_closing && self.play.edited().is_some() {
             // Return to the outcome of the manual actions, which a step would discard.
             return self.focus.forget_visit();
         }
@@ -172,7 +171,7 @@ impl Root {
 
     /// Whether the learner works on their own edit of the lesson, which no step may discard.
     fn keeps_edits(&self) -> bool {
-        let is_edited = self.play.scenario.changed.is_some() && self.open_attempt().is_none();
+        let is_edited = self.play.scenario().changed.is_some() && self.open_attempt().is_none();
         is_edited && self.shows_workbench() && !self.state.presenting
     }
 
@@ -191,12 +190,12 @@ impl Root {
         };
         // A question that a slide has revealed is still open to the learner.
         if let Stop::Question(ask) = stop {
-            if self.play.given.is_skipped(ask) {
-                Rc::make_mut(&mut self.play.given).take_back(ask);
+            if self.play.answers().is_skipped(ask) {
+                self.play.answers_mut().take_back(ask);
             }
         }
         if !stop.is_closing() || !self.has_diverged() {
-            self.jump_to(at_ms);
+            self.play.jump_to(at_ms);
         }
         self.visit(stop);
     }
@@ -204,20 +203,16 @@ impl Root {
     /// Returns to the exercise or the takeaway after a reload. The address holds only a time, which
     /// they share with the last step.
     pub(super) fn restore_closing_stop(&mut self) {
-        let id = self.play.scenario.lesson_id();
+        let id = self.play.scenario().lesson_id();
         let point = ResumePoint::load().filter(|point| Some(point.place.lesson.id) == id);
         let is_there = |stop: &Stop| {
-            self.play.scenario.changed.is_some() || self.stops().contains(&(*stop, self.play.now()))
+            self.play.scenario().changed.is_some()
+                || self.stops().contains(&(*stop, self.play.now()))
         };
         let stop = point.map(|point| point.stop).filter(|stop| stop.is_closing() && is_there(stop));
         if let Some(stop) = stop {
             self.visit(stop);
         }
-    }
-
-    fn jump_to(&mut self, at_ms: Ms) {
-        self.play.seek_time(at_ms);
-        self.play.core_of(Side::First).write().end_animation();
     }
 
     pub(super) fn replay(&mut self) {
@@ -232,15 +227,15 @@ impl Root {
             _ => ((current, 0), now_ms),
         };
 
-        self.jump_to(from_ms);
+        self.play.jump_to(from_ms);
         self.visit(current);
         self.play.play_to(from, (current, to_ms));
     }
 
     /// Returns the time from which a changed run is worth watching.
     fn lead_in_ms(&self) -> Ms {
-        let manual_ms = self.play.written.as_ref().map(|written| written.from_ms);
-        let diverges_ms = self.play.scenario.divergence_ms().into_iter().chain(manual_ms).min();
+        let manual_ms = self.play.edited().map(|written| written.from_ms);
+        let diverges_ms = self.play.scenario().divergence_ms().into_iter().chain(manual_ms).min();
         diverges_ms.map_or(0, |at_ms| (at_ms - LEAD_IN_MS).max(0))
     }
 
@@ -262,7 +257,7 @@ impl Root {
     }
 
     pub(in crate::app) fn try_option(&mut self, index: usize) {
-        if let Some(option) = self.play.scenario.presentation().options().get(index).cloned() {
+        if let Some(option) = self.play.scenario().presentation().options().get(index).cloned() {
             self.attempt(|source| solution_with(source, &option.replacement), false);
         }
     }
@@ -274,13 +269,13 @@ impl Root {
         self.focus.attempt =
             Some(Attempt { source: source.as_str().into(), original, is_solution });
         self.rerun(&source);
-        self.jump_to(self.lead_in_ms());
+        self.play.jump_to(self.lead_in_ms());
         self.visit(Stop::Exercise);
         self.play.play_to(Stop::Exercise, (Stop::Exercise, self.play.until_ms()));
     }
 
     fn open_attempt(&self) -> Option<&Attempt> {
-        self.focus.attempt.as_ref().filter(|attempt| attempt.source == self.play.scenario.text)
+        self.focus.attempt.as_ref().filter(|attempt| attempt.source == self.play.scenario().text)
     }
 
     /// Whether the open source is the solution that the exercise's switch made.
@@ -292,7 +287,7 @@ impl Root {
     /// catalogue, so only its exercise knows that.
     pub(super) fn original(&self) -> Option<Rc<str>> {
         let original = self.open_attempt().map(|attempt| Rc::clone(&attempt.original));
-        original.or_else(|| self.play.scenario.lesson_text())
+        original.or_else(|| self.play.scenario().lesson_text())
     }
 
     /// Reopens the unchanged lesson, if it has been changed.

@@ -73,7 +73,7 @@ impl Root {
 
     /// Whether the open scenario is a challenge, whose focus view is the playground.
     pub(in crate::app) fn is_challenge(&self) -> bool {
-        self.play.scenario.presentation().allowed_controls().is_some()
+        self.play.scenario().presentation().allowed_controls().is_some()
     }
 
     /// Closes the playground, because another scenario or page opens.
@@ -142,7 +142,7 @@ impl Root {
             Msg::OpenTab(Tab::Lesson) => {}
             Msg::Play | Msg::Toggle if self.play.playhead().is_some() => {}
             Msg::OpenTab(_) | Msg::New | Msg::Tell(_) | Msg::SeeWhy(_) => self.require_workbench(),
-            Msg::SeekBeat(_) | Msg::Play | Msg::Toggle if self.play.written.is_none() => {
+            Msg::SeekBeat(_) | Msg::Play | Msg::Toggle if self.play.edited().is_none() => {
                 self.focus.forget_visit();
             }
             Msg::AskAgain(_) => self.focus.forget_visit(),
@@ -156,7 +156,7 @@ impl Root {
     pub(in crate::app) fn arrive(&mut self, at: Option<Start>) {
         self.close_playground();
         self.play.set_playground(is_playground_linked() || self.is_challenge());
-        let is_lesson = !self.play.scenario.program.beats.is_empty();
+        let is_lesson = !self.play.scenario().program.beats.is_empty();
         let is_reload = matches!(at, Some(Start::Stood(_)));
         let restored = read_for_tab(TAB_SCREEN).filter(|_| is_reload);
         let usual = if self.is_challenge() || is_lesson && follows_course() && !is_embedded() {

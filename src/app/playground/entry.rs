@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
-use lockstep_view::compare::Side;
 
 use super::PlaygroundState;
 use crate::app::link::{Entry, Link};
@@ -66,7 +65,7 @@ impl Root {
 
     /// Opens the lesson's experiment, on the unchanged lesson at its last step.
     pub(in crate::app) fn open_experiment(&mut self) {
-        let scenario = Rc::clone(&self.play.scenario);
+        let scenario = Rc::clone(self.play.scenario());
         let (program, origin) = (&scenario.program, self.origin());
         let (Some(lesson), Some(step)) = (scenario.lesson_text(), program.beats.last()) else {
             return;
@@ -91,7 +90,7 @@ impl Root {
             self.state.shows_results = false;
             self.play.set_playground(true);
             self.set_screen(Screen::Focus);
-            self.play.core_of(Side::First).write().end_animation();
+            self.play.end_animation();
             self.begin_playground(Version { text: script.into(), at_ms: Some(at_ms) }, origin);
             self.update_url(entry, Some(at_ms));
         }
@@ -130,7 +129,7 @@ impl Root {
     /// Gives the controls to a scenario outside the playground. Whatever the user wrote in its source
     /// is its script, which no action replaces.
     fn attach_controls(&mut self) {
-        let text = &self.play.scenario.text;
+        let text = &self.play.scenario().text;
         if self.playground.as_ref().is_none_or(|playground| playground.known_text != *text) {
             let start = Version { text: Rc::clone(text), at_ms: Some(0) };
             self.playground = Some(Box::new(PlaygroundState::new(start, None, &self.chunk.send)));
@@ -148,7 +147,7 @@ impl Root {
         // The workbench may have replaced the scenario.
         self.playground.take_if(|playground| title_of(&playground.start.text) != title_of(&text));
         if self.playground.is_none() && !self.restore_playground() {
-            let has_steps = !self.play.scenario.program.beats.is_empty() && !self.is_welcoming();
+            let has_steps = !self.play.scenario().program.beats.is_empty() && !self.is_welcoming();
             let has_origin = has_steps && !self.play.is_playground() || self.state.presenting;
             let origin = has_origin.then(|| self.origin());
             let script = self.script();
@@ -165,7 +164,7 @@ impl Root {
         }
         if !self.play.is_playground() {
             self.save_position();
-            self.play.clock.set_playing(false);
+            self.play.pause();
             self.play.set_playground(true);
             self.close_card();
             self.update_url(Entry::New, Some(self.play.now()));
@@ -174,7 +173,7 @@ impl Root {
 
     /// Returns the open source without the user's actions, which a link has among its lines.
     fn script(&self) -> Rc<str> {
-        let (text, scenario) = (self.play.text(), &self.play.scenario);
+        let (text, scenario) = (self.play.text(), self.play.scenario());
         let has_same_title = |other: &str| title_of(other) == title_of(&text);
         if self.is_challenge() {
             let is_revisit =
@@ -197,11 +196,15 @@ impl Root {
 
     fn origin(&self) -> Origin {
         let position = self.state.presenting.then(|| self.position());
-        let is_unchanged = self.play.written.is_none();
+        let is_unchanged = self.play.edited().is_none();
         Origin {
             version: self.version(),
-            lesson_id: if is_unchanged { self.play.scenario.id.to_string() } else { String::new() },
-            answers: self.play.given.print(),
+            lesson_id: if is_unchanged {
+                self.play.scenario().id.to_string()
+            } else {
+                String::new()
+            },
+            answers: self.play.answers().print(),
             stop: self.current_stop(),
             slide: position.as_ref().map(|position| position.slides[position.slide]),
             slide_number: position.map(|position| position.number()),
@@ -217,19 +220,19 @@ impl Root {
         let Some(origin) = playground.origin else { return self.resume_lesson() };
         let Version { text, at_ms } = origin.version;
         self.run(&origin.lesson_id, &text, at_ms.map(Start::Instant));
-        self.play.core_of(Side::First).write().end_animation();
-        self.play.given = Rc::new(Answers::parse(&origin.answers));
+        self.play.end_animation();
+        self.play.set_answers(Rc::new(Answers::parse(&origin.answers)));
         if origin.slide.is_some() && !self.state.presenting {
             self.dispatch(Msg::Present(true));
         }
         self.visit(origin.stop);
-        self.teaching.visited = origin.slide.map(|slide| (self.play.run, slide));
+        self.teaching.visited = origin.slide.map(|slide| (self.play.run_number(), slide));
         self.update_url(Entry::New, at_ms);
     }
 
     /// Opens the lesson that a linked playground continues, where the learner last left it.
     fn resume_lesson(&mut self) {
-        let Some(id) = self.play.scenario.lesson_id().map(Rc::<str>::from) else { return };
+        let Some(id) = self.play.scenario().lesson_id().map(Rc::<str>::from) else { return };
         match ResumePoint::load().filter(|point| *point.place.lesson.id == *id) {
             Some(point) => {
                 // The playground's address would open the lesson in the playground again.

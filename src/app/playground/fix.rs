@@ -35,15 +35,14 @@ impl Root {
         playground.shared.skipped.clear();
 
         if playground.shared.report.fix.is_none() {
-            let source = Rc::clone(&self.play.scenario.text);
+            let source = Rc::clone(&self.play.scenario().text);
             playground.unfixed =
-                Some(ManualRun::of(source, self.play.text(), &self.play.core.read().session));
+                Some(ManualRun::of(source, self.play.text(), &self.play.data().session));
             self.setup.history.record(replaced);
         }
 
-        self.play.clock.set_now(fix.from_ms as f64);
-        self.reopen(&Version { text: fix.source.as_str().into(), at_ms: None });
-        self.play.core.write().end_animation();
+        self.reopen_at(&Version { text: fix.source.as_str().into(), at_ms: None }, fix.from_ms);
+        self.play.end_animation();
         self.watch();
     }
 

@@ -30,9 +30,6 @@ use crate::state::playground::{
 use crate::state::playground::{ControlText, ManualRun};
 use crate::state::{focus_view, setup};
 
-/// Without a passage, "Skip the wait" stops this long before the change, so that the user sees it.
-const LEAD_IN_MS: Ms = 400;
-
 pub(super) struct PlaygroundState {
     experiment: Experiment,
     /// The run and time to which Reset returns.
@@ -97,15 +94,14 @@ impl Root {
         work: impl FnOnce(&mut PlaygroundState, &Present<'_>) -> T,
     ) -> Option<T> {
         let playground = self.playground.as_deref_mut()?;
-        self.play.core.write().feed(usize::MAX);
-        let core = self.play.core.read();
+        let core = self.play.complete_data();
         let index = core.ledger();
         // A link or an earlier version may name a consumer group that the run lacks.
         let last_group = core.session.world().shared.names.groups.len().saturating_sub(1);
         let present = Present {
             run: Observed::new(&core.session, &index, &core.processed, self.play.now()),
             generation: core.generation,
-            scenario: &self.play.scenario,
+            scenario: self.play.scenario(),
             text: self.play.text(),
             group: GroupId(self.state.group.min(last_group) as u16),
             topic: self.state.topic,
@@ -124,7 +120,7 @@ impl Root {
             Request::ContinueLastRun => self.continue_last_run(),
             Request::DismissNotice => playground.notice = None,
             Request::SetDelay(level) => playground.shared.delay_level = level,
-            Request::SetSpeed(speed) => self.play.clock.set_speed(speed),
+            Request::SetSpeed(speed) => self.play.set_playground_speed(speed),
             Request::OpenCard(subject) => {
                 self.act(Msg::Select(Some(subject)));
                 self.handle_focus(focus_view::Request::ShowCard(Some((
@@ -138,7 +134,7 @@ impl Root {
                 playground.shared.skipped.clear();
                 playground.has_own_changes = false;
                 let (start, replaced) = (playground.start.clone(), self.version());
-                self.play.clock.set_playing(false);
+                self.play.pause();
                 self.reopen(&start);
                 self.record(replaced);
             }
@@ -151,15 +147,8 @@ impl Root {
         {
             Some(Ok(Edit::Act(commands))) => {
                 self.dispatch(Msg::Do(commands.into()));
-                if self.play.playhead().is_some() {
-                    return;
-                }
-
-                self.play.animate_step();
-                if matches!(control, Control::Send { .. } | Control::SendFrom { .. }) {
-                    self.play.core.write().expect_manual_send();
-                }
-                self.play.complete_action();
+                let is_send = matches!(control, Control::Send { .. } | Control::SendFrom { .. });
+                self.play.animate_action(is_send);
             }
             Some(Ok(Edit::Rewrite(_))) if let Control::Fix(fix) = control => self.try_fix(fix),
             Some(Ok(Edit::Rewrite(source))) => {
@@ -189,8 +178,8 @@ impl Root {
 
         if let Some(playground) = &mut self.playground {
             playground.has_own_changes = true;
-            if let Some(replaced) = self.play.replaced.take() {
-                let generation = self.play.core.read().generation;
+            if let Some(replaced) = self.play.take_replaced() {
+                let generation = self.play.data().generation;
                 playground.experiment.compare_with(replaced, &self.play.text(), generation);
             }
         }
@@ -198,7 +187,7 @@ impl Root {
             self.notify(notice);
         }
         if *control == Control::Add(Addition::Group) {
-            let declared = self.play.scenario.program.commands.iter().filter(|planned| {
+            let declared = self.play.scenario().program.commands.iter().filter(|planned| {
                 planned.at_ms == 0 && matches!(planned.command, Command::CreateGroup { .. })
             });
             self.state.group = declared.count() - 1;
@@ -210,7 +199,7 @@ impl Root {
         match control {
             Control::Clients(clients) => {
                 let conversion = Conversion::of(&self.play.text(), *clients).ok()?;
-                let core = self.play.core.read();
+                let core = self.play.data();
                 let differences = conversion.differences(&core.session.world().shared.names);
                 (!differences.is_empty()).then_some(Notice::NotCarriedOver(differences))
             }
@@ -242,15 +231,10 @@ impl Root {
             .with_present(|playground, now| playground.experiment.replace_future(now, commands));
         match replaced.flatten() {
             Some((source, at_ms)) => {
-                self.play.clock.set_now((at_ms - 1) as f64);
-                self.reopen(&Version { text: source.into(), at_ms: None });
+                self.reopen_at(&Version { text: source.into(), at_ms: None }, at_ms - 1);
                 self.notify(Notice::FutureReplaced);
             }
-            None => {
-                let interruption = self.play.interrupt();
-                self.run_manual_action(Side::First, commands);
-                self.play.play_on(interruption, self.play.now());
-            }
+            None => self.run_manual_action(Side::First, commands),
         }
         self.watch();
     }
@@ -258,11 +242,11 @@ impl Root {
     /// Uncovers the diagram and plays, after a control has been used.
     fn watch(&mut self) {
         if let Some(playground) = &mut self.playground {
-            playground.known_text = Rc::clone(&self.play.scenario.text);
+            playground.known_text = Rc::clone(&self.play.scenario().text);
         }
         self.close_card();
         self.state.goes_on = false;
-        self.play.clock.set_playing(true);
+        self.play.resume();
     }
 
     fn skip_wait(&mut self) {
@@ -271,14 +255,10 @@ impl Root {
         else {
             return;
         };
-        let skipped = self.play.now()..(until_ms - LEAD_IN_MS).max(self.play.now());
         if self.play.is_playground() || until_ms > self.play.until_ms() {
             self.extend_beyond(until_ms);
         }
-        let interruption = self.play.interrupt();
-        if !self.play.play_on(interruption, until_ms) {
-            self.play.seek_time(skipped.end);
-        }
+        let skipped = self.play.skip_to(until_ms);
 
         if let Some(playground) = &mut self.playground {
             playground.shared.skipped.retain(|earlier| earlier.end <= skipped.start);
@@ -325,15 +305,13 @@ impl Root {
     /// Keeps the run going and the report current. Returns whether to render.
     pub(super) fn follow_playground(&mut self) -> bool {
         self.start_playground();
-        self.play.replaced = None;
+        self.play.take_replaced();
         if self.play.is_seeking() {
             return false;
         }
         self.save_playground();
-        if self.play.core.read().session.event() == 0 {
-            // Before its declarations have run, a scenario has nothing to act on.
-            self.play.runs(|runs| runs.seek_time(0));
-        }
+        // Before its declarations have run, a scenario has nothing to act on.
+        self.play.run_declarations();
         let waiting = self.playground.as_mut().filter(|playground| !playground.waiting.is_empty());
         if let Some(control) = waiting.map(|playground| playground.waiting.remove(0)) {
             self.use_control(&control);
@@ -353,7 +331,7 @@ impl Root {
     pub(super) fn playground_context(&self) -> Option<Playground> {
         let playground = self.playground.as_ref()?;
         let notice = playground.notice.as_ref().filter(|(_, text)| *text == self.play.text());
-        let has_steps = !self.play.scenario.program.beats.is_empty() && !self.is_challenge();
+        let has_steps = !self.play.scenario().program.beats.is_empty() && !self.is_challenge();
         Some(Playground {
             notice: notice.map(|(notice, _)| notice.clone()),
             lesson_stop: has_steps

@@ -14,7 +14,7 @@ use crate::ui::presenter::WorkshopText;
 
 impl Root {
     pub(in crate::app) fn playground_place(&self) -> Option<Place> {
-        let scenario = &self.play.scenario;
+        let scenario = self.play.scenario();
         let locale = self.settings.locale;
         let text = HeaderText(locale);
 

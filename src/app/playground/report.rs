@@ -30,7 +30,7 @@ impl Root {
         }
 
         let playhead = self.play.playhead().cloned();
-        let shown = self.play.core.read().shown_world().clone();
+        let shown = self.play.data().shown_world().clone();
         let next = self.with_present(|playground, present| {
             let mut report = playground.next_report(present);
             let motion =
@@ -45,7 +45,7 @@ impl Root {
         playground.reported_choice = (self.state.group, self.state.topic);
         playground.reported_real_ms = self.real_ms;
         playground.reported_motion_ms = motion_ms;
-        self.play.has_traffic = report.board.traffic.is_some_and(|rate| rate > 0);
+        self.play.set_traffic(report.board.traffic.is_some_and(|rate| rate > 0));
         if playground.reported.is_none() {
             self.frames.request();
         }
@@ -58,7 +58,7 @@ impl Root {
         let has_same_diagram = PlaygroundCue::of(&report) == PlaygroundCue::of(&shared.report);
         shared.report = Rc::new(report);
         shared.motion = motion;
-        if has_same_diagram && self.play.clock.playing() {
+        if has_same_diagram && self.play.is_playing() {
             self.schedule.request_rest();
             return false;
         }
@@ -68,7 +68,7 @@ impl Root {
     fn is_report_due(&self) -> bool {
         let Some(playground) = &self.playground else { return false };
         let Some((generation, at_ms, locale)) = playground.reported else { return true };
-        if generation != self.play.core.read().generation
+        if generation != self.play.data().generation
             || locale != self.settings.locale
             || playground.reported_choice != (self.state.group, self.state.topic)
             || playground.reported_motion_ms != self.motion_ms() && playground.shared.why.is_none()
@@ -79,16 +79,16 @@ impl Root {
             return false;
         }
 
-        let can_wait = self.play.stage_ms().is_some() && self.play.clock.speed() <= 1.0;
+        let can_wait = self.play.stage_ms().is_some() && self.play.speed() <= 1.0;
         let interval_ms = if can_wait { TRAVELLING_REPORT_MS } else { REPORT_MS };
         let is_outdated =
-            !self.play.clock.playing() || self.real_ms - playground.reported_real_ms >= interval_ms;
+            !self.play.is_playing() || self.real_ms - playground.reported_real_ms >= interval_ms;
         at_ms != self.play.now() && is_outdated
             || (self.play.now() - at_ms).abs() > MAX_SENTENCE_AGE_MS
     }
 
     fn motion_ms(&self) -> Option<f64> {
-        Some(self.play.playhead()?.motion()?.start_ms)
+        Some(self.play.motion()?.start_ms)
     }
 }
 

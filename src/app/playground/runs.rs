@@ -3,8 +3,6 @@
 
 use std::rc::Rc;
 
-use lockstep_view::compare::Side;
-
 use crate::app::link::Link;
 use crate::app::Root;
 use crate::platform::embed::is_embedded;
@@ -69,7 +67,7 @@ impl Root {
         }
 
         self.reopen(run);
-        self.play.core_of(Side::First).write().end_animation();
+        self.play.end_animation();
         self.record(replaced);
     }
 

@@ -33,7 +33,7 @@ impl Root {
 
     fn recorder(&self, report: Callback<ClipStatus>) -> Option<Recorder> {
         // Only the text has the user's actions.
-        let scenario = Rc::new(Scenario::read(&self.play.scenario.id, &self.play.text()).ok()?);
+        let scenario = Rc::new(Scenario::read(&self.play.scenario().id, &self.play.text()).ok()?);
         let mut run = OffscreenRun::new(
             &scenario,
             self.settings,
@@ -66,7 +66,7 @@ struct Recorder {
 
 impl Recorder {
     async fn record(mut self, range: ClipRange) -> Option<ClipStatus> {
-        let stops = range.stops(&self.run.play.scenario);
+        let stops = range.stops(self.run.play.scenario());
 
         for (index, &(stop, at_ms)) in stops.iter().enumerate() {
             if stop != Stop::Outcome {

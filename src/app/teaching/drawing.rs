@@ -9,15 +9,15 @@ use yew::Callback;
 
 use crate::app::build_frame::frame;
 use crate::app::lesson_focus::Follower;
-use crate::app::playback::Playback;
 use crate::app::view_state::ViewState;
 use crate::app::Root;
 use crate::diagram::outline::Outline;
-use crate::state::focus_view::Opened;
+use crate::player::Player;
 use crate::state::frame::Frame;
 use crate::state::lesson::focus;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::lesson::stops::Stop;
+use crate::state::opened::Opened;
 use crate::state::settings::Settings;
 use crate::state::teaching::context::Drawing;
 use crate::state::teaching::slides::Slide;
@@ -58,7 +58,7 @@ pub(super) async fn draw(
 
 /// A run at the size of a slide. Its futures give `None` once its task is dropped.
 pub(super) struct OffscreenRun {
-    pub play: Playback,
+    pub play: Player,
     pub state: ViewState,
     settings: Settings,
     stills: Stills,
@@ -72,10 +72,10 @@ impl OffscreenRun {
         opened: Opened,
         task: Weak<()>,
     ) -> Self {
-        let mut play = Playback::new(Rc::clone(scenario));
-        play.opened = opened.clone();
+        let mut play = Player::new(Rc::clone(scenario));
+        play.set_opened(opened.clone());
 
-        let outline = Outline::of(&play.core.read().session, play.until_ms());
+        let outline = Outline::of(&play.data().session, play.until_ms());
         let state = ViewState { size: SLIDE_SIZE, presenting: true, ..ViewState::default() };
         Self { play, state, settings, stills: Stills::new(outline, opened), task }
     }
@@ -97,13 +97,13 @@ impl OffscreenRun {
     pub(super) async fn seek(&mut self, at_ms: Ms) -> Option<()> {
         self.play.seek_time(at_ms);
         self.complete_seek().await?;
-        self.play.core.write().end_animation();
+        self.play.end_animation();
         Some(())
     }
 
     /// Goes to a time, and to the consumer group and topic of its step.
     pub(super) async fn go_to(&mut self, at_ms: Ms) -> Option<()> {
-        let scenario = Rc::clone(&self.play.scenario);
+        let scenario = Rc::clone(self.play.scenario());
         let mut follower = Follower::default();
 
         // A step that names no consumer group keeps that of the step before it.
@@ -112,8 +112,8 @@ impl OffscreenRun {
             self.seek(ms).await?;
 
             let Self { play, state, .. } = self;
-            let place = (play.run, play.beat(), play.asked());
-            let session = &play.core.read().session;
+            let place = (play.run_number(), play.beat(), play.asked());
+            let session = &play.data().session;
             state.group =
                 follower.follow(place, &scenario, session, state.group).unwrap_or(state.group);
             state.topic = scenario

@@ -130,7 +130,7 @@ impl Root {
         let value = js_sys::decode_uri_component(value).ok().and_then(|value| value.as_string());
         let track = value.map_or(Err(LinkError::Damaged), |value| link::parse(&value));
         let track = track.map_err(|error| error.message(self.settings.locale));
-        self.play.clock.set_playing(false);
+        self.play.pause();
 
         if let (Ok(track), Some(slide)) = (&track, slide) {
             let is_resuming = self.teaching.left.is_some() && self.teaching.shared.is_loading;

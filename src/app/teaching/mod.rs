@@ -149,7 +149,7 @@ impl Root {
                     self.update_url(Entry::Same, Some(self.play.now()));
                 }
                 self.state.picker_open = false;
-                self.play.clock.set_playing(false);
+                self.play.pause();
             }
             Request::Load(track, purpose) => self.teaching.load(track, purpose),
             Request::Loaded(course, purpose) => self.use_course(course, purpose),

@@ -1,11 +1,10 @@
 //! Opens the lesson that the lesson form has made, and presents, shares or stores it.
 
-use lockstep_view::compare::Side;
-
 use crate::app::link::Entry;
 use crate::app::Root;
-use crate::state::focus_view::{Opened, Screen};
+use crate::state::focus_view::Screen;
 use crate::state::msg::{Msg, Start};
+use crate::state::opened::Opened;
 use crate::state::teaching::context::{Dialog, LessonUse};
 use crate::state::teaching::draft::FinishedLesson;
 
@@ -24,7 +23,7 @@ impl Root {
         self.teaching.shared.dialog = None;
         self.teaching.shared.course = None;
         self.set_screen(Screen::Focus);
-        self.play.core_of(Side::First).write().end_animation();
+        self.play.end_animation();
         self.update_url(Entry::New, Some(0));
         self.add_to_recent(None);
 

@@ -10,19 +10,19 @@ impl Root {
     /// Returns the result id of the open scenario if it is a teacher's lesson in the current track.
     fn own_lesson_id(&self) -> Option<String> {
         let (course, index) = self.teaching.shared.course.as_ref()?;
-        let item = course.item_of(*index, &self.play.scenario)?;
-        item.content.result_id().filter(|_| self.play.scenario.lesson_id().is_none())
+        let item = course.item_of(*index, self.play.scenario())?;
+        item.content.result_id().filter(|_| self.play.scenario().lesson_id().is_none())
     }
 
     pub(in crate::app) fn has_answered_all(&self) -> bool {
-        self.play.given.first_skipped(self.play.scenario.program.asks.len()).is_none()
+        self.play.answers().first_skipped(self.play.scenario().program.asks.len()).is_none()
     }
 
     pub(in crate::app) fn record_answer(&self, ask: usize, option: usize) {
         let play = &self.play;
-        let choice = play.scenario.program.asks.get(ask).and_then(|ask| ask.choices.get(option));
-        let counts = !self.state.presenting && play.given.answer(ask).is_none();
-        let id = Some(play.scenario.id.to_string()).filter(|id| !id.is_empty());
+        let choice = play.scenario().program.asks.get(ask).and_then(|ask| ask.choices.get(option));
+        let counts = !self.state.presenting && play.answers().answer(ask).is_none();
+        let id = Some(play.scenario().id.to_string()).filter(|id| !id.is_empty());
         let id = id.or_else(|| self.own_lesson_id()).filter(|_| counts);
         if let Some((id, choice)) = id.zip(choice) {
             store::update_results(|results| results.answer(&id, ask as u32 + 1, choice.right));
@@ -35,8 +35,10 @@ impl Root {
         let Some(beat) = self.frame.scenario.beat_at(self.frame.now_ms) else { return };
         let is_last = beat + 1 == program.beats.len();
         let is_done = is_last && self.has_answered_all();
-        let reached =
-            Some((self.play.run, if is_done { Status::Completed } else { Status::Started }));
+        let reached = Some((
+            self.play.run_number(),
+            if is_done { Status::Completed } else { Status::Started },
+        ));
         let is_listed = || LessonPosition::of(id).is_some_and(|place| !place.lesson.is_repaired());
         if self.teaching.recorded != reached && is_listed() {
             self.teaching.recorded = reached;
@@ -47,11 +49,11 @@ impl Root {
     /// Records the status of a teacher's lesson.
     pub(in crate::app) fn record_own_lesson(&mut self) {
         let Some(id) = self.own_lesson_id().filter(|_| !self.state.presenting) else { return };
-        let (play, program) = (&self.play, &self.play.scenario.program);
+        let (play, program) = (&self.play, &self.play.scenario().program);
         let last_ms = program.beats.last().map_or(program.until_ms, |beat| beat.at_ms);
         let is_done = play.now() >= last_ms && self.has_answered_all();
         let status = if is_done { Status::Completed } else { Status::Started };
-        let reached = Some((play.run, status));
+        let reached = Some((play.run_number(), status));
         if std::mem::replace(&mut self.teaching.recorded, reached) != reached {
             store::update_results(|results| {
                 results.reach(&id, status);

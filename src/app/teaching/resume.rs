@@ -61,7 +61,7 @@ impl Root {
         }
 
         let is_changed = position.scenario.changed.is_some()
-            || self.play.written.is_some()
+            || self.play.edited().is_some()
             || self.comparison.is_some();
         position.interlude().is_some() || position.item().is_some() && !is_changed
     }

@@ -29,7 +29,7 @@ impl Root {
 
     /// Writes the presented slide to the URL. A detour gets the link to its run instead.
     pub(super) fn update_slide_link(&mut self) {
-        let shown = self.planned_slide().map(|slide| (self.play.run, slide));
+        let shown = self.planned_slide().map(|slide| (self.play.run_number(), slide));
         // Without a change, another URL is a link that is about to open.
         if self.teaching.linked == shown {
             return;

@@ -2,8 +2,6 @@
 
 use std::rc::Rc;
 
-use lockstep_view::compare::Side;
-
 use crate::app::fetch::fetch_lesson;
 use crate::app::link::{Entry, Link};
 use crate::app::step_view::StepViews;
@@ -19,13 +17,13 @@ impl Root {
     pub(in crate::app) fn position(&self) -> Position {
         let (play, course) = (&self.play, self.teaching.shared.course.clone());
         let in_track =
-            course.as_ref().filter(|(c, index)| c.item_of(*index, &play.scenario).is_some());
+            course.as_ref().filter(|(c, index)| c.item_of(*index, play.scenario()).is_some());
         let ending = in_track.map_or(Ending::USUAL, |(course, index)| course.ending(*index));
         let solved = self.solved_lesson();
-        let scenario = Rc::clone(solved.unwrap_or(&play.scenario));
+        let scenario = Rc::clone(solved.unwrap_or(play.scenario()));
         let slides =
             slides_with(&scenario.program, solved.is_some() || play.asks_questions(), ending);
-        let visited = self.teaching.visited.filter(|(run, _)| *run == play.run);
+        let visited = self.teaching.visited.filter(|(run, _)| *run == play.run_number());
         let visited = visited.map(|(_, slide)| slide);
         let find = |kind| slides.iter().position(|slide| slide.kind == kind);
         let closing = match visited {
@@ -37,7 +35,7 @@ impl Root {
             _ => None,
         };
         let slide = closing.unwrap_or_else(|| {
-            locate(&slides, play.destination_ms().unwrap_or(play.now()), &play.given, visited)
+            locate(&slides, play.destination_ms().unwrap_or(play.now()), play.answers(), visited)
         });
         let awaits_fix = slides[slide].kind == SlideKind::Fix && solved.is_none();
         Position { scenario, slides, slide, awaits_fix, course }
@@ -48,7 +46,7 @@ impl Root {
         let left = self.playground_origin()?.slide?;
         let (course, index) = self.teaching.shared.course.as_ref()?;
         let lesson = course.scenario(*index)?;
-        if lesson.program.title != self.play.scenario.program.title {
+        if lesson.program.title != self.play.scenario().program.title {
             return None;
         }
 
@@ -60,7 +58,7 @@ impl Root {
     /// Returns the track's current lesson if the run of its fix slide is open.
     fn solved_lesson(&self) -> Option<&Rc<Scenario>> {
         let (course, index) = self.teaching.shared.course.as_ref()?;
-        course.scenario(*index).filter(|_| course.is_fix(*index, &self.play.scenario))
+        course.scenario(*index).filter(|_| course.is_fix(*index, self.play.scenario()))
     }
 
     pub(super) fn next_slide(&mut self) {
@@ -78,7 +76,7 @@ impl Root {
         if self.is_in_track() {
             return self.next_in_track();
         }
-        if let Some(next) = self.play.scenario.lesson_id().and_then(next_of) {
+        if let Some(next) = self.play.scenario().lesson_id().and_then(next_of) {
             let id = next.lesson.id;
             // A second press while the lesson loads must not add another history entry.
             if Link::written() != format!("#s={id}") {
@@ -135,17 +133,17 @@ impl Root {
         let position = self.position();
         let Some(kind) = position.slides.get(index).map(|slide| slide.kind) else { return };
         if kind == SlideKind::Takeaway {
-            self.play.clock.set_playing(false);
+            self.play.pause();
             self.state.panel_open = false;
-            self.teaching.visited = Some((self.play.run, Slide { kind, at_ms: self.play.now() }));
+            self.teaching.visited =
+                Some((self.play.run_number(), Slide { kind, at_ms: self.play.now() }));
             return;
         }
         self.show_unsolved(kind, is_animated && kind != SlideKind::Fix);
         if kind == SlideKind::Fix {
             self.solve(true);
             if !is_animated {
-                self.play.seek_time(self.play.until_ms());
-                self.play.core_of(Side::First).write().end_animation();
+                self.play.jump_to(self.play.until_ms());
             }
         }
     }
@@ -176,10 +174,10 @@ impl Root {
     pub(in crate::app) fn show_slide(&mut self, index: usize, is_animated: bool) {
         let position = self.position();
         let Some(slide) = position.slides.get(index).copied() else { return };
-        self.teaching.visited = Some((self.play.run, slide));
+        self.teaching.visited = Some((self.play.run_number(), slide));
         self.focus.forget_visit();
         // Questions before the slide are revealed, and the others are open.
-        let given = Rc::make_mut(&mut self.play.given);
+        let given = self.play.answers_mut();
         for (other, each) in position.slides.iter().enumerate() {
             let SlideKind::Answer(ask) = each.kind else { continue };
             let choices = &position.scenario.program.asks[ask].choices;
@@ -192,7 +190,7 @@ impl Root {
         self.step_views = StepViews::default();
         (self.state.selection, self.state.told) = (None, None);
         // Only the way from the slide before is animated, however fast the presenter clicks.
-        self.play.core_of(Side::First).write().end_animation();
+        self.play.end_animation();
         if is_animated && slide.at_ms > self.play.now() && !slide.kind.is_closing() {
             self.play.play_to(position.kind().into(), (slide.kind.into(), slide.at_ms));
         } else {
@@ -200,7 +198,7 @@ impl Root {
             if is_animated {
                 self.play.animate_step();
             } else {
-                self.play.core_of(Side::First).write().end_animation();
+                self.play.end_animation();
             }
         }
         self.state.panel_open = false;
@@ -219,7 +217,7 @@ impl Root {
         let Some((course, current)) = &mut self.teaching.shared.course else { return };
         *current = index;
         let scenario = course.scenario(index).cloned();
-        self.play.clock.set_playing(false);
+        self.play.pause();
         self.state.panel_open = false;
         let Some(scenario) = scenario else { return };
         self.save_position();
@@ -245,7 +243,7 @@ impl Root {
 
         let Some((course, index)) = &mut self.teaching.shared.course else { return };
         let last_lesson = || (0..=*index).rfind(|index| course.scenario(*index).is_some());
-        *index = course.find(*index, &self.play.scenario).or_else(last_lesson).unwrap_or(*index);
+        *index = course.find(*index, self.play.scenario()).or_else(last_lesson).unwrap_or(*index);
         self.teaching.save();
     }
 }

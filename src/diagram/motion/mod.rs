@@ -6,6 +6,7 @@ mod animation;
 mod continuity;
 mod decisions;
 mod narration;
+mod of_run;
 mod passage;
 mod room;
 mod text;
@@ -27,6 +28,7 @@ use crate::state::motion::{Action, Decision, Interest, Motion};
 pub(crate) use animation::{Animation, Cause, Sprite};
 pub(crate) use continuity::{Choice, Continuity, ViewConditions};
 pub(crate) use narration::Narrator;
+pub(crate) use of_run::RunView;
 pub(crate) use text::MotionText;
 
 /// The parts that are in the lesson chunk. Until that arrives, only tokens move.

@@ -23,7 +23,7 @@ pub(super) struct Entry {
 impl Drawing {
     /// Lays out the current motion as a change of the motion before, so that dragging gives the same
     /// frames. The cue of `source` is that on the way, and `resting_cue` returns the one at either end.
-    pub(crate) fn in_passage(
+    pub(super) fn in_passage(
         source: &Source<'_>,
         viewport: Viewport,
         playhead: &Playhead,
@@ -53,7 +53,7 @@ impl Drawing {
 
     /// Lays out the current motion as a change of the drawing on the screen. An action can replace the
     /// passage and the layout at any position.
-    pub(crate) fn continuing(
+    pub(super) fn continuing(
         source: &Source<'_>,
         viewport: Viewport,
         playhead: &Playhead,

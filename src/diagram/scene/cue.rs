@@ -10,11 +10,10 @@ use lockstep_sim::world::World;
 use crate::diagram::outline::Outline;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::Locale;
-#[cfg(target_arch = "wasm32")]
-use crate::state::focus_view::Opened;
 use crate::state::lesson::focus;
 use crate::state::lesson::scenario::{lang, Scenario};
 use crate::state::lesson::stops::Stop;
+use crate::state::opened::Opened;
 use crate::state::playground::{Allowed, EarlierRow, Report};
 
 /// Something that a step can point at.
@@ -395,7 +394,6 @@ impl Cue {
     }
 
     /// Applies the user's choice of the open node.
-    #[cfg(target_arch = "wasm32")]
     pub(crate) fn apply(&mut self, opened: &Opened) {
         match opened {
             Opened::ByStep => {}

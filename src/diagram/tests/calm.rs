@@ -3,7 +3,7 @@
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
 
-use super::{texts, Player, LAPTOP, LESSONS, VIEWPORTS};
+use super::{texts, Fixture, LAPTOP, LESSONS, VIEWPORTS};
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{Anchor, Picture, Shape, Viewport};
 use crate::diagram::time_chart::{ChartSource, TimeChart};
@@ -22,12 +22,12 @@ const CHANGING: [&str; 1] = ["03-5-answers-early"];
 
 /// Returns the picture of each stop, and whether it is taller than its area.
 fn pictures(id: &str, viewport: Viewport, locale: Locale) -> Vec<(Stop, Picture, bool)> {
-    let mut player = Player::lesson(id);
+    let mut fixture = Fixture::lesson(id);
     let mut all = Vec::new();
 
-    for stop in stops(&player.scenario.program, true) {
-        let (scene, cue) = player.scene(stop, locale);
-        let Player { scenario, session, outline } = &player;
+    for stop in stops(&fixture.scenario.program, true) {
+        let (scene, cue) = fixture.scene(stop, locale);
+        let Fixture { scenario, session, outline } = &fixture;
         let mut area = viewport;
         if cue.parts.lifecycle {
             area.size.1 -= LIFECYCLE_H;

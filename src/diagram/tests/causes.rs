@@ -2,7 +2,7 @@
 
 use super::super::layout::{Anchor, Area as _, Picture, Shape, Viewport};
 use super::super::scene::ShelfKind;
-use super::{assert_texts, one_queue, texts, Player};
+use super::{assert_texts, one_queue, texts, Fixture};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 
@@ -29,7 +29,7 @@ fn lesson_steps_name_the_cause_in_their_caption() {
 
     let mut missing = Vec::new();
     for (id, step, cause) in cases {
-        let texts = texts(&Player::lesson(id).step(step - 1));
+        let texts = texts(&Fixture::lesson(id).step(step - 1));
         if !texts.iter().any(|text| text.contains(cause)) {
             missing.push((id, cause, texts));
         }
@@ -40,10 +40,10 @@ fn lesson_steps_name_the_cause_in_their_caption() {
 #[test]
 fn a_dropped_request_differs_from_a_slow_one() {
     for (fault, is_lost) in [("cut p1 from broker", true), ("latency from p1 2s", false)] {
-        let mut player = one_queue(&format!(
+        let mut fixture = one_queue(&format!(
             "at 1s {fault}\nat 2s p1 sends A1\nbeat 3s Sent.\nshow inside p1\n"
         ));
-        let picture = player.step(0);
+        let picture = fixture.step(0);
         let token = picture.items.iter().find_map(|item| match &item.shape {
             Shape::Sending(chip) => Some(chip),
             _ => None,
@@ -60,9 +60,9 @@ fn a_dropped_request_differs_from_a_slow_one() {
 
 #[test]
 fn a_phone_keeps_dead_letters_off_the_producers_wire() {
-    let mut player = Player::lesson("core-09-dead-letters");
-    let at_ms = player.scenario.program.beats[2].at_ms;
-    let (scene, cue) = player.scene((Stop::Step(2), at_ms), Locale::En);
+    let mut fixture = Fixture::lesson("core-09-dead-letters");
+    let at_ms = fixture.scenario.program.beats[2].at_ms;
+    let (scene, cue) = fixture.scene((Stop::Step(2), at_ms), Locale::En);
     let picture =
         Picture::of(&scene, &cue, Viewport { size: (390.0, 600.0), is_slide: false }, Locale::En);
 
@@ -92,7 +92,7 @@ fn hidden_and_visible_messages_add_up() {
 
 #[test]
 fn a_rejected_send_has_no_route() {
-    let picture = Player::lesson("05-6-dead-letter-again").step(3);
+    let picture = Fixture::lesson("05-6-dead-letter-again").step(3);
     let has_route = |wanted: &str| {
         picture
             .find(|anchor| matches!(anchor, Anchor::Route(series, _) if series == wanted))
@@ -114,7 +114,7 @@ fn looking_inside_names_the_cause_in_a_caption() {
         ("08-5-old-messages-leave", 4, "c2", "corrected offset 3 to 6"),
         ("11-6-check-and-commit", 2, "broker", "status check"),
     ] {
-        let texts = texts(&Player::lesson(id).step_with(step - 1, Some(node)));
+        let texts = texts(&Fixture::lesson(id).step_with(step - 1, Some(node)));
         assert!(texts.iter().any(|text| text.contains(cause)), "{id}: {texts:?}");
     }
 }

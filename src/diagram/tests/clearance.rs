@@ -4,7 +4,7 @@ use kurbo::{BezPath, PathEl, Point};
 
 use super::super::layout::{Anchor, Area as _, Picture, Shape, Style};
 use super::super::scene::Cue;
-use super::{texts, Player, LESSONS, VIEWPORTS};
+use super::{texts, Fixture, LESSONS, VIEWPORTS};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::stops;
 
@@ -60,10 +60,10 @@ fn hides_arrow(picture: &Picture) -> bool {
 fn no_callout_or_wire_covers_a_text_in_any_lesson() {
     let (mut found, mut callouts) = (Vec::new(), 0);
     for (id, text) in LESSONS {
-        let mut player = Player::with_id(id, text);
-        for stop in stops(&player.scenario.program, true) {
+        let mut fixture = Fixture::with_id(id, text);
+        for stop in stops(&fixture.scenario.program, true) {
             for locale in Locale::ALL {
-                let (scene, cue) = player.scene(stop, locale);
+                let (scene, cue) = fixture.scene(stop, locale);
                 let bare = Cue { callout: None, ..cue.clone() };
                 for viewport in &VIEWPORTS[..3] {
                     let picture = Picture::of(&scene, &cue, *viewport, locale);

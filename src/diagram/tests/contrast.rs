@@ -3,7 +3,7 @@
 use lockstep_analysis::processed::Mark;
 
 use super::super::contrast::{Contrast, Outcomes};
-use super::Player;
+use super::Fixture;
 
 const ORDERS: &str = "topic t FIFO 1 queue\ngroup g reads t orderly\nproducer p1\nconsumer c1 in g\nat 3s p1 sends A1\n";
 
@@ -15,7 +15,7 @@ fn between(before: &str, after: &str) -> Option<Contrast> {
 #[test]
 fn the_exercise_contrasts_the_first_difference() {
     let contrast = |id: &str| {
-        let text = Player::lesson(id).scenario.text;
+        let text = Fixture::lesson(id).scenario.text.clone();
         between(&text, &lockstep_scenario::solution(&text).unwrap()).unwrap()
     };
     let order = contrast("03-1-demo-concurrent");

@@ -16,7 +16,7 @@ use lockstep_view::itinerary::waves_until_processed;
 use super::generated::{system, END_MS};
 use super::inside::opened;
 use super::time_chart::chart;
-use super::{texts, Player, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS, WORKBENCH_VIEWPORTS};
+use super::{texts, Fixture, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS, WORKBENCH_VIEWPORTS};
 use crate::diagram::layout::{Picture, Viewport};
 use crate::diagram::scene::Cue;
 use crate::i18n::Locale;
@@ -32,11 +32,11 @@ const WAVES: usize = 30;
 fn lessons_are_reproducible() {
     check("lessons", LESSONS.len(), |index, out| {
         let (id, text) = LESSONS[index];
-        let mut player = Player::with_id(id, text);
-        let stops = stops(&player.scenario.program, true);
+        let mut fixture = Fixture::with_id(id, text);
+        let stops = stops(&fixture.scenario.program, true);
 
-        add_screens(out, id, &mut player, &stops, &Locale::ALL);
-        add_paths(out, id, &mut Player::with_id(id, text));
+        add_screens(out, id, &mut fixture, &stops, &Locale::ALL);
+        add_paths(out, id, &mut Fixture::with_id(id, text));
     });
 }
 
@@ -44,10 +44,10 @@ fn lessons_are_reproducible() {
 fn generated_systems_are_reproducible() {
     check("systems", SYSTEMS, |seed, out| {
         let mut rng = Rng::with_seed(seed as u64);
-        let mut player = Player::new(&system(&mut rng));
+        let mut fixture = Fixture::new(&system(&mut rng));
         let stop = (Stop::Outcome, rng.i64(2_000..END_MS));
 
-        add_screens(out, &format!("seed-{seed}"), &mut player, &[stop], &[Locale::En]);
+        add_screens(out, &format!("seed-{seed}"), &mut fixture, &[stop], &[Locale::En]);
     });
 }
 
@@ -95,39 +95,39 @@ fn add_picture(out: &mut String, place: &str, picture: &Picture) {
 fn add_screens(
     out: &mut String,
     name: &str,
-    player: &mut Player,
+    fixture: &mut Fixture,
     stops: &[(Stop, Ms)],
     locales: &[Locale],
 ) {
-    let names = &player.outline.world.shared.names;
+    let names = &fixture.outline.world.shared.names;
     let nodes = [names.producers.first(), names.brokers.first(), names.clients.last()];
     let nodes: Vec<String> = nodes.into_iter().flatten().cloned().collect();
 
     let mut shots = Vec::new();
     for &(stop, now_ms) in stops {
         for &locale in locales {
-            let (scene, cue) = player.scene((stop, now_ms), locale);
+            let (scene, cue) = fixture.scene((stop, now_ms), locale);
             let place = format!("{name} {stop:?} {locale:?}");
             let group = scene.group.map_or(0, |group| group.index());
             let shot = Shot { place, group, now_ms, locale };
 
-            shot.add(out, player, "lesson", &cue, &VIEWPORTS);
+            shot.add(out, fixture, "lesson", &cue, &VIEWPORTS);
             for node in &nodes {
-                shot.add(out, player, node, &opened(&cue, node), &VIEWPORTS[..1]);
+                shot.add(out, fixture, node, &opened(&cue, node), &VIEWPORTS[..1]);
             }
             if let (Stop::Step(step), Some(_)) = (stop, &cue.chart) {
-                let chart = chart(player, step, now_ms, locale).unwrap();
+                let chart = chart(fixture, step, now_ms, locale).unwrap();
                 add_picture(out, &shot.place, &Picture::of_time_chart(&chart, VIEWPORTS[0].size.0));
             }
 
-            shot.add(out, player, "workbench", &cue, &WORKBENCH_VIEWPORTS);
+            shot.add(out, fixture, "workbench", &cue, &WORKBENCH_VIEWPORTS);
             shots.push(shot);
         }
     }
 
-    let cue = player.open_playground();
+    let cue = fixture.open_playground();
     for shot in shots {
-        shot.add(out, player, "playground", &cue, &PLAYGROUND_VIEWPORTS);
+        shot.add(out, fixture, "playground", &cue, &PLAYGROUND_VIEWPORTS);
     }
 }
 
@@ -143,12 +143,12 @@ impl Shot {
     fn add(
         &self,
         out: &mut String,
-        player: &mut Player,
+        fixture: &mut Fixture,
         screen: &str,
         cue: &Cue,
         viewports: &[Viewport],
     ) {
-        let scene = player.scene_with(cue, (self.group, None), self.now_ms, self.locale);
+        let scene = fixture.scene_with(cue, (self.group, None), self.now_ms, self.locale);
         for viewport in viewports {
             let place = format!("{} {screen} {}", self.place, viewport.size.0);
             add_picture(out, &place, &Picture::of(&scene, cue, *viewport, self.locale));
@@ -156,21 +156,21 @@ impl Shot {
     }
 }
 
-fn add_paths(out: &mut String, name: &str, player: &mut Player) {
-    let (_, cue) = player.scene((Stop::Outcome, player.scenario.program.until_ms), Locale::En);
-    let session = &player.session;
+fn add_paths(out: &mut String, name: &str, fixture: &mut Fixture) {
+    let (_, cue) = fixture.scene((Stop::Outcome, fixture.scenario.program.until_ms), Locale::En);
+    let session = &fixture.session;
     let index = FactIndex::of(session.facts());
 
     for wave in waves_until_processed(&Run::of(session, &index), 0, None).into_iter().take(WAVES) {
         let [before, after] = [wave.before_event, wave.after_event].map(|event| {
             let world = session.world_at(event, None);
-            let scene = player.scene_of(&world, &cue, (0, None), wave.at_ms, Locale::En);
+            let scene = fixture.scene_of(&world, &cue, (0, None), wave.at_ms, Locale::En);
             Picture::of(&scene, &cue, VIEWPORTS[0], Locale::En)
         });
 
         add_picture(out, &format!("{name} event {}", wave.before_event), &before);
         for leg in &wave.legs {
-            let path = player.token_path(leg, &before, &after);
+            let path = fixture.token_path(leg, &before, &after);
             writeln!(out, "{name} leg {}\t\t{path:?}", leg.fact).unwrap();
         }
     }

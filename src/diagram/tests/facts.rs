@@ -7,7 +7,7 @@ use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::session::Session;
 
-use super::{Player, LESSONS};
+use super::{Fixture, LESSONS};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::stops;
 use crate::state::message::MessageState;
@@ -53,15 +53,15 @@ fn every_state_in_a_lesson_follows_from_a_fact() {
     let mut compared = 0;
 
     for (id, text) in LESSONS {
-        let mut player = Player::with_id(id, text);
-        for stop in stops(&player.scenario.program, true) {
-            for lane in player.scene(stop, Locale::En).0.lanes {
+        let mut fixture = Fixture::with_id(id, text);
+        for stop in stops(&fixture.scenario.program, true) {
+            for lane in fixture.scene(stop, Locale::En).0.lanes {
                 let Some(group) = lane.group else { continue };
 
                 for (offset, chip) in (lane.strip.first..).zip(&lane.strip.chips) {
                     // The broker knows only whether every group has committed a message.
                     if lane.brokers_view.is_some() {
-                        let offsets = &player.session.world().serving(lane.queue).unwrap().offsets;
+                        let offsets = &fixture.session.world().serving(lane.queue).unwrap().offsets;
                         let is_committed = lane.readers.iter().all(|reader| {
                             offsets
                                 .get(&(reader.group, lane.queue))
@@ -77,7 +77,7 @@ fn every_state_in_a_lesson_follows_from_a_fact() {
                         continue;
                     }
 
-                    let facts = facts_of(&player.session, group, chip.name.msg);
+                    let facts = facts_of(&fixture.session, group, chip.name.msg);
                     if !facts.iter().any(|fact| leads_to(fact, chip.state, stop.1)) {
                         found.push(format!(
                             "{id} {stop:?}: {} is {:?}",

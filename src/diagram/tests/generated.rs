@@ -3,11 +3,11 @@
 use fastrand::Rng;
 
 /// The end of every generated run.
-pub(super) const END_MS: i64 = 90_000;
+pub(crate) const END_MS: i64 = 90_000;
 
 /// Returns a scenario with up to 3 masters and their slaves, 64 queues in each of 3 topics, 6 consumer
 /// groups and 12 consumers.
-pub(super) fn system(rng: &mut Rng) -> String {
+pub(crate) fn system(rng: &mut Rng) -> String {
     let mut lines = vec![format!("run until {END_MS}ms")];
     let is_small = rng.u8(..4) == 0;
     let mut count = |most: usize| if is_small { 1 } else { rng.usize(1..=most) };

@@ -1,7 +1,7 @@
 //! Positions: of every lesson at every step, and of the parts that have to stay clear of others.
 
 use super::super::layout::{Anchor, Area as _, Item, Picture, Shape, Style};
-use super::{assert_texts, one_queue, texts, Player, LESSONS, VIEWPORTS};
+use super::{assert_texts, one_queue, texts, Fixture, LESSONS, VIEWPORTS};
 use crate::diagram::geometry::Rect;
 use crate::i18n::Locale;
 use crate::state::lesson::stops::{stops, Stop};
@@ -38,11 +38,11 @@ pub(super) fn faults(picture: &Picture) -> Vec<String> {
 fn every_step_of_every_lesson_shows_its_subject_and_nothing_overlaps() {
     let (mut found, mut subjects) = (Vec::new(), 0);
     for (id, text) in LESSONS {
-        let mut player = Player::with_id(id, text);
+        let mut fixture = Fixture::with_id(id, text);
         let mut columns = [[None; 2]; VIEWPORTS.len()];
-        for stop in stops(&player.scenario.program, true) {
+        for stop in stops(&fixture.scenario.program, true) {
             for locale in Locale::ALL {
-                let (scene, cue) = player.scene(stop, locale);
+                let (scene, cue) = fixture.scene(stop, locale);
                 for (index, viewport) in VIEWPORTS.into_iter().enumerate() {
                     let picture = Picture::of(&scene, &cue, viewport, locale);
                     let mut faults = faults(&picture);
@@ -80,11 +80,11 @@ fn every_step_of_every_lesson_shows_its_subject_and_nothing_overlaps() {
 
 #[test]
 fn messages_in_transit_are_apart_and_can_have_a_callout() {
-    let mut player = Player::new(
+    let mut fixture = Fixture::new(
         "topic t FIFO 1 queue\nproducer p1 selects by hash, async\nat 1s p1 sends A1 A2 A3, travel 2s\n\
          beat 2s Three sends.\ncallout message A2: Here\n",
     );
-    let (scene, cue) = player.scene((Stop::Step(0), 2_000), Locale::En);
+    let (scene, cue) = fixture.scene((Stop::Step(0), 2_000), Locale::En);
     for viewport in &VIEWPORTS[..3] {
         let picture = Picture::of(&scene, &cue, *viewport, Locale::En);
         let tokens = picture.items.iter().filter(|item| matches!(item.shape, Shape::Sending(_)));
@@ -101,13 +101,13 @@ fn messages_in_transit_are_apart_and_can_have_a_callout() {
 #[test]
 fn a_callout_breaks_between_words() {
     for step in 0..6 {
-        let picture = Player::lesson("core-05-consumer-offsets").step(step);
+        let picture = Fixture::lesson("core-05-consumer-offsets").step(step);
         let lines = picture.items.iter().filter_map(|item| match &item.shape {
             Shape::Text(Style::Callout, _, words) => Some(words.text.as_str()),
             _ => None,
         });
         let whole = lines.collect::<Vec<_>>().join(" ");
-        let lesson = Player::lesson("core-05-consumer-offsets").scenario.text;
+        let lesson = Fixture::lesson("core-05-consumer-offsets").scenario.text.clone();
         assert!(!whole.is_empty() && lesson.contains(&whole), "{whole}");
     }
 }
@@ -123,13 +123,13 @@ fn a_tall_row_wraps() {
 fn the_column_of_producers_fits_their_names() {
     let text =
         "topic t FIFO 2 queues\nproducer rocketmqctl selects by hash\nat 1s rocketmqctl sends A1\n";
-    assert_texts(&Player::new(text).texts(2_000), &["rocketmqctl"], &[]);
+    assert_texts(&Fixture::new(text).texts(2_000), &["rocketmqctl"], &[]);
 }
 
 #[test]
 fn the_table_of_delay_levels_has_no_gaps() {
-    let mut player = Player::lesson("core-12-delay-levels");
-    let (scene, cue) = player.scene((Stop::Outcome, 6_000), Locale::En);
+    let mut fixture = Fixture::lesson("core-12-delay-levels");
+    let (scene, cue) = fixture.scene((Stop::Outcome, 6_000), Locale::En);
     let levels: Vec<&str> = scene.ruler.iter().map(|level| level.delay.as_str()).collect();
     assert_eq!(levels.len(), 18);
     for viewport in &VIEWPORTS[..3] {

@@ -1,4 +1,4 @@
-//! Tests of the diagram, and the player that they share.
+//! Tests of the diagram, and the fixture that they share.
 
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
@@ -12,12 +12,10 @@ mod contrast;
 mod dump;
 mod facts;
 #[cfg(not(target_arch = "wasm32"))]
-mod generated;
+pub(crate) mod generated;
 mod geometry;
 #[cfg(not(target_arch = "wasm32"))]
 mod inside;
-#[cfg(not(target_arch = "wasm32"))]
-mod motion;
 mod passing;
 mod playground;
 mod rows;
@@ -33,8 +31,11 @@ mod systems;
 mod time_chart;
 #[cfg(not(target_arch = "wasm32"))]
 mod traffic;
+mod transitions;
 #[cfg(not(target_arch = "wasm32"))]
 mod workbench;
+
+use std::rc::Rc;
 
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::processed::Processed;
@@ -54,10 +55,10 @@ use crate::state::lesson::scenario::Scenario;
 use crate::state::lesson::stops::Stop;
 use crate::state::playground::Allowed;
 
-const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_texts.rs"));
+pub(crate) const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_texts.rs"));
 
 /// The diagram areas of a desktop, a slide and a phone, and then of a laptop and an embed.
-const VIEWPORTS: [Viewport; 5] = [
+pub(crate) const VIEWPORTS: [Viewport; 5] = [
     Viewport { size: (1_440.0, 648.0), is_slide: false },
     Viewport { size: (1_280.0, 480.0), is_slide: true },
     Viewport { size: (390.0, 612.0), is_slide: false },
@@ -67,10 +68,10 @@ const VIEWPORTS: [Viewport; 5] = [
 
 /// The diagram area of a lesson in a window of 1366x650.
 #[cfg(not(target_arch = "wasm32"))]
-const LAPTOP: Viewport = Viewport { size: (1_366.0, 398.0), is_slide: false };
+pub(crate) const LAPTOP: Viewport = Viewport { size: (1_366.0, 398.0), is_slide: false };
 
 /// The playground's diagram areas in windows of 1440x900, 1366x650, 1280x720 and 390x844.
-const PLAYGROUND_VIEWPORTS: [Viewport; 4] = [
+pub(crate) const PLAYGROUND_VIEWPORTS: [Viewport; 4] = [
     Viewport { size: (1_440.0, 693.0), is_slide: false },
     Viewport { size: (1_366.0, 479.0), is_slide: false },
     Viewport { size: (1_280.0, 513.0), is_slide: true },
@@ -86,31 +87,31 @@ const WORKBENCH_VIEWPORTS: [Viewport; 4] = [
     Viewport { size: (390.0, 500.0), is_slide: false },
 ];
 
-/// A lesson that is moved from stop to stop.
-struct Player {
-    scenario: Scenario,
-    session: Session,
-    outline: Outline,
+/// A run whose states are drawn at rest. The player's tests cover motion.
+pub(crate) struct Fixture {
+    pub scenario: Rc<Scenario>,
+    pub session: Session,
+    pub outline: Outline,
 }
 
-impl Player {
-    fn new(text: &str) -> Self {
+impl Fixture {
+    pub(crate) fn new(text: &str) -> Self {
         Self::with_id("", text)
     }
 
-    fn with_id(id: &str, text: &str) -> Self {
+    pub(crate) fn with_id(id: &str, text: &str) -> Self {
         install_rows();
-        let scenario = Scenario::read(id, text).unwrap();
+        let scenario = Rc::new(Scenario::read(id, text).unwrap());
         let program = &scenario.program;
         let session = Session::new(program.seed, program.model.clone(), program.journal());
         Self { outline: Outline::of(&session, program.until_ms), scenario, session }
     }
 
-    fn lesson(id: &str) -> Self {
+    pub(crate) fn lesson(id: &str) -> Self {
         Self::with_id(id, LESSONS.iter().find(|lesson| lesson.0 == id).unwrap().1)
     }
 
-    fn scene(&mut self, (stop, now_ms): (Stop, i64), locale: Locale) -> (Scene, Cue) {
+    pub(crate) fn scene(&mut self, (stop, now_ms): (Stop, i64), locale: Locale) -> (Scene, Cue) {
         self.session.seek_time(now_ms);
         let (scenario, session, outline) = (&self.scenario, &self.session, &self.outline);
         let world = session.world();
@@ -127,20 +128,10 @@ impl Player {
         (self.scene_with(&cue, (group, topic), now_ms, locale), cue)
     }
 
-    /// Returns the cue of the playground, with send buttons for three orders of the first producer.
-    fn open_playground(&mut self) -> Cue {
-        let orders = ["A", "B", "C"].map(String::from).to_vec();
-        self.outline =
-            Outline::of(&self.session, self.scenario.program.until_ms).left_open(&orders);
-
-        let playground = PlaygroundCue {
-            senders: vec![Some(ProducerId(0)); orders.len()],
-            orders,
-            allowed: Allowed::of(&self.scenario),
-            has_listener: true,
-            ..PlaygroundCue::default()
-        };
-        Cue::playground(&self.outline, &playground)
+    pub(crate) fn open_playground(&mut self) -> Cue {
+        let (outline, cue) = playground_cue(&self.scenario, &self.session);
+        self.outline = outline;
+        cue
     }
 
     fn scene_with(
@@ -159,10 +150,22 @@ impl Player {
         &self,
         world: &World,
         cue: &Cue,
-        (group, topic): (usize, Option<TopicId>),
+        shown: (usize, Option<TopicId>),
         now_ms: i64,
         locale: Locale,
     ) -> Scene {
+        self.with_source(world, cue, shown, now_ms, locale, Scene::of)
+    }
+
+    fn with_source<T>(
+        &self,
+        world: &World,
+        cue: &Cue,
+        (group, topic): (usize, Option<TopicId>),
+        now_ms: i64,
+        locale: Locale,
+        read: impl FnOnce(&Source<'_>) -> T,
+    ) -> T {
         let Self { scenario, session, outline } = self;
 
         let mut history = History::default();
@@ -193,7 +196,7 @@ impl Player {
             nodes: &[],
             locale,
         };
-        Scene::of(&source)
+        read(&source)
     }
 
     fn token_path(&self, leg: &Leg, before: &Picture, after: &Picture) -> Vec<Point> {
@@ -235,19 +238,36 @@ impl Player {
     }
 }
 
+/// Returns the outline and the cue of the playground, with send buttons for three orders of the first
+/// producer.
+pub(crate) fn playground_cue(scenario: &Scenario, session: &Session) -> (Outline, Cue) {
+    let orders = ["A", "B", "C"].map(String::from).to_vec();
+    let outline = Outline::of(session, scenario.program.until_ms).left_open(&orders);
+
+    let playground = PlaygroundCue {
+        senders: vec![Some(ProducerId(0)); orders.len()],
+        orders,
+        allowed: Allowed::of(scenario),
+        has_listener: true,
+        ..PlaygroundCue::default()
+    };
+    let cue = Cue::playground(&outline, &playground);
+    (outline, cue)
+}
+
 /// Starts a scenario with one queue, an orderly consumer group `g` and a producer `p1`.
-fn one_queue(rest: &str) -> Player {
-    Player::new(&format!(
+pub(crate) fn one_queue(rest: &str) -> Fixture {
+    Fixture::new(&format!(
         "topic t FIFO 1 queue\ngroup g reads t orderly, from first\nproducer p1 selects by hash\n{rest}"
     ))
 }
 
 /// Like [`one_queue`], for ordered POP with a scripted `SimpleConsumer` `c1`.
-fn simple_consumer(rest: &str) -> Player {
-    Player::new(&format!("topic t FIFO 1 queue\ngroup g reads t fifo, retry-max-times 2\nproducer p1\nconsumer c1 in g simple\n{rest}"))
+pub(crate) fn simple_consumer(rest: &str) -> Fixture {
+    Fixture::new(&format!("topic t FIFO 1 queue\ngroup g reads t fifo, retry-max-times 2\nproducer p1\nconsumer c1 in g simple\n{rest}"))
 }
 
-fn texts(picture: &Picture) -> Vec<String> {
+pub(crate) fn texts(picture: &Picture) -> Vec<String> {
     let text = |shape: &Shape| match shape {
         Shape::Text(_, _, words) => Some(words.text.clone()),
         _ => None,
@@ -257,7 +277,7 @@ fn texts(picture: &Picture) -> Vec<String> {
 
 /// Asserts that each of `present` is one of the texts, and that none of `absent` is part of one.
 #[track_caller]
-fn assert_texts(texts: &[String], present: &[&str], absent: &[&str]) {
+pub(crate) fn assert_texts(texts: &[String], present: &[&str], absent: &[&str]) {
     for wanted in present {
         assert!(texts.iter().any(|text| text == wanted), "no {wanted:?} in {texts:?}");
     }

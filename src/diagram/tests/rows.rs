@@ -7,13 +7,13 @@ use lockstep_view::itinerary::{itinerary, Station};
 
 use super::super::layout::{Anchor, Detail, Picture, Shape};
 use super::super::scene::{Cue, Scene};
-use super::{assert_texts, texts, Player, PLAYGROUND_VIEWPORTS};
+use super::{assert_texts, texts, Fixture, PLAYGROUND_VIEWPORTS};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 
 /// A shop in the playground.
 struct Shop {
-    player: Player,
+    fixture: Fixture,
     cue: Cue,
 }
 
@@ -21,16 +21,16 @@ impl Shop {
     fn new(queues: usize, consumers: usize, rest: &str) -> Self {
         let members: String =
             (1..=consumers).map(|n| format!("consumer c{n} in billing\n")).collect();
-        let mut player = Player::new(&format!(
+        let mut fixture = Fixture::new(&format!(
             "run until 2m\ntopic orders {queues} queues\ngroup billing reads orders orderly, handles in 2s\n\
              producer p1 selects by hash\n{members}{rest}\n"
         ));
-        let cue = player.open_playground();
-        Self { player, cue }
+        let cue = fixture.open_playground();
+        Self { fixture, cue }
     }
 
     fn scene(&mut self, now_ms: i64) -> Scene {
-        self.player.scene_with(&self.cue, (0, None), now_ms, Locale::En)
+        self.fixture.scene_with(&self.cue, (0, None), now_ms, Locale::En)
     }
 
     /// Returns the pictures of a desktop, a laptop, a slide and a phone.
@@ -110,10 +110,10 @@ fn opening_a_count_draws_all_rows_with_their_messages() {
     let mut series = Vec::new();
     for (anchor, _) in desktop.anchors() {
         if let Anchor::Processed(_, msg) = anchor {
-            series.push(shop.player.session.world().shared.message(*msg).series);
+            series.push(shop.fixture.session.world().shared.message(*msg).series);
         }
     }
-    let shared = &shop.player.session.world().shared;
+    let shared = &shop.fixture.session.world().shared;
     assert!((0..80).all(|id| series.contains(&shared.message(MsgId(id)).series)));
 }
 
@@ -129,11 +129,11 @@ fn no_token_crosses_a_cut_wire() {
             .iter()
             .any(|item| matches!(item.shape, Shape::Path("wire is-cut", _))));
 
-        let session = &shop.player.session;
+        let session = &shop.fixture.session;
         let legs = itinerary(&Run::of(session, &FactIndex::of(session.facts())), MsgId(1));
         let delivery = legs.iter().find(|leg| matches!(leg.to, Station::Consumer { .. })).unwrap();
         let consumer = before.at(&Anchor::Cache(ClientId(0), BrokerId(0))).unwrap();
-        let path = shop.player.token_path(delivery, &before, &after);
+        let path = shop.fixture.token_path(delivery, &before, &after);
 
         assert!(
             !path.is_empty() && path.iter().all(|(x, _)| *x >= consumer.x),
@@ -144,12 +144,12 @@ fn no_token_crosses_a_cut_wire() {
 
 #[test]
 fn a_master_that_is_down_says_whose_offsets_its_lag_uses() {
-    let mut player = Player::new(
+    let mut fixture = Fixture::new(
         "topic t FIFO 1 queue\ngroup g reads t fifo\nproducer p1\nconsumer c1 in g grpc push\n\
          add slave s1 of broker\nat 14s p1 sends A1..A3\nat 16s broker stops\n",
     );
 
-    let (scene, _) = player.scene((Stop::Outcome, 17_000), Locale::En);
+    let (scene, _) = fixture.scene((Stop::Outcome, 17_000), Locale::En);
     assert_eq!(scene.lanes[0].lag.words[0].text, "lag 0 · 3 uncommitted");
     assert_eq!(scene.brokers[0].status.words[0].text, "down · offsets of s1");
 }

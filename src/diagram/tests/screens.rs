@@ -10,7 +10,7 @@ use lockstep_sim::base::ids::Ms;
 
 use super::generated::{system, END_MS};
 use super::inside::opened;
-use super::{assert_texts, one_queue, texts, Player, PLAYGROUND_VIEWPORTS};
+use super::{assert_texts, one_queue, texts, Fixture, PLAYGROUND_VIEWPORTS};
 use crate::diagram::layout::Picture;
 use crate::diagram::scene::inside::Inside;
 use crate::diagram::scene::{Cue, Lane, Scene, Task, Tone};
@@ -22,19 +22,19 @@ use crate::state::playground::{Counters, Observed};
 const SYSTEMS: u64 = 100;
 
 /// Returns the scenes of a lesson, a plain run and the playground, closed and with open nodes.
-fn scenes(player: &mut Player, now_ms: Ms) -> Vec<Scene> {
-    let lesson = Cue { is_lesson: true, ..player.scene((Stop::Outcome, now_ms), Locale::En).1 };
+fn scenes(fixture: &mut Fixture, now_ms: Ms) -> Vec<Scene> {
+    let lesson = Cue { is_lesson: true, ..fixture.scene((Stop::Outcome, now_ms), Locale::En).1 };
     let plain = Cue { is_lesson: false, ..lesson.clone() };
 
-    let world = player.session.world();
+    let world = fixture.session.world();
     let member = world.clients.iter().find(|process| process.group().index() == 0);
     let mut nodes = vec!["broker".to_owned()];
     nodes.extend(member.map(|process| world.shared.names.clients[process.id().index()].clone()));
 
     let mut scenes = Vec::new();
-    for closed in [lesson, plain, player.open_playground()] {
+    for closed in [lesson, plain, fixture.open_playground()] {
         for cue in nodes.iter().map(|node| opened(&closed, node)).chain([closed.clone()]) {
-            scenes.push(player.scene_with(&cue, (0, None), now_ms, Locale::En));
+            scenes.push(fixture.scene_with(&cue, (0, None), now_ms, Locale::En));
         }
     }
     scenes
@@ -139,21 +139,21 @@ fn assert_agreement(scenes: &[Scene], place: &str) {
 fn all_screens_agree_on_generated_systems() {
     for seed in 0..SYSTEMS {
         let mut rng = Rng::with_seed(seed);
-        let mut player = Player::new(&system(&mut rng));
+        let mut fixture = Fixture::new(&system(&mut rng));
         let now_ms = rng.i64(2_000..END_MS);
 
-        assert_agreement(&scenes(&mut player, now_ms), &format!("seed {seed} at {now_ms}"));
+        assert_agreement(&scenes(&mut fixture, now_ms), &format!("seed {seed} at {now_ms}"));
     }
 }
 
 #[test]
 fn the_final_counts_of_generated_systems_equal_the_summary() {
     for seed in 0..SYSTEMS {
-        let mut player = Player::new(&system(&mut Rng::with_seed(seed)));
-        let scenes = scenes(&mut player, END_MS);
+        let mut fixture = Fixture::new(&system(&mut Rng::with_seed(seed)));
+        let scenes = scenes(&mut fixture, END_MS);
         assert_agreement(&scenes, &format!("seed {seed}"));
 
-        let session = &player.session;
+        let session = &fixture.session;
         let index = FactIndex::of(session.facts());
         let mut processed = Processed::default();
         processed.feed(session);
@@ -179,20 +179,20 @@ fn the_final_counts_of_generated_systems_equal_the_summary() {
 
 #[test]
 fn processed_messages_that_await_a_commit_are_no_lag() {
-    let mut player = one_queue("consumer c1 in g\nat 3s p1 sends A1..A5\nat 1s A1 takes 100ms\n");
+    let mut fixture = one_queue("consumer c1 in g\nat 3s p1 sends A1..A5\nat 1s A1 takes 100ms\n");
 
-    for scene in scenes(&mut player, 5_000) {
+    for scene in scenes(&mut fixture, 5_000) {
         assert_eq!(scene.lanes[0].lag.words[0].text, "lag 0 · 5 uncommitted");
     }
 }
 
 #[test]
 fn a_stopped_consumer_is_drawn_while_its_call_runs() {
-    let mut player = one_queue(
+    let mut fixture = one_queue(
         "consumer c1 in g\nconsumer c2 in g\nat 1s A1 takes 200s\nat 3s p1 sends A1\nat 4s c1 stops\nrun until 5m\n",
     );
 
-    for scene in scenes(&mut player, 100_000) {
+    for scene in scenes(&mut fixture, 100_000) {
         let stopped = scene.consumers.iter().find(|one| one.name == "c1").unwrap();
         assert!(stopped.has_ended);
         assert_eq!(&*stopped.tasks[0].chip().unwrap().name.label, "A1");
@@ -204,18 +204,18 @@ fn a_stopped_consumer_is_drawn_while_its_call_runs() {
         }
     }
 
-    let playground = scenes(&mut player, 210_000).pop().unwrap();
+    let playground = scenes(&mut fixture, 210_000).pop().unwrap();
     assert!(playground.consumers.iter().all(|one| one.name != "c1"));
 }
 
 #[test]
 fn a_consumer_beside_an_open_broker_counts_all_its_calls() {
-    let mut player = Player::new(
+    let mut fixture = Fixture::new(
         "topic t FIFO 2 queues\ngroup g reads t fifo, handles in 5s\nproducer p1\n\
          consumer c1 in g grpc push\nat 3s p1 sends 40 messages over 8 groups, 2 a second\n",
     );
-    let cue = opened(&player.open_playground(), "broker");
-    let scene = player.scene_with(&cue, (0, None), 15_000, Locale::En);
+    let cue = opened(&fixture.open_playground(), "broker");
+    let scene = fixture.scene_with(&cue, (0, None), 15_000, Locale::En);
 
     let picture = Picture::of(&scene, &cue, PLAYGROUND_VIEWPORTS[0], Locale::En);
     assert_texts(&texts(&picture), &["2 running"], &["Lock"]);
@@ -223,11 +223,11 @@ fn a_consumer_beside_an_open_broker_counts_all_its_calls() {
 
 #[test]
 fn the_call_of_a_hung_consumer_does_not_count_down() {
-    let mut player = one_queue(
+    let mut fixture = one_queue(
         "consumer c1 in g\nat 1s A1 takes 2s\nat 3s p1 sends A1\nat 4s c1 hangs\nrun until 1m\n",
     );
 
-    for scene in scenes(&mut player, 10_000) {
+    for scene in scenes(&mut fixture, 10_000) {
         let task = &scene.consumers[0].tasks[0];
         assert_eq!(task.chip().unwrap().state, MessageState::Held);
         assert_eq!(task.note.words, ["hung".into()]);

@@ -5,7 +5,7 @@ use lockstep_sim::protocol::command::Command;
 
 use super::geometry::faults;
 use super::playground::covering_controls;
-use super::{assert_texts, texts, Player, PLAYGROUND_VIEWPORTS};
+use super::{assert_texts, texts, Fixture, PLAYGROUND_VIEWPORTS};
 use crate::diagram::layout::{Anchor, Area as _, Detail, Picture, Slot, Transition, Viewport};
 use crate::diagram::scene::{Cue, PlaygroundCue};
 use crate::i18n::Locale;
@@ -15,9 +15,9 @@ const LAPTOP: Viewport = PLAYGROUND_VIEWPORTS[1];
 const SENDS: &str = "at 2s p1 sends A1 B1 C1\n";
 
 fn picture(source: &str, viewport: Viewport) -> Picture {
-    let mut player = Player::new(source);
-    let cue = player.open_playground();
-    let scene = player.scene_with(&cue, (0, Some(TopicId(0))), 3_000, Locale::En);
+    let mut fixture = Fixture::new(source);
+    let cue = fixture.open_playground();
+    let scene = fixture.scene_with(&cue, (0, Some(TopicId(0))), 3_000, Locale::En);
     Picture::of(&scene, &cue, viewport, Locale::En)
 }
 
@@ -94,12 +94,12 @@ fn buttons_and_labels_stay_with_their_boxes_in_a_layout_change() {
 
 /// Returns the series of each drawn row of Processed, and the position that the row keeps in view.
 fn processed_rows(source: &str, change: impl FnOnce(&mut PlaygroundCue)) -> Vec<(String, usize)> {
-    let mut player = Player::new(source);
-    let mut playground = player.open_playground().playground.unwrap();
+    let mut fixture = Fixture::new(source);
+    let mut playground = fixture.open_playground().playground.unwrap();
     change(&mut playground);
 
-    let cue = Cue::playground(&player.outline, &playground);
-    let scene = player.scene_with(&cue, (0, Some(TopicId(0))), 90_000, Locale::En);
+    let cue = Cue::playground(&fixture.outline, &playground);
+    let scene = fixture.scene_with(&cue, (0, Some(TopicId(0))), 90_000, Locale::En);
     let picture = Picture::of(&scene, &cue, LAPTOP, Locale::En);
     let drawn = scene
         .rows
@@ -133,14 +133,14 @@ fn under_traffic_processed_keeps_the_anomaly_of_the_sentence() {
 
 #[test]
 fn a_consumer_added_by_hand_is_drawn_after_a_rewind() {
-    let mut player = Player::new(STARTER);
+    let mut fixture = Fixture::new(STARTER);
     let start =
         Command::StartConsumer { name: "c3".into(), group: "billing".into(), threads: None };
-    player.session.seek_time(5_000);
-    player.session.inject_at(5_000, start);
-    player.session.seek_time(2_000);
+    fixture.session.seek_time(5_000);
+    fixture.session.inject_at(5_000, start);
+    fixture.session.seek_time(2_000);
 
-    let cue = player.open_playground();
-    let scene = player.scene_with(&cue, (0, Some(TopicId(0))), 9_000, Locale::En);
+    let cue = fixture.open_playground();
+    let scene = fixture.scene_with(&cue, (0, Some(TopicId(0))), 9_000, Locale::En);
     assert_eq!(scene.consumers.len(), 3);
 }

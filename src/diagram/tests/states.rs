@@ -1,6 +1,6 @@
 //! The words for the states of messages, queues and rows agree with the run.
 
-use super::{assert_texts, one_queue, simple_consumer, texts, Player};
+use super::{assert_texts, one_queue, simple_consumer, texts, Fixture};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 
@@ -8,75 +8,75 @@ const RECEIVES: &str = "c1 receives max-message-num 10, invisible-duration 10s, 
 
 #[test]
 fn a_queue_is_stalled_only_after_it_has_had_a_consumer() {
-    let mut player =
+    let mut fixture =
         one_queue("at 1s p1 sends A1\nat 5s c1 joins g\nat 10s c1 stops\nat 11s p1 sends A2\n");
-    assert_texts(&player.texts(2_000), &["1 waiting", "ready"], &["talled"]);
-    assert_texts(&player.texts(12_000), &["stalled, 1 waiting", "Stalled"], &[]);
+    assert_texts(&fixture.texts(2_000), &["1 waiting", "ready"], &["talled"]);
+    assert_texts(&fixture.texts(12_000), &["stalled, 1 waiting", "Stalled"], &[]);
 }
 
 #[test]
 fn a_simple_consumer_that_holds_a_message_is_not_stalled() {
-    let mut player =
+    let mut fixture =
         simple_consumer(&format!("at 0s p1 sends A1\nat 1s {RECEIVES}\nat 3s c1 crashes\n"));
-    assert_texts(&player.texts(2_000), &["Received"], &["talled"]);
-    assert_texts(&player.texts(4_000), &["Stalled"], &[]);
+    assert_texts(&fixture.texts(2_000), &["Received"], &["talled"]);
+    assert_texts(&fixture.texts(4_000), &["Stalled"], &[]);
 }
 
 #[test]
 fn a_row_is_stalled_by_the_queues_of_its_own_consumer_group() {
     for (failing, wanted) in [("g", ["Stalled", "1 in order"]), ("h", ["1 in order", "Stalled"])] {
-        let mut player = one_queue(&format!(
+        let mut fixture = one_queue(&format!(
             "group h reads t orderly\nconsumer c1 in g\nconsumer c2 in h\nat 0s A2 takes 20s, in {}\n\
              at 0s A2 fails always, in {failing}\nat 3s p1 sends A1 A2 A3\nbeat 5s Two groups.\n",
             if failing == "g" { "h" } else { "g" }
         ));
-        let (scene, _) = player.scene((Stop::Outcome, 5_500), Locale::En);
+        let (scene, _) = fixture.scene((Stop::Outcome, 5_500), Locale::En);
         let statuses: Vec<_> = scene.rows.iter().map(|row| &row.status.words[0].text).collect();
         assert_eq!(statuses, wanted);
-        assert_texts(&player.texts(5_500), &[&format!("{failing} · stalled")], &["seen by"]);
+        assert_texts(&fixture.texts(5_500), &[&format!("{failing} · stalled")], &["seen by"]);
     }
 }
 
 #[test]
 fn a_row_that_has_passed_over_a_message_gets_no_tick() {
-    let mut player = simple_consumer(&format!(
+    let mut fixture = simple_consumer(&format!(
         "at 0s p1 sends A1 A2 A3\nat 1s {RECEIVES}\nat 2s c1 acks A1\nat 3s c1 acks A3\n"
     ));
-    assert_texts(&player.texts(4_000), &["A2 not processed yet"], &["2 in order"]);
+    assert_texts(&fixture.texts(4_000), &["A2 not processed yet"], &["2 in order"]);
 }
 
 #[test]
 fn a_held_message_has_its_own_attempt_and_leaves_as_a_dead_letter() {
     let receives = [1, 11, 21, 31].map(|at| format!("at {at}s {RECEIVES}\n")).concat();
-    let mut player = simple_consumer(&format!(
+    let mut fixture = simple_consumer(&format!(
         "at 0s p1 sends A1\nat 2s p1 sends A2\n{receives}run until 40s\nbeat 22s A2 again.\n"
     ));
-    assert_texts(&texts(&player.step(0)), &["Attempt 2"], &["Attempt 3"]);
-    assert_texts(&player.texts(32_000), &["dead letter", "Attempt 3"], &["is over", "expired"]);
+    assert_texts(&texts(&fixture.step(0)), &["Attempt 2"], &["Attempt 3"]);
+    assert_texts(&fixture.texts(32_000), &["dead letter", "Attempt 3"], &["is over", "expired"]);
 }
 
 #[test]
 fn a_message_that_was_sent_back_is_not_processed() {
-    let mut player = Player::new(
+    let mut fixture = Fixture::new(
         "topic t FIFO 1 queue\ngroup g reads t concurrent\nproducer p1\nconsumer c1 in g\n\
          at 0s A1 fails always\nat 3s p1 sends A1\n",
     );
-    assert_texts(&player.texts(5_000), &["failed"], &["acknowledged", "acked"]);
+    assert_texts(&fixture.texts(5_000), &["failed"], &["acknowledged", "acked"]);
 }
 
 #[test]
 fn a_message_that_a_filter_discarded_is_not_waiting() {
-    let mut player = one_queue("consumer c1 in g reads t tagged a\nat 2s c2 joins g reads t tagged b\nat 5s p1 sends A1, tag b\n");
-    assert_texts(&player.texts(5_200), &["skipped"], &["waiting", "ready"]);
+    let mut fixture = one_queue("consumer c1 in g reads t tagged a\nat 2s c2 joins g reads t tagged b\nat 5s p1 sends A1, tag b\n");
+    assert_texts(&fixture.texts(5_200), &["skipped"], &["waiting", "ready"]);
 }
 
 #[test]
 fn a_row_explains_the_named_message_that_was_overtaken() {
-    let mut player = Player::new(
+    let mut fixture = Fixture::new(
         "topic t FIFO 1 queue\ngroup g reads t concurrent, handles in 1s\nproducer p1\nconsumer c1 in g\n\
          at 0s A1 A3 takes 2s\nat 3s p1 sends A1 A2\nat 6s p1 sends A3 A4\nbeat 9s A3 is late.\n",
     );
-    assert_texts(&texts(&player.step(0)), &["A4 finished before A3"], &[]);
+    assert_texts(&texts(&fixture.step(0)), &["A4 finished before A3"], &[]);
 }
 
 #[test]
@@ -87,21 +87,21 @@ fn a_missing_message_stands_at_its_place_without_an_ordinal() {
         ("08-2-skipped-at-the-start", 3, vec!["A10", "A11"], "A10 never processed"),
     ];
     for (id, step, order, status) in cases {
-        let mut player = Player::lesson(id);
-        let at_ms = player.scenario.program.beats[step].at_ms;
-        let (scene, _) = player.scene((Stop::Step(step), at_ms), Locale::En);
+        let mut fixture = Fixture::lesson(id);
+        let at_ms = fixture.scenario.program.beats[step].at_ms;
+        let (scene, _) = fixture.scene((Stop::Step(step), at_ms), Locale::En);
         let labels: Vec<&str> = scene.rows[0].strip.chips.iter().map(|c| &*c.name.label).collect();
         assert_eq!(labels, order);
-        assert_texts(&texts(&player.closed_step(step)), &[status, "missing", "1st"], &["yet"]);
+        assert_texts(&texts(&fixture.closed_step(step)), &[status, "missing", "1st"], &["yet"]);
     }
 }
 
 #[test]
 fn a_row_agrees_with_what_waits_outside_it() {
     let statuses = |id: &str, step: usize| {
-        let mut player = Player::lesson(id);
-        let at_ms = player.scenario.program.beats[step].at_ms;
-        let (scene, _) = player.scene((Stop::Step(step), at_ms), Locale::En);
+        let mut fixture = Fixture::lesson(id);
+        let at_ms = fixture.scenario.program.beats[step].at_ms;
+        let (scene, _) = fixture.scene((Stop::Step(step), at_ms), Locale::En);
         Vec::from_iter(scene.rows.iter().map(|row| row.status.words[0].text.clone()))
     };
     assert_eq!(statuses("11-5-late-commit", 1), ["A1 not processed yet"]);
@@ -111,11 +111,11 @@ fn a_row_agrees_with_what_waits_outside_it() {
 
 #[test]
 fn a_failed_send_is_cleared_by_its_resend() {
-    let mut player = Player::lesson("10-4-failed-send-repaired");
+    let mut fixture = Fixture::lesson("10-4-failed-send-repaired");
     let failure = |texts: Vec<String>| texts.contains(&"A2 failed".to_owned());
-    let end_ms = player.scenario.program.until_ms;
-    assert!((0..end_ms).step_by(100).any(|at_ms| failure(player.texts(at_ms))));
-    assert_texts(&player.texts(end_ms), &["4 in order"], &["failed", "5th"]);
+    let end_ms = fixture.scenario.program.until_ms;
+    assert!((0..end_ms).step_by(100).any(|at_ms| failure(fixture.texts(at_ms))));
+    assert_texts(&fixture.texts(end_ms), &["4 in order"], &["failed", "5th"]);
 }
 
 #[test]
@@ -136,14 +136,14 @@ fn labels_describe_the_state_that_their_step_is_about() {
         ("core-11-invisible-time", 1, "waiting", "ready"),
     ];
     for (id, step, present, absent) in cases {
-        assert_texts(&texts(&Player::lesson(id).closed_step(step)), &[present], &[absent]);
+        assert_texts(&texts(&Fixture::lesson(id).closed_step(step)), &[present], &[absent]);
     }
 }
 
 #[test]
 fn a_long_run_of_missing_messages_is_drawn_without_a_hole() {
-    let mut player = Player::lesson("08-4-reset-that-does-nothing");
-    let (scene, _) = player.scene((Stop::Step(4), 50_500), Locale::En);
+    let mut fixture = Fixture::lesson("08-4-reset-that-does-nothing");
+    let (scene, _) = fixture.scene((Stop::Step(4), 50_500), Locale::En);
     let gaps = scene.rows[0].strip.chips.iter().filter(|chip| chip.is_gap());
     let labels: Vec<String> = gaps.map(|chip| chip.name.label.to_string()).collect();
     assert_eq!(labels, (11..=20).map(|number| format!("A{number}")).collect::<Vec<_>>());
@@ -151,33 +151,33 @@ fn a_long_run_of_missing_messages_is_drawn_without_a_hole() {
 
 #[test]
 fn work_that_a_crash_interrupted_is_not_called_in_order() {
-    let texts = Player::lesson("03-5-answers-early").texts(5_000);
+    let texts = Fixture::lesson("03-5-answers-early").texts(5_000);
     assert_texts(&texts, &["Counts as processed; work lost"], &["2 in order"]);
 }
 
 #[test]
 fn a_delay_does_not_count_down_while_its_broker_is_down() {
-    let mut player = one_queue("at 1s p1 sends A1, delay level 3\nat 3s broker crashes\n");
-    assert_texts(&player.texts(2_000), &["9 s left"], &["timer stopped"]);
-    assert_texts(&player.texts(4_000), &["timer stopped"], &["left"]);
+    let mut fixture = one_queue("at 1s p1 sends A1, delay level 3\nat 3s broker crashes\n");
+    assert_texts(&fixture.texts(2_000), &["9 s left"], &["timer stopped"]);
+    assert_texts(&fixture.texts(4_000), &["timer stopped"], &["left"]);
 }
 
 #[test]
 fn a_long_row_has_as_many_entries_at_its_end_as_in_its_middle() {
-    let mut player = one_queue("consumer c1 in g\nat 1s p1 sends A1..A40\nrun until 60s\n");
-    let (scene, _) = player.scene((Stop::Outcome, 60_000), Locale::En);
+    let mut fixture = one_queue("consumer c1 in g\nat 1s p1 sends A1..A40\nrun until 60s\n");
+    let (scene, _) = fixture.scene((Stop::Outcome, 60_000), Locale::En);
     let strip = &scene.rows[0].strip;
     assert_eq!((strip.first, strip.chips.len()), (23, 17));
 }
 
 #[test]
 fn a_synchronous_master_also_shows_how_full_its_disk_is() {
-    let mut player = Player::new(
+    let mut fixture = Fixture::new(
         "set brokerRole SYNC_MASTER\nset inSyncReplicas 2\nset totalReplicas 3\n\
          add slave s1 of broker\ntopic t FIFO 1 queue\nproducer p1\nat 1s disk 80% full\n\
          beat 2s Filling up.\n",
     );
-    let (scene, _) = player.scene((Stop::Step(0), 2_000), Locale::En);
+    let (scene, _) = fixture.scene((Stop::Step(0), 2_000), Locale::En);
     let longest = &scene.brokers[0].status.words[0].text;
     assert!(longest.contains("once a slave") && longest.contains("80%"), "{longest}");
 }
@@ -185,12 +185,12 @@ fn a_synchronous_master_also_shows_how_full_its_disk_is() {
 #[test]
 fn the_renewal_of_another_consumer_group_does_not_restart_an_invisible_time() {
     let other_receives = RECEIVES.replace("c1", "c2");
-    let mut player = simple_consumer(&format!(
+    let mut fixture = simple_consumer(&format!(
         "group h reads t fifo\nconsumer c2 in h simple\nat 0s p1 sends A1\nat 1s {RECEIVES}\n\
          at 1s {other_receives}\nat 5s c2 changes invisible-duration of A1 to 20s\n\
          beat 6s Renewed in h.\nshow group g, locks\n"
     ));
-    let (scene, _) = player.scene((Stop::Step(0), 6_000), Locale::En);
+    let (scene, _) = fixture.scene((Stop::Step(0), 6_000), Locale::En);
     let mut leases: Vec<_> = scene.lanes.iter().filter_map(|lane| lane.lock()?.lease).collect();
     leases.retain(|(_, until_ms)| *until_ms < 20_000);
     assert_eq!(leases, [(1_000, 11_000)]);
@@ -198,11 +198,11 @@ fn the_renewal_of_another_consumer_group_does_not_restart_an_invisible_time() {
 
 #[test]
 fn a_skipped_message_that_is_processed_after_all_leaves_no_gap() {
-    let mut player = one_queue(
+    let mut fixture = one_queue(
         "consumer c1 in g\nat 3s p1 sends A1\nat 7s c1 stops\nat 8s p1 sends A2\n\
          at 10s reset g to latest\nat 12s c1 starts\nat 20s reset g in q0 to offset 1\nat 60s p1 sends A3\n",
     );
-    let mut row = |now_ms| player.scene((Stop::Outcome, now_ms), Locale::En).0.rows.remove(0);
+    let mut row = |now_ms| fixture.scene((Stop::Outcome, now_ms), Locale::En).0.rows.remove(0);
     assert!(row(19_000).strip.chips[1].is_gap());
 
     let recovered = row(61_000);

@@ -5,7 +5,7 @@ use lockstep_sim::world::subject::Subject;
 
 use super::super::layout::{Anchor, Picture, Shape};
 use super::super::scene::Target;
-use super::{assert_texts, one_queue, texts, Player, VIEWPORTS};
+use super::{assert_texts, one_queue, texts, Fixture, VIEWPORTS};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 
@@ -26,7 +26,7 @@ fn the_events_that_lessons_are_about_are_drawn() {
         ("08-3-reset-while-it-runs", 57_000, &["Finished"]),
     ];
     for (id, at_ms, wanted) in cases {
-        let texts = Player::lesson(id).texts(at_ms);
+        let texts = Fixture::lesson(id).texts(at_ms);
         for text in wanted {
             assert!(
                 texts.iter().any(|drawn| drawn == text),
@@ -39,22 +39,22 @@ fn the_events_that_lessons_are_about_are_drawn() {
 #[test]
 fn a_scenario_gets_only_the_parts_that_its_run_uses() {
     let simple = "topic t FIFO 1 queue\ngroup g reads t orderly\nproducer p1\nconsumer c1 in g\nat 2s p1 sends A1\nbeat 3s Sent.\n";
-    let texts = Player::new(simple).texts(3_000);
+    let texts = Fixture::new(simple).texts(3_000);
     for part in ["Routing", "Lock", "broker", "Dead letters", "Thread 1"] {
         assert!(!texts.iter().any(|text| text == part), "{part} in {texts:?}");
     }
-    let texts = Player::new(&simple.replace("1 queue", "64 queues")).texts(3_000);
+    let texts = Fixture::new(&simple.replace("1 queue", "64 queues")).texts(3_000);
     assert!(texts.iter().any(|text| text == "Routing"));
     assert_texts(&texts, &["63 more queues, empty"], &[]);
 }
 
 #[test]
 fn a_queue_that_left_the_route_is_drawn_while_it_holds_messages() {
-    let mut player = Player::new(
+    let mut fixture = Fixture::new(
         "topic t FIFO 4 queues\nseries C message-group 2\ngroup g reads t orderly, from first\n\
          producer p1 selects by modulo\nat 1s p1 sends C1 C2\nat 2s t 2 queues\nat 3s c1 joins g\n",
     );
-    let texts = player.texts(6_000);
+    let texts = fixture.texts(6_000);
     assert_texts(&texts, &["q2"], &["q3"]);
     assert!(texts.iter().any(|text| text.starts_with("not in the route")), "{texts:?}");
 }
@@ -71,61 +71,61 @@ fn a_delay_level_shows_the_named_message_with_its_own_countdown() {
 
 #[test]
 fn deleted_messages_are_marked_and_do_not_count_as_waiting() {
-    let texts = Player::lesson("core-05-consumer-offsets").texts(61_000);
+    let texts = Fixture::lesson("core-05-consumer-offsets").texts(61_000);
     assert_texts(&texts, &["deleted"], &["2 waiting"]);
 }
 
 #[test]
 fn empty_queues_and_idle_consumers_are_drawn_if_they_fit() {
     let consumers: String = (1..=5).map(|n| format!("consumer c{n} in g\n")).collect();
-    let mut player = Player::new(&format!(
+    let mut fixture = Fixture::new(&format!(
         "topic t FIFO 4 queues\ngroup g reads t orderly\nproducer p1 selects queue 0\n{consumers}at 3s p1 sends A1\n"
     ));
     let wanted = ["Queues of topic t", "q3", "c4", "idle", "c5", "no queue"];
-    assert_texts(&player.texts(5_000), &wanted, &["more"]);
+    assert_texts(&fixture.texts(5_000), &wanted, &["more"]);
 }
 
 #[test]
 fn hidden_tasks_are_counted() {
-    let mut player = Player::new(
+    let mut fixture = Fixture::new(
         "topic t FIFO 1 queue\ngroup g reads t concurrent, handles in 5s\nproducer p1\nconsumer c1 in g\nat 3s p1 sends A1..A10\n",
     );
-    let texts = player.texts(4_000);
+    let texts = fixture.texts(4_000);
     let shown = texts.iter().filter(|text| text.starts_with("Thread")).count();
     assert_texts(&texts, &["concurrent", &format!("+{}", 10 - shown)], &[]);
 }
 
 #[test]
 fn the_exercise_keeps_the_parts_of_the_last_step() {
-    let picture = Player::lesson("core-06-queue-ownership").picture(Stop::Exercise, 19_000);
+    let picture = Fixture::lesson("core-06-queue-ownership").picture(Stop::Exercise, 19_000);
     assert_texts(&texts(&picture), &["Lock", "billing · c2"], &[]);
 }
 
 #[test]
 fn the_invisible_time_is_a_countdown_and_not_a_lock() {
-    let mut player = Player::lesson("core-11-invisible-time");
+    let mut fixture = Fixture::lesson("core-11-invisible-time");
     let wanted = ["ordered SimpleConsumer", "Invisible time", "A1 invisible", "7 s left"];
-    assert_texts(&player.texts(6_100), &wanted, &["POP", "Lock"]);
-    assert_texts(&player.texts(14_300), &["Still running", "time is over"], &["handle"]);
+    assert_texts(&fixture.texts(6_100), &wanted, &["POP", "Lock"]);
+    assert_texts(&fixture.texts(14_300), &["Still running", "time is over"], &["handle"]);
 }
 
 #[test]
 fn a_rejected_message_and_the_types_of_topics_are_named() {
-    let mut player = Player::new(
+    let mut fixture = Fixture::new(
         "topic t FIFO 1 queue\ntopic n NORMAL 1 queue\nseries P without message-group\n\
          producer p1 to t, type-check off\nat 1s p1 sends P1\nbeat 2s Two topics.\n",
     );
-    assert_texts(&player.texts(3_000), &["P1 failed", "t q0 (FIFO)", "n q0 (NORMAL)"], &[]);
+    assert_texts(&fixture.texts(3_000), &["P1 failed", "t q0 (FIFO)", "n q0 (NORMAL)"], &[]);
 }
 
 #[test]
 fn a_row_has_the_letter_of_its_own_topic() {
-    let mut player = Player::new(
+    let mut fixture = Fixture::new(
         "topic t FIFO 1 queue\ntopic u FIFO 1 queue\nseries A message-group 0\nseries W message-group 0\n\
          group g reads t orderly\ngroup h reads u orderly\nproducer p1 to t\nproducer p2 to u\n\
          at 1s p1 sends A1\nat 1s p2 sends W1\nbeat 2s Two topics.\n",
     );
-    let items = player.picture(Stop::Outcome, 2_000).items.into_iter();
+    let items = fixture.picture(Stop::Outcome, 2_000).items.into_iter();
     let letters = items.filter_map(|item| match item.shape {
         Shape::Letter(series, _) => Some(series),
         _ => None,
@@ -135,11 +135,11 @@ fn a_row_has_the_letter_of_its_own_topic() {
 
 #[test]
 fn a_label_that_is_sent_twice_means_the_latest_message() {
-    let mut player = one_queue(
+    let mut fixture = one_queue(
         "consumer c1 in g\nat 3s p1 sends A1\nat 5s p1 sends A1\nbeat 4s A1 once.\nbeat 6s A1 twice.\n",
     );
     for (step, at_ms) in [(0, 4_000), (1, 6_000)] {
-        let (_, cue) = player.scene((Stop::Step(step), at_ms), Locale::En);
+        let (_, cue) = fixture.scene((Stop::Step(step), at_ms), Locale::En);
         assert_eq!(cue.targets[0].message(), Some(MsgId(step as u32)));
     }
 }
@@ -180,15 +180,15 @@ fn the_causes_that_captions_name_are_drawn() {
         ("11-3-failed-but-delivered", 2, &["no response yet"]),
     ];
     for (id, step, wanted) in cases {
-        assert_texts(&texts(&Player::lesson(id).closed_step(step - 1)), wanted, &[]);
+        assert_texts(&texts(&Fixture::lesson(id).closed_step(step - 1)), wanted, &[]);
     }
-    assert_texts(&Player::lesson("core-09-dead-letters").texts(8_500), &["Attempt 3 of 3"], &[]);
+    assert_texts(&Fixture::lesson("core-09-dead-letters").texts(8_500), &["Attempt 3 of 3"], &[]);
 }
 
 #[test]
 fn a_phone_shows_the_owner_of_each_lock_beside_the_steps_subject() {
-    let mut player = Player::lesson("core-06-queue-ownership");
-    let (scene, cue) = player.scene((Stop::Step(2), 18_000), Locale::En);
+    let mut fixture = Fixture::lesson("core-06-queue-ownership");
+    let (scene, cue) = fixture.scene((Stop::Step(2), 18_000), Locale::En);
     let picture = Picture::of(&scene, &cue, VIEWPORTS[2], Locale::En);
     let all = texts(&picture);
     let locks = all.array_windows().filter(|[group, _]| group.starts_with("billing"));
@@ -202,7 +202,7 @@ fn a_phone_shows_the_owner_of_each_lock_beside_the_steps_subject() {
 fn a_word_of_a_caption_adds_a_part_only_in_a_users_file() {
     let text = "topic t 1 queue\ngroup g reads t orderly\nbeat 2s The lock is free.\n";
     let has_locks = |id, text: &str| {
-        let (_, cue) = Player::with_id(id, text).scene((Stop::Step(0), 2_000), Locale::En);
+        let (_, cue) = Fixture::with_id(id, text).scene((Stop::Step(0), 2_000), Locale::En);
         cue.parts.locks
     };
 
@@ -213,8 +213,8 @@ fn a_word_of_a_caption_adds_a_part_only_in_a_users_file() {
 
 #[test]
 fn a_dead_letter_is_marked_although_another_group_still_retries_it() {
-    let mut player = Player::lesson("05-2-max-reconsume");
-    let picture = player.step(2);
+    let mut fixture = Fixture::lesson("05-2-max-reconsume");
+    let picture = fixture.step(2);
     let (dead, place) = picture
         .anchors()
         .find_map(|(anchor, rect)| match anchor {

@@ -13,7 +13,7 @@ use super::clearance::crossed_texts;
 use super::generated::{system, END_MS};
 use super::geometry::faults;
 use super::playground::covering_controls;
-use super::{Player, PLAYGROUND_VIEWPORTS, WORKBENCH_VIEWPORTS};
+use super::{Fixture, PLAYGROUND_VIEWPORTS, WORKBENCH_VIEWPORTS};
 use crate::diagram::geometry::Rect;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::stage::StageText;
@@ -39,15 +39,15 @@ fn check_systems(is_workbench: bool) {
 
     for seed in 0..SYSTEMS {
         let mut rng = Rng::with_seed(seed);
-        let mut player = Player::new(&system(&mut rng));
+        let mut fixture = Fixture::new(&system(&mut rng));
         let locale = Locale::ALL[rng.usize(..2)];
         let cue = if seed % 3 == 0 {
-            player.scene((Stop::Outcome, 0), locale).1
+            fixture.scene((Stop::Outcome, 0), locale).1
         } else {
-            player.open_playground()
+            fixture.open_playground()
         };
 
-        let groups = &player.outline.world.shared.names.groups;
+        let groups = &fixture.outline.world.shared.names.groups;
         let index = if rng.bool() { 0 } else { rng.usize(..groups.len()) };
         let topic = groups[index].subscriptions[0].topic;
         let size = (rng.u32(390..1_440).into(), rng.u32(479..693).into());
@@ -57,9 +57,9 @@ fn check_systems(is_workbench: bool) {
 
         let mut first_details = vec![None; viewports.len()];
         for now_ms in [rng.i64(2_000..END_MS / 2), rng.i64(END_MS / 3..END_MS)] {
-            let scene = player.scene_with(&cue, (index, Some(topic)), now_ms, locale);
+            let scene = fixture.scene_with(&cue, (index, Some(topic)), now_ms, locale);
             let mut processed = Processed::default();
-            processed.feed(&player.session);
+            processed.feed(&fixture.session);
 
             for (viewport, first_detail) in viewports.iter().zip(&mut first_details) {
                 let picture = Picture::of(&scene, &cue, *viewport, locale);
@@ -67,7 +67,7 @@ fn check_systems(is_workbench: bool) {
                 details.push(detail);
 
                 let mut check = Check {
-                    world: player.session.world(),
+                    world: fixture.session.world(),
                     processed: &processed,
                     group: GroupId(index as u16),
                     picture: &picture,

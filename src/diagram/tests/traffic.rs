@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::world::subject::Subject;
 
 use super::inside::opened;
-use super::{assert_texts, texts, Player, VIEWPORTS};
+use super::{assert_texts, texts, Fixture, VIEWPORTS};
 use crate::diagram::layout::Picture;
 use crate::i18n::Locale;
 use crate::state::activity::Activity;
@@ -25,11 +25,11 @@ fn assert_unaffected(source: &str, now_ms: Ms, open: Option<&str>, label: &str) 
     let [quiet, busy] = [5, 1_400].map(|count| {
         let start_ms = now_ms - 1_500;
         let burst = format!("at {start_ms}ms noisy sends Z1..Z{count} every 1ms\n");
-        let mut player = Player::new(&format!("{source}{burst}"));
+        let mut fixture = Fixture::new(&format!("{source}{burst}"));
 
-        let (_, closed) = player.scene((Stop::Outcome, now_ms), Locale::En);
+        let (_, closed) = fixture.scene((Stop::Outcome, now_ms), Locale::En);
         let cue = open.map_or(closed.clone(), |name| opened(&closed, name));
-        let mut scene = player.scene_with(&cue, (0, None), now_ms, Locale::En);
+        let mut scene = fixture.scene_with(&cue, (0, None), now_ms, Locale::En);
         scene.producers.retain(|producer| producer.name != "noisy");
         texts(&Picture::of(&scene, &cue, VIEWPORTS[0], Locale::En))
     });
@@ -60,9 +60,9 @@ fn a_failed_send_stays() {
 
     // An earlier burst puts the failure beyond the outline of the run.
     let source = system("orderly", rest) + "at 1s noisy sends Z1..Z2500 every 1ms\n";
-    let mut player = Player::new(&source);
-    assert!(player.outline.world.now_ms() < 5_000);
-    assert_texts(&player.texts(55_000), &["A2 missing"], &[]);
+    let mut fixture = Fixture::new(&source);
+    assert!(fixture.outline.world.now_ms() < 5_000);
+    assert_texts(&fixture.texts(55_000), &["A2 missing"], &[]);
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn a_producer_names_and_counts_its_sends_beyond_the_outline() {
         let [quiet, busy] = [5, 2_500].map(|count| {
             let source =
                 format!("{}at 1s noisy sends Z1..Z{count} every 1ms\n", system("orderly", rest));
-            let (scene, _) = Player::new(&source).scene((Stop::Outcome, now_ms), Locale::En);
+            let (scene, _) = Fixture::new(&source).scene((Stop::Outcome, now_ms), Locale::En);
             assert!(
                 scene.producers[0].status.words[0].text.contains(label),
                 "{:?}",
@@ -87,9 +87,9 @@ fn a_producer_names_and_counts_its_sends_beyond_the_outline() {
 #[test]
 fn an_open_broker_follows_a_delayed_message_behind_other_records() {
     let rest = "topic later 1 queue\nproducer p2 to later, selects by hash\nat 3s p2 sends D1, delay level 3\nat 4s noisy sends Z1..Z50\n";
-    let mut player = Player::new(&system("orderly", rest));
-    let cue = opened(&player.open_playground(), "broker");
-    let scene = player.scene_with(&cue, (0, None), 6_000, Locale::En);
+    let mut fixture = Fixture::new(&system("orderly", rest));
+    let cue = opened(&fixture.open_playground(), "broker");
+    let scene = fixture.scene_with(&cue, (0, None), 6_000, Locale::En);
 
     assert_texts(
         &texts(&Picture::of(&scene, &cue, VIEWPORTS[0], Locale::En)),
@@ -101,7 +101,7 @@ fn an_open_broker_follows_a_delayed_message_behind_other_records() {
 #[test]
 fn the_facts_about_the_selection_stay() {
     let rest = "consumer c1 in g\nat 3s p1 sends A1\nat 9s noisy sends Z1..Z2000 every 1ms\n";
-    let mut session = Player::new(&system("orderly", rest)).session;
+    let mut session = Fixture::new(&system("orderly", rest)).session;
     let activity = Activity::default();
 
     let [before, after, rewound] = [8_000, 20_000, 2_000].map(|now_ms| {
@@ -117,10 +117,10 @@ fn the_facts_about_the_selection_stay() {
 fn a_refusal_ends_when_the_queue_is_assigned_to_another_consumer() {
     let rest = "model 4.9\nconsumer c1 in g\nconsumer c3 in g\nat 3s p1 sends A1\n\
                 at 30s c1 crashes\nat 35s c2 joins g\n";
-    let mut player = Player::new(&system("orderly", rest));
-    assert_texts(&player.texts(33_000), &["Waits for q0"], &[]);
+    let mut fixture = Fixture::new(&system("orderly", rest));
+    assert_texts(&fixture.texts(33_000), &["Waits for q0"], &[]);
 
-    let (scene, _) = player.scene((Stop::Outcome, 38_000), Locale::En);
+    let (scene, _) = fixture.scene((Stop::Outcome, 38_000), Locale::En);
     let waiting = scene.consumers.iter().filter(|consumer| !consumer.tasks.is_empty());
     assert_eq!(Vec::from_iter(waiting.map(|consumer| &consumer.name)), ["c2"]);
 }

@@ -3,7 +3,7 @@
 use super::super::layout::Picture;
 use super::clearance::crossed_texts;
 use super::geometry::faults;
-use super::{Player, LESSONS, WORKBENCH_VIEWPORTS};
+use super::{Fixture, LESSONS, WORKBENCH_VIEWPORTS};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::stops;
 
@@ -11,11 +11,11 @@ use crate::state::lesson::stops::stops;
 fn every_step_of_every_lesson_shows_its_subject_and_nothing_overlaps() {
     let mut found = Vec::new();
     for (id, text) in LESSONS {
-        let mut player = Player::with_id(id, text);
-        let stops = stops(&player.scenario.program, true);
+        let mut fixture = Fixture::with_id(id, text);
+        let stops = stops(&fixture.scenario.program, true);
 
         for (stop, locale) in stops.into_iter().zip(Locale::ALL.into_iter().cycle()) {
-            let (scene, cue) = player.scene(stop, locale);
+            let (scene, cue) = fixture.scene(stop, locale);
             let subject = cue.targets.iter().find(|target| scene.has(**target));
 
             for viewport in WORKBENCH_VIEWPORTS {

@@ -3,9 +3,9 @@
 use lockstep_sim::base::ids::{Ms, TopicId};
 
 use crate::diagram::layout::Viewport;
-use crate::diagram::motion::Drawing;
+use crate::diagram::motion::{Drawing, RunView};
 use crate::diagram::outline::Outline;
-use crate::diagram::scene::{Cue, Source};
+use crate::diagram::scene::Cue;
 use crate::state::frame::Frame;
 use crate::state::lesson::stops::Stop;
 
@@ -19,38 +19,18 @@ pub(super) fn draw(
     resting_cue: &dyn Fn((Stop, Ms)) -> Cue,
     last: Option<&Drawing>,
 ) -> Drawing {
-    let run = frame.core.read();
-    let travel = run.trail().travel();
-    let world = run.shown_world();
-    let index = run.fed_index();
-    let source = &Source {
+    let view = RunView {
         scenario: &frame.scenario,
-        session: &run.session,
-        world,
-        now_ms: travel.map_or(frame.now_ms, |travel| travel.wave.at_ms),
-        past: run.activity.until(world.event(), run.session.facts(), &index),
-        history: &run.history,
-        processed: &run.processed,
         outline,
         cue,
+        resting_cue,
+        now_ms: frame.now_ms,
         group: frame.stage.group.as_ref().map_or(0, |group| group.index),
         topic: topic(frame),
-        legs: travel.map_or(&[], |travel| &travel.wave.legs),
-        nodes: &[],
+        viewport,
         locale: frame.locale,
     };
-
-    let drawing = if let Some(playhead) = run.playhead().filter(|at| at.motion().is_some()) {
-        match last {
-            Some(last) => Drawing::continuing(source, viewport, playhead, last),
-            None => Drawing::in_passage(source, viewport, playhead, resting_cue),
-        }
-    } else if let Some(travel) = travel {
-        Drawing::travelling(source, viewport, &travel.after, &run.trail().moving_legs())
-    } else {
-        Drawing::still(source, viewport)
-    };
-    drawing.with_decisions(source, run.recent().decisions().collect())
+    Drawing::of_run(&frame.core.read(), &view, last)
 }
 
 pub(crate) fn topic(frame: &Frame) -> Option<TopicId> {

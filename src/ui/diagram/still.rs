@@ -10,9 +10,9 @@ use crate::diagram::outline::Outline;
 use crate::diagram::scene::Cue;
 use crate::diagram::svg::num;
 use crate::diagram::time_chart::TimeChart;
-use crate::state::focus_view::Opened;
 use crate::state::frame::Frame;
 use crate::state::lesson::stops::Stop;
+use crate::state::opened::Opened;
 
 /// The most of the height that a time chart takes from the diagram.
 const MAX_CHART_SHARE: f64 = 0.4;

@@ -11,7 +11,7 @@ use super::clearance::crossed_texts;
 use super::generated::{system, END_MS};
 use super::geometry::faults;
 use super::playground::covering_controls;
-use super::{assert_texts, one_queue, texts, Player, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS};
+use super::{assert_texts, one_queue, texts, Fixture, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS};
 use crate::diagram::layout::{Anchor, Picture};
 use crate::diagram::scene::{Cue, Scene};
 use crate::i18n::Locale;
@@ -30,7 +30,7 @@ pub(super) fn opened(cue: &Cue, name: &str) -> Cue {
     cue
 }
 
-impl Player {
+impl Fixture {
     /// Opens a node with all its parts at a time.
     fn inside(&mut self, name: &str, now_ms: i64) -> (Scene, Picture) {
         let cue = opened(&self.scene((Stop::Outcome, now_ms), Locale::En).1, name);
@@ -46,17 +46,17 @@ fn every_node_agrees_with_the_engine_at_every_lesson_step() {
     let mut compared = 0;
 
     for (id, text) in LESSONS {
-        let mut player = Player::with_id(id, text);
-        for (stop, now_ms) in stops(&player.scenario.program, false) {
-            let (scene, cue) = player.scene((stop, now_ms), Locale::En);
+        let mut fixture = Fixture::with_id(id, text);
+        for (stop, now_ms) in stops(&fixture.scenario.program, false) {
+            let (scene, cue) = fixture.scene((stop, now_ms), Locale::En);
             assert_eq!(cue.open.is_some(), scene.inside.is_some(), "{id} {stop:?}");
 
-            for name in node_names(player.session.world()) {
+            for name in node_names(fixture.session.world()) {
                 let cue = Cue { callout: None, ..opened(&cue, &name) };
-                let scene = player.scene_with(&cue, (0, None), now_ms, Locale::En);
+                let scene = fixture.scene_with(&cue, (0, None), now_ms, Locale::En);
                 let picture = Picture::of(&scene, &cue, VIEWPORTS[0], Locale::En);
 
-                let check = truth::compare(player.session.world(), &scene, &picture);
+                let check = truth::compare(fixture.session.world(), &scene, &picture);
                 compared += check.count;
                 let faults = [check.faults, faults(&picture), crossed_texts(&picture)].concat();
                 found.extend(faults.iter().map(|fault| format!("{id} {stop:?} {name}: {fault}")));
@@ -74,18 +74,18 @@ fn every_node_of_a_generated_system_agrees_with_the_engine_and_fits() {
 
     for seed in 0..SYSTEMS {
         let mut rng = Rng::with_seed(seed);
-        let mut player = Player::new(&system(&mut rng));
+        let mut fixture = Fixture::new(&system(&mut rng));
         let locale = Locale::ALL[rng.usize(..2)];
-        let cue = Cue { expansions: usize::from(seed % 10 == 0), ..player.open_playground() };
+        let cue = Cue { expansions: usize::from(seed % 10 == 0), ..fixture.open_playground() };
         let now_ms = rng.i64(2_000..END_MS * 2 / 3);
-        player.session.seek_time(now_ms);
+        fixture.session.seek_time(now_ms);
 
-        for name in node_names(player.session.world()) {
+        for name in node_names(fixture.session.world()) {
             let cue = opened(&cue, &name);
-            let scene = player.scene_with(&cue, (0, None), now_ms, locale);
+            let scene = fixture.scene_with(&cue, (0, None), now_ms, locale);
             for viewport in PLAYGROUND_VIEWPORTS {
                 let picture = Picture::of(&scene, &cue, viewport, locale);
-                let check = truth::compare(player.session.world(), &scene, &picture);
+                let check = truth::compare(fixture.session.world(), &scene, &picture);
                 let faults = [
                     check.faults,
                     faults(&picture),
@@ -106,7 +106,7 @@ fn every_node_of_a_generated_system_agrees_with_the_engine_and_fits() {
 
 #[test]
 fn the_local_and_the_committed_offset_are_drawn_apart() {
-    let (_, picture) = Player::lesson("01-3-offsets-and-lag").inside("c1", 4_600);
+    let (_, picture) = Fixture::lesson("01-3-offsets-and-lag").inside("c1", 4_600);
     assert_texts(
         &texts(&picture),
         &["Minimum 0", "Committed 1", "Local offset 2", "Pull position 2", "would repeat"],
@@ -116,8 +116,8 @@ fn the_local_and_the_committed_offset_are_drawn_apart() {
 
 #[test]
 fn the_proxy_of_an_open_consumer_lies_on_the_way_from_the_broker() {
-    let mut player = Player::lesson("06-4-push-runs-out");
-    let (scene, cue) = player.scene((Stop::Step(0), 3_000), Locale::En);
+    let mut fixture = Fixture::lesson("06-4-push-runs-out");
+    let (scene, cue) = fixture.scene((Stop::Step(0), 3_000), Locale::En);
 
     for viewport in VIEWPORTS {
         let picture = Picture::of(&scene, &cue, viewport, Locale::En);
@@ -133,8 +133,8 @@ fn the_proxy_of_an_open_consumer_lies_on_the_way_from_the_broker() {
 
 #[test]
 fn a_producer_keeps_its_list_until_the_refresh_that_it_announces() {
-    let mut player = one_queue("at 1s p1 sends A1\nat 5s t 3 queues\nrun until 60s\n");
-    let mut at = |now_ms| texts(&player.inside("p1", now_ms).1);
+    let mut fixture = one_queue("at 1s p1 sends A1\nat 5s t 3 queues\nrun until 60s\n");
+    let mut at = |now_ms| texts(&fixture.inside("p1", now_ms).1);
 
     assert_texts(&at(2_010), &["refresh in 28 s"], &["Outdated"]);
     assert_texts(&at(30_009), &["Outdated: the name server lists 3"], &["[1]"]);

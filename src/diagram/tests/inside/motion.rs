@@ -7,7 +7,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::itinerary::{waves_until_processed, Leg, Station};
 
-use super::{opened, Player, VIEWPORTS};
+use super::{opened, Fixture, VIEWPORTS};
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::layout::{Anchor, Picture};
 use crate::i18n::Locale;
@@ -32,11 +32,11 @@ impl Drawn {
 
 /// Returns the legs of the first 30 seconds, with one node open or none.
 fn drawn(commands: &str, node: Option<&str>) -> Vec<Drawn> {
-    let mut player = Player::new(&format!("{SHOP}{commands}"));
-    let (_, closed) = player.scene((Stop::Outcome, 30_000), Locale::En);
+    let mut fixture = Fixture::new(&format!("{SHOP}{commands}"));
+    let (_, closed) = fixture.scene((Stop::Outcome, 30_000), Locale::En);
     let cue = node.map_or(closed.clone(), |name| opened(&closed, name));
 
-    let session = &player.session;
+    let session = &fixture.session;
     let open = match cue.open_node(session.world()) {
         Some(Party::Client(id)) => Some(id),
         _ => None,
@@ -45,7 +45,7 @@ fn drawn(commands: &str, node: Option<&str>) -> Vec<Drawn> {
     let mut all = Vec::new();
     for wave in waves_until_processed(&Run::of(session, &FactIndex::of(session.facts())), 0, open) {
         let [before, after] = [wave.before_event, wave.after_event].map(|event| {
-            let scene = player.scene_of(
+            let scene = fixture.scene_of(
                 &session.world_at(event, None),
                 &cue,
                 (0, None),
@@ -56,7 +56,7 @@ fn drawn(commands: &str, node: Option<&str>) -> Vec<Drawn> {
         });
         for leg in wave.legs {
             all.push(Drawn {
-                path: player.token_path(&leg, &before, &after),
+                path: fixture.token_path(&leg, &before, &after),
                 leg,
                 after: after.clone(),
             });
@@ -89,7 +89,7 @@ fn a_message_is_pulled_processed_and_committed_in_separate_legs() {
 fn a_commit_that_a_corrected_offset_replaces_at_once_has_no_token() {
     let commands =
         "at 1s p1 sends A1\nat 3s p1 sends A2 A3\nat 15s reset g to time 3s\nrun until 40s\n";
-    let mut session = Player::new(&format!("{SHOP}{commands}")).session;
+    let mut session = Fixture::new(&format!("{SHOP}{commands}")).session;
     session.run_until(40_000);
 
     let commits: Vec<(i64, u32)> = session

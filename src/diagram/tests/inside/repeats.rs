@@ -6,7 +6,7 @@ use fastrand::Rng;
 use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::protocol::fact::Fact;
 
-use super::Player;
+use super::Fixture;
 use crate::diagram::layout::{Area as _, Shape};
 use crate::diagram::scene::inside::Inside;
 
@@ -15,11 +15,11 @@ const END_MS: i64 = 200_000;
 
 /// Returns the messages that one process started and a later one started again.
 fn repeated(text: &str) -> BTreeSet<MsgId> {
-    let mut player = Player::new(text);
-    player.session.seek_time(END_MS);
+    let mut fixture = Fixture::new(text);
+    fixture.session.seek_time(END_MS);
 
     let mut started = [BTreeSet::new(), BTreeSet::new()];
-    for record in player.session.facts() {
+    for record in fixture.session.facts() {
         if let Fact::HandlingStarted { client, msg, .. } = record.fact {
             started[client.index()].insert(msg);
         }
@@ -43,7 +43,7 @@ fn a_crash_repeats_exactly_the_marked_messages() {
         );
         let now_ms = rng.i64(30..250) * 100 + 55;
 
-        let (scene, picture) = Player::new(&text).inside("c1", now_ms);
+        let (scene, picture) = Fixture::new(&text).inside("c1", now_ms);
         let Some(Inside::Consumer(inside)) = &scene.inside else { panic!("c1 is closed") };
         let stored = inside.queues.iter().flat_map(|served| &served.stored.items);
         let marked: BTreeSet<MsgId> =

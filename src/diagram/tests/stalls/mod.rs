@@ -6,14 +6,14 @@ mod views;
 use fastrand::Rng;
 use lockstep_sim::base::ids::Ms;
 
-use super::Player;
+use super::Fixture;
 use crate::state::playground::{Clients, Question};
 use views::{Views, MIN_STALL_MS};
 
 const SEEDS: u64 = 200;
 
-fn three_messages(fault: &str) -> Player {
-    Player::new(&format!(
+fn three_messages(fault: &str) -> Fixture {
+    Fixture::new(&format!(
         "topic t FIFO 1 queue\ngroup g reads t orderly, handles in 1s\nproducer p1 selects by hash\n\
          consumer c1 in g\nat 3s p1 sends A1 A2 A3\n{fault}\nrun until 6m\n"
     ))
@@ -42,12 +42,12 @@ fn each_fault_has_one_stall_and_one_lag() {
 #[test]
 fn an_abandoned_call_is_part_of_its_stall() {
     for end in ["c1 crashes", "c1 stops", "c1 stops\non-interrupt of g is fail"] {
-        let mut player = three_messages(&format!(
+        let mut fixture = three_messages(&format!(
             "at 2s A1 takes 1h\nat 190s {end}\nat 195s A1 takes 1s\nat 200s c1 starts"
         ));
-        let views = Views::at(&mut player, 360_000);
+        let views = Views::at(&mut fixture, 360_000);
 
-        let counted_ms = trace::longest_stall_ms(player.session.facts(), 360_000);
+        let counted_ms = trace::longest_stall_ms(fixture.session.facts(), 360_000);
         assert!(counted_ms > 197_000);
         assert_eq!(views.figures.longest_stall_ms, counted_ms, "{end}");
         assert_eq!(views.differences(), [""; 0], "{end}");
@@ -60,10 +60,10 @@ fn the_views_of_every_ready_question_agree() {
     for question in Question::all() {
         for clients in [Clients::Remoting, Clients::Grpc] {
             let (source, asked_ms) = question.scenario(clients).unwrap();
-            let mut player = Player::new(&source);
+            let mut fixture = Fixture::new(&source);
 
             for now_ms in [5_050, 25_050, 50_050, 180_050].map(|ms| asked_ms + ms) {
-                let views = Views::at(&mut player, now_ms);
+                let views = Views::at(&mut fixture, now_ms);
                 for one in
                     views.differences().into_iter().chain(views.sentence_without_stall(&source))
                 {
@@ -119,17 +119,17 @@ fn the_views_of_seeded_runs_agree_with_each_other_and_with_the_trace() {
         let mut rng = Rng::with_seed(seed);
         let call_ms = rng.i64(20..300);
         let source = seeded(&mut rng, call_ms);
-        let mut player = Player::new(&source);
+        let mut fixture = Fixture::new(&source);
 
-        let midway = Views::at(&mut player, rng.i64(45_000..90_000));
+        let midway = Views::at(&mut fixture, rng.i64(45_000..90_000));
         let mut found = midway.differences();
         found.extend(midway.sentence_without_stall(&source));
 
-        let at_end = Views::at(&mut player, END_MS);
+        let at_end = Views::at(&mut fixture, END_MS);
         found.extend(at_end.differences());
 
         let longest_ms = at_end.figures.longest_stall_ms;
-        let counted_ms = trace::longest_stall_ms(player.session.facts(), END_MS);
+        let counted_ms = trace::longest_stall_ms(fixture.session.facts(), END_MS);
         if !(longest_ms..=longest_ms + 2 * call_ms).contains(&counted_ms) {
             found.push(format!("the summary has {longest_ms} ms, the trace {counted_ms}"));
         }

@@ -8,7 +8,7 @@ use lockstep_view::charts::{Charts, ChartsView};
 use lockstep_view::timeline::{RowKey, Window};
 
 use crate::diagram::scene::Scene;
-use crate::diagram::tests::Player;
+use crate::diagram::tests::Fixture;
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 use crate::state::playground::{self, Concern};
@@ -25,17 +25,17 @@ pub(super) struct Views {
 }
 
 impl Views {
-    pub(super) fn at(player: &mut Player, now_ms: Ms) -> Self {
+    pub(super) fn at(fixture: &mut Fixture, now_ms: Ms) -> Self {
         // As after a seek backwards, this index has read further than those of the scene and the summary.
         let mut processed = Processed::default();
-        player.session.seek_time(now_ms + MIN_STALL_MS);
-        processed.feed(&player.session);
+        fixture.session.seek_time(now_ms + MIN_STALL_MS);
+        processed.feed(&fixture.session);
 
-        let (_, cue) = player.scene((Stop::Outcome, now_ms), Locale::En);
-        let scene = player.scene_with(&cue, (0, None), now_ms, Locale::En);
+        let (_, cue) = fixture.scene((Stop::Outcome, now_ms), Locale::En);
+        let scene = fixture.scene_with(&cue, (0, None), now_ms, Locale::En);
         let queues: Vec<_> = scene.lanes.iter().map(|lane| lane.queue).collect();
 
-        let session = &player.session;
+        let session = &fixture.session;
         let summary = Summary::of(session, &FactIndex::of(session.facts()), now_ms);
 
         let mut charts = Charts::default();

@@ -5,17 +5,16 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::Ms;
 
 use super::live::Gap;
-use super::Playback;
+use super::Player;
 use crate::diagram::motion::interest;
 use crate::diagram::outline::Outline;
 use crate::diagram::scene::Cue;
 use crate::i18n::Locale;
-use crate::platform::real_time;
 use crate::state::lesson::stops::{locate, stops, Stop};
 use crate::state::lesson::welcome::is_welcome;
-use crate::state::motion::{Lookahead, Passage, Playhead};
+use crate::state::motion::{Lookahead, Motion, Passage, Playhead};
 use crate::state::msg::StopAt;
-use crate::state::slice::{Slice, FIRST_SLICE_MS};
+use crate::state::slice::FIRST_SLICE_MS;
 
 /// Most recorded events that a passage waits for, if a seek to its start is still on its way.
 const MAX_AWAITED_EVENTS: u32 = 20_000;
@@ -36,18 +35,23 @@ pub(super) struct Playing {
     pub end: End,
 }
 
-impl Playback {
-    pub(in crate::app) fn playhead(&self) -> Option<&Playhead> {
+impl Player {
+    pub(crate) fn playhead(&self) -> Option<&Playhead> {
         self.passage.as_ref().map(|playing| &playing.playhead)
     }
 
+    /// Returns the motion that is playing; `None` at rest and in a flow.
+    pub(crate) fn motion(&self) -> Option<&Motion> {
+        self.playhead()?.motion()
+    }
+
     /// Returns the time at which the current passage ends.
-    pub(in crate::app) fn destination_ms(&self) -> Option<Ms> {
+    pub(crate) fn destination_ms(&self) -> Option<Ms> {
         self.playhead().map(|playhead| playhead.passage.to.1)
     }
 
     /// Plays from the present to a stop and pauses there, whatever the speed and the auto-pause condition.
-    pub(in crate::app) fn play_to(&mut self, from: Stop, to: (Stop, Ms)) {
+    pub(crate) fn play_to(&mut self, from: Stop, to: (Stop, Ms)) {
         if to.1 <= self.now() {
             return;
         }
@@ -60,12 +64,12 @@ impl Playback {
 
         self.core.write().end_animation();
         self.passage = Some(Playing { playhead, end: End::Destination });
-        self.clock.set_playing(true);
+        self.resume();
         self.show_passage();
     }
 
     /// Plays to the next step or question. With `may_continue`, the auto-pause condition applies there.
-    pub(in crate::app) fn play_stretch(&mut self, may_continue: bool) {
+    pub(crate) fn play_stretch(&mut self, may_continue: bool) {
         let asks = self.asks_questions() && self.stop != StopAt::Never;
         let all = stops(&self.scenario.program, asks);
         let mut end_ms = self.stretch_end_ms();
@@ -87,6 +91,12 @@ impl Playback {
         }
     }
 
+    /// Returns the time of the next beat or open question, or the end of the run.
+    fn stretch_end_ms(&self) -> Ms {
+        let next = self.beats().find(|at_ms| *at_ms > self.now());
+        self.limit_to_next_question(next.unwrap_or(Ms::MAX).min(self.until_ms()))
+    }
+
     fn plan(&self, from: Stop, (to, to_ms): (Stop, Ms)) -> Option<Passage> {
         // The two runs of a comparison have different motions.
         if self.is_seeking() || self.second.is_some() {
@@ -94,7 +104,7 @@ impl Playback {
         }
 
         // Built-in lessons are light, and have to play alike on every machine.
-        let slice = Slice::new(real_time::now_ms, FIRST_SLICE_MS);
+        let slice = self.slice(FIRST_SLICE_MS);
         let is_built_in = self.scenario.lesson_id().is_some() || is_welcome(&self.scenario);
         let is_late = || !is_built_in && slice.is_over();
         let session = &self.core.read().session;
@@ -103,22 +113,28 @@ impl Playback {
         let outline = Outline::of(session, self.until_ms());
         let cues = [from, to].map(|stop| {
             let mut cue = Cue::new(&self.scenario, &outline, (stop, false), None, Locale::En);
-            cue.apply(&self.opened);
+            cue.apply(&self.screen.opened);
             cue
         });
         Some(Passage::plan(&ahead, from, to, &interest(cues.each_ref(), to, &outline)))
     }
 
     /// Pauses at a part of the current passage, from 0 to 1.
-    pub(in crate::app) fn drag(&mut self, share: f64) {
+    pub(crate) fn drag(&mut self, share: f64) {
+        if let Some(playhead) = self.playhead() {
+            self.pause_passage_at(share * playhead.passage.duration_ms());
+        }
+    }
+
+    /// Pauses at a position in the current passage, in real ms from its start.
+    pub(super) fn pause_passage_at(&mut self, position_ms: f64) {
         let Some(mut playing) = self.passage.take() else { return };
         let playhead = &mut playing.playhead;
-        playhead.position_ms = share * playhead.passage.duration_ms();
+        playhead.position_ms = position_ms;
 
-        self.clock.set_playing(false);
+        self.pause();
         if playhead.motion().is_none() {
-            self.seek_time(playhead.now_ms());
-            self.core.write().end_animation();
+            self.jump_to(playhead.now_ms());
         }
         self.passage = Some(playing);
         self.show_passage();
@@ -155,7 +171,7 @@ impl Playback {
     }
 
     /// Lets the picture show the session's present again.
-    pub(in crate::app) fn leave_passage(&mut self) {
+    pub(super) fn leave_passage(&mut self) {
         self.gap = Gap::default();
         if self.passage.take().is_some() {
             self.core.write().end_animation();

@@ -2,10 +2,9 @@
 
 use lockstep_sim::base::ids::Ms;
 
-use super::Playback;
-use crate::platform::real_time;
+use super::Player;
 use crate::state::seek::Seek;
-use crate::state::slice::{Slice, Status, FIRST_SLICE_MS, SLICE_MS};
+use crate::state::slice::{Status, FIRST_SLICE_MS, SLICE_MS};
 use crate::state::trail::Pace;
 
 /// Facts that one unit of work adds to the timeline, the history and the fact index.
@@ -13,7 +12,7 @@ const FACTS_PER_UNIT: usize = 512;
 
 /// How a seek relates to the playback clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SeekKind {
+pub(crate) enum SeekKind {
     /// The clock already shows the destination.
     Time,
     /// The clock follows on arrival.
@@ -27,7 +26,7 @@ pub enum SeekKind {
 }
 
 /// A seek that did not finish in its first slice.
-pub struct PendingSeek {
+pub(super) struct PendingSeek {
     seek: Seek,
     kind: SeekKind,
     /// The first run's event when the seek started.
@@ -36,9 +35,9 @@ pub struct PendingSeek {
     is_animated: bool,
 }
 
-impl Playback {
+impl Player {
     /// Runs the first slice of a seek, which replaces a pending one.
-    pub(in crate::app) fn start_seek(&mut self, seek: Seek, kind: SeekKind) {
+    pub(super) fn start_seek(&mut self, seek: Seek, kind: SeekKind) {
         self.leave_passage();
         let from_event = self.core.read().session.event();
         self.pending = Some(PendingSeek { seek, kind, from_event, is_animated: false });
@@ -65,7 +64,7 @@ impl Playback {
     }
 
     /// Runs the next slice of the pending seek, if any.
-    pub(in crate::app) fn continue_seek(&mut self) {
+    pub(crate) fn continue_seek(&mut self) {
         let is_light = self.owners().all(|run| run.read().trail().flow().is_empty());
         let is_animated = self.pending.as_mut().is_some_and(|pending| {
             // A step that has become too heavy for single tokens stays so.
@@ -84,7 +83,7 @@ impl Playback {
 
     fn run_seek(&mut self, budget_ms: f64) {
         let Some(mut pending) = self.pending.take() else { return };
-        let status = Slice::new(real_time::now_ms, budget_ms).run(|| {
+        let status = self.slice(budget_ms).run(|| {
             // Facts are read first, because the history looks up their consumers in the present.
             if !self.is_fed() && self.feed(FACTS_PER_UNIT) == Status::Pending {
                 return Status::Pending;
@@ -100,7 +99,7 @@ impl Playback {
             self.pending = Some(pending);
         } else if matches!(pending.kind, SeekKind::Event | SeekKind::Step) {
             let now_ms = self.runs(|runs| runs.now_ms());
-            self.clock.set_now(now_ms as f64);
+            self.set_now(now_ms);
         }
     }
 
@@ -115,7 +114,7 @@ impl Playback {
     }
 
     /// Rebuilds the derived data in slices if a run's facts have been replaced.
-    pub(in crate::app) fn catch_up(&mut self) {
+    pub(crate) fn catch_up(&mut self) {
         if !self.is_seeking() && !self.is_fed() {
             self.start_seek(Seek::default(), SeekKind::Action);
         }
@@ -123,14 +122,14 @@ impl Playback {
 
     /// Pauses and stops the pending seek at the time that it has reached. Completing that
     /// millisecond can take further slices; cancelling again stops a single run at once.
-    pub(in crate::app) fn cancel_seek(&mut self) {
+    pub(crate) fn cancel_seek(&mut self) {
         // Once the sessions have arrived, only derived data is missing, which the page needs.
         let Some(pending) = self.pending.as_ref().filter(|p| !p.seek.is_done()) else { return };
         let at_ms = self.runs(|runs| pending.seek.resting_ms(runs));
         let is_repeated = pending.kind == SeekKind::Rest && self.second.is_none();
         let seek = if is_repeated { Seek::default() } else { Seek::to_time(at_ms) };
-        self.clock.set_playing(false);
-        self.clock.set_now(at_ms as f64);
+        self.pause();
+        self.set_now(at_ms);
         self.start_seek(seek, SeekKind::Rest);
     }
 
@@ -140,12 +139,12 @@ impl Playback {
     }
 
     /// Returns the kind of the pending seek.
-    pub(in crate::app) fn seek_kind(&self) -> Option<SeekKind> {
+    pub(crate) fn seek_kind(&self) -> Option<SeekKind> {
         self.pending.as_ref().map(|pending| pending.kind)
     }
 
     /// Returns the progress of the pending seek.
-    pub(in crate::app) fn seek_percent(&self) -> Option<u8> {
+    pub(crate) fn seek_percent(&self) -> Option<u8> {
         let seek = &self.pending.as_ref()?.seek;
         match self.owners().map(|run| run.read().fed_percent()).min() {
             Some(fed) if seek.is_done() => Some(fed),

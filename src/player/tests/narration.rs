@@ -2,30 +2,20 @@
 
 use std::rc::Rc;
 
-use super::Film;
-use crate::diagram::motion::{MotionText, Narrator};
-use crate::diagram::tests::{one_queue, Player};
-use crate::i18n::Locale;
+use super::film::Film;
+use crate::diagram::tests::{one_queue, Fixture};
 use crate::state::lesson::stops::Stop;
-use crate::state::motion::{Line, Motion, Passage, Playhead};
-
-/// Returns the way from the start to the only step.
-fn passage(player: &mut Player) -> Rc<Passage> {
-    let to_ms = player.scenario.program.beats[0].at_ms;
-    Film::new(player, (Stop::Intro, 0), (Stop::Step(0), to_ms), None).passage
-}
+use crate::state::motion::{Line, Motion, Playhead};
 
 fn lines(commands: &str) -> Vec<String> {
     lines_of(one_queue(&format!("consumer c1 in g\nat 0 g handles in 1s\n{commands}\n")))
 }
 
-fn lines_of(mut player: Player) -> Vec<String> {
-    let passage = passage(&mut player);
-    let narrator = Narrator {
-        scenario: &player.scenario,
-        world: &player.outline.world,
-        text: MotionText(Locale::En),
-    };
+/// Returns the lines on the way from the start to the only step.
+fn lines_of(fixture: Fixture) -> Vec<String> {
+    let mut film = Film::of(fixture);
+    let passage = film.start_to_step(0, 0);
+    let narrator = film.narrator();
 
     let narrated = passage.motions.iter().filter(|motion| motion.line == Line::Begins);
     let playheads = narrated
@@ -50,16 +40,10 @@ fn a_retry_a_deletion_a_partition_and_a_resize_have_lines() {
         assert!(all.iter().any(|own| own == line), "no {line:?} in {all:?}");
     }
 
-    let mut player = Player::lesson("core-05-consumer-offsets");
-    let passage =
-        Film::new(&mut player, (Stop::Step(3), 17_000), (Stop::Step(4), 60_000), None).passage;
-    let narrator = Narrator {
-        scenario: &player.scenario,
-        world: &player.outline.world,
-        text: MotionText(Locale::En),
-    };
+    let mut film = Film::lesson("core-05-consumer-offsets");
+    let passage = film.start((Stop::Step(3), 17_000), (Stop::Step(4), 60_000));
     let end = Playhead { position_ms: passage.duration_ms(), passage };
-    assert_eq!(narrator.line(&end).unwrap(), "The broker deletes A1, A2, A3 and 1 more");
+    assert_eq!(film.narrator().line(&end).unwrap(), "The broker deletes A1, A2, A3 and 1 more");
 }
 
 #[test]
@@ -75,7 +59,7 @@ fn a_first_attempt_is_no_retry() {
 
 #[test]
 fn a_scripted_acknowledgement_is_no_listener_call() {
-    let all = lines_of(Player::new(
+    let all = lines_of(Fixture::new(
         "topic t FIFO 1 queue\ngroup g reads t fifo\nproducer p1\n\
          consumer c1 in g simple\nconsumer c2 in g simple\nat 0s p1 sends A1\n\
          at 1s c1 receives invisible-duration 10s\nat 12s c2 receives invisible-duration 10s\n\
@@ -89,10 +73,10 @@ fn a_scripted_acknowledgement_is_no_listener_call() {
 
 #[test]
 fn a_line_ends_when_other_messages_go_on_moving() {
-    let mut player = one_queue(
+    let mut film = Film::of(one_queue(
         "at 1s p1 sends A1..A3\nat 2s c1 joins g\nat 0 g handles in 1s\nbeat 7s The end.\n",
-    );
-    let passage = passage(&mut player);
+    ));
+    let passage = film.start_to_step(0, 0);
     let changes =
         passage.motions.iter().map(|motion| motion.line).filter(|line| *line != Line::Stays);
     assert_eq!(Vec::from_iter(changes), [Line::Begins, Line::Ends]);
@@ -100,21 +84,20 @@ fn a_line_ends_when_other_messages_go_on_moving() {
 
 #[test]
 fn a_long_passage_shows_two_routine_journeys_and_its_subject() {
-    let mut player = one_queue(
-        "consumer c1 in g\nat 0 g handles in 100ms\nat 3s p1 sends A1..A9, every 1s\nbeat 15s A7 is done.\n",
-    );
-    let passage = passage(&mut player);
+    let mut film = Film::of(one_queue(
+        "consumer c1 in g\nat 0 g handles in 100ms\nat 3s p1 sends A1..A9, every 1s\nbeat 15s A7 is done.\n"));
+    let passage = film.start_to_step(0, 0);
 
     let legs = passage.motions.iter().flat_map(Motion::legs);
     let mut labels: Vec<String> =
-        legs.map(|leg| player.outline.world.shared.label(leg.msg).to_string()).collect();
+        legs.map(|leg| film.fixture.outline.world.shared.label(leg.msg).to_string()).collect();
     labels.dedup();
     assert_eq!(labels, ["A1", "A2", "A7"]);
 }
 
 #[test]
 fn a_lesson_opens_without_a_fast_forward() {
-    let passage =
-        passage(&mut one_queue("consumer c1 in g\nat 3s p1 sends A1\nbeat 3s A1 is sent.\n"));
+    let fixture = one_queue("consumer c1 in g\nat 3s p1 sends A1\nbeat 3s A1 is sent.\n");
+    let passage = Film::of(fixture).start_to_step(0, 0);
     assert!(!passage.motions[1].legs().is_empty(), "{:?}", passage.motions[1].action);
 }

@@ -8,20 +8,15 @@ use lockstep_view::actions::ActionTarget;
 
 use super::{Invariant, Violation};
 use crate::diagram::layout::{Anchor, Shape};
-use crate::diagram::motion::{Drawing, MotionText, Narrator};
-use crate::diagram::tests::Player;
-use crate::i18n::Locale;
+use crate::diagram::motion::Drawing;
+use crate::player::tests::film::Film;
 use crate::state::lesson::stops::Stop;
 use crate::state::motion::{Line, Passage, Playhead};
 
 const LEAST_LINE_MS: f64 = 1_200.0;
 
-fn line(player: &Player, playhead: &Playhead) -> Option<String> {
-    let narrator = Narrator {
-        scenario: &player.scenario,
-        world: &player.outline.world,
-        text: MotionText(Locale::En),
-    };
+fn line(film: &Film, playhead: &Playhead) -> Option<String> {
+    let narrator = film.narrator();
     if playhead.passage.to.0 == Stop::Outcome {
         narrator.sentence(playhead)
     } else {
@@ -29,14 +24,11 @@ fn line(player: &Player, playhead: &Playhead) -> Option<String> {
     }
 }
 
-pub(in crate::diagram::tests::motion) fn short_lines(
-    player: &Player,
-    passage: &Rc<Passage>,
-) -> Vec<Violation> {
+pub(in crate::player::tests) fn short_lines(film: &Film, passage: &Rc<Passage>) -> Vec<Violation> {
     let mut lines: Vec<(Option<String>, f64)> = Vec::new();
     for motion in &passage.motions {
         let line =
-            line(player, &Playhead { passage: Rc::clone(passage), position_ms: motion.start_ms });
+            line(film, &Playhead { passage: Rc::clone(passage), position_ms: motion.start_ms });
         match lines.last_mut() {
             Some((last, duration_ms)) if *last == line => *duration_ms += motion.duration_ms,
             _ => lines.push((line, motion.duration_ms)),
@@ -52,8 +44,8 @@ pub(in crate::diagram::tests::motion) fn short_lines(
 }
 
 /// Checks a line in the motion in which it appears.
-pub(in crate::diagram::tests::motion) fn undrawn_in_line(
-    player: &Player,
+pub(in crate::player::tests) fn undrawn_in_line(
+    film: &Film,
     playhead: &Playhead,
     drawing: &Drawing,
 ) -> Vec<Violation> {
@@ -61,17 +53,18 @@ pub(in crate::diagram::tests::motion) fn undrawn_in_line(
         return Vec::new();
     }
 
-    undrawn(player, &line(player, playhead).unwrap(), drawing)
+    undrawn(film, &line(film, playhead).unwrap(), drawing)
 }
 
-pub(super) fn undrawn_in_caption(player: &Player, stop: Stop, drawing: &Drawing) -> Vec<Violation> {
+pub(super) fn undrawn_in_caption(film: &Film, stop: Stop, drawing: &Drawing) -> Vec<Violation> {
     let Stop::Step(index) = stop else { return Vec::new() };
-    undrawn(player, player.scenario.program.beats[index].text.get(Lang::En), drawing)
+    undrawn(film, film.fixture.scenario.program.beats[index].text.get(Lang::En), drawing)
 }
 
 /// Returns the nodes and the messages that a text names, and that exist but are not drawn.
-fn undrawn(player: &Player, text: &str, drawing: &Drawing) -> Vec<Violation> {
-    let shared = &player.session.world().shared;
+fn undrawn(film: &Film, text: &str, drawing: &Drawing) -> Vec<Violation> {
+    let run = film.player.data();
+    let shared = &run.session.world().shared;
     let picture = &drawing.picture;
 
     let sprites: Vec<_> = drawing.animations.iter().map(|one| one.sprites(0.5, false).0).collect();

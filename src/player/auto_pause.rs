@@ -7,16 +7,40 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::Side;
 
 use super::passage::End;
-use super::Playback;
+use super::{Pacing, Player};
 use crate::state::msg::StopAt;
 
 /// The position of playback before an animation frame.
-pub(in crate::app) struct Position {
+pub(super) struct Position {
     now_ms: Ms,
     past: (usize, usize),
 }
 
-impl Playback {
+impl Player {
+    pub(crate) fn stop(&self) -> StopAt {
+        self.stop
+    }
+
+    pub(crate) fn set_stop(&mut self, stop: StopAt) {
+        self.stop = stop;
+    }
+
+    /// Enters reading mode: no fast-forward, with a pause at each beat unless the user chose
+    /// another auto-pause condition.
+    pub fn read_along(&mut self) {
+        self.clock.set_speed(1.0);
+        if self.stop == StopAt::default() {
+            self.stop = StopAt::Beat;
+        }
+    }
+
+    /// Stops pausing at beats, which is not useful in edited runs and comparisons.
+    pub(super) fn leave_reading_mode(&mut self) {
+        if self.stop == StopAt::Beat {
+            self.stop = StopAt::default();
+        }
+    }
+
     /// Returns the condition that applies now. Passages and the playground follow it only in the
     /// workbench, where it can be seen and changed.
     pub(super) fn auto_pause(&self) -> StopAt {
@@ -25,21 +49,21 @@ impl Playback {
         }
 
         let is_step = self.passage.as_ref().is_some_and(|playing| playing.end == End::Destination);
-        if !self.is_in_workbench || is_step || self.stop == StopAt::Beat {
+        if !self.screen.is_workbench || is_step || self.stop == StopAt::Beat {
             return StopAt::Never;
         }
         self.stop
     }
 
     /// Returns the position, if a passage may move the session in this frame.
-    pub(in crate::app) fn passage_position(&self) -> Option<Position> {
-        let is_planned = self.playhead().is_some_and(|at| at.motion().is_some());
-        let can_move = self.clock.playing() && (is_planned || self.is_live());
+    pub(super) fn passage_position(&self) -> Option<Position> {
+        let has_passage = self.motion().is_some() || self.pacing() == Pacing::Live;
+        let can_move = self.clock.playing() && has_passage;
         can_move.then(|| Position { now_ms: self.now(), past: past(&self.core.read().session) })
     }
 
     /// Pauses if a passage has met the condition since `before`.
-    pub(in crate::app) fn pause_passage(&mut self, before: &Position, selection: Option<Subject>) {
+    pub(super) fn pause_passage(&mut self, before: &Position, selection: Option<Subject>) {
         if self.passage.is_none() {
             return;
         }

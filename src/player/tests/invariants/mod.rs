@@ -13,14 +13,14 @@ use std::rc::Rc;
 use fastrand::Rng;
 use lockstep_sim::session::Session;
 
+use super::film::Film;
 use super::live::{Live, QUESTION_MOTIONS};
-use super::Film;
 use crate::diagram::layout::Viewport;
 use crate::diagram::motion::{Animation, Drawing, Sprite};
 use crate::diagram::tests::generated::{system, END_MS};
-use crate::diagram::tests::{Player, LAPTOP, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS};
-use crate::state::lesson::stops::{stops, Stop};
-use crate::state::motion::Motion;
+use crate::diagram::tests::{Fixture, LAPTOP, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS};
+use crate::state::lesson::stops::stops;
+use crate::state::motion::{Motion, Passage};
 use crate::state::playground::{Clients, Question};
 
 /// A laptop and a phone.
@@ -32,9 +32,9 @@ const FRAMES_PER_MOTION: u32 = 16;
 const GENERATED_MOTIONS: usize = 40;
 
 const TALKS: [&str; 3] = [
-    include_str!("../../../../../www/tracks/20-minute-talk.track"),
-    include_str!("../../../../../www/tracks/20-minutes.track"),
-    include_str!("../../../../../www/tracks/how-it-works-inside.track"),
+    include_str!("../../../../www/tracks/20-minute-talk.track"),
+    include_str!("../../../../www/tracks/20-minutes.track"),
+    include_str!("../../../../www/tracks/how-it-works-inside.track"),
 ];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -97,26 +97,28 @@ impl Shot<'_> {
     }
 }
 
-impl Film<'_> {
+impl Film {
     /// `shown` is the picture of the stop before, if any, and becomes that of the destination.
-    fn violations(&mut self, viewport: Viewport, shown: &mut Option<Drawing>) -> Vec<Violation> {
-        let passage = Rc::clone(&self.passage);
-        let mut found = lines::short_lines(self.player, &passage);
+    fn violations(
+        &mut self,
+        passage: &Rc<Passage>,
+        viewport: Viewport,
+        shown: &mut Option<Drawing>,
+    ) -> Vec<Violation> {
+        let mut found = lines::short_lines(self, passage);
 
         let mut last = shown.take().unwrap_or_else(|| self.at_rest(passage.from, viewport));
         for motion in &passage.motions {
             let drawing = self.drawing(motion.start_ms, viewport);
             let playhead = self.playhead(motion.start_ms);
-            found.extend(
-                Shot { session: &self.player.session, motion, drawing: &drawing, last: &last }
-                    .violations(),
-            );
-            found.extend(lines::undrawn_in_line(self.player, &playhead, &drawing));
+            let session = &self.player.data().session;
+            found.extend(Shot { session, motion, drawing: &drawing, last: &last }.violations());
+            found.extend(lines::undrawn_in_line(self, &playhead, &drawing));
             last = drawing;
         }
 
         let at_rest = self.at_rest(passage.to, viewport);
-        found.extend(lines::undrawn_in_caption(self.player, passage.to.0, &at_rest));
+        found.extend(lines::undrawn_in_caption(self, passage.to.0, &at_rest));
         *shown = Some(at_rest);
         found
     }
@@ -142,16 +144,16 @@ impl Tally {
     fn of_lessons(is_wanted: impl Fn(&str) -> bool) -> Self {
         let mut tally = Self::default();
         for (id, text) in LESSONS.iter().filter(|(id, _)| is_wanted(id)) {
-            let mut player = Player::with_id(id, text);
-            let all = stops(&player.scenario.program, true);
+            let mut film = Film::of(Fixture::with_id(id, text));
+            let all = stops(&film.fixture.scenario.program, true);
             let passages =
                 all.array_windows().filter(|[from, to]| from.1 < to.1 && !to.0.is_closing());
 
             for viewport in LESSON_SIZES {
                 let mut shown = None;
                 for &[from, to] in passages.clone() {
-                    let found =
-                        Film::new(&mut player, from, to, None).violations(viewport, &mut shown);
+                    let passage = film.start(from, to);
+                    let found = film.violations(&passage, viewport, &mut shown);
                     tally.add(&format!("{id} {:?}", to.0), viewport, found);
                 }
             }
@@ -230,8 +232,7 @@ fn the_invariants_hold_in_the_ready_questions() {
         for clients in [Clients::Remoting, Clients::Grpc] {
             let (source, start_ms) = question.scenario(clients).unwrap();
             for viewport in PLAYGROUND_SIZES {
-                let mut player = Player::new(&source);
-                let found = Live::new(&mut player, start_ms, viewport).violations(QUESTION_MOTIONS);
+                let found = Live::new(&source, start_ms, viewport).violations(QUESTION_MOTIONS);
                 tally.add(&format!("{} {clients:?}", question.fragment()), viewport, found);
             }
         }
@@ -252,9 +253,9 @@ fn generated_systems_have_no_new_violations() {
     let mut tally = Tally::default();
     for seed in 0..100 {
         let mut rng = Rng::with_seed(seed);
-        let mut player = Player::new(&system(&mut rng));
+        let source = system(&mut rng);
         let viewport = PLAYGROUND_SIZES[seed as usize % PLAYGROUND_SIZES.len()];
-        let live = Live::new(&mut player, rng.i64(0..END_MS / 3), viewport);
+        let live = Live::new(&source, rng.i64(0..END_MS / 3), viewport);
         tally.add(&format!("seed-{seed}"), viewport, live.violations(GENERATED_MOTIONS));
     }
     tally.assert_only(include_str!("generated.txt"));

@@ -9,7 +9,7 @@ use lockstep_sim::base::ids::Ms;
 use crate::i18n::clock;
 use crate::state::storage::{self, title_of, Area, File, Kind};
 
-pub(super) const PREFIX: &str = "lockstep.bookmarks.";
+pub(crate) const PREFIX: &str = "lockstep.bookmarks.";
 
 const BOOKMARKS: Kind = Kind {
     area: Area::Shared,
@@ -33,7 +33,7 @@ pub struct Bookmarks {
 
 /// Whether a source is not an edit of the one that it replaces: it has another title, and most of its
 /// lines are new.
-pub(super) fn is_other_scenario(replaced: &str, source: &str) -> bool {
+pub(crate) fn is_other_scenario(replaced: &str, source: &str) -> bool {
     let known: BTreeSet<&str> = replaced.lines().collect();
     let lines = || source.lines().filter(|line| !line.is_empty());
     title_of(replaced) != title_of(source)
@@ -50,13 +50,13 @@ impl Bookmarks {
 
     /// Loads the bookmarks of a custom scenario from a link. An edited lesson without any has
     /// those of its `lesson`.
-    pub(super) fn open_linked(&mut self, source: &str, lesson: Option<&str>) {
+    pub(crate) fn open_linked(&mut self, source: &str, lesson: Option<&str>) {
         self.at_ms =
             load(&source_key(source)).or_else(|| load(&lesson_key(lesson?))).unwrap_or_default();
     }
 
     /// Carries the bookmarks over to the current source of a custom scenario, if it has changed.
-    pub(super) fn follow_source(&mut self, source: Rc<str>) {
+    pub(crate) fn follow_source(&mut self, source: Rc<str>) {
         if self.source.as_ref().is_some_and(|known| Rc::ptr_eq(known, &source)) {
             return;
         }
@@ -71,7 +71,7 @@ impl Bookmarks {
 
     /// Reads the bookmarks again, since another tab may have changed them. Returns whether they
     /// differ.
-    pub(super) fn reload(&mut self) -> bool {
+    pub(crate) fn reload(&mut self) -> bool {
         let Some(key) = &self.key else { return false };
         std::mem::replace(&mut self.at_ms, load(key).unwrap_or_default()) != self.at_ms
     }

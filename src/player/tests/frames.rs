@@ -1,21 +1,19 @@
 //! The rules that hold for the frames of every passage.
 
-use std::rc::Rc;
-
 use fastrand::Rng;
 use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::protocol::pop::PopFact;
 
-use super::Film;
+use super::film::Film;
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::layout::{Area as _, Picture, Viewport};
 use crate::diagram::motion::{Drawing, Sprite};
 use crate::diagram::tests::generated::{system, END_MS};
-use crate::diagram::tests::{Player, LAPTOP, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS};
+use crate::diagram::tests::{Fixture, LAPTOP, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS};
 use crate::state::lesson::stops::{stops, Stop};
-use crate::state::motion::{Action, Decision, Kind, Motion, Request};
+use crate::state::motion::{Action, Decision, Kind, Motion, Passage, Request};
 
 /// The diagram areas of a desktop, a slide, a phone and a window of 1366x650.
 const SIZES: [Viewport; 4] = [VIEWPORTS[0], VIEWPORTS[1], VIEWPORTS[2], LAPTOP];
@@ -84,9 +82,8 @@ impl Frame {
     }
 }
 
-impl Film<'_> {
-    fn faults(&mut self, viewport: Viewport) -> Vec<String> {
-        let passage = Rc::clone(&self.passage);
+impl Film {
+    fn faults(&mut self, passage: &Passage, viewport: Viewport) -> Vec<String> {
         assert!(passage.duration_ms() <= 12_000.5);
 
         let mut found = Vec::new();
@@ -95,7 +92,7 @@ impl Film<'_> {
         for motion in &passage.motions {
             let drawing = self.drawing(motion.start_ms, viewport);
             let mut own = Frame::of(&drawing, motion.start_ms).jumps_from(&last);
-            own.extend(self.untruths(motion, &drawing));
+            own.extend(self.untruths(passage, motion, &drawing));
             if drawing.subject().is_some_and(|rect| {
                 drawing.picture.metrics.whole().overlap(&rect) < rect.w * rect.h / 2.0
             }) {
@@ -122,10 +119,15 @@ impl Film<'_> {
     }
 
     /// Returns what a motion shows too early, too late or without a fact.
-    pub(super) fn untruths(&self, motion: &Motion, drawing: &Drawing) -> Vec<String> {
+    pub(super) fn untruths(
+        &self,
+        passage: &Passage,
+        motion: &Motion,
+        drawing: &Drawing,
+    ) -> Vec<String> {
         let mut found = Vec::new();
         let mut earlier =
-            self.passage.motions.iter().take_while(|other| other.start_ms < motion.start_ms);
+            passage.motions.iter().take_while(|other| other.start_ms < motion.start_ms);
         if first_event(motion)
             .is_some_and(|own| earlier.any(|other| first_event(other) > Some(own)))
         {
@@ -150,7 +152,7 @@ impl Film<'_> {
     fn is_true(&self, decision: Decision, drawing: &Drawing) -> bool {
         let lane = drawing.scene.lanes.iter().find(|lane| Some(lane.queue) == decision.queue);
         let lock = lane.and_then(|lane| lane.reader(decision.group?)?.lock.as_ref());
-        let session = &self.player.session;
+        let session = &self.player.data().session;
         let is_about = |fact: &Fact| {
             let named = participants(fact);
             named.msg == decision.msg && named.client.is_none_or(|id| Some(id) == decision.client)
@@ -218,16 +220,16 @@ fn assert_sound_lessons(is_core: bool) {
     let mut found = Vec::new();
     let mut motions = 0;
     for (id, text) in LESSONS.iter().filter(|(id, _)| id.starts_with("core") == is_core) {
-        let mut player = Player::with_id(id, text);
-        let all = stops(&player.scenario.program, true);
+        let mut film = Film::of(Fixture::with_id(id, text));
+        let all = stops(&film.fixture.scenario.program, true);
         for &[from, to] in
             all.array_windows().filter(|[from, to]| from.1 < to.1 && !to.0.is_closing())
         {
+            let passage = film.start(from, to);
             for viewport in SIZES {
-                let mut film = Film::new(&mut player, from, to, None);
-                motions += film.passage.motions.len();
+                motions += passage.motions.len();
                 found.extend(
-                    film.faults(viewport)
+                    film.faults(&passage, viewport)
                         .iter()
                         .map(|fault| format!("{id} {:?} {:?}: {fault}", to.0, viewport.size)),
                 );
@@ -255,15 +257,16 @@ fn the_passages_of_generated_playground_runs_are_continuous_and_true() {
     let mut found = Vec::new();
     for seed in 0..24 {
         let mut rng = Rng::with_seed(seed);
-        let mut player = Player::new(&system(&mut rng));
-        let cue = player.open_playground();
+        let mut film = Film::of(Fixture::new(&system(&mut rng)));
+        let cue = film.fixture.open_playground();
         let from_ms = rng.i64(0..END_MS / 3);
         let to_ms = from_ms + rng.i64(5_000..END_MS / 2);
 
-        let mut film =
-            Film::new(&mut player, (Stop::Outcome, from_ms), (Stop::Outcome, to_ms), Some(cue));
-        assert!(!film.passage.motions.is_empty());
-        let faults = film.faults(PLAYGROUND_VIEWPORTS[seed as usize % PLAYGROUND_VIEWPORTS.len()]);
+        let passage = film.start((Stop::Outcome, from_ms), (Stop::Outcome, to_ms));
+        film.cue = cue;
+        assert!(!passage.motions.is_empty());
+        let faults =
+            film.faults(&passage, PLAYGROUND_VIEWPORTS[seed as usize % PLAYGROUND_VIEWPORTS.len()]);
         found.extend(faults.iter().map(|fault| format!("seed {seed}: {fault}")));
     }
     assert!(found.is_empty(), "{} faults:\n{}", found.len(), found.join("\n"));

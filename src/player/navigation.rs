@@ -1,15 +1,69 @@
-//! Stepping and seeking by event, decision, beat, bookmark or time.
+//! Playing, pausing, and stepping and seeking by event, decision, beat, bookmark or time.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_view::compare::{Runs, Side};
 use lockstep_view::log::is_decision;
 
-use super::{Playback, SeekKind};
+use super::{Player, SeekKind};
 use crate::state::msg::StepSize;
 use crate::state::seek::{Seek, Target};
 
-impl Playback {
+impl Player {
+    pub(crate) fn is_playing(&self) -> bool {
+        self.clock.playing()
+    }
+
+    /// Starts playing and runs the events at time 0 at once, instead of in the first animation
+    /// frame.
+    pub fn begin(&mut self) {
+        self.resume();
+        self.runs(|runs| runs.seek_time(0));
+    }
+
+    /// Runs the events at time 0, unless the run is past its first event.
+    pub(crate) fn run_declarations(&mut self) {
+        if self.data().session.event() == 0 {
+            self.runs(|runs| runs.seek_time(0));
+        }
+    }
+
+    /// Starts playback, rewinding first if the run is at its end.
+    pub fn play(&mut self) {
+        if !self.clock.playing() && self.now() >= self.until_ms() && self.passage.is_none() {
+            self.seek_time(0);
+        }
+        self.restart_frame_time();
+        self.resume();
+    }
+
+    /// Lets the clock run from where it is.
+    pub(crate) fn resume(&mut self) {
+        self.clock.set_playing(true);
+    }
+
+    pub(crate) fn pause(&mut self) {
+        self.clock.set_playing(false);
+    }
+
+    pub(crate) fn set_playing(&mut self, is_playing: bool) {
+        self.clock.set_playing(is_playing);
+    }
+
+    /// Plays or pauses.
+    pub fn toggle(&mut self) {
+        if self.clock.playing() {
+            self.pause();
+        } else {
+            self.play();
+        }
+    }
+
+    /// Sets the clock, but does not move the sessions.
+    pub(super) fn set_now(&mut self, at_ms: Ms) {
+        self.clock.set_now(at_ms as f64);
+    }
+
     /// Whether `beat` follows the current one, so that going there is a step and not a seek.
     pub fn is_next_beat(&self, beat: usize) -> bool {
         beat == self.beat().map_or(0, |current| current + 1)
@@ -17,7 +71,7 @@ impl Playback {
 
     /// Pauses and steps forward.
     pub fn forward(&mut self, size: StepSize) {
-        self.clock.set_playing(false);
+        self.pause();
         match size {
             StepSize::Event => {
                 let end = self.until_ms();
@@ -35,7 +89,7 @@ impl Playback {
 
     /// Pauses and steps back, with the same granularity as [`Self::forward`].
     pub fn back(&mut self, size: StepSize) {
-        self.clock.set_playing(false);
+        self.pause();
         match size {
             StepSize::Event => {
                 let last = self.runs(|runs| {
@@ -65,11 +119,30 @@ impl Playback {
         self.until(|fact| is_decision(fact) || matches!(fact, Fact::MessageStored { .. }));
     }
 
+    /// Like [`Self::next_due`]. If nothing is due, the clock goes to the end instead of back to the
+    /// last event.
+    pub(crate) fn skip_idle_time(&mut self) {
+        let events =
+            |player: &Self| Side::BOTH.map(|side| player.owner(side).read().session.event());
+        let before = events(self);
+
+        self.next_due();
+        if events(self) == before && !self.is_seeking() {
+            self.seek_time(self.until_ms());
+        }
+    }
+
+    /// Like [`Self::seek_time`], without an animation of the way.
+    pub(crate) fn jump_to(&mut self, at_ms: Ms) {
+        self.seek_time(at_ms);
+        self.end_animation();
+    }
+
     /// Pauses and seeks to a time.
     pub fn seek_time(&mut self, at_ms: Ms) {
-        self.clock.set_playing(false);
+        self.pause();
         let at_ms = at_ms.clamp(0, self.until_ms());
-        self.clock.set_now(at_ms as f64);
+        self.set_now(at_ms);
         self.start_seek(Seek::to_time(at_ms), SeekKind::Time);
     }
 
@@ -101,7 +174,7 @@ impl Playback {
 
     /// Pauses and seeks to an event of one run.
     pub fn seek_event(&mut self, side: Side, event: u32) {
-        self.clock.set_playing(false);
+        self.pause();
         self.start_seek(Seek::to_event(side, event), SeekKind::Event);
     }
 

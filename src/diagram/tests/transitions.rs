@@ -4,24 +4,26 @@ use std::rc::Rc;
 
 use lockstep_sim::base::ids::{ClientId, MsgId};
 
-use super::Film;
 use crate::diagram::layout::{Anchor, Area as _, Picture};
 use crate::diagram::motion::{Continuity, Drawing, ViewConditions};
 use crate::diagram::tests::{one_queue, VIEWPORTS};
+use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 
 const CONSUMER: Anchor = Anchor::Consumer(ClientId(0));
 
 /// Returns a consumer that is processing A1, closed and open.
 fn drawings() -> [Rc<Drawing>; 2] {
-    let mut player = one_queue("consumer c1 in g\nat 0 g handles in 2s\nat 3s p1 sends A1 A2\n");
-    let mut film = Film::new(&mut player, (Stop::Outcome, 0), (Stop::Outcome, 4_000), None);
-    film.seek(4_000);
-
-    let mut open = film.cue.clone();
+    let mut fixture = one_queue("consumer c1 in g\nat 0 g handles in 2s\nat 3s p1 sends A1 A2\n");
+    let (_, closed) = fixture.scene((Stop::Outcome, 4_000), Locale::En);
+    let mut open = closed.clone();
     open.look_inside("c1".into());
-    [&film.cue, &open].map(|cue| {
-        Rc::new(Drawing::still(&film.source(film.player.session.world(), 4_000, cue), VIEWPORTS[0]))
+
+    let world = fixture.session.world();
+    [&closed, &open].map(|cue| {
+        fixture.with_source(world, cue, (0, None), 4_000, Locale::En, |source| {
+            Rc::new(Drawing::still(source, VIEWPORTS[0]))
+        })
     })
 }
 

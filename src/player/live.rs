@@ -1,13 +1,17 @@
 //! The playground at normal speed without traffic, where whatever happens plays as a passage.
 
+use std::ops::Range;
+
 use lockstep_sim::base::ids::Ms;
 
 use super::passage::{End, Playing};
-use super::Playback;
-use crate::platform::real_time;
+use super::{Pacing, Player};
 use crate::state::clock::LONGEST_FRAME_MS;
 use crate::state::motion::{Interest, Moment, Playhead, Upcoming};
-use crate::state::slice::{Slice, FIRST_SLICE_MS};
+use crate::state::slice::FIRST_SLICE_MS;
+
+/// Without a passage, a skip stops this long before the change, so that the user sees it.
+const LEAD_IN_MS: Ms = 400;
 
 /// The time between two passages.
 #[derive(Clone, Copy, Default)]
@@ -19,32 +23,35 @@ pub(super) struct Gap {
 }
 
 /// The picture at the time of a request.
-pub(in crate::app) struct Interruption {
+pub(super) struct Interruption {
     moment: Moment,
     playhead: Option<Playhead>,
 }
 
-impl Playback {
-    /// Whether the playground plays in passages.
-    pub(super) fn is_live(&self) -> bool {
-        self.has_controls()
-            && !self.has_traffic
-            && self.clock.speed() == 1.0
-            && !self.is_seeking()
-            && self.core.read().trail().allows_passage()
+impl Player {
+    /// Fast-forwards to a time, and plays on. Returns the time that is passed over.
+    pub(crate) fn skip_to(&mut self, until_ms: Ms) -> Range<Ms> {
+        let skipped = self.now()..(until_ms - LEAD_IN_MS).max(self.now());
+        let interruption = self.interrupt();
+        if !self.play_on(interruption, until_ms) {
+            self.seek_time(skipped.end);
+        }
+
+        self.resume();
+        skipped
     }
 
     /// Takes the current passage out of playback, for [`Self::play_on`].
-    pub(in crate::app) fn interrupt(&mut self) -> Interruption {
+    pub(super) fn interrupt(&mut self) -> Interruption {
         let playhead = self.passage.take().map(|playing| playing.playhead);
         Interruption { moment: self.moment(), playhead }
     }
 
     /// Plays from an interruption to at least `to_ms`. Returns false if no passage can show that.
-    pub(in crate::app) fn play_on(&mut self, from: Interruption, to_ms: Ms) -> bool {
-        self.clock.set_playing(true);
+    pub(super) fn play_on(&mut self, from: Interruption, to_ms: Ms) -> bool {
+        self.resume();
         self.restart_frame_time();
-        if self.is_live() {
+        if self.pacing() == Pacing::Live {
             self.look_ahead(&from, Some(to_ms));
         }
 
@@ -54,9 +61,15 @@ impl Playback {
         self.passage.is_some()
     }
 
+    /// Pauses while a card or a menu is open.
+    pub(crate) fn pause_at_rest(&mut self) {
+        self.pause();
+        self.settle();
+    }
+
     /// Lets the playground's picture come to rest at the end of the clock's millisecond, even in a
     /// pause. That is the state that cards and explanations describe.
-    pub(in crate::app) fn settle(&mut self) {
+    fn settle(&mut self) {
         let moment = self.moment();
         let has_controls = self.has_controls();
         if let Some(playing) =
@@ -76,12 +89,12 @@ impl Playback {
     /// Advances the playground's passage by one frame, or starts the next. Returns true if the stage has
     /// to be rendered.
     pub(super) fn animate_live(&mut self, passed_ms: f64) -> bool {
-        if !self.is_live() {
+        if self.pacing() != Pacing::Live {
             self.settle();
         }
 
         let moment = self.moment();
-        let is_playing = self.clock.playing() && self.is_live();
+        let is_playing = self.clock.playing() && self.pacing() == Pacing::Live;
         let Some(Playing { playhead, end }) = &mut self.passage else {
             if is_playing && !self.gap.is_busy && self.now() <= self.gap.until_ms {
                 self.core.write().show_present();
@@ -106,7 +119,7 @@ impl Playback {
     }
 
     fn look_ahead(&mut self, from: &Interruption, to_ms: Option<Ms>) {
-        let slice = Slice::new(real_time::now_ms, FIRST_SLICE_MS);
+        let slice = self.slice(FIRST_SLICE_MS);
         let run = self.core.read();
         let interest = Interest::live(run.trail().open_consumer.get());
         let upcoming =
