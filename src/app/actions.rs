@@ -14,6 +14,7 @@ use super::Root;
 pub use crate::player::EditedSource;
 use crate::state::actions::{ActionMenu, LastAction, MenuKind};
 use crate::state::msg::Msg;
+use crate::state::selected_violation::SelectedViolation;
 
 impl Root {
     /// Injects commands into a run and updates the URL.
@@ -48,13 +49,12 @@ impl Root {
     /// Deselects a violation that lies in the future, because it may not recur in the changed run.
     fn clear_future_violation(&mut self, side: Side) {
         let event = self.play.handle(side).read().session.event();
-        let stays =
-            |told: &Rc<crate::state::selected_violation::SelectedViolation>| told.event() <= event;
+        let stays = |violation: &Rc<SelectedViolation>| violation.event() <= event;
         match (side, &mut self.comparison) {
             (Side::Second, Some(comparison)) => {
                 comparison.told = comparison.told.take().filter(stays)
             }
-            _ => self.state.told = self.state.told.take().filter(stays),
+            _ => self.state.violation = self.state.violation.take().filter(stays),
         }
     }
 
@@ -62,7 +62,7 @@ impl Root {
     pub(super) fn set_action_menu(&mut self, menu: Option<ActionMenu>) {
         let menu = menu.map(|menu| self.target_selection(menu));
         self.pause_while(menu.is_some());
-        self.state.hands = menu;
+        self.state.action_menu = menu;
     }
 
     /// Pauses when something opens, and resumes when it closes if the run was playing.

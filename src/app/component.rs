@@ -75,8 +75,8 @@ pub(super) struct Root {
     /// The frame that the stage renders.
     pub(super) frame: Rc<Frame>,
     /// The throttled frame that all other components render; lags behind `frame` during playback.
-    calm: Rc<Frame>,
-    /// Whether `calm` describes the session's current position.
+    throttled: Rc<Frame>,
+    /// Whether `throttled` describes the session's current position.
     panels_current: bool,
     pub(super) began_with_welcome: bool,
     pub(super) schedule: RenderSchedule,
@@ -163,7 +163,7 @@ impl Component for Root {
         let frame = frame(&play, &state, settings, 1, None);
         let mut root = Self {
             focus,
-            calm: Rc::clone(&frame),
+            throttled: Rc::clone(&frame),
             panels_current: true,
             began_with_welcome,
             frame,
@@ -220,7 +220,7 @@ impl Component for Root {
             if was_open && !self.state.panel_open {
                 focus::leave_panel();
             }
-            match walks && !self.play.is_playing() && self.calm.is_past_of(&self.frame) {
+            match walks && !self.play.is_playing() && self.throttled.is_past_of(&self.frame) {
                 true => self.schedule.hurry(),
                 false => self.refresh_throttled(),
             }
@@ -236,9 +236,9 @@ impl Component for Root {
             <ContextProvider<Teaching> context={teaching}>
             <ContextProvider<FocusView> context={self.focus.shared.clone()}>
                 { page }
-                <>{ self.chunk.code.map(|code| (code.teaching)(self, &self.calm)) }</>
+                <>{ self.chunk.code.map(|code| (code.teaching)(self, &self.throttled)) }</>
                 { self.chunk_indicator() }
-                <PageWarning locale={self.calm.locale} is_hidden={self.calm.presenting} />
+                <PageWarning locale={self.throttled.locale} is_hidden={self.throttled.presenting} />
             </ContextProvider<FocusView>>
             </ContextProvider<Teaching>>
         }
@@ -306,7 +306,7 @@ impl Root {
             return Html::default();
         }
 
-        let frame = &self.calm;
+        let frame = &self.throttled;
         let page = self.embed_view(frame).or_else(|| self.course_page(frame, teaching));
         page.unwrap_or_else(|| self.run_page(frame, teaching))
     }
@@ -339,7 +339,7 @@ impl Root {
         } else {
             self.schedule.turn(real_ms, changes.has_run_events)
         };
-        let mut is_calm_due = turn != RenderScope::Stage;
+        let mut is_throttled_due = turn != RenderScope::Stage;
         match turn {
             // Painting the clock would take time from a seek.
             RenderScope::Paint if self.play.is_seeking() => return false,
@@ -351,11 +351,11 @@ impl Root {
             RenderScope::Stage | RenderScope::All => {
                 // A wave changes the picture, but not the position that the panels describe.
                 let was_current = self.panels_current && !playing;
-                is_calm_due |= self.rebuild_frame();
+                is_throttled_due |= self.rebuild_frame();
                 self.panels_current = was_current;
             }
         }
-        if is_calm_due {
+        if is_throttled_due {
             self.refresh_throttled();
             if !playing {
                 // The step may have removed the focused element.
@@ -368,7 +368,7 @@ impl Root {
     /// Brings the throttled frame up to date with the stage's frame.
     fn refresh_throttled(&mut self) {
         self.schedule.caught_up(self.real_ms);
-        self.calm = Rc::clone(&self.frame);
+        self.throttled = Rc::clone(&self.frame);
         self.panels_current = true;
     }
 

@@ -70,7 +70,8 @@ impl Root {
         super::focus_view::follow_course();
         let state = &mut self.state;
         (state.picker_open, state.help_open, state.compare_open) = (false, false, false);
-        (state.tab, state.notice, state.hands, state.selection) = (Tab::Lesson, None, None, None);
+        (state.tab, state.notice, state.action_menu, state.selection) =
+            (Tab::Lesson, None, None, None);
         (self.course.is_open, self.course.focuses_search) = (true, false);
         self.fetch_suggested(true);
     }

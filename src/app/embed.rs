@@ -18,7 +18,7 @@ use crate::ui::token::Patterns;
 
 impl Root {
     /// Renders the player, or returns `None` outside embed mode.
-    pub(super) fn embed_view(&self, calm: &Rc<Frame>) -> Option<Html> {
+    pub(super) fn embed_view(&self, throttled: &Rc<Frame>) -> Option<Html> {
         if !is_embedded() || self.play.is_playground() {
             return None;
         }
@@ -26,11 +26,11 @@ impl Root {
         let run = Some(self.play.run_number()).filter(|run| *run > 1);
         let page = format!("{}{}", page_url(), Link::written());
         Some(html! {
-            <ContextProvider<Locale> context={calm.locale}>
+            <ContextProvider<Locale> context={throttled.locale}>
             <ContextProvider<Painter> context={self.painter.clone()}>
                 <Patterns />
                 <SpeedOption {run} on={self.on.clone()} />
-                <Player frame={self.frame.clone()} calm={calm.clone()} {run} {page} on={self.on.clone()} on_second={self.on_second.clone()} />
+                <Player frame={self.frame.clone()} throttled={throttled.clone()} {run} {page} on={self.on.clone()} on_second={self.on_second.clone()} />
                 <>{ self.progress_view() }</>
             </ContextProvider<Painter>>
             </ContextProvider<Locale>>

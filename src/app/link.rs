@@ -66,7 +66,7 @@ pub enum Entry {
 pub(super) const MAX_FRAGMENT_LEN: usize = 32 * 1024;
 
 /// History state that marks a URL whose time this page wrote. External links have no state.
-const STOOD: &str = "stood";
+const OWN_ENTRY: &str = "stood";
 
 const COURSE: &str = "course";
 const SUMMARY: &str = "summary";
@@ -87,10 +87,10 @@ impl Link {
         let state = window.history().ok()?.state().ok()?.as_string();
         if !hash.starts_with("#k=") {
             let link = Self::parse(&hash)?;
-            return Some(if state.is_some() { link.stood() } else { link });
+            return Some(if state.is_some() { link.revisited() } else { link });
         }
         let elsewhere = Self { what: What::Elsewhere, at: None, with: None };
-        Some(state.and_then(|state| Self::parse(&state)).map_or(elsewhere, Self::stood))
+        Some(state.and_then(|state| Self::parse(&state)).map_or(elsewhere, Self::revisited))
     }
 
     /// Parses the link of an embedded player, which starts paused and has no other scenario to
@@ -101,7 +101,7 @@ impl Link {
     }
 
     /// Marks the start time as one that this page saved, so that the lesson state is restored too.
-    fn stood(self) -> Self {
+    fn revisited(self) -> Self {
         let at = self.at.map(|at| match at {
             Start::Instant(at_ms) => Start::Stood(at_ms),
             at => at,
@@ -233,7 +233,7 @@ impl Link {
             written.ends_with(view) && was_workbench == view.contains(WORKBENCH_PARAMETER)
         };
 
-        if Self::of_page() != Some(self.clone().stood())
+        if Self::of_page() != Some(self.clone().revisited())
             || was_playground != is_playground
             || !is_same_view
         {
@@ -315,7 +315,7 @@ pub(super) fn write(entry: Entry, link: &str) {
         let view = if link.ends_with(PLAYGROUND_PARAMETER) { PLAYGROUND_PARAMETER } else { "" };
         (JsValue::from_str(link), format!("#k={:016x}{view}", StableHasher::of(&link)))
     } else if link.contains("&t=") {
-        (JsValue::from_str(STOOD), format!("#{link}"))
+        (JsValue::from_str(OWN_ENTRY), format!("#{link}"))
     } else {
         (JsValue::NULL, format!("#{link}"))
     };

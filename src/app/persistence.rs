@@ -103,12 +103,12 @@ impl Root {
             let (on, address) = (self.on.clone(), Link::written());
             // The URL changes before `hashchange` fires; do not overwrite a link that is about to
             // open.
-            let stood = move || {
+            let save_position = move || {
                 if Link::written() == address {
                     on.emit(Msg::Stood);
                 }
             };
-            self.persistence.follows = paused.then(|| Timeout::new(URL_DEBOUNCE_MS, stood));
+            self.persistence.follows = paused.then(|| Timeout::new(URL_DEBOUNCE_MS, save_position));
             self.persistence.place = place;
         }
     }

@@ -43,11 +43,11 @@ pub enum RenderScope {
 #[derive(Clone, Copy, Debug)]
 pub struct RenderSchedule {
     stage_ms: f64,
-    calm_ms: f64,
+    rest_ms: f64,
     /// Frames since the last stage render.
     between: u8,
     /// Frames since the last render of the rest of the page.
-    since_calm: u8,
+    since_rest: u8,
     /// Whether the stage has no moving tokens.
     steady: bool,
     /// Whether tokens are travelling, so that the rest of the stage does not change.
@@ -66,9 +66,9 @@ impl Default for RenderSchedule {
     fn default() -> Self {
         Self {
             stage_ms: f64::MIN,
-            calm_ms: f64::MIN,
+            rest_ms: f64::MIN,
             between: BETWEEN,
-            since_calm: REST_FRAMES,
+            since_rest: REST_FRAMES,
             steady: false,
             travelling: false,
             held: false,
@@ -94,9 +94,9 @@ impl RenderSchedule {
             return RenderScope::Stage;
         }
         self.between = self.between.saturating_add(1);
-        self.since_calm = self.since_calm.saturating_add(1);
-        let has_room = !(self.travelling || self.steady) || self.since_calm >= REST_FRAMES;
-        if self.behind && has_room && real_ms - self.calm_ms >= REST_MS {
+        self.since_rest = self.since_rest.saturating_add(1);
+        let has_room = !(self.travelling || self.steady) || self.since_rest >= REST_FRAMES;
+        if self.behind && has_room && real_ms - self.rest_ms >= REST_MS {
             return RenderScope::Calm;
         }
         RenderScope::Paint
@@ -135,15 +135,15 @@ impl RenderSchedule {
     /// Schedules the rest of the page right after a step: the next frame displays the stage, and
     /// the one after it renders the rest.
     pub fn hurry(&mut self) {
-        (self.calm_ms, self.since_calm) = (f64::MIN, REST_FRAMES);
+        (self.rest_ms, self.since_rest) = (f64::MIN, REST_FRAMES);
         self.held = true;
     }
 
     /// Schedules the rest of the page for the next frame that does not render the stage.
     #[cfg(any(target_arch = "wasm32", test))]
     pub(crate) fn request_rest(&mut self) {
-        self.calm_ms = f64::MIN;
-        self.since_calm = REST_FRAMES;
+        self.rest_ms = f64::MIN;
+        self.since_rest = REST_FRAMES;
         self.behind = true;
     }
 
@@ -154,7 +154,7 @@ impl RenderSchedule {
 
     /// Records that the rest of the page has caught up with the stage.
     pub fn caught_up(&mut self, real_ms: f64) {
-        (self.calm_ms, self.since_calm) = (real_ms, 0);
+        (self.rest_ms, self.since_rest) = (real_ms, 0);
         self.only_pictures_ms = None;
         self.behind = false;
     }
@@ -286,8 +286,8 @@ mod tests {
             }
             turn
         };
-        let calm = (0..60).map(&mut drag).filter(|turn| *turn == RenderScope::Calm).count();
-        assert!((5..=7).contains(&calm), "{calm}");
+        let rests = (0..60).map(&mut drag).filter(|turn| *turn == RenderScope::Calm).count();
+        assert!((5..=7).contains(&rests), "{rests}");
     }
 
     #[test]

@@ -66,7 +66,7 @@ impl Root {
             Msg::SetStop(stop) => play.set_stop(stop),
             // The menu has actions that a challenge does not allow.
             Msg::Hands(Some(_)) if self.shows_playground() && self.is_challenge() => {}
-            Msg::Hands(hands) => self.set_action_menu(hands),
+            Msg::Hands(menu) => self.set_action_menu(menu),
             Msg::OpenScenario(id) => {
                 (self.state.picker_open, self.state.tab) = (false, Tab::Lesson);
                 self.save_position();
@@ -111,7 +111,7 @@ impl Root {
                     self.pause_while(subject.is_some());
                 }
                 // A selection replaces the violation shown in the panel.
-                (self.state.selection, self.state.told) = (subject, None);
+                (self.state.selection, self.state.violation) = (subject, None);
                 if let Some(comparison) = &mut self.comparison {
                     comparison.selection = comparison.select(Side::First, subject);
                 }
@@ -306,12 +306,12 @@ impl Root {
         self.course.is_open = false;
         self.state.previous_text = Some(self.play.text());
         self.state.selection = None;
-        self.state.told = None;
+        self.state.violation = None;
         (self.state.hover, self.state.lit) = (None, Rc::default());
         (self.state.group, self.state.topic) = (0, None);
         self.state.notice = None;
         self.state.offered = None;
-        (self.state.done, self.state.zoom, self.state.hands) = (None, None, None);
+        (self.state.done, self.state.zoom, self.state.action_menu) = (None, None, None);
         self.state.goes_on = false;
         self.comparison = None;
         self.play.open(Rc::new(scenario));

@@ -28,7 +28,7 @@ pub(super) struct ViewState {
     pub seeks_divergence: bool,
     pub selection: Option<Subject>,
     /// The violation that the panel explains.
-    pub told: Option<Rc<SelectedViolation>>,
+    pub violation: Option<Rc<SelectedViolation>>,
     pub hover: Option<Subject>,
     pub lit: Rc<[Subject]>,
     /// Whether the last action was copying a link.
@@ -44,7 +44,7 @@ pub(super) struct ViewState {
     /// Whether the current beat switched the stage to another consumer group.
     pub turned: bool,
     /// The open action menu.
-    pub hands: Option<ActionMenu>,
+    pub action_menu: Option<ActionMenu>,
     /// Whether playback resumes when the action menu closes.
     pub goes_on: bool,
     /// The last manual action, until its note is dismissed.
@@ -67,7 +67,7 @@ impl ViewState {
             Msg::Light(subjects) => (self.hover, self.lit) = (subjects.first().copied(), subjects),
             Msg::Resized(width, height) => self.size = (width, height),
             Msg::SetStep(step) => self.step = step,
-            Msg::Select(subject) => (self.selection, self.told) = (subject, None),
+            Msg::Select(subject) => (self.selection, self.violation) = (subject, None),
             Msg::OpenTab(tab) => {
                 self.tab = tab;
                 self.panel_open = true;

@@ -143,7 +143,7 @@ pub(crate) mod stage {
     pub fn Stage(Props { frame, calm, on }: &Props) -> Html {
         let content = html! {
             <div class="stage">
-                <Diagram frame={frame.clone()} calm={calm.clone()} stop={view_of(frame, on).stop} {on} />
+                <Diagram frame={frame.clone()} throttled={calm.clone()} stop={view_of(frame, on).stop} {on} />
                 if frame.side.is_none() { <narration::Narration frame={calm.clone()} {on} /> }
             </div>
         };

@@ -73,7 +73,7 @@ pub(crate) enum Part<'a> {
     /// The guarantees in the header of the player.
     Verdicts,
     Comparison {
-        calm: Rc<Frame>,
+        throttled: Rc<Frame>,
         on_second: Callback<Msg>,
     },
 }
@@ -175,8 +175,8 @@ fn render(part: Part<'_>, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
         Part::SlidePicker => html! { <SlidePicker locale={frame.locale} /> },
         Part::Share { key, shared } => html! { <ShareCard {key} {shared} locale={frame.locale} /> },
         Part::Verdicts => html! { <Verdicts {frame} {on} /> },
-        Part::Comparison { calm, on_second } => html! {
-            if let Some(pair) = calm.pair.clone() { <ComparisonView {frame} {calm} {pair} {on} {on_second} /> }
+        Part::Comparison { throttled, on_second } => html! {
+            if let Some(pair) = throttled.pair.clone() { <ComparisonView {frame} calm={throttled} {pair} {on} {on_second} /> }
         },
     }
 }

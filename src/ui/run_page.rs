@@ -24,7 +24,7 @@ use crate::ui::page_header::title;
 pub(crate) struct Props {
     pub frame: Rc<Frame>,
     /// The throttled frame, for text.
-    pub calm: Rc<Frame>,
+    pub throttled: Rc<Frame>,
     pub on: Callback<Msg>,
     /// Addresses the second run of a comparison.
     pub on_second: Callback<Msg>,
@@ -45,7 +45,7 @@ pub(crate) struct Parts {
 
 #[component]
 pub(crate) fn RunPage(props: &Props) -> Html {
-    let Props { frame, calm, on, on_second } = props;
+    let Props { frame, throttled, on, on_second } = props;
     let view = use_focus_view();
     let shows_results = use_setup().shows_results && view.is_workbench;
 
@@ -54,14 +54,14 @@ pub(crate) fn RunPage(props: &Props) -> Html {
     let Parts { mut class, top, stop, heading, playground, overlay, footer } =
         of_playground.unwrap_or_else(|| lesson::parts(props, &view));
 
-    let shows_code = use_has_code(calm) && view.shows_code;
+    let shows_code = use_has_code(throttled) && view.shows_code;
     class.push(classes!(
         "focus-view",
-        calm.presenting.then_some("is-slide"),
+        throttled.presenting.then_some("is-slide"),
         view.is_workbench.then_some("workbench"),
-        calm.panel_open.then_some("panel-open"),
-        calm.panel_full.then_some("panel-full"),
-        calm.pair.is_some().then_some("is-pair"),
+        throttled.panel_open.then_some("panel-open"),
+        throttled.panel_full.then_some("panel-full"),
+        throttled.pair.is_some().then_some("is-pair"),
         shows_results.then_some("shows-results"),
         shows_code.then_some("with-code"),
     ));
@@ -71,22 +71,22 @@ pub(crate) fn RunPage(props: &Props) -> Html {
             <key={format!("{key}-top")}>{ top }</>
             <main key="stage" class="stage-region" id="stage" tabindex="-1" inert={shows_results}>
                 <div key="picture" class="stage-body">
-                    if calm.pair.is_some() {
-                        { lazy(Part::Comparison { calm: calm.clone(), on_second: on_second.clone() }, frame, on) }
+                    if throttled.pair.is_some() {
+                        { lazy(Part::Comparison { throttled: throttled.clone(), on_second: on_second.clone() }, frame, on) }
                     } else {
-                        <h1 key="title" class="visually-hidden" hidden={calm.is_welcome()}>{ title(calm) }</h1>
-                        <Diagram {key} frame={frame.clone()} calm={calm.clone()} {stop} {heading} {playground} on={on.clone()} />
+                        <h1 key="title" class="visually-hidden" hidden={throttled.is_welcome()}>{ title(throttled) }</h1>
+                        <Diagram {key} frame={frame.clone()} throttled={throttled.clone()} {stop} {heading} {playground} on={on.clone()} />
                     }
                 </div>
                 <div {key}>{ overlay }</div>
-                { notice(calm, on) }
-                <div key="end">{ lazy(Part::RunEnd, calm, on) }</div>
+                { notice(throttled, on) }
+                <div key="end">{ lazy(Part::RunEnd, throttled, on) }</div>
             </main>
             <key="code">if shows_code { { lazy(Part::Code, frame, on) } }</>
-            <div key="workbench" class="workbench-parts">if view.is_workbench { { lazy(Part::Workbench(on_second), calm, on) } }</div>
+            <div key="workbench" class="workbench-parts">if view.is_workbench { { lazy(Part::Workbench(on_second), throttled, on) } }</div>
             <key={format!("{key}-footer")}>{ footer }</>
             <Keys key="keys" frame={frame.clone()} on={on.clone()} />
-            <key="dialogs">{ lazy(Part::Dialogs(on_second), calm, on) }</>
+            <key="dialogs">{ lazy(Part::Dialogs(on_second), throttled, on) }</>
         </div>
     }
 }

@@ -125,16 +125,16 @@ impl Root {
         if self.wait_for_seek(&addressed(side, Msg::Tell(*breach))) {
             return true;
         }
-        let told = SelectedViolation::of(&self.play.handle(side).read(), breach).map(Rc::new);
+        let violation = SelectedViolation::of(&self.play.handle(side).read(), breach).map(Rc::new);
         // Switch the stage to the violation's consumer group.
         let group = breach.group.map(|group| group.index());
         match (side, &mut self.comparison) {
             (Side::Second, Some(comparison)) => {
-                (comparison.told, comparison.focus) = (told, Side::Second);
+                (comparison.told, comparison.focus) = (violation, Side::Second);
                 (comparison.group, comparison.topic) = (group.unwrap_or(comparison.group), None);
             }
             (_, comparison) => {
-                self.state.told = told;
+                self.state.violation = violation;
                 (self.state.group, self.state.topic) = (group.unwrap_or(self.state.group), None);
                 if let Some(comparison) = comparison {
                     comparison.focus = Side::First;
@@ -150,7 +150,7 @@ impl Root {
         match msg {
             Msg::Select(subject) => {
                 self.state.selection = comparison.select(Side::Second, subject);
-                self.state.told = None;
+                self.state.violation = None;
                 comparison.selection = subject;
             }
             Msg::Tell(breach) => return self.explain_violation(Side::Second, &breach),
@@ -175,8 +175,8 @@ impl Root {
             Msg::Do(commands) => self.run_manual_action(Side::Second, &commands),
             Msg::TakeBack => self.undo(Side::Second),
             Msg::Zoom(subject) => self.zoom(Side::Second, subject),
-            Msg::Hands(hands) => {
-                self.set_action_menu(hands.map(|hands| ActionMenu { side: Side::Second, ..hands }))
+            Msg::Hands(menu) => {
+                self.set_action_menu(menu.map(|menu| ActionMenu { side: Side::Second, ..menu }))
             }
             msg => return self.act(msg),
         }

@@ -197,19 +197,19 @@ impl Root {
     }
 
     /// Renders the page of the open run.
-    pub(super) fn run_page(&self, calm: &Rc<Frame>, teaching: &Teaching) -> Html {
+    pub(super) fn run_page(&self, throttled: &Rc<Frame>, teaching: &Teaching) -> Html {
         let slide = teaching.position.as_ref().map(|position| position.name());
         let code = self.chunk.code.filter(|_| self.focus.shared.is_playground);
         let playground = code.and_then(|code| (code.playground_context)(self));
 
         html! {
-            <ContextProvider<Locale> context={calm.locale}>
+            <ContextProvider<Locale> context={throttled.locale}>
             <ContextProvider<Painter> context={self.painter.clone()}>
             <ContextProvider<Setup> context={self.setup_context()}>
                 <Patterns />
                 <div key="focus" class="focus-shell" data-slide={slide} inert={teaching.handout.is_some()}>
                     <ContextProvider<Option<Playground>> key="page" context={playground}>
-                        <RunPage frame={self.frame.clone()} calm={calm.clone()} on={self.on.clone()} on_second={self.on_second.clone()} />
+                        <RunPage frame={self.frame.clone()} throttled={throttled.clone()} on={self.on.clone()} on_second={self.on_second.clone()} />
                     </ContextProvider<Option<Playground>>>
                     { self.progress_view() }
                     { self.share_view() }

@@ -188,7 +188,7 @@ impl Root {
         }
         self.close_step_view();
         self.step_views = StepViews::default();
-        (self.state.selection, self.state.told) = (None, None);
+        (self.state.selection, self.state.violation) = (None, None);
         // Only the way from the slide before is animated, however fast the presenter clicks.
         self.play.end_animation();
         if is_animated && slide.at_ms > self.play.now() && !slide.kind.is_closing() {

@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
-#[cfg(not(target_arch = "wasm32"))]
-mod calm;
 mod causes;
 #[cfg(not(target_arch = "wasm32"))]
 mod clearance;
@@ -16,6 +14,8 @@ pub(crate) mod generated;
 mod geometry;
 #[cfg(not(target_arch = "wasm32"))]
 mod inside;
+#[cfg(not(target_arch = "wasm32"))]
+mod one_scene;
 mod passing;
 mod playground;
 mod rows;

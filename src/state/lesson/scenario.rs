@@ -279,9 +279,11 @@ mod tests {
                 continue;
             }
             let text = std::fs::read_to_string(&path).unwrap();
-            let told = |line: &&str| is_told(line);
-            let rest: String =
-                text.lines().filter(|line| !told(line)).map(|line| format!("{line}\n")).collect();
+            let rest: String = text
+                .lines()
+                .filter(|line| !is_told(line))
+                .map(|line| format!("{line}\n"))
+                .collect();
             let (whole, rest) =
                 (lockstep_scenario::load(&text).unwrap(), lockstep_scenario::load(&rest).unwrap());
             assert!(rest.beats.is_empty() && rest.goals.is_empty() && rest.asks.is_empty());

@@ -54,7 +54,7 @@ pub(super) fn ContinueCard(Props { frame, lessons, on }: &Props) -> Html {
             </div>
             <div class="course-preview" inert=true>
                 if *frame.scenario.id == *lesson.id {
-                    <Diagram frame={frame.clone()} calm={frame.clone()} {stop} on={on.clone()} />
+                    <Diagram frame={frame.clone()} throttled={frame.clone()} {stop} on={on.clone()} />
                 }
             </div>
         </section>

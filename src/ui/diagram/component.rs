@@ -42,7 +42,7 @@ const MARGIN_SCREENS: f64 = 0.2;
 pub(crate) struct Props {
     pub frame: Rc<Frame>,
     /// The throttled frame, for text.
-    pub calm: Rc<Frame>,
+    pub throttled: Rc<Frame>,
     /// The stop that the caption shows.
     pub stop: Stop,
     /// The stop that playback is heading for, if it is on its way.
@@ -58,7 +58,7 @@ pub(crate) struct Props {
 /// The diagram, with its text alternative and the details of the selection.
 #[component]
 pub(crate) fn Diagram(
-    Props { frame, calm, stop, heading, playground, onscroll, on }: &Props,
+    Props { frame, throttled, stop, heading, playground, onscroll, on }: &Props,
 ) -> Html {
     let view = use_focus_view();
     let is_workbench = view.is_workbench;
@@ -83,7 +83,7 @@ pub(crate) fn Diagram(
     let topic = topic(frame);
 
     let side = frame.side;
-    let entity = calm.selection.map(ActionTarget::Subject);
+    let entity = throttled.selection.map(ActionTarget::Subject);
     let clicked = view.card.filter(|(_, own)| *own == side).map(|(target, _)| target);
     let selection = entity.or(clicked.filter(|target| !matches!(target, ActionTarget::Subject(_))));
     // The workbench also selects from its timeline and its panel, where a card would be in the way.
@@ -231,7 +231,8 @@ pub(crate) fn Diagram(
     };
     let expand = use_memo(*expansions, |count| set_expansions(count + 1));
     // Without controls, a render of the text leaves the picture alone.
-    let inputs = (!shown.slots().is_empty()).then(|| (calm.clone(), metrics, expand, on.clone()));
+    let inputs =
+        (!shown.slots().is_empty()).then(|| (throttled.clone(), metrics, expand, on.clone()));
     let controls = use_callback(inputs, |slots, inputs| {
         let Some((frame, metrics, expand, on)) = inputs else { return Html::default() };
         let props = ControlsProps {
@@ -305,8 +306,8 @@ pub(crate) fn Diagram(
                     </svg>
                 </div>
             </div>
-            <div key="overlay">{ lazy(Part::Overlay(overlay), calm, on) }</div>
-            <div key="list">{ lazy(Part::DiagramList(scene), calm, on) }</div>
+            <div key="overlay">{ lazy(Part::Overlay(overlay), throttled, on) }</div>
+            <div key="list">{ lazy(Part::DiagramList(scene), throttled, on) }</div>
         </div>
     }
 }

@@ -25,7 +25,7 @@ use controls::Controls;
 pub(crate) struct Props {
     pub frame: Rc<Frame>,
     /// The throttled frame, for text.
-    pub calm: Rc<Frame>,
+    pub throttled: Rc<Frame>,
     /// The run counter; `None` until the linked scenario has opened.
     pub run: Option<u32>,
     /// URL of the same link in the full page.
@@ -37,36 +37,36 @@ pub(crate) struct Props {
 /// The player.
 #[component]
 pub(crate) fn Player(props: &Props) -> Html {
-    let Props { frame, calm, run, page, on, on_second } = props;
+    let Props { frame, throttled, run, page, on, on_second } = props;
     let (on, on_second) = (use_without_panels(on), use_without_panels(on_second));
     use_effect_with((*run, on.clone()), |(run, on)| {
         if run.is_some() && option("autoplay").is_some() && !prefers_reduced_motion() {
             on.emit(Msg::Play);
         }
     });
-    let texts = EmbedText(calm.locale);
-    let title = match calm.scenario.title(calm.locale) {
+    let texts = EmbedText(throttled.locale);
+    let title = match throttled.scenario.title(throttled.locale) {
         _ if run.is_none() => "",
-        "" => PanelText(calm.locale).own_text(),
+        "" => PanelText(throttled.locale).own_text(),
         title => title,
     };
     let stage = run.map(|_| html! {
         <div class="embed-focus">
-            if calm.pair.is_some() {
-                { lazy(Part::Comparison { calm: calm.clone(), on_second }, frame, &on) }
+            if throttled.pair.is_some() {
+                { lazy(Part::Comparison { throttled: throttled.clone(), on_second }, frame, &on) }
             } else {
-                <Diagram frame={frame.clone()} calm={calm.clone()} stop={frame.beat.map_or(Stop::Outcome, Stop::Step)} on={on.clone()} />
+                <Diagram frame={frame.clone()} throttled={throttled.clone()} stop={frame.beat.map_or(Stop::Outcome, Stop::Step)} on={on.clone()} />
             }
             <>{ lazy(Part::MotionLine, frame, &on) }</>
-            { caption::caption(calm) }
+            { caption::caption(throttled) }
         </div>
     });
     html! {
         <div class={classes!("embed", run.is_none().then_some("is-empty"))}>
             <header class="embed-header">
                 <h1 title={title.to_owned()}>{ title }</h1>
-                if run.is_some() && calm.pair.is_none() {
-                    { lazy(Part::Verdicts, calm, &on) }
+                if run.is_some() && throttled.pair.is_none() {
+                    { lazy(Part::Verdicts, throttled, &on) }
                 }
                 <a class="link" href={page.clone()} target="_blank" rel="noopener" title={texts.open_page()} aria-label={texts.open_page()}>
                     <span>{ "Lockstep" }</span>{ icon(Icon::External) }
@@ -74,10 +74,10 @@ pub(crate) fn Player(props: &Props) -> Html {
             </header>
             <main class="stage-region" id="stage" tabindex="-1">
                 <key="stage">{ stage }</>
-                { error(calm, &on) }
+                { error(throttled, &on) }
             </main>
             if run.is_some() {
-                <Controls frame={calm.clone()} {on} />
+                <Controls frame={throttled.clone()} {on} />
             }
         </div>
     }

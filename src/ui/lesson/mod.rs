@@ -25,30 +25,30 @@ use crate::ui::lazy::{lazy, Part};
 use crate::ui::run_page::{Parts, Props};
 use crate::ui::welcome::welcome;
 
-pub(crate) fn parts(Props { frame, calm, on, on_second }: &Props, view: &FocusView) -> Parts {
-    let is_alone = calm.pair.is_none();
-    let has_chart = is_alone && view.is_chart_open(&calm.scenario) == Some(true);
+pub(crate) fn parts(Props { frame, throttled, on, on_second }: &Props, view: &FocusView) -> Parts {
+    let is_alone = throttled.pair.is_none();
+    let has_chart = is_alone && view.is_chart_open(&throttled.scenario) == Some(true);
 
     let top = html! {<>
-        <Header key="header" frame={calm.clone()} on={on.clone()} />
-        { welcome(calm, on) }
+        <Header key="header" frame={throttled.clone()} on={on.clone()} />
+        { welcome(throttled, on) }
     </>};
     let overlay = html! {<>
-        <key="advice">if view.stop == Stop::Takeaway { { lazy(Part::Takeaway, calm, on) } }</>
-        <key="done">{ lazy(Part::LastAction(on_second), calm, on) }</>
-        <key="presenter">if calm.presenting { { lazy(Part::Presenter, frame, on) } }</>
+        <key="advice">if view.stop == Stop::Takeaway { { lazy(Part::Takeaway, throttled, on) } }</>
+        <key="done">{ lazy(Part::LastAction(on_second), throttled, on) }</>
+        <key="presenter">if throttled.presenting { { lazy(Part::Presenter, frame, on) } }</>
     </>};
 
     Parts {
         class: classes!(
             has_chart.then_some("with-chart"),
-            calm.is_welcome().then_some("with-welcome")
+            throttled.is_welcome().then_some("with-welcome")
         ),
         top,
         stop: view.stop,
         heading: view.heading(),
         playground: None,
         overlay,
-        footer: html! { <Caption frame={calm.clone()} line={lazy(Part::MotionLine, frame, on)} on={on.clone()} /> },
+        footer: html! { <Caption frame={throttled.clone()} line={lazy(Part::MotionLine, frame, on)} on={on.clone()} /> },
     }
 }

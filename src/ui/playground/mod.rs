@@ -39,7 +39,7 @@ struct Props {
 }
 
 pub(crate) fn parts(page: &run_page::Props, playground: Playground) -> Parts {
-    let run_page::Props { frame, calm, on, .. } = page;
+    let run_page::Props { frame, throttled, on, .. } = page;
     let cue = PlaygroundCue {
         lesson_stop: playground.lesson_stop,
         ..PlaygroundCue::of(&playground.report)
@@ -47,18 +47,18 @@ pub(crate) fn parts(page: &run_page::Props, playground: Playground) -> Parts {
     let task = playground.task.map(|task| match task {
         // The key gives each challenge its own hints.
         Task::Challenge(challenge) => html! {
-            <task::ChallengeBar key={challenge.title.en.clone()} challenge={Rc::clone(&challenge)} frame={calm.clone()} on={on.clone()} />
+            <task::ChallengeBar key={challenge.title.en.clone()} challenge={Rc::clone(&challenge)} frame={throttled.clone()} on={on.clone()} />
         },
-        Task::Experiment(twist) => html! { <task::ExperimentBar {twist} frame={calm.clone()} on={on.clone()} /> },
+        Task::Experiment(twist) => html! { <task::ExperimentBar {twist} frame={throttled.clone()} on={on.clone()} /> },
     });
 
     let top = html! {<>
         <style key="style">{ STYLE }</style>
-        <header::Header key="header" frame={calm.clone()} on={on.clone()} />
-        <key="task">{ for task.or_else(|| questions::question_bar(calm)) }</>
-        <card::NodeButtons key="nodes" frame={calm.clone()} on={on.clone()} />
+        <header::Header key="header" frame={throttled.clone()} on={on.clone()} />
+        <key="task">{ for task.or_else(|| questions::question_bar(throttled)) }</>
+        <card::NodeButtons key="nodes" frame={throttled.clone()} on={on.clone()} />
     </>};
-    let overlay = html! { <notice::PlaygroundNotice frame={calm.clone()} on={on.clone()} /> };
+    let overlay = html! { <notice::PlaygroundNotice frame={throttled.clone()} on={on.clone()} /> };
 
     Parts {
         class: classes!("playground"),
@@ -67,7 +67,7 @@ pub(crate) fn parts(page: &run_page::Props, playground: Playground) -> Parts {
         heading: None,
         playground: Some(cue),
         overlay,
-        footer: html! { <footer::Footer frame={calm.clone()} has_sending={is_phone(frame)} on={on.clone()} /> },
+        footer: html! { <footer::Footer frame={throttled.clone()} has_sending={is_phone(frame)} on={on.clone()} /> },
     }
 }
 

@@ -45,7 +45,7 @@ impl PartialEq for Props {
 /// Two runs side by side.
 #[component]
 pub fn ComparisonView(props: &Props) -> Html {
-    let Props { frame, calm, pair, on, on_second } = props;
+    let Props { frame, calm: throttled, pair, on, on_second } = props;
     // A program may mount the view without the app.
     lazy::install();
 
@@ -54,8 +54,8 @@ pub fn ComparisonView(props: &Props) -> Html {
     let titles = titles(frame, pair);
     let onscroll = use_callback((), |event: Event, ()| scroll_both(&event));
     let run = |side: Side, title: &str| {
-        let (frame, calm, on) = match side {
-            Side::First => (frame, calm, on),
+        let (frame, throttled, on) = match side {
+            Side::First => (frame, throttled, on),
             Side::Second => (&moving.second, &pair.second, on_second),
         };
         let label = texts.run(side.index() + 1, &title.replace('`', ""));
@@ -64,9 +64,9 @@ pub fn ComparisonView(props: &Props) -> Html {
                 <header key="head" class="pair-head">
                     { sign(side) }
                     <h2 title={title.replace('`', "")}>{ prose(title) }</h2>
-                    { checked(calm, on) }
+                    { checked(throttled, on) }
                 </header>
-                <Diagram key="stage" frame={frame.clone()} calm={calm.clone()} stop={Stop::Outcome} onscroll={onscroll.clone()} on={on.clone()} />
+                <Diagram key="stage" frame={frame.clone()} throttled={throttled.clone()} stop={Stop::Outcome} onscroll={onscroll.clone()} on={on.clone()} />
             </section>
         }
     };
@@ -85,8 +85,8 @@ pub fn ComparisonView(props: &Props) -> Html {
                 }) }
             </div>
             { for Side::BOTH.into_iter().zip(&titles).map(|(side, title)| run(side, title)) }
-            <Summary key="told" frame={calm.clone()} calm={calm.clone()} pair={pair.clone()} on={on.clone()} on_second={on_second.clone()} />
-            <p key="step" class="visually-hidden" role="status">{ step(calm, pair) }</p>
+            <Summary key="summary" frame={throttled.clone()} calm={throttled.clone()} pair={pair.clone()} on={on.clone()} on_second={on_second.clone()} />
+            <p key="step" class="visually-hidden" role="status">{ step(throttled, pair) }</p>
         </div>
     }
 }

@@ -107,7 +107,7 @@ impl ChartRenderer<'_> {
     }
 
     /// Returns the intervals in which the top-ranked queue was stalled, and their label.
-    fn stood(&self) -> (Vec<(Ms, Ms)>, String) {
+    fn stalls(&self) -> (Vec<(Ms, Ms)>, String) {
         let first = self.view.ranked(selected_queue(self.frame)).first().copied();
         let lag = first.and_then(|place| self.view.lag.get(place));
         lag.map_or((Vec::new(), String::new()), |lag| {
@@ -126,7 +126,7 @@ impl ChartRenderer<'_> {
             let name = if place < 2 { lag.name.to_string() } else { String::new() };
             Line { pieces: vec![lag.points.clone()], rank: rank(place), name }
         });
-        let svg = self.over_time(drawn.collect(), false, self.stood());
+        let svg = self.over_time(drawn.collect(), false, self.stalls());
         let alt = ranked.first().map_or(String::new(), |queue| {
             let lag = &view.lag[*queue];
             texts.lag_alt(&lag.name, &number(lag.peak), &number(lag.now))
@@ -162,7 +162,7 @@ impl ChartRenderer<'_> {
             line(Rank::Second, "p95", &of(|q| q.p95)),
             line(Rank::First, "p50", &of(|q| q.p50)),
         ];
-        let svg = self.over_time(drawn, true, self.stood());
+        let svg = self.over_time(drawn, true, self.stalls());
         let last = view.latencies.iter().rev().find_map(|bucket| bucket.latency);
         let alt = last.map_or(texts.latency().to_owned(), |q| {
             texts.latency_alt(&left(q.p50.into()), &left(q.max.into()))
