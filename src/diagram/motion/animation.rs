@@ -211,7 +211,7 @@ impl Animation {
         // Its strip is still sliding if another message is in its place.
         let is_in_place =
             |item: &Item| item.message().is_some() && item.rect.contains(token.path[0]);
-        if origin.is_none() && progress == 0.0 && items.iter().any(is_in_place) {
+        if origin.is_none() && progress < SLIDE && items.iter().any(is_in_place) {
             token.rest = SLIDE;
             token.appears_at = Some(SLIDE);
         }
