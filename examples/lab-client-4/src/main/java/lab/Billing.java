@@ -1,5 +1,6 @@
 package lab;
 
+import static java.lang.System.Logger.Level.ERROR;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
@@ -10,6 +11,7 @@ import org.apache.rocketmq.common.message.MessageExt;
 
 /** The consumer. The type of its listener decides whether it keeps the order. */
 final class Billing {
+  private static final System.Logger LOG = System.getLogger(Billing.class.getName());
   private static final long SHUTDOWN_WAIT_MILLIS = 10_000;
 
   final DefaultMQPushConsumer consumer;
@@ -22,6 +24,7 @@ final class Billing {
         }
         return ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
       } catch (Exception e) {
+        LOG.log(ERROR, "Failed to process " + msgs.get(0).getMsgId(), e);
         return ConsumeConcurrentlyStatus.RECONSUME_LATER;
       }
     };

@@ -1,5 +1,6 @@
 package lab;
 
+import static java.lang.System.Logger.Level.ERROR;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -15,6 +16,8 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 
 /** The consumer. Its group's -o option in setup.sh decides whether it keeps the order. */
 final class Billing {
+  private static final System.Logger LOG = System.getLogger(Billing.class.getName());
+
   final PushConsumer consumer;
 
   Billing(String proxy) throws ClientException {
@@ -23,6 +26,7 @@ final class Billing {
         process(msg);
         return ConsumeResult.SUCCESS;
       } catch (Exception e) {
+        LOG.log(ERROR, "Failed to process " + msg.getMessageId(), e);
         return ConsumeResult.FAILURE;
       }
     };
@@ -40,6 +44,7 @@ final class Billing {
     Lesson.process(UTF_8.decode(msg.getBody()).toString());
   }
 
+  /** Waits for the pending receives and the running listener calls. */
   void stop() throws IOException {
     consumer.close();
   }

@@ -9,8 +9,12 @@ final class Client {
   static final Text ENDPOINT = new Text("proxy", "Proxy");
 
   static final Text FIX = new Text(
-      "Change -o false to -o true in setup.sh, as README.md shows, and run the lab again.",
-      "请按 README.md 的说明，把 setup.sh 中的 -o false 改为 -o true，然后再次运行。");
+      "Change -o false to -o true in setup.sh, as README.md shows, and run the lab again.%n"
+          + "With -Dcluster, run setup.sh first. If you have done both, run the lab once more:%n"
+          + "your proxy may have answered from its cache of the group's settings.",
+      "请按 README.md 的说明，把 setup.sh 中的 -o false 改为 -o true，然后再次运行。%n"
+          + "使用 -Dcluster 时，请先执行 setup.sh。如果这两步都已完成，请再运行一次：%n"
+          + "你的 Proxy 可能返回了缓存中的消费者组设置。");
 
   private Client() {}
 
