@@ -35,7 +35,7 @@ pub(crate) const CONDITIONS: [Condition; 6] = [
         name: ["Process one at a time", "逐条处理"],
         broken_by: ["A concurrent listener; returning while another thread does the work.", "并发监听器；把工作交给其他线程后立即返回。"],
         remoting: ["Register a `MessageListenerOrderly`.", "注册 `MessageListenerOrderly`。"],
-        grpc: ["Create the consumer group with `updateSubGroup -o true` (`consumeMessageOrderly`); the topic's `-o` is another setting. On an existing group, omitted options are reset. Process a batch in sequence.", "用 `updateSubGroup -o true`（`consumeMessageOrderly`）创建消费组；主题的 `-o` 是另一项设置。对已有消费组执行时，省略的选项会被重置。一批消息要依次处理。"],
+        grpc: ["Create the consumer group with `updateSubGroup -o true` (`consumeMessageOrderly`); the topic's `-o` is another setting. On an existing group, omitted options are reset. Process a batch in sequence, and stop at the first failure.", "用 `updateSubGroup -o true`（`consumeMessageOrderly`）创建消费组；主题的 `-o` 是另一项设置。对已有消费组执行时，省略的选项会被重置。一批消息要依次处理，遇到失败立即停止。"],
         lessons: &["C1", "3.3"],
     },
     Condition {
