@@ -17,6 +17,8 @@ const WARNING: &str = "\
 # and updateSubGroup resets every option that is omitted.";
 /// The first release with topic types, ordered groups and retry policies.
 const WITH_GRPC: Version = Version(5, 0, 0);
+/// The first release with `skipAccumulatedMessage`.
+const WITH_SKIP: Version = Version(4, 9, 3);
 
 /// Quotes a text for a POSIX shell if it has special characters.
 pub(super) fn word(text: &str) -> String {
@@ -93,6 +95,21 @@ pub(super) fn action(action: &Command) -> Option<String> {
     }
 }
 
+/// Whether a release has the [`action`] or the [`entry`] of a command.
+pub(super) fn exists_in(command: &Command, version: Version) -> bool {
+    match command {
+        Command::ResetOffset { target: ResetTarget::Latest, .. } => version >= WITH_SKIP,
+        Command::SetConstant { name, .. } => match name.as_str() {
+            "maxDelayTimeMills"
+            | "defaultInvisibleTimeMills"
+            | "timerMaxDelaySec"
+            | "popPollingSize" => version >= WITH_GRPC,
+            _ => true,
+        },
+        _ => true,
+    }
+}
+
 /// Returns the place and the text of a command's configuration entry, if it has a known one.
 pub(super) fn entry(command: &Command) -> Option<(&'static str, String)> {
     if let Some(property) = Property::of(command) {
@@ -150,10 +167,14 @@ pub(super) fn listing(source: Source<'_>, group: Option<GroupId>) -> Listing {
         let broadcasts = if shared.names.group_broadcasts(id) { " -d true" } else { "" };
         lines.push(update_group(shared.group(id), version) + broadcasts);
     }
-    lines.extend(source.past().filter_map(|(_, command)| action(command)));
+
+    let overrides = source.overrides();
+    let commands = overrides.iter().chain(source.past()).map(|(_, command)| command);
+    let commands = commands.filter(|command| exists_in(command, version));
+    lines.extend(commands.clone().filter_map(action));
 
     // As comments, so that the whole text can be pasted into a shell.
-    for (place, entry) in source.past().filter_map(|(_, command)| entry(command)) {
+    for (place, entry) in commands.filter_map(entry) {
         lines.push(format!("# {place}: {}", entry.replace(char::is_control, " ")));
     }
 

@@ -9,10 +9,10 @@ use super::Line;
 /// The version of the gRPC client that the files name.
 const GRPC_CLIENT: &str = "5.0.8";
 
-/// Opens a gRPC client's connection.
-pub(super) const GRPC_SETUP: &str = "\
-ClientServiceProvider provider = ClientServiceProvider.loadService();
-ClientConfiguration config = ClientConfiguration.newBuilder().setEndpoints(proxy).build();";
+pub(super) const GRPC_PROVIDER: &str =
+    "ClientServiceProvider provider = ClientServiceProvider.loadService();";
+pub(super) const GRPC_CONFIGURATION: &str =
+    "ClientConfiguration config = ClientConfiguration.newBuilder().setEndpoints(proxy).build();";
 
 /// Returns a string literal.
 pub(super) fn literal(text: &str) -> String {
@@ -41,6 +41,14 @@ pub(super) fn indented(lines: impl IntoIterator<Item = Line>) -> impl Iterator<I
     lines.into_iter().map(|line| Line { text: format!("  {}", line.text), ..line })
 }
 
+/// Turns an expression statement into a `return` statement.
+pub(super) fn returning(mut statement: Vec<Line>) -> Vec<Line> {
+    if let Some(first) = statement.first_mut() {
+        first.text.insert_str(0, "return ");
+    }
+    statement
+}
+
 /// Returns a method or a constructor.
 pub(super) fn method(signature: &str, body: &[&str]) -> String {
     let body = body.iter().flat_map(|code| lines(code));
@@ -49,6 +57,9 @@ pub(super) fn method(signature: &str, body: &[&str]) -> String {
 }
 
 /// Returns a source file with one class. `release` is `None` for the gRPC client.
+///
+/// The file gets those of `imports` that it uses, and a logger if a member uses `LOG`. That is the
+/// JDK's, so that the client is the only dependency.
 pub(super) fn file(
     release: Option<Version>,
     imports: &[String],
@@ -60,17 +71,33 @@ pub(super) fn file(
         None => format!("rocketmq-client-java:{GRPC_CLIENT}"),
     };
 
-    let mut file = format!("// Maven: org.apache.rocketmq:{artifact}\n");
-    for import in imports {
-        file += &format!("import {import};\n");
+    let logs = members.iter().any(|member| member.contains("LOG.log("));
+    let logger = format!(
+        "private static final System.Logger LOG = System.getLogger({class}.class.getName());"
+    );
+
+    let mut body = String::new();
+    for member in logs.then_some(&logger).into_iter().chain(members) {
+        let member: Vec<Line> = indented(lines(member)).collect();
+        body += &format!("\n{}\n", text(&member));
     }
 
-    file += &format!("\nclass {class} {{");
-    for member in members {
-        let member: Vec<Line> = indented(lines(member)).collect();
-        file += &format!("\n{}\n", text(&member));
+    let mut file =
+        format!("// Maven: org.apache.rocketmq:{artifact}\n// Needs Java 11 or later.\n");
+    if logs {
+        file += "import static java.lang.System.Logger.Level.ERROR;\n";
     }
-    file + "}\n"
+    for import in imports {
+        let name = import.rsplit('.').next().unwrap_or_default();
+        if name == "*" || has_word(&body, name) {
+            file += &format!("import {import};\n");
+        }
+    }
+    format!("{file}\nclass {class} {{{body}}}\n")
+}
+
+fn has_word(code: &str, word: &str) -> bool {
+    code.split(|c: char| !c.is_alphanumeric()).any(|other| other == word)
 }
 
 /// Returns the import of each of RocketMQ's packages that is named by its end.

@@ -7,9 +7,11 @@ mod java;
 mod omissions;
 mod producer;
 pub(crate) mod remedy;
+mod sends;
 mod setting;
 
-use lockstep_sim::base::ids::{ClientId, GroupId, Ms, ProducerId};
+use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId, ProducerId};
+use lockstep_sim::model::{Constant, Model, Version, CONSTANTS};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::world::World;
 pub use omissions::Omission;
@@ -38,17 +40,24 @@ pub struct Line {
     pub text: String,
     /// The call that it makes.
     pub call: Option<Call>,
+    /// The messages that it sends, if other lines send others.
+    only: Option<sends::Kind>,
 }
 
 impl Line {
+    /// Whether a message can be in this line's call. A producer has a send for each kind of message.
+    pub fn applies_to(&self, world: &World, msg: MsgId) -> bool {
+        self.only.is_none() || self.only == sends::Kind::of(world, msg)
+    }
+
     fn with_call(text: impl Into<String>, call: Call) -> Self {
-        Self { text: text.into(), call: Some(call) }
+        Self { text: text.into(), call: Some(call), only: None }
     }
 }
 
 impl From<String> for Line {
     fn from(text: String) -> Self {
-        Self { text, call: None }
+        Self { text, call: None, only: None }
     }
 }
 
@@ -112,11 +121,36 @@ impl<'a> Source<'a> {
         self.journal.iter().map(|(_, command)| command)
     }
 
-    /// Returns the value that the run has so far given to a constant.
-    fn constant(self, wanted: &str) -> Option<i64> {
-        self.past().rev().find_map(|(_, command)| match command {
-            Command::SetConstant { name, value } if name == wanted => Some(*value),
-            _ => None,
-        })
+    fn version(self) -> Version {
+        self.world.shared.model.version
+    }
+
+    /// Returns the present value of a constant, unless that is the release's default.
+    fn constant(self, name: &str) -> Option<i64> {
+        let value = self.world.shared.model.constant(name);
+        value.filter(|_| value != Model::of(self.version()).constant(name))
+    }
+
+    /// Returns a command at time 0 for each `set` without `at`. Those change the model before the
+    /// run, and so are not in the journal.
+    fn overrides(self) -> Vec<(Ms, Command)> {
+        if *self.world.shared.model == Model::of(self.version()) {
+            return Vec::new();
+        }
+
+        let mut in_journal = Vec::new();
+        for (_, command) in self.past() {
+            if let Command::SetConstant { name, .. } = command {
+                in_journal.extend(Constant::named(name).map(|constant| constant.name));
+            }
+        }
+
+        let mut commands = Vec::new();
+        for Constant { name, .. } in CONSTANTS {
+            if let Some(value) = self.constant(name).filter(|_| !in_journal.contains(name)) {
+                commands.push((0, Command::SetConstant { name: (*name).to_owned(), value }));
+            }
+        }
+        commands
     }
 }

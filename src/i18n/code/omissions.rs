@@ -1,12 +1,14 @@
 //! The statements of a run that its code does not express.
 
 use lockstep_sim::base::listener::Outcome;
-use lockstep_sim::model::Blocking;
-use lockstep_sim::protocol::command::{Command, GroupSetting};
+use lockstep_sim::model::{Blocking, Version};
+use lockstep_sim::nodes::consumer::process::Process;
+use lockstep_sim::protocol::command::{Command, GroupSetting, Selector};
 use lockstep_sim::protocol::fact::StopKind;
-use lockstep_sim::protocol::pop::PopCommand;
+use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
 use lockstep_sim::protocol::property::Property;
 
+use super::setting::Setting;
 use super::{admin, Source};
 use crate::sentence::Speaker;
 use crate::{span, Locale};
@@ -16,9 +18,14 @@ crate::catalogue! {
     OmissionText;
     plain {
         blocking = "a failure blocks only its message group", "失败只阻塞所在的消息组";
+        other_queues = "after a failure, a batch goes on with its other queues", "失败之后，同一批中其他队列的消息会继续处理";
     }
     with {
         travels(label: &str, time: &str) = "{label} travels for {time}", "{label} 在途 {time}";
+        manual(consumer: &str) = "the manual receives and acks of {consumer}", "{consumer} 的手动接收和确认";
+        closes(consumer: &str) = "{consumer} closes without waiting for its batch", "{consumer} 关闭时不等待当前一批消息处理完";
+        as_proxy(producer: &str) = "{producer} selects queues as a 5.x proxy does", "{producer} 按 5.x Proxy 的方式选择队列";
+        by_hash(producer: &str) = "{producer} uses the hash of a key that is not a number", "{producer} 对非数字的键使用其哈希值";
         at(action: &str, time: &str) = "{action} at {time}", "第 {time} 时 {action}";
     }
 }
@@ -40,11 +47,18 @@ pub(super) fn of(source: Source<'_>, locale: Locale) -> Vec<(Omission, String)> 
     let speaker = Speaker { world: source.world, locale };
 
     let mut all = Vec::new();
-    if source.world.shared.model.blocking == Blocking::MessageGroup {
-        all.push((Omission::Simulation, text.blocking().to_owned()));
+    for words in approximations(source, text) {
+        all.push((Omission::Simulation, words));
     }
 
-    for (at_ms, command) in source.past() {
+    let overrides = source.overrides();
+    for (at_ms, command) in overrides.iter().chain(source.past()) {
+        if let Command::Pop(PopCommand::Start { name, kind, .. }) = command {
+            let entry = (Omission::NotShown, text.manual(name));
+            if *kind == GrpcKind::Simple(SimpleMode::Scripted) && !all.contains(&entry) {
+                all.push(entry);
+            }
+        }
         if let Command::Send { messages, .. } = command {
             for message in messages.iter().filter(|one| one.travel_ms > 0) {
                 let words = text.travels(&message.label.to_string(), &span(message.travel_ms));
@@ -52,17 +66,83 @@ pub(super) fn of(source: Source<'_>, locale: Locale) -> Vec<(Omission, String)> 
             }
         }
 
-        let Some(kind) = omission(command) else { continue };
+        let Some(kind) = omission(command, source.version()) else { continue };
         let action = speaker.command(command);
         all.push((kind, if *at_ms > 0 { text.at(&action, &span(*at_ms)) } else { action }));
     }
     all
 }
 
+/// Describes what the simulated clients do and the generated ones cannot.
+fn approximations(source: Source<'_>, text: OmissionText) -> Vec<String> {
+    let shared = &source.world.shared;
+
+    let mut all = Vec::new();
+    if shared.model.blocking == Blocking::MessageGroup {
+        all.push(text.blocking().to_owned());
+    } else if can_fail(source) && has_ordered_batches_of_several_queues(source) {
+        // A `MessageView` does not tell its queue, so the code has to leave the whole batch.
+        all.push(text.other_queues().to_owned());
+    }
+
+    for (process, name) in source.world.clients.iter().zip(&shared.names.clients) {
+        let stop = Command::StopConsumer { name: name.clone(), how: StopKind::Clean };
+        let is_stopped = loop_batch_size(process).is_some()
+            && source.past().any(|(_, command)| *command == stop);
+
+        let words = text.closes(name);
+        if is_stopped && !all.contains(&words) {
+            all.push(words);
+        }
+    }
+
+    let mut keys = shared.names.series.iter().filter_map(|series| series.key.as_ref());
+    let has_text_keys = keys.any(|key| key.parse::<i64>().is_err());
+    for (producer, name) in source.world.producers.iter().zip(&shared.names.producers) {
+        match producer.selector {
+            Selector::MessageGroup if !producer.is_grpc(shared) => all.push(text.as_proxy(name)),
+            Selector::Modulo if has_text_keys => all.push(text.by_hash(name)),
+            _ => {}
+        }
+    }
+    all
+}
+
+/// Returns the size of a consumer's receives, if it is a `SimpleConsumer` in a loop.
+fn loop_batch_size(process: &Process) -> Option<u32> {
+    match process.grpc()?.kind {
+        GrpcKind::Simple(SimpleMode::Loops { max, .. }) => Some(max),
+        _ => None,
+    }
+}
+
+fn can_fail(source: Source<'_>) -> bool {
+    source.past().any(|(_, command)| match command {
+        Command::Handle(rule) => rule.outcome.is_some_and(|outcome| outcome != Outcome::Success),
+        _ => matches!(Property::of(command), Some(Property::FailureRate { share: 1.., .. })),
+    })
+}
+
+fn has_ordered_batches_of_several_queues(source: Source<'_>) -> bool {
+    let shared = &source.world.shared;
+
+    source.world.clients.iter().any(|process| {
+        let has_batches = loop_batch_size(process).is_some_and(|size| size > 1);
+
+        let group = shared.group(process.group());
+        let mut topics = group.subscriptions.iter().map(|one| one.topic.index());
+        let has_queues = topics.any(|index| shared.names.topics[index].read_queues > 1);
+        has_batches && has_queues && group.pop.orderly
+    })
+}
+
 /// Returns `None` for a command that is in the code, or that is the run rather than the program.
-fn omission(command: &Command) -> Option<Omission> {
+fn omission(command: &Command, version: Version) -> Option<Omission> {
     if admin::action(command).is_some() || admin::entry(command).is_some() {
-        return None;
+        return (!admin::exists_in(command, version)).then_some(Omission::NotShown);
+    }
+    if let Some(setting) = setting(command) {
+        return (!setting.exists_in(version)).then_some(Omission::NotShown);
     }
 
     match command {
@@ -85,7 +165,7 @@ fn omission(command: &Command) -> Option<Omission> {
                 matches!(rule.outcome, Some(Outcome::Commit | Outcome::Rollback | Outcome::Null));
             has_other_result.then_some(Omission::NotShown)
         }
-        Command::SetConstant { name, .. } => match Property::of(command) {
+        Command::SetConstant { .. } => match Property::of(command) {
             Some(Property::DiskLost { .. }) => Some(Omission::Fault),
             Some(
                 Property::Strategy { .. }
@@ -95,7 +175,6 @@ fn omission(command: &Command) -> Option<Omission> {
                 | Property::NextDelayLevel { .. }
                 | Property::OnInterrupt { .. },
             ) => None,
-            None if matches!(name.as_str(), "consumeTimeout" | "sendMsgTimeout") => None,
             _ => Some(Omission::NotShown),
         },
         Command::SetGroup { setting: GroupSetting::Paused(_), .. }
@@ -133,5 +212,16 @@ fn omission(command: &Command) -> Option<Omission> {
             | PopCommand::Ack { .. }
             | PopCommand::RunProxy { .. },
         ) => None,
+    }
+}
+
+/// Returns a command's setting, if some releases or values have no setter for it.
+fn setting(command: &Command) -> Option<Setting> {
+    match *command {
+        Command::SetConstant { ref name, value } => Setting::of_constant(name, value),
+        Command::SetGroup { setting: GroupSetting::AwaitTerminationMs(ms @ 0..), .. } => {
+            Some(Setting::AwaitTermination(ms))
+        }
+        _ => None,
     }
 }

@@ -1,8 +1,13 @@
 //! The Java lines that give a client one setting.
 
 use lockstep_sim::base::ids::Ms;
+use lockstep_sim::model::Version;
 use lockstep_sim::protocol::command::FromWhere;
 use lockstep_sim::protocol::property::Strategy;
+
+/// The first release with `setAwaitTerminationMillisWhenShutdown`.
+pub(super) const WITH_AWAIT_TERMINATION: Version = Version(4, 7, 1);
+const MINUTE_MS: Ms = 60_000;
 
 /// A setting of a producer or a consumer.
 #[derive(Clone, Copy)]
@@ -25,6 +30,25 @@ pub(super) enum Setting {
 }
 
 impl Setting {
+    /// Returns the setting that gives a client one of the model's constants.
+    pub(super) fn of_constant(name: &str, value: i64) -> Option<Self> {
+        match name {
+            "sendMsgTimeout" => Some(Self::SendTimeout(value)),
+            "consumeTimeout" => Some(Self::ConsumeTimeout(value)),
+            "awaitTerminationMillisWhenShutdown" => Some(Self::AwaitTermination(value)),
+            _ => None,
+        }
+    }
+
+    /// Whether the 4.x client of a release has a setter that takes this value.
+    pub(super) fn exists_in(self, version: Version) -> bool {
+        match self {
+            Self::AwaitTermination(_) => version >= WITH_AWAIT_TERMINATION,
+            Self::ConsumeTimeout(ms) => ms % MINUTE_MS == 0,
+            _ => true,
+        }
+    }
+
     /// Returns its statements. A line that would be too long for the Code pane is broken.
     pub(super) fn java(self) -> String {
         match self {
@@ -44,7 +68,7 @@ impl Setting {
                 format!("consumer.setAwaitTerminationMillisWhenShutdown({ms});")
             }
             Self::ConsumeTimeout(ms) => {
-                format!("consumer.setConsumeTimeout({}); // minutes", ms / 60_000)
+                format!("consumer.setConsumeTimeout({}); // minutes", ms / MINUTE_MS)
             }
             Self::From(start) => {
                 let (name, time) = match start {

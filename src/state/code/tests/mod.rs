@@ -1,5 +1,7 @@
 //! The code of the lessons, the ready questions and seeded runs of the playground.
 
+mod java;
+mod java_files;
 mod record;
 
 use std::collections::BTreeSet;

@@ -1,4 +1,4 @@
-//! Every distinct file and command was checked against real releases, by
+//! Every distinct command and configuration entry was checked against real releases, by
 //! `cargo xtask real-broker --advice --code`. That reads the list which this test writes.
 
 use std::collections::BTreeSet;
@@ -7,7 +7,7 @@ use std::path::Path;
 
 use lockstep_sim::model::Version;
 
-use super::{all_code, built_in, finished, named, Code, Part, ODD_NAME};
+use super::{all_code, built_in, finished, Code, Part};
 
 const RECORD: &str = "tests/data/real_broker/advice/checked-code.txt";
 const LIST: &str = "target/real-broker/code.txt";
@@ -15,20 +15,8 @@ const LIST: &str = "target/real-broker/code.txt";
 /// Returns each piece of code under the heading that the advice check reads.
 fn sections(code: &Code, version: Version) -> Vec<String> {
     let release = if version < Version(5, 0, 0) { "4.9.7" } else { "5.5.0" };
-    let client = if version < Version(5, 1, 0) { "4.9.7" } else { "5.5.0" };
 
     let mut all = Vec::new();
-    for listing in [Part::Producer, Part::Consumer].map(|part| code.listing(part)) {
-        // The first line names the Maven artifact.
-        let Some((_, file)) = listing.file.split_once('\n') else { continue };
-        let heading = if listing.is_grpc {
-            "gRPC client 5.0.8".to_owned()
-        } else {
-            format!("RocketMQ {client}")
-        };
-        all.push(format!("// Java, {heading}\n{file}"));
-    }
-
     for line in &code.listing(Part::Cluster).lines {
         all.push(match line.text.strip_prefix("# ").and_then(|entry| entry.split_once(": ")) {
             Some(("rmq-proxy.json", entry)) => {
@@ -49,19 +37,12 @@ fn digest(text: &str) -> String {
 }
 
 #[test]
-fn every_file_and_command_is_one_that_was_checked() {
+fn every_command_and_entry_is_one_that_was_checked() {
     let mut all = BTreeSet::new();
     for (_, source) in built_in() {
         let mut session = finished(&source);
         let version = session.model().version;
         all.extend(all_code(&mut session).iter().flat_map(|code| sections(code, version)));
-    }
-
-    // RocketMQ would reject the odd name, so only its Java is checked.
-    for consumer in ["", "grpc push"] {
-        let code = all_code(&mut named(ODD_NAME, consumer));
-        let sections = code.iter().flat_map(|code| sections(code, Version(5, 5, 0)));
-        all.extend(sections.filter(|section| section.starts_with("// Java")));
     }
 
     let root = Path::new(env!("LOCKSTEP_ROOT"));
