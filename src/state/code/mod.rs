@@ -1,6 +1,7 @@
 //! The content of the Code pane: a run's code, and the messages whose calls are in its lines.
 
 mod calls;
+pub(crate) mod syntax;
 #[cfg(test)]
 #[cfg(not(target_arch = "wasm32"))]
 mod tests;

@@ -2,7 +2,9 @@
 
 mod button;
 mod changes;
+mod highlight;
 mod part;
+mod room;
 mod text;
 
 use std::collections::BTreeSet;
@@ -24,7 +26,7 @@ use crate::ui::icon::{icon, Icon};
 use crate::ui::prose::producer_name;
 
 const STYLE: &str = include_str!("../../../www/styles/code.css");
-/// A lower pane opens one part at a time, as a slide does.
+/// In a lower pane, opening a part closes the others, as on a slide.
 const MIN_HEIGHT_OF_SEVERAL_PARTS: u32 = 540;
 /// The number of statements that a line of omissions names.
 const MAX_OMISSIONS: usize = 2;
@@ -50,26 +52,34 @@ pub(crate) fn CodePane(Props { frame }: &Props) -> Html {
 
     let has_one_part = frame.presenting || frame.size.1 < MIN_HEIGHT_OF_SEVERAL_PARTS;
     let open = use_state_eq(|| {
-        if has_one_part {
-            BTreeSet::from([Part::foremost(world)])
-        } else {
+        let has_room = !frame.presenting && room::has_room_for_both_clients(&code, frame.size.1);
+        if has_room || !has_one_part {
             BTreeSet::from([Part::Producer, Part::Consumer])
+        } else {
+            BTreeSet::from([Part::foremost(world)])
         }
     });
     let reveal = |changed: BTreeSet<Part>| {
-        open.set(if has_one_part { changed } else { &*open | &changed });
+        if !has_one_part {
+            open.set(&*open | &changed);
+        } else if let Some(part) = changed.last().filter(|part| !open.contains(part)) {
+            open.set(BTreeSet::from([*part]));
+        }
     };
     let before = changes::use_code_before(frame, &code, clients, &reveal);
     let close = use_focus_view().on(Request::ShowCode(false));
     let close_label = FocusText(frame.locale).close();
 
     let part = |part: Part| {
-        let is_open = if has_one_part { open.last() == Some(&part) } else { open.contains(&part) };
+        let is_open =
+            if frame.presenting { open.last() == Some(&part) } else { open.contains(&part) };
         let open = open.clone();
         let ontoggle = Callback::from(move |()| {
-            let mut parts = if has_one_part { BTreeSet::new() } else { BTreeSet::clone(&open) };
+            let mut parts = BTreeSet::clone(&open);
             if is_open {
                 parts.remove(&part);
+            } else if has_one_part {
+                parts = BTreeSet::from([part]);
             } else {
                 parts.insert(part);
             }

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use lockstep_i18n::code::{Call, Line};
 use yew::prelude::*;
 
+use super::highlight::{self, HighlightedFile};
 use super::text::CodeText;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::summary::SummaryText;
@@ -46,16 +47,18 @@ pub(super) fn CodePart(props: &Props) -> Html {
     };
     let changed = other.map(|other| shown.changed_lines(other, *part)).unwrap_or_default();
     let lines = &shown.listing(*part).lines;
-    let labels_in = |call| if shows_before { Vec::new() } else { labels(props, call) };
+    let labels_in = |line, call| if shows_before { Vec::new() } else { labels(props, line, call) };
 
     // Without a `catch`, a failed call ends where the exception was thrown.
     let last_call = if catches(lines) { Call::Failure } else { Call::Process };
-    let row = |(index, line): (usize, &Line)| {
+    let row = |index: usize| {
+        let line = &lines[index];
         let ends_here = line.call == Some(last_call);
-        let running = line.call.filter(|call| *call != Call::Failure).map(labels_in);
-        let failed = ends_here.then(|| labels_in(Call::Failure));
+        let running =
+            line.call.filter(|call| *call != Call::Failure).map(|call| labels_in(line, call));
+        let failed = ends_here.then(|| labels_in(line, Call::Failure));
         code_line(
-            frame,
+            props,
             line,
             &running.unwrap_or_default(),
             &failed.unwrap_or_default(),
@@ -83,7 +86,7 @@ pub(super) fn CodePart(props: &Props) -> Html {
                 <button class="code-link" hidden={!is_open} popovertarget={file.clone()}>{ text.whole_file() }</button>
             </header>
             if *is_open {
-                <div class="code-lines">{ for lines.iter().enumerate().map(row) }</div>
+                <div class="code-lines">{ for (0..lines.len()).map(row) }</div>
                 { notes(props) }
                 if before.is_some() {
                     <p class="code-change is-changed">
@@ -118,12 +121,19 @@ fn named(Props { frame, markers, .. }: &Props, call: Call) -> Vec<(String, Optio
     own.clone().map(name).collect()
 }
 
-fn labels(props: &Props, call: Call) -> Vec<String> {
-    named(props, call).into_iter().map(|(label, _)| label).collect()
+/// Returns the labels of the messages in a call of one line.
+fn labels(Props { frame, markers, .. }: &Props, line: &Line, call: Call) -> Vec<String> {
+    let run = frame.core.read();
+    let world = run.session.world();
+
+    let in_call = markers.iter().filter(|marker| marker.call == call).map(|marker| marker.msg);
+    let known = in_call.filter(|msg| msg.index() < world.shared.messages.len());
+    let own = known.filter(|msg| line.applies_to(world, *msg));
+    own.map(|msg| world.shared.label(msg).to_string()).collect()
 }
 
 fn code_line(
-    frame: &Frame,
+    Props { frame, part, .. }: &Props,
     line: &Line,
     running: &[String],
     failed: &[String],
@@ -145,20 +155,9 @@ fn code_line(
                 { for tokens }
                 if count > named { <small>{ format!("+{}", count - named) }</small> }
             </span>
-            <code>{ wrapping(&line.text) }</code>
+            <code>{ highlight::line(*part, &line.text) }</code>
         </div>
     }
-}
-
-/// Lets a command wrap only before an option, and Java also after a dot or a parenthesis.
-fn wrapping(code: &str) -> Html {
-    if let Some(options) = code.strip_prefix("mqadmin ") {
-        let option = |(index, option)| {
-            html! { <>{ " " }<span class="code-option">{ if index > 0 { "-" } else { "" } }{ option }</span></> }
-        };
-        return html! { <>{ "mqadmin" }{ for options.split(" -").enumerate().map(option) }</> };
-    }
-    code.split_inclusive(['(', '.']).map(|piece| html! { <>{ piece }<wbr /></> }).collect()
 }
 
 /// Says in words what the tokens show, and what the lines do not.
@@ -173,7 +172,7 @@ fn notes(props: &Props) -> Html {
         (!names.is_empty()).then(|| words(text, &text.list(&names, MAX_NAMED)))
     };
 
-    let has_many = labels(props, Call::Process).len() > 1;
+    let has_many = named(props, Call::Process).len() > 1;
     let processing = if has_many { CodeText::processing_at_once } else { CodeText::processing };
     let sentences = match part {
         Part::Producer => vec![sentence(Call::Send, CodeText::sending)],
@@ -211,7 +210,7 @@ fn whole_file(Props { frame, part, code, .. }: &Props, id: &str) -> Html {
                 <CopyButton text={file.clone()} name={text.code()} label={text.copy()} done={text.copied()} hint={text.copy_hint()} />
                 <button class="icon-button" popovertarget={id.to_owned()} aria-label={close} title={close}>{ icon(Icon::Cross) }</button>
             </header>
-            <pre tabindex="0">{ file }</pre>
+            <HighlightedFile part={*part} code={file.clone()} />
         </div>
     }
 }

@@ -77,6 +77,15 @@ test('on a phone, the code replaces the diagram and names the crash that it lack
   await expect(page.locator('#stage')).toBeVisible();
 });
 
+test('in a low window, both clients start open if they fit, with keywords set apart', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openAt(page, 'core-08-poison-message', 'b=1');
+  await button(page, 'Code').click();
+  await expect(part(page, 'Producer').locator('.code-row').first()).toBeInViewport({ ratio: 1 });
+  await expect(part(page, 'Consumer').locator('.code-row').last()).toBeInViewport({ ratio: 1 });
+  await expect(part(page, 'Producer').locator('.code-row .code-keyword').first()).toHaveCSS('font-weight', '700');
+});
+
 test('on a slide, Escape closes the code and not the presentation', async ({ page }) => {
   await page.goto('./#track=workshop&slide=9');
   await expect(addressDialog(page)).toBeVisible();
