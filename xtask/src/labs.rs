@@ -34,13 +34,17 @@ impl Lab {
         }
     }
 
-    /// Reads the project from the repository.
-    pub(crate) fn files(self) -> Result<Files> {
-        let folder = match self {
+    /// Returns the project's folder in the repository.
+    pub(crate) fn folder(self) -> PathBuf {
+        paths::root().join(match self {
             Self::Client4 => "examples/lab-client-4",
             Self::Client5 => "examples/lab-client-5",
-        };
-        read_project(&paths::root().join(folder))
+        })
+    }
+
+    /// Reads the project from the repository.
+    pub(crate) fn files(self) -> Result<Files> {
+        read_project(&self.folder())
     }
 
     /// Returns the location of the archive in a built page.

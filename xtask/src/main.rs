@@ -10,6 +10,7 @@ mod browser;
 mod build;
 mod help;
 mod labs;
+mod maven;
 mod package;
 mod paths;
 mod process;

@@ -35,7 +35,9 @@ pub fn command(args: &[&str]) -> Result {
     let wasm = if args.contains(&"--page") {
         page_tools(permission, Profile::Dev)?
     } else {
-        all(permission)?
+        let wasm = all(permission)?;
+        system::java(permission)?;
+        wasm
     };
     println!("The tools are installed ({}).", format_duration(started.elapsed()));
     if wasm != WasmToolchain::Native || !cargo_tools::trunk_is_on_user_path()? {
@@ -46,7 +48,7 @@ pub fn command(args: &[&str]) -> Result {
     Ok(())
 }
 
-/// Installs the tools for all commands and returns the compiler to use.
+/// Installs all tools apart from Java, and returns the compiler to use.
 pub fn all(permission: Permission) -> Result<WasmToolchain> {
     system::chromium(permission)?;
     system::chromedriver(permission)?;
@@ -56,6 +58,11 @@ pub fn all(permission: Permission) -> Result<WasmToolchain> {
     cargo_tools::TEST_RUNNER.ensure()?;
     bundling_tools(Profile::Release)?;
     Ok(wasm)
+}
+
+/// Installs a JDK and Maven.
+pub fn for_java() -> Result {
+    system::java(Permission::detect()?)
 }
 
 /// Installs the npm tools only.

@@ -1,4 +1,4 @@
-//! System prerequisites: Node.js, the browsers, and installation of packages with apt.
+//! System prerequisites: Node.js, the browsers, Java, and installation of packages with apt.
 
 use std::io::{self, IsTerminal};
 
@@ -18,6 +18,8 @@ const FIREFOX_PACKAGE: &str = "firefox-esr";
 
 /// WebKitGTK has no headless mode, so it needs a virtual X server.
 const WEBKIT_PACKAGES: [&str; 2] = ["webkit2gtk-driver", "xvfb"];
+
+const JAVA_PACKAGES: [&str; 2] = ["default-jdk-headless", "maven"];
 
 /// Checks that npm and a recent Node.js are installed. Set-up never installs them.
 pub fn node() -> Result {
@@ -46,7 +48,7 @@ pub fn chromium(permission: Permission) -> Result {
     if let Some(chromium) = browser::chromium()? {
         report_ready(&chromium.display().to_string());
     } else {
-        install_browser("Chromium", &CHROMIUM_PACKAGES, permission, |detail| {
+        install_required("Chromium", &CHROMIUM_PACKAGES, permission, |detail| {
             Error(format!(
                 "the browser tests need Chromium or Chrome. Install it, or set CHROMIUM to its \
                  path, and try again.{detail}"
@@ -63,7 +65,7 @@ pub fn chromedriver(permission: Permission) -> Result {
         report_ready(&driver.display().to_string());
         return Ok(());
     }
-    install_browser("ChromeDriver", &[CHROMEDRIVER_PACKAGE], permission, |detail| {
+    install_required("ChromeDriver", &[CHROMEDRIVER_PACKAGE], permission, |detail| {
         Error(format!(
             "the wasm tests need a ChromeDriver of the browser's version. Install it, or set \
              CHROMEDRIVER to its path, and try again.{detail}"
@@ -77,9 +79,23 @@ pub fn firefox(permission: Permission) -> Result {
         report_ready(&firefox.display().to_string());
         return Ok(());
     }
-    install_browser("Firefox", &[FIREFOX_PACKAGE], permission, |detail| {
+    install_required("Firefox", &[FIREFOX_PACKAGE], permission, |detail| {
         Error(format!(
             "the tests need Firefox. Install it, or set FIREFOX to its path, and try again.{detail}"
+        ))
+    })
+}
+
+/// Ensures that a JDK and Maven are installed.
+pub fn java(permission: Permission) -> Result {
+    if paths::which("javac")?.is_some() && paths::which("mvn")?.is_some() {
+        report_ready("a JDK and Maven");
+        return Ok(());
+    }
+    install_required("a JDK and Maven", &JAVA_PACKAGES, permission, |detail| {
+        Error(format!(
+            "`cargo xtask test --rest` needs JDK 17 or later and Maven. Install them, and try \
+             again.{detail}"
         ))
     })
 }
@@ -96,9 +112,9 @@ pub fn webkit(permission: Permission) -> Result {
     Ok(())
 }
 
-/// Installs a missing browser with apt. `failure` builds the error from the reason that apt
+/// Installs a missing program with apt. `failure` builds the error from the reason that apt
 /// cannot be used.
-fn install_browser(
+fn install_required(
     title: &str,
     packages: &[&str],
     permission: Permission,

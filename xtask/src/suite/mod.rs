@@ -1,6 +1,7 @@
 //! The test commands: each runs a sequence of steps and prints a summary.
 
 mod counts;
+mod java;
 mod report;
 mod scope;
 mod steps;
@@ -130,6 +131,7 @@ fn remaining_checks(report: &mut Report, scope: Scope) -> Result {
     report.step("lints, JavaScript", || tools().and_then(|_| steps::lints_javascript()));
     report.step("lints, wasm32", || steps::lints_wasm(tools()?));
     report.step("slow tests, native", || steps::slow_native_tests(scope));
+    report.step("lints, Java", java::compile);
     report.step("wasm tests in Chromium", || steps::wasm_tests(tools()?));
     report.step("npm package", || steps::package_tests(tools()?));
     report.step("release module", || {

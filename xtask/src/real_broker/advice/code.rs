@@ -1,5 +1,6 @@
-//! `cargo xtask real-broker --advice --code`: checks what the Code pane generates for the lessons and
-//! the ready questions. The test in `src/state/code/tests/record.rs` lists it, and reads the record.
+//! `cargo xtask real-broker --advice --code`: checks the Code pane's commands and configuration entries
+//! for the lessons and the ready questions. The test in `src/state/code/tests/record.rs` lists them,
+//! and reads the record.
 
 use std::fs;
 use std::process::ExitCode;
@@ -10,7 +11,7 @@ use crate::{paths, Error, Result};
 const RECORD: &str = "checked-code.txt";
 const HEADER: &str = "\
 # Written by `cargo xtask real-broker --advice --code`; do not edit.
-# The digest of each file, command and configuration entry that passed.
+# The digest of each command and configuration entry that passed.
 ";
 
 pub fn check() -> Result<ExitCode> {

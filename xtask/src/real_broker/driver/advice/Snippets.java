@@ -12,7 +12,7 @@ import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** Compiles whole Java files, and snippets, each inside a class that declares the application's variables. */
+/** Compiles snippets, each inside a class that declares the application's variables. */
 final class Snippets {
     private static final String CLASSIC = """
         import org.apache.rocketmq.client.consumer.*;
@@ -101,8 +101,7 @@ final class Snippets {
 
     /** Warnings fail too, so that no lesson recommends a deprecated method. */
     private void compile(String context, String code) throws IOException {
-        boolean isWholeFile = code.contains("\nclass ");
-        Path source = Files.writeString(directory.resolve("Snippet.java"), isWholeFile ? code : FILE.formatted(context, code));
+        Path source = Files.writeString(directory.resolve("Snippet.java"), FILE.formatted(context, code));
         DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
         List<String> options = List.of("-Xlint:all,-path,-classfile", "-Werror", "-proc:none", "-encoding", "UTF-8", "-d", directory.toString());
         boolean compiled = compiler.getTask(null, files, diagnostics, options, null, files.getJavaFileObjects(source)).call();
