@@ -1,5 +1,7 @@
 //! Compares the engine with recordings of real RocketMQ clusters. See `docs/fidelity.md`.
 
+mod code;
+mod code_runs;
 mod compare;
 mod coverage;
 mod differences;

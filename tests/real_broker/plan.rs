@@ -81,12 +81,9 @@ impl Plan {
         self.steps.join("\n") + "\n"
     }
 
-    /// A hash (FNV-1a) of the steps. Prose, expectations and the release do not affect it.
+    /// A digest of the steps. Prose, expectations and the release do not affect it.
     pub fn fingerprint(&self) -> String {
-        let hash = self.text().bytes().fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
-            (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
-        });
-        format!("{hash:016x}")
+        digest(&self.text())
     }
 
     /// The topics that are only written round robin. A client starts at a random queue, so their
@@ -176,6 +173,12 @@ impl Plan {
             .with("travel", message.travel_ms)
             .with("bytes", message.body_bytes)
     }
+}
+
+/// FNV-1a, because the standard library's hashers may change between Rust releases.
+pub fn digest(text: &str) -> String {
+    let step = |hash: u64, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
+    format!("{:016x}", text.bytes().fold(0xcbf2_9ce4_8422_2325, step))
 }
 
 fn unsupported(what: &str) -> Step {
@@ -320,6 +323,8 @@ fn grpc_step(command: &PopCommand) -> Step {
                 .with("invisible", invisible_ms)
         }
         PopCommand::UseProxy { party, .. } => Step::new("use-proxy").with("party", party),
+        PopCommand::RunProxy { up: false, .. } => Step::new("stop-proxy"),
+        PopCommand::RunProxy { up: true, .. } => Step::new("start-proxy"),
         PopCommand::SetProducer { producer, setting: ProducerSetting::ChecksTypes(on) } => {
             Step::new("type-check").with("producer", producer).with("on", on)
         }

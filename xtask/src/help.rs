@@ -50,6 +50,7 @@ The tools are installed per user and shared by all clones.
 These change the system and need confirmation:
   - Chromium, its headless shell, ChromeDriver and the Noto CJK fonts, with apt
   - Firefox ESR, with apt
+  - a JDK and Maven, with apt
   - WebKitGTK, its driver and Xvfb, with apt; the WebKit tests are skipped without them
   - Debian's Rust compiler, only if rustup cannot add the wasm32 target
 
@@ -93,8 +94,9 @@ that are marked as slow are skipped.
 
   --quick  only rustfmt, native Clippy and native tests, without set-up
   --rest   only what CI runs afterwards: rustfmt, Clippy, rustdoc, JavaScript lints,
-           the slow native tests, wasm tests, the npm package's tests, and the release
-           build with its tests in Chromium, Firefox and WebKitGTK
+           the slow native tests, javac on the labs and the Code pane's files, wasm
+           tests, the npm package's tests, and the release build with its tests in
+           Chromium, Firefox and WebKitGTK
   --full   both parts, on every lesson, scenario and display variant instead of a
            sample, and with the browser tests tagged @slow";
 
@@ -206,6 +208,7 @@ failing run is shrunk, printed as a scenario and saved to a file.
 const REAL_BROKER: &str = "\
 Usage: cargo xtask real-broker [--release VERSION]... [--runs N] [--out DIR] [FILE...]
        cargo xtask real-broker --advice [--changed | --code]
+       cargo xtask real-broker --code [--release VERSION]
        cargo xtask real-broker --labs [--lockstep PROGRAM]
        cargo xtask real-broker --spring [--out DIR]
 
@@ -219,9 +222,12 @@ Without files, repeats every existing recording. Needs Linux, JDK 17 and Maven.
 
 With --advice, checks the code of the lessons' \"In practice\" blocks against the
 releases that they name, and writes tests/data/real_broker/advice/checked.txt.
-With --code, it checks the files and commands of the Code pane instead.
 
   --changed          only the blocks that are not in that record
+  --code             the Code pane's commands and configuration entries instead
+
+With --code alone, runs the Code pane's Java files and commands, compares their listener
+calls with the simulation's, and writes tests/data/real_broker/code/VERSION.txt.
 
 With --labs, unpacks the page's two lab projects, runs each before and after its fix,
 checks its messages, sockets and processes, and writes tests/data/real_broker/labs.txt.

@@ -102,6 +102,7 @@ fn run(args: &[&str]) -> Result<ExitCode> {
         ("animation", []) => bench::animation()?,
         ("soak", rest) => return soak::soak(soak::parse_minutes(rest)?),
         ("real-broker", ["--advice", rest @ ..]) => return real_broker::advice::check(rest),
+        ("real-broker", ["--code", rest @ ..]) => return real_broker::code::run(rest),
         ("real-broker", ["--labs", rest @ ..]) => real_broker::labs::check(rest)?,
         ("real-broker", ["--spring", rest @ ..]) => real_broker::spring::record(rest)?,
         ("real-broker", rest) => return real_broker::record(&real_broker::Options::parse(rest)?),

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use super::entries;
 use super::spring::Library;
 use crate::process::Process;
-use crate::{paths, Error, Result};
+use crate::{maven, paths, Error, Result};
 
 /// The network namespace has only loopback: some RocketMQ ports listen on every interface, whatever
 /// the configuration says. The PID namespace ends every server together with the driver.
@@ -67,10 +67,16 @@ pub struct Driver {
 impl Driver {
     /// Builds the driver that records scenarios.
     pub fn for_recording(release: &str, scratch: &Path) -> Result<Self> {
-        let flavour = if release.starts_with("4.") { "v4" } else { "v5" };
-        let files = [entries(&source().join("common"))?, entries(&source().join(flavour))?];
-        let class_path = build(release, &[format!("-P{flavour}")], &files.concat(), scratch)?;
+        let class_path = build_with_cluster(release, Vec::new(), scratch)?;
         Ok(Self { class_path, main_class: "lockstep.Main", jvm_options: &[] })
+    }
+
+    /// Builds the driver that runs the Code pane's files.
+    pub fn for_code(release: &str, scratch: &Path) -> Result<Self> {
+        let mut files = entries(&source().join("code"))?;
+        files.extend(["advice/Job.java", "advice/Mqadmin.java"].map(|file| source().join(file)));
+        let class_path = build_with_cluster(release, files, scratch)?;
+        Ok(Self { class_path, main_class: "lockstep.CodeMain", jvm_options: &[] })
     }
 
     /// Builds the driver that checks advice. `maven_options` select further libraries.
@@ -93,7 +99,7 @@ impl Driver {
             format!("-Dboot.version={boot}"),
         ];
         let name = format!("spring-{kind}-{version}");
-        let jars = resolve(&name, &project, &options, scratch)?;
+        let jars = maven::class_path(&name, &project, &options)?;
         let class_path = compile(&name, &jars, &files, scratch)?;
         Ok(Self { class_path, main_class: "lockstep.SpringMain", jvm_options: &SPRING_OPTIONS })
     }
@@ -109,6 +115,14 @@ fn source() -> PathBuf {
     paths::root().join("xtask/src/real_broker/driver")
 }
 
+/// Like [`build`], with the classes that start a cluster and perform plans on it.
+fn build_with_cluster(release: &str, mut files: Vec<PathBuf>, scratch: &Path) -> Result<OsString> {
+    let flavour = if release.starts_with("4.") { "v4" } else { "v5" };
+    files.extend(entries(&source().join("common"))?);
+    files.extend(entries(&source().join(flavour))?);
+    build(release, &[format!("-P{flavour}")], &files, scratch)
+}
+
 /// Gets the release through Maven, compiles `files` into `scratch` and returns the class path.
 fn build(
     release: &str,
@@ -116,26 +130,14 @@ fn build(
     files: &[PathBuf],
     scratch: &Path,
 ) -> Result<OsString> {
-    let jars = release_jars(release, maven_options, scratch)?;
+    let jars = release_jars(release, maven_options)?;
     compile(&format!("rocketmq-{release}"), &jars, files, scratch)
 }
 
 /// Gets the servers of a release through Maven and returns their class path.
-pub fn release_jars(release: &str, maven_options: &[String], scratch: &Path) -> Result<String> {
+pub fn release_jars(release: &str, maven_options: &[String]) -> Result<String> {
     let options = [maven_options, &[format!("-Drocketmq.version={release}")]].concat();
-    resolve(&format!("rocketmq-{release}"), &source(), &options, scratch)
-}
-
-/// Returns the class path of the Maven project in a directory. `name` labels the log.
-fn resolve(name: &str, project: &Path, options: &[String], scratch: &Path) -> Result<String> {
-    let list = scratch.join("class-path.txt");
-    Process::new("mvn")?
-        .current_dir(project)
-        .args(["--batch-mode", "dependency:build-classpath"])
-        .args(options)
-        .args([format!("-Dmdep.outputFile={}", list.display())])
-        .run_logged(&format!("maven-{name}"), None)?;
-    Ok(fs::read_to_string(list)?)
+    maven::class_path(&format!("rocketmq-{release}"), &source(), &options)
 }
 
 /// Compiles `files` into `scratch` and returns the class path. `name` labels the log.

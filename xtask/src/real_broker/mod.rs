@@ -2,6 +2,7 @@
 //! its manual.
 
 pub mod advice;
+pub mod code;
 mod java;
 pub mod labs;
 mod options;
@@ -43,19 +44,7 @@ fn record_release(release: &str, runs: u32, files: &[PathBuf], out: &Path) -> Re
     }
     let (plans, cluster) = (scratch.join("plans"), scratch.join("cluster"));
     fs::create_dir_all(&plans)?;
-    let planned = Process::new("cargo")?
-        .args([
-            "run",
-            "--quiet",
-            "--package",
-            "lockstep-tests",
-            "--example",
-            "real_broker_plan",
-            "--",
-        ])
-        .args([&plans])
-        .args(files)
-        .run_interactive()?;
+    let planned = example("real_broker_plan")?.args([&plans]).args(files).run_interactive()?;
     if !planned {
         return Err(Error::from("the scenarios could not be compiled"));
     }
@@ -68,6 +57,12 @@ fn record_release(release: &str, runs: u32, files: &[PathBuf], out: &Path) -> Re
         println!("Not every scenario was recorded. Server logs, if any: {}", cluster.display());
     }
     Ok(complete)
+}
+
+/// Prepares a program of the tests' package. xtask itself does not depend on the engine.
+fn example(name: &str) -> Result<Process> {
+    let cargo = Process::new("cargo")?.args(["run", "--quiet", "--package", "lockstep-tests"]);
+    Ok(cargo.args(["--example", name, "--"]))
 }
 
 /// Returns the path as a recording states it: relative to the repository if it is inside.

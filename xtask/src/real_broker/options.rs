@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use crate::{Error, Result};
 
 /// The releases that the driver supports.
-const RELEASES: [&str; 3] = ["4.9.7", "5.3.3", "5.5.0"];
+pub(super) const RELEASES: [&str; 3] = ["4.9.7", "5.3.3", "5.5.0"];
 
 const DEFAULT_RUNS: u32 = 3;
 
@@ -49,7 +49,7 @@ impl Options {
     }
 }
 
-fn release(name: &str) -> Result<&'static str> {
+pub(super) fn release(name: &str) -> Result<&'static str> {
     RELEASES.into_iter().find(|release| *release == name).ok_or_else(|| {
         Error(format!("unsupported release `{name}`: expected {}", RELEASES.join(", ")))
     })

@@ -55,7 +55,7 @@ pub fn record(args: &[&str]) -> Result {
         fs::remove_dir_all(&scratch)?;
     }
     fs::create_dir_all(&scratch)?;
-    let name_server_jars = java::release_jars(NAME_SERVER, &[], &scratch)?;
+    let name_server_jars = java::release_jars(NAME_SERVER, &[])?;
     for library in &LIBRARIES {
         println!("== {} {}", library.kind, library.version);
         let scratch = scratch.join(library.kind).join(library.range);

@@ -1,10 +1,12 @@
 package lockstep;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLineParser;
 import org.apache.commons.cli.Options;
 import org.apache.commons.cli.ParseException;
@@ -14,11 +16,22 @@ import org.apache.rocketmq.tools.command.SubCommand;
 
 /** Calls the entry point of the {@code mqadmin} script in this JVM, one command at a time. */
 final class Mqadmin {
+    private static final String PRINT_ARGUMENTS = "set -e; PATH=/nonexistent; mqadmin() { printf '%s\\0' \"$@\"; printf '\\1'; }\n";
+
     static {
         MQAdminStartup.initCommand();
     }
 
     private Mqadmin() {}
+
+    /** Lets a real shell split a script, so that a quoting mistake fails as it would for a reader. */
+    static List<List<String>> split(String script) throws IOException, InterruptedException {
+        Process shell = new ProcessBuilder("sh", "-c", PRINT_ARGUMENTS + script).redirectErrorStream(true).start();
+        String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        Job.require(shell.waitFor() == 0, "the shell failed: %s", output.substring(output.lastIndexOf('\1') + 1));
+        return Stream.of(output.split("\1")).filter(command -> !command.isEmpty())
+            .map(command -> List.of(command.split("\0"))).toList();
+    }
 
     /** Returns the output. The tool exits with 0 after most errors, so error output is what fails a command. */
     static synchronized String run(List<String> words) throws ReflectiveOperationException {

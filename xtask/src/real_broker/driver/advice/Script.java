@@ -1,7 +1,6 @@
 package lockstep;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -15,7 +14,6 @@ import java.util.stream.Stream;
  * @param deferred the commented-out commands, which the operator runs after a wait
  */
 record Script(List<List<String>> pasted, List<List<String>> deferred) {
-    private static final String PRINT_ARGUMENTS = "set -e; PATH=/nonexistent; mqadmin() { printf '%s\\0' \"$@\"; printf '\\1'; }\n";
     private static final Pattern ADDRESS = Pattern.compile("[\\w.\\]]:\\d{4,5}\\b");
 
     static Script of(String code) throws IOException, InterruptedException {
@@ -24,13 +22,8 @@ record Script(List<List<String>> pasted, List<List<String>> deferred) {
         return new Script(commands(code), commands(deferred));
     }
 
-    /** Lets a real shell split the text, so that a quoting mistake fails as it would for a reader. */
     private static List<List<String>> commands(String code) throws IOException, InterruptedException {
-        Process shell = new ProcessBuilder("sh", "-c", PRINT_ARGUMENTS + code).redirectErrorStream(true).start();
-        String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        Job.require(shell.waitFor() == 0, "the shell failed: %s", output.substring(output.lastIndexOf('\1') + 1));
-        return Stream.of(output.split("\1")).filter(command -> !command.isEmpty())
-            .map(command -> mapAddresses(List.of(command.split("\0")))).toList();
+        return Mqadmin.split(code).stream().map(Script::mapAddresses).toList();
     }
 
     /** Refuses a command with an address that has no stand-in, so that none is used as written. */

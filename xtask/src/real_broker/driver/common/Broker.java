@@ -76,7 +76,7 @@ final class Broker {
     }
 
     String cluster() {
-        return "cluster-" + masterNumber;
+        return masterNumber == 0 ? "DefaultCluster" : "cluster-" + masterNumber;
     }
 
     int port() {

@@ -24,6 +24,7 @@ final class Cluster {
     private final StoreReader reader;
     private final Broker shared;
     private final AtomicInteger brokers = new AtomicInteger();
+    private Process proxyProcess;
 
     Cluster(Jvm jvm, boolean proxy) throws Exception {
         this.jvm = jvm;
@@ -76,7 +77,12 @@ final class Cluster {
         return broker;
     }
 
-    private void startProxy() throws Exception {
+    void stopProxy() throws InterruptedException {
+        proxyProcess.destroy();
+        proxyProcess.waitFor();
+    }
+
+    void startProxy() throws Exception {
         // With useEndpointPortFromRequest, a client that connects through a relay keeps using it.
         String config = jvm.write("conf/proxy.json", """
             {
@@ -88,7 +94,7 @@ final class Cluster {
               "enablePrintJstack": false
             }
             """.formatted(shared.cluster(), NAME_SERVER));
-        jvm.start("proxy", "org.apache.rocketmq.proxy.ProxyStartup", "-pc", config, "-pm", "cluster");
+        proxyProcess = jvm.start("proxy", "org.apache.rocketmq.proxy.ProxyStartup", "-pc", config, "-pm", "cluster");
         awaitPort(GRPC_PORT);
         awaitPort(8080);
     }
