@@ -153,6 +153,7 @@ crate::catalogue! {
         by_hand(call: &str) = "`{call}` is left out. Add the delay or transaction to the scenario's sends.", "`{call}` 已略去。请在场景的发送语句中补上延迟或事务。";
         other_command(name: &str) = "`mqadmin {name}` is not read.", "`mqadmin {name}` 不在读取范围内。";
         offsets(group: &str, topic: &str, offsets: &str) = "Offsets of {group} in {topic}: {offsets}. The lag is unknown, and the scenario's queues start empty.", "{group} 在 {topic} 上的位点：{offsets}。堆积量未知，场景中的队列从空开始。";
+        lag_of_one_queue(broker: &str, queue: u16, lag: i64) = "Queue {queue} of {broker} has {lag} of that lag. Check it for a failing or stuck message, a consumer that does not take it, or a hot key. The scenario does not reproduce this.", "其中 {lag} 条堆积在 {broker} 的队列 {queue}。请检查该队列是否有消息持续失败或卡住、是否没有消费者接管，或是否存在热点分区键。场景不会重现这一情况。";
         lag(topic: &str, lag: i64, count: usize) = "{topic} has a lag of {lag} in {count} ‹queue|queues›. The scenario's queues start empty, and its lag comes from its own traffic.", "{topic} 的 {count} 个队列共堆积 {lag} 条消息。场景中的队列从空开始，堆积由场景自身的流量产生。";
         dead_letters(group: &str, total: i64, count: usize) = "{group} has {total} dead ‹letter|letters› in {count} ‹queue|queues›. The scenario starts without them.", "{group} 有 {total} 条死信，分布在 {count} 个队列中。场景开始时不包含这些死信。";
 

@@ -45,6 +45,11 @@ pub(crate) fn read(input: &Input<'_>, reader: &mut Reader<'_>) -> Vec<(At, Name)
     topics
 }
 
+/// The least lag of a queue that stands out.
+const MIN_OUTLIER_LAG: i64 = 100;
+/// The ratio of its lag to that of all other queues together.
+const OUTLIER_RATIO: i64 = 4;
+
 /// The rows of one topic.
 #[derive(Default)]
 struct Rows<'a> {
@@ -53,7 +58,25 @@ struct Rows<'a> {
     /// The lag or, for `topicStatus`, the number of messages.
     total: i64,
     count: usize,
+    /// The row with the highest lag.
+    largest: Option<Row<'a>>,
     clients: BTreeSet<&'a str>,
+}
+
+struct Row<'a> {
+    at: At,
+    broker: &'a str,
+    queue: u16,
+    size: i64,
+}
+
+impl Rows<'_> {
+    /// Returns the row that has nearly all of a large lag, although there are others.
+    fn outlier(&self) -> Option<&Row<'_>> {
+        let row =
+            self.largest.as_ref().filter(|row| self.count > 1 && row.size >= MIN_OUTLIER_LAG)?;
+        (row.size / OUTLIER_RATIO >= self.total.saturating_sub(row.size)).then_some(row)
+    }
 }
 
 fn table(
@@ -86,6 +109,10 @@ fn table(
         rows.at.get_or_insert(*at);
         (rows.highest_id, rows.total, rows.count) =
             (rows.highest_id.max(id), rows.total.saturating_add(size), rows.count + 1);
+        if rows.largest.as_ref().is_none_or(|largest| size > largest.size) {
+            let broker = cell("Broker Name").unwrap_or_default();
+            rows.largest = Some(Row { at: *at, broker, queue: id, size });
+        }
         rows.clients.extend(cell("Client IP").filter(|client| *client != "N/A"));
         cell("Broker Name").into_iter().for_each(|broker| reader.broker(broker, *at));
     }
@@ -126,6 +153,9 @@ fn table(
         if let Some(group) = group {
             reader.consumes(group, topic, at);
             reader.left_out(at, reader.text.lag(&excerpt(name), rows.total, rows.count));
+            if let Some(Row { at, broker, queue, size }) = rows.outlier() {
+                reader.left_out(*at, reader.text.lag_of_one_queue(&excerpt(broker), *queue, *size));
+            }
             let processes = &mut reader.system.groups[group].processes;
             *processes = (*processes).max(Some(rows.clients.len()).filter(|count| *count > 0));
         }

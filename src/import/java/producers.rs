@@ -93,6 +93,17 @@ pub(super) fn call<'a>(chain: &Chain<'a>, index: usize, scope: &mut Scope<'_, 'a
     }
 }
 
+/// Marks a client `Message` as sent if it is a template's payload. The template serializes it, and
+/// ignores its topic and its properties.
+pub(super) fn claim_payload<'a>(payload: Span<'a>, scope: &mut Scope<'_, 'a, '_>) {
+    for message in creations(payload, scope).iter().filter(|message| is_classic(message)) {
+        let uses = Object::created_by(message, MAX_MESSAGE_USES, scope.code).calls;
+        for call in first_call(message).into_iter().chain(uses) {
+            scope.claim(call);
+        }
+    }
+}
+
 /// Reads a message that no send was found for, if the chain creates one.
 pub(super) fn unsent<'a>(chain: &Chain<'a>, scope: &mut Scope<'_, 'a, '_>) {
     if let Some(call) = first_call(chain)

@@ -1,6 +1,6 @@
 //! The sends through `RocketMQTemplate` and the 5.x starter's `RocketMQClientTemplate`.
 
-use super::producers::{begin, delay, is_awaited};
+use super::producers::{begin, claim_payload, delay, is_awaited};
 use super::span::{Chain, Span};
 use super::{selector, Scope};
 use crate::system::{Api, Delay, Known, Routing, Send, Tag};
@@ -132,6 +132,7 @@ pub(super) fn call<'a>(chain: &Chain<'a>, index: usize, scope: &mut Scope<'_, 'a
         }
     }
     add(arguments[0], send, scope);
+    claim_payload(arguments[1], scope);
 }
 
 /// Adds a send to a destination such as `topic:tag`.

@@ -18,6 +18,23 @@ fn table_whose_rows_do_not_add_up_gives_only_an_assumed_queue_count() {
 }
 
 #[test]
+fn queue_with_nearly_all_of_the_lag_is_named() {
+    let table = |lags: [u32; 2]| {
+        format!(
+            "#Topic #Broker Name #QID #Broker Offset #Consumer Offset #Diff #LastTime\n\
+             orders east 0 9000 0 {} N/A\norders east 1 9000 0 {} N/A\n",
+            lags[0], lags[1]
+        )
+    };
+    read(&[&table([1, 8_891])]).has_entry(Status::NotModelled, Some(3), "Queue 1 of east has 8891");
+
+    for lags in [[4_000, 4_892], [0, 12]] {
+        let result = read(&[&table(lags)]);
+        assert!(!format!("{result:?}").contains("of that lag"), "{lags:?}");
+    }
+}
+
+#[test]
 fn topic_table_gives_only_the_topics_of_applications() {
     let result = read(&[TOPICS]);
     result.has_line(&["topic payments", "12 read", "10 write"]).has_line(&["group ledger"]);

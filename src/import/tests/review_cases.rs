@@ -81,6 +81,12 @@ fn harmless_program_raises_no_alarm() {
 }
 
 #[test]
+fn client_message_as_a_templates_payload_is_no_second_send() {
+    let reviews = reviewed("message-as-payload.java").reviews;
+    assert_eq!(Vec::from_iter(reviews.iter().map(|one| one.verdict)), [NoOrder], "{reviews:#?}");
+}
+
+#[test]
 fn scenario_has_no_fault_that_the_code_lacks() {
     assert_eq!(reviewed("merged-topics.java").count("topic "), 2);
     for name in ["merged-topics.java", "other-tag.java"] {
