@@ -230,3 +230,19 @@ fn an_idempotent_listener_ignores_repeats_from_the_time_of_its_statement() {
     let row = &rows(&with("at 5s"), 10_000)[0];
     assert_eq!((row.repeated, row.deduplicated, row.first_anomaly), (0, 3, None));
 }
+
+#[test]
+fn a_second_send_of_a_label_is_a_repeat_if_the_first_was_processed() {
+    let idempotent = "listener of billing is idempotent\nat 9s p1 sends A3";
+    let dead = "at 0s billing max-reconsume-times 0\nat 1s A3 fails always\nat 8s A3 succeeds";
+    for (more, expected) in [
+        ("at 9s p1 sends A3", "A1 A2 A3 A3*"),
+        ("at 9s p1 sends A1 A1", "A1 A2 A3 A1* A1*"),
+        ("at 3s p1 sends A1", "A1 A2 A3 A1*"),
+        ("producer p2\nat 9s p2 sends A2", "A1 A2 A3 A2*"),
+        (idempotent, "A1 A2 A3 A3="),
+        (&format!("{dead}\nat 9s p1 sends A3"), "A1 A2 A3! A3"),
+    ] {
+        assert_eq!(shown(&scenario("orderly", "", more), 20_000), expected, "{more}");
+    }
+}

@@ -57,6 +57,14 @@ impl Facts<'_> {
         self.calls(msg, false)
     }
 
+    /// Counts the successful calls for all sends of a message's label.
+    fn successes_of_label(&self, msg: MsgId) -> usize {
+        let shared = &self.session.world().shared;
+        let all = (0..shared.messages.len() as u32).map(MsgId);
+        let sends = all.filter(|other| shared.label(*other) == shared.label(msg));
+        sends.map(|send| self.successes(send).len()).sum()
+    }
+
     fn was_stored(&self, wanted: MsgId, place: MessageQueue, how: StoredKind) -> bool {
         self.has(|fact| matches!(*fact, Fact::MessageStored { msg, queue, kind, .. } if (msg, queue, kind) == (wanted, place, how)))
     }
@@ -149,7 +157,7 @@ pub(super) fn holds(
                 let overtook = later.is_some() && first_success(before).is_none_or(|earlier| Some(earlier) > later);
                 overtook && facts.is_same_series(before, entry.msg)
             }
-            Mark::Repeated | Mark::Deduplicated => facts.successes(entry.msg).len() > 1,
+            Mark::Repeated | Mark::Deduplicated => facts.successes_of_label(entry.msg) > 1,
             Mark::DeadLettered => facts.dead_letter(entry.msg).is_some(),
             _ => first_success(entry.msg).is_none(),
         },
@@ -223,7 +231,7 @@ pub(super) fn differs(claim: &Claim, session: &Session, replay: &Session) -> boo
         let mut consequence = claim.consequence.clone();
         match &mut consequence {
             Consequence::Anomaly(entry) => {
-                let calls = own.successes(entry.msg).len();
+                let calls = own.successes_of_label(entry.msg);
                 entry.msg = same(entry.msg)?;
                 match &mut entry.mark {
                     Mark::OutOfOrder { before } => {
@@ -238,7 +246,7 @@ pub(super) fn differs(claim: &Claim, session: &Session, replay: &Session) -> boo
                             same(*before).filter(|msg| other.is_stored(*msg) && !is_gone(*msg))?;
                     }
                     Mark::Repeated | Mark::Deduplicated => {
-                        return Some(other.successes(entry.msg).len() >= calls)
+                        return Some(other.successes_of_label(entry.msg) >= calls)
                     }
                     Mark::Missing => {
                         return Some(

@@ -3,7 +3,7 @@
 use lockstep_scenario::SetupKey;
 use lockstep_sim::base::ids::Ms;
 
-use super::super::{Behaviour, Clients, Control, Question};
+use super::super::{Behaviour, Clients, Concern, Control, Question, STARTER};
 use super::questions::asked;
 use super::Player;
 
@@ -63,4 +63,21 @@ fn a_removed_queue_can_be_read_again() {
     let read_again = player.card("q0").more.actions.remove(0);
     player.use_control(&read_again);
     player.expect_after(180, "B2 handled");
+}
+
+#[test]
+fn a_resend_after_a_lost_response_is_a_duplicate_that_idempotence_removes() {
+    let sends = "at 3s lose next send-answer\nat 3s p1 sends A1\n";
+    let mut player = Player::new(&(STARTER.to_owned() + sends), 9_000);
+    player.press("p1", "sends A1");
+    player.wait(10_000);
+
+    let counters = player.report().counters;
+    assert_eq!((counters.processed, counters.duplicates), (1, 1));
+    assert_eq!(player.report().board.concern, Some(Concern::Duplicate));
+
+    let fix = player.fixes().remove(0);
+    assert_eq!(fix.title, "Ignore repeated messages");
+    player.use_control(&Control::Fix(fix.into()));
+    player.expect_after(20, "A1 handled once");
 }
