@@ -2,6 +2,7 @@
 
 use lockstep_analysis::diagnose::{Diagnosis, Remedy, RemedyKind};
 use lockstep_scenario::{load, play};
+use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::world::World;
 
@@ -29,6 +30,18 @@ fn is_in_place(remedy: &Remedy, world: &World) -> bool {
     }
 }
 
+/// Returns the retry limit of the first consumer group.
+fn retry_limit(world: &World) -> i64 {
+    let group = world.shared.group(GroupId(0));
+    if world.clients.iter().all(|client| client.grpc().is_none()) {
+        group.effective_max_reconsume_times(&world.shared.model).into()
+    } else if group.pop.retry_max_times < 0 {
+        world.shared.model.retry_max_times
+    } else {
+        group.pop.retry_max_times.into()
+    }
+}
+
 pub(super) fn check(text: &str, diagnosis: &Diagnosis) {
     let session = play(&load(text).unwrap());
     let of_issues = diagnosis.issues.iter().flat_map(|issue| &issue.remedies);
@@ -40,9 +53,11 @@ pub(super) fn check(text: &str, diagnosis: &Diagnosis) {
 
     // Each scenario has one consumer group.
     let keeps = all.iter().any(|one| one.kind == RemedyKind::KeepRetrying);
+    let present = retry_limit(session.world());
     let limits = || all.iter().filter_map(|one| one.retry_limit);
-    let lowers = limits().any(|limit| limit.is_temporary);
-    let raises = limits().any(|limit| !limit.is_temporary);
+    let lowers = limits().any(|limit| i64::from(limit.retries) < present);
+    let raises = limits().any(|limit| i64::from(limit.retries) > present);
+    assert!(!lowers || text.contains(" fails always"), "a lower limit without poison:\n{text}");
     assert!(
         [keeps, lowers, raises].iter().filter(|is_advised| **is_advised).count() <= 1,
         "{text}"

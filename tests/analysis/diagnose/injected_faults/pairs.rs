@@ -11,6 +11,7 @@ use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::rng::{Stream, Streams};
+use lockstep_sim::protocol::command::Label;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 
@@ -129,17 +130,24 @@ fn falsehood(pair: &Pair, session: &Session, issue: &Issue) -> Option<&'static s
         .then_some("blames a fault without which its example remains")
 }
 
-/// Counts the dead-lettered messages that the scenario does not fail for good.
-fn good_dead_letters(text: &str) -> usize {
+fn dead_letters(text: &str) -> BTreeSet<Label> {
     let session = play(&load(text).unwrap());
     let labels = session.facts().iter().filter_map(|record| match record.fact {
-        Fact::DeadLettered { msg, .. } => Some(session.world().shared.label(msg)),
+        Fact::DeadLettered { msg, .. } | Fact::MessageScheduled { msg, dead_for: Some(_), .. } => {
+            Some(session.world().shared.label(msg))
+        }
         _ => None,
     });
-    labels
-        .filter(|label| !text.contains(&format!(" {label} fails always")))
-        .collect::<BTreeSet<_>>()
-        .len()
+    labels.collect()
+}
+
+/// Whether the scenario fails a message for good.
+fn is_poison(text: &str, label: &Label) -> bool {
+    text.contains(&format!(" {label} fails always"))
+}
+
+fn good_dead_letters(text: &str) -> usize {
+    dead_letters(text).iter().filter(|label| !is_poison(text, label)).count()
 }
 
 /// Returns what is wrong with the plan of a diagnosis, if anything.
@@ -156,14 +164,16 @@ fn harm(text: &str, diagnosis: &Diagnosis) -> Option<&'static str> {
     let planned = diagnosis.planned_source(text)?;
     let before = diagnosis.summary.total();
     let after = without_fixes(&planned).summary.total();
-    let limits = plan.steps.iter().filter_map(|step| step.retry_limit);
-    let mut lasting_limits = limits.filter(|limit| !limit.is_temporary);
+    // A low limit is justified only by a message that the scenario fails for good, and that it sets aside.
+    let sets_poison_aside = dead_letters(&planned).iter().any(|label| is_poison(text, label));
+    let mut limits = plan.steps.iter().filter_map(|step| step.retry_limit);
+    let is_short = limits.any(|limit| limit.outage_ms < 600_000) && !sets_poison_aside;
     let harms = [
         (after.lost > before.lost, "adds loss"),
         (after.out_of_order > before.out_of_order, "adds disorder"),
         (after.is_lag_growing && !before.is_lag_growing, "adds a growing lag"),
         (good_dead_letters(&planned) > good_dead_letters(text), "dead-letters good messages"),
-        (lasting_limits.any(|limit| limit.outage_ms < 600_000), "survives only a short outage"),
+        (is_short, "survives only a short outage"),
     ];
     harms.into_iter().find(|(applies, _)| *applies).map(|(_, harm)| harm)
 }
