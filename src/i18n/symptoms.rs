@@ -83,6 +83,7 @@ crate::catalogue! {
         queue_returned(client: &str) = "A rebalance took the queue from {client} before it had committed its progress. When {client} got the queue back, it started from an older consumer offset.", "重平衡收回了 {client} 的队列，而它尚未提交消费进度。{client} 再次分配到该队列时，从较旧的位点开始消费。";
         broker_crashed(broker: &str) = "{broker} crashed and restarted from the state that it had last saved to disk. Progress made after that was lost, so the messages were delivered again.", "{broker} 崩溃后从上次持久化的状态恢复，之后的进度已丢失，消息因此被重新投递。";
         send_retried(producer: &str) = "{producer} did not receive a successful response in time and retried the send, although the broker stored the first attempt too. Both copies were delivered: deduplicate by message key in the listener.", "{producer} 未及时收到成功响应，于是重试发送，但第一次发送的消息也已写入 Broker。两份消息都会投递，消费端需要按消息 Key 去重。";
+        subscribed_late(group: &str, msg: &str, at: &str) = "{group} subscribed to the tag of {msg} only at {at}. Its earlier filter had already moved the offset past such messages.", "{group} 直到 {at} 才订阅 {msg} 的标签。此前的过滤条件已经使位点越过了这类消息。";
         resent(msg: &str) = "{msg} was sent twice, and the broker stored both.", "{msg} 被发送了两次，Broker 两次都写入了消息。";
         resent_after_failure(msg: &str) = "The send of {msg} reported a failure although the broker stored it, and the application sent it again.", "{msg} 发送时报告失败，但 Broker 已写入该消息，应用随后又发送了一次。";
         offset_rewound(group: &str) = "After an offset reset, {group} continued from an offset before messages that it had already processed.", "位点重置后，{group} 从较早的位点继续消费，已处理过的消息被重新投递。";
@@ -91,7 +92,7 @@ crate::catalogue! {
         not_renewed(client: &str, time: &str, release: &str) = "{client} had not finished the message when its invisible time of {time} expired. The proxy of RocketMQ {release} does not renew the invisible time for a gRPC push consumer, so the broker delivered the message again.", "不可见时间（{time}）结束时，{client} 尚未处理完该消息。RocketMQ {release} 的 Proxy 不会为 gRPC PushConsumer 续期不可见时间，因此 Broker 重新投递了消息。";
         ack_missed(client: &str) = "No valid ack from {client} reached the broker before the invisible time expired, so the broker delivered the message again.", "不可见时间结束之前，Broker 未收到 {client} 的有效确认（ack），因此重新投递了消息。";
         no_attempts(group: &str) = "The proxy allows one delivery attempt more than retryMaxTimes, and {group} sets it to -1. That leaves no attempt at all, so every message goes to the dead-letter queue without being delivered. A negative value does not mean unlimited or default.", "{group} 的 retryMaxTimes 为 -1。Proxy 允许的投递次数是 retryMaxTimes + 1，即 0 次，因此所有消息未经投递就进入死信队列。-1 并不表示无限重试或默认值。";
-        skipped_by_reset(group: &str) = "An offset reset moved {group} past messages that it had not finished. They are not delivered again unless the offset is moved back.", "{group} 重置位点时跳过了尚未消费完成的消息。除非把位点重置回去，否则这些消息不会再投递。";
+        skipped_by_reset(group: &str) = "An offset reset moved {group} past messages that it had not finished.", "{group} 重置位点时跳过了尚未消费完成的消息。";
         unlock_delayed(client: &str, delay: &str) = "A rebalance took the queue from {client}. Because it still had cached messages, it kept the broker lock for another {delay} (rocketmq.client.unlockDelayTimeMills). The next owner had to wait both for the unlock and for its own next rebalance.", "重平衡收回了 {client} 的队列。由于本地仍有缓存的消息，它又持有 Broker 锁 {delay}（rocketmq.client.unlockDelayTimeMills）。新的消费者既要等待解锁，也要等待自己的下一次重平衡。";
         unlock_abandoned(client: &str, delay: &str) = "A rebalance took the queue from {client}, which delayed its unlock request by {delay} (rocketmq.client.unlockDelayTimeMills) and was shut down before sending it. The next owner had to wait for the lease to expire.", "重平衡收回了 {client} 的队列，它把解锁请求推迟了 {delay}（rocketmq.client.unlockDelayTimeMills），却在发出请求之前就被停止，新的消费者只能等待租约过期。";
         lock_expired(from: &str, to: &str) = "The lock of {from} was not renewed and expired while its listener call was still running, so the broker granted the queue to {to}.", "{from} 的监听器仍在运行时，它的队列锁因未续期而过期，Broker 于是把队列锁授予了 {to}。";
@@ -224,6 +225,9 @@ impl Speaker<'_> {
                 let sends =
                     if had_failed { text.resent_after_failure(&msg) } else { text.resent(&msg) };
                 self.two(sends, text.different_ids().to_owned())
+            }
+            Cause::SubscribedLate { group, msg, at_ms, .. } => {
+                text.subscribed_late(self.group(group), &self.msg(msg), &clock(at_ms))
             }
             Cause::OffsetRewound { group } => text.offset_rewound(self.group(group)),
             Cause::ConsumeTimeout { client } => text.consume_timeout(self.client(client)),

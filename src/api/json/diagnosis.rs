@@ -61,6 +61,30 @@ fn finding_json(issue: &Issue, until_ms: Ms, session: &Session, scenario: &Scena
         Cause::Problem { symptom, .. } => symptom_code(symptom),
         _ => heading_code(issue),
     };
+    json!({
+        "code": issue.code(),
+        "symptom": symptom,
+        "title": speaker.issue_title(issue),
+        "text": speaker.issue_cause(issue),
+        "consumer": issue.bad_consumer.map(|one| speaker.client(one.client())),
+        "evidence": facts(issue.evidence.iter().copied(), session, &scenario.program),
+        "advice": issue.advice.as_ref().map(|missing| speaker.missing(missing)),
+        "fixes": describe(&issue.fixes),
+        "remedies": remedies_json(issue, until_ms, session, scenario),
+        "checks": describe(&issue.checks),
+        "still_out_of_order": issue.still_out_of_order.map(|pair| pair.map(|msg| speaker.msg(msg))),
+    })
+}
+
+/// Serializes the remedies of an issue of the run up to `until_ms`.
+pub(super) fn remedies_json(
+    issue: &Issue,
+    until_ms: Ms,
+    session: &Session,
+    scenario: &Scenario,
+) -> Value {
+    let speaker = english(session.world());
+    let quoted = |index| scenario.program.quote(&scenario.source, index);
     let remedy_json = |remedy: &Remedy| {
         let text = speaker.remedy(issue, remedy);
         json!({
@@ -75,19 +99,7 @@ fn finding_json(issue: &Issue, until_ms: Ms, session: &Session, scenario: &Scena
             "recommended": remedy.is_recommended,
         })
     };
-    json!({
-        "code": issue.code(),
-        "symptom": symptom,
-        "title": speaker.issue_title(issue),
-        "text": speaker.issue_cause(issue),
-        "consumer": issue.bad_consumer.map(|one| speaker.client(one.client())),
-        "evidence": facts(issue.evidence.iter().copied(), session, &scenario.program),
-        "advice": issue.advice.as_ref().map(|missing| speaker.missing(missing)),
-        "fixes": describe(&issue.fixes),
-        "remedies": issue.remedies.iter().map(remedy_json).collect::<Value>(),
-        "checks": describe(&issue.checks),
-        "still_out_of_order": issue.still_out_of_order.map(|pair| pair.map(|msg| speaker.msg(msg))),
-    })
+    issue.remedies.iter().map(remedy_json).collect()
 }
 
 fn effects_json(effects: &[RemedyEffect]) -> Value {

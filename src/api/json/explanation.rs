@@ -3,12 +3,14 @@
 use std::fmt::Debug;
 
 use lockstep_analysis::counterfactual::verified_fixes_at;
+use lockstep_analysis::diagnose::issue_for;
 use lockstep_analysis::explain::{why, About, Explanation, Headline, Rule, Run};
 use lockstep_scenario::Program;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use serde_json::{json, Map, Value};
 
+use super::diagnosis::remedies_json;
 use super::{english, facts, Fields};
 use crate::Scenario;
 
@@ -48,6 +50,10 @@ fn explanation_json(
             "effect_at_ms": attempt.with_ms,
         })
     });
+    let remedies = match issue_for(session, run, explanation) {
+        Some(issue) => remedies_json(&issue, program.until_ms, session, scenario),
+        None => json!([]),
+    };
     json!({
         "subject": subject_json(explanation, run, program),
         "state": state_name(&explanation.headline),
@@ -56,6 +62,7 @@ fn explanation_json(
         "causes": facts(explanation.causes.iter().map(|cause| cause.fact), session, program),
         "rules": rules.map(rule_json).collect::<Value>(),
         "fixes": fixes.collect::<Value>(),
+        "remedies": remedies,
     })
 }
 

@@ -4,8 +4,8 @@ use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{Remedy, RemedyKind as Kind};
 use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::base::listener::ListenerKind;
-use lockstep_sim::protocol::command::{Command, FromWhere, Selector, SendMode};
-use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
+use lockstep_sim::protocol::command::{Command, FromWhere, ResetTarget, Selector, SendMode};
+use lockstep_sim::protocol::pop::{Backoff, GrpcKind, PopCommand, SimpleMode};
 use lockstep_sim::protocol::property::Strategy;
 use lockstep_sim::world::World;
 
@@ -16,6 +16,9 @@ use super::producer::{self, Messages};
 use super::setting::Setting;
 
 const PLAIN_WORK: Work = Work { catches: false, is_idempotent: false };
+
+/// Stands for the date of a reset, which a run does not have. `mqadmin` rejects it if it is left in.
+const DATE_PATTERN: &str = "yyyy-MM-dd#HH:mm:ss:SSS";
 
 fn commands(remedy: &Remedy) -> Vec<&Command> {
     match &remedy.change {
@@ -33,6 +36,17 @@ pub(crate) fn resizes(remedy: &Remedy) -> bool {
     commands(remedy).into_iter().any(sets_counts)
 }
 
+/// Whether an offset reset without a time goes back to the first message.
+pub(crate) fn resets_to_start(remedy: &Remedy) -> bool {
+    let is_to_start = |command: &Command| {
+        matches!(
+            command,
+            Command::ResetOffset { target: ResetTarget::Time(0), queue: None, broker: None, .. }
+        )
+    };
+    commands(remedy).into_iter().all(is_to_start)
+}
+
 pub(crate) fn added_consumers(remedy: &Remedy) -> usize {
     let starts = |command: &&Command| {
         matches!(command, Command::StartConsumer { .. } | Command::Pop(PopCommand::Start { .. }))
@@ -43,7 +57,8 @@ pub(crate) fn added_consumers(remedy: &Remedy) -> usize {
 /// Returns the label and the code of a remedy, for the first of its consumer groups.
 pub(crate) fn code(world: &World, remedy: &Remedy) -> Option<(&'static str, String)> {
     let java = java_of(world, remedy).map(|code| ("Java", code));
-    java.or_else(|| Some(("mqadmin", command_of(world, remedy)?))).or_else(|| entries(remedy))
+    java.or_else(|| Some(("mqadmin", command_of(world, remedy)?)))
+        .or_else(|| entries(world, remedy))
 }
 
 /// Returns one `updateSubGroup` command for all steps that change the group of `step`, if there are
@@ -66,6 +81,12 @@ fn update_group(world: &World, id: GroupId, remedies: &[&Remedy]) -> String {
         match remedy.kind {
             Kind::OrderedGroup => group.pop.orderly = true,
             Kind::RetryLimit => group.pop.retry_max_times = remedy.value as i32,
+            Kind::ShorterPause => {
+                group.pop.backoff = Backoff::Customized([remedy.value].into());
+                if let Some(limit) = remedy.retry_limit {
+                    group.pop.retry_max_times = limit.retries as i32;
+                }
+            }
             _ => retry_topic = Some(&world.shared.names.topics[group.retry_topic.index()]),
         }
     }
@@ -100,7 +121,7 @@ fn java_of(world: &World, remedy: &Remedy) -> Option<String> {
             let listener = consumer::classic_listener(ListenerKind::Orderly, PLAIN_WORK, None);
             format!("// import {};\n{}", consumer::status_import(ListenerKind::Orderly), java::text(&listener))
         }
-        (Kind::ShorterPause, _) => {
+        (Kind::ShorterPause, None) => {
             let limit = remedy.retry_limit.map(|limit| Setting::RetryLimit(limit.retries.into()));
             let settings = [Setting::Pause(value)].into_iter().chain(limit);
             settings.map(Setting::java).collect::<Vec<_>>().join("\n")
@@ -147,9 +168,13 @@ fn command_of(world: &World, remedy: &Remedy) -> Option<String> {
     let topic = remedy.topic.map(|topic| &world.shared.names.topics[topic.index()]);
     let action = || admin::action(commands(remedy).first()?);
     let progress = || Some(admin::command("consumerProgress", &format!("-g {}", word(group?))));
+    let reset = |time| {
+        let options = format!("-g {} -t {} -s {}", word(group?), word(&topic?.name), word(time));
+        Some(admin::command("resetOffsetByTime", &options))
+    };
 
     match remedy.kind {
-        Kind::RetryLimit | Kind::OrderedGroup | Kind::RetryQueue => {
+        Kind::RetryLimit | Kind::ShorterPause | Kind::OrderedGroup | Kind::RetryQueue => {
             Some(update_group(world, id?, &[remedy]))
         }
         Kind::MoreQueues | Kind::MoreConsumers if resizes(remedy) => {
@@ -159,6 +184,8 @@ fn command_of(world: &World, remedy: &Remedy) -> Option<String> {
             Some(admin::update_topic(&topic?.name, remedy.value, topic?.write_queues.into()))
         }
         Kind::PinnedQueues => action(),
+        Kind::ResetOffset if remedy.value > 0 => reset(DATE_PATTERN),
+        Kind::ResetOffset if resets_to_start(remedy) => reset("0"),
         Kind::ResetOffset => action().or_else(progress),
         Kind::DrainBeforeResize => progress(),
         Kind::DeadLetterHandling => Some(admin::command(
@@ -170,8 +197,9 @@ fn command_of(world: &World, remedy: &Remedy) -> Option<String> {
 }
 
 /// Returns the configuration entries of a remedy, with the place where they belong.
-fn entries(remedy: &Remedy) -> Option<(&'static str, String)> {
+fn entries(world: &World, remedy: &Remedy) -> Option<(&'static str, String)> {
     let replicas = remedy.value;
+    let mut members = world.clients.iter().filter(|one| remedy.groups.contains(&one.group()));
     let of_brokers = match remedy.kind {
         Kind::SyncMaster if replicas > 0 => {
             format!("brokerRole=SYNC_MASTER\ntotalReplicas={replicas}\ninSyncReplicas=2")
@@ -184,6 +212,13 @@ fn entries(remedy: &Remedy) -> Option<(&'static str, String)> {
         Kind::StrictLocks => {
             format!("enableSlaveActingMaster=true\nlockInStrictMode=true\ntotalReplicas={replicas}")
         }
+        Kind::HeartbeatTimeout if members.all(|one| one.grpc().is_some()) => {
+            return Some((
+                "rmq-proxy.json",
+                format!("\"channelExpiredTimeout\": {}", remedy.value),
+            ));
+        }
+        Kind::HeartbeatTimeout => format!("channelExpiredTimeout={}", remedy.value),
         Kind::SyncFlush => "flushDiskType=SYNC_FLUSH".to_owned(),
         _ => return constants(remedy),
     };

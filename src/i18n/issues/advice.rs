@@ -4,7 +4,7 @@ use lockstep_analysis::diagnose::{Issue, Remedy, RemedyKind as Kind, SymptomKind
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::Version;
 
-use super::remedy_table::SLAVE_FAULTS;
+use super::remedy_table::{SLAVE_LACKS_OFFSETS, SLAVE_LOSES_TOPICS};
 use super::IssueText;
 use crate::code::remedy as remedy_code;
 use crate::sentence::Speaker;
@@ -67,11 +67,16 @@ impl Speaker<'_> {
                 text.initial_queues()
             }
             Kind::BoundedCalls if remedy.change.is_some() => text.assumes_success(),
+            Kind::ResetOffset if remedy.change.is_none() => text.after_cause(),
             Kind::SyncMaster if remedy.value > 0 => text.needs_slave(),
             Kind::SlaveReads | Kind::ActingMaster | Kind::StrictLocks | Kind::AutomaticFailover
-                if !is_4_x =>
+                if shared.names.has_slaves() =>
             {
-                self.either(SLAVE_FAULTS)
+                match shared.model.version {
+                    Version(5, 3, 2 | 3) => self.either(SLAVE_LOSES_TOPICS),
+                    Version(5, 5, 0) => self.either(SLAVE_LACKS_OFFSETS),
+                    _ => return None,
+                }
             }
             _ => return None,
         })

@@ -3,9 +3,11 @@
 use std::collections::BTreeSet;
 
 use lockstep_analysis::counterfactual::Change;
-use lockstep_analysis::diagnose::{Cause, Diagnosis, Issue, Remedy, RemedyKind, RootFactor};
+use lockstep_analysis::diagnose::{Cause, Diagnosis, Issue, Plan, Remedy, RemedyKind, RootFactor};
+use lockstep_analysis::sweep::Bottleneck;
 use lockstep_sim::session::Session;
 
+use super::remedy_table::has_minor_cost;
 use super::{IssueText, RemedyText};
 use crate::explain::PageText;
 use crate::sentence::Speaker;
@@ -16,7 +18,7 @@ impl Speaker<'_> {
     pub fn diagnosis_answer(&self, session: &Session, diagnosis: &Diagnosis) -> Vec<String> {
         let text = IssueText(self.locale);
         let page = PageText(self.locale);
-        let notes = self.reservations(session, diagnosis);
+        let notes = self.short_notes(session, diagnosis);
         let Some(worst) = diagnosis.issues.first() else {
             return [vec![self.without_issues(&diagnosis.summary)], notes].concat();
         };
@@ -27,15 +29,7 @@ impl Speaker<'_> {
         lines.push(format!("    {}", self.first_cause(worst)));
         for issue in &diagnosis.issues[1..] {
             lines.push(format!("  {}", self.issue_heading(issue)));
-
-            // A title does not say which consumer, message group or status it means.
-            if let Some(consumer) = issue.bad_consumer {
-                lines.push(format!("    {}", self.bad_consumer(consumer)));
-            } else if let Some(RootFactor::Limit(limit)) = &issue.factor {
-                lines.push(format!("    {}", self.bottleneck(limit)));
-            } else if matches!(issue.cause, Cause::Status { .. }) {
-                lines.push(format!("    {}", self.first_cause(issue)));
-            }
+            lines.extend(self.subject_of(issue, worst).map(|subject| format!("    {subject}")));
         }
         lines.extend(notes.iter().map(|note| format!("  {note}")));
 
@@ -44,7 +38,7 @@ impl Speaker<'_> {
         let mut advice = Vec::from_iter(self.opening_advice(diagnosis, &first));
         advice.extend(first.into_iter().flat_map(|remedy| self.advice_lines(remedy)));
         for step in &plan.steps {
-            advice.extend(self.advice_lines(self.step_of(plan, step)));
+            advice.extend(self.advice_lines(without_minor_cost(self.step_of(plan, step), step)));
         }
         advice.extend(self.plan_results(diagnosis));
         advice.extend(last.into_iter().flat_map(|remedy| self.advice_lines(remedy)));
@@ -76,6 +70,22 @@ impl Speaker<'_> {
         why.into_iter().chain(advice).collect()
     }
 
+    /// Says which consumer, message group or status the title of a lesser issue means.
+    fn subject_of(&self, issue: &Issue, worst: &Issue) -> Option<String> {
+        if let Some(consumer) = issue.bad_consumer {
+            return (worst.bad_consumer != Some(consumer)).then(|| self.bad_consumer(consumer));
+        }
+
+        match (&issue.factor, issue.cause) {
+            (Some(RootFactor::Limit(limit)), _) => {
+                matches!(limit.bottleneck, Bottleneck::MessageGroup(_))
+                    .then(|| self.bottleneck(limit))
+            }
+            (_, Cause::Status { .. }) => Some(self.first_cause(issue)),
+            _ => None,
+        }
+    }
+
     fn issue_heading(&self, issue: &Issue) -> String {
         let page = PageText(self.locale);
         let title = self.issue_title(issue);
@@ -101,44 +111,24 @@ impl Speaker<'_> {
     /// Returns the remedies that the plan lacks: those to state before it, and those after its figures.
     fn unplanned_remedies(&self, diagnosis: &Diagnosis) -> (Vec<RemedyText>, Vec<RemedyText>) {
         let plan = &diagnosis.plan;
-        let is_planned = !plan.steps.is_empty() && plan.unaddressed.is_none();
-        let mut first = Vec::new();
+        let mut first: Vec<RemedyText> = Vec::new();
         let mut last = Vec::new();
 
         for (index, issue) in diagnosis.issues.iter().enumerate() {
-            let is_worst = index == 0;
-            let is_reduced = issue
-                .symptoms
-                .iter()
-                .any(|one| plan.effects.iter().any(|effect| effect.kind == one.kind));
-            let step = issue.remedies.iter().position(|one| one.is_recommended);
-            let recovery = issue.remedies.iter().position(is_recovery);
-            let setting =
-                issue.remedies.iter().position(|one| one.change.is_some() && !is_recovery(one));
+            let [before, after] = if index == 0 {
+                around_plan(issue, plan)
+            } else {
+                [Vec::new(), of_lesser(issue, plan)]
+            };
 
-            for (position, remedy) in issue.remedies.iter().enumerate() {
-                let is_before_step = step.is_some_and(|step| position < step);
-                let is_chosen = if remedy.change.is_none() {
-                    is_worst || is_before_step || !is_reduced
-                } else {
-                    Some(position) == recovery
-                        || Some(position) == setting && is_worst && !is_planned
-                };
-                if !is_chosen || remedy.is_recommended {
+            let leading = before.len();
+            for (position, remedy) in before.into_iter().chain(after).enumerate() {
+                let text = without_minor_cost(self.remedy(issue, remedy), remedy);
+                if first.iter().chain(&last).any(|known| known.setting == text.setting) {
                     continue;
                 }
 
-                let mut text = self.remedy(issue, remedy);
-                // Fixing the listener has no cost to warn of.
-                text.trade_off.take_if(|_| remedy.kind == RemedyKind::FixListener);
-                if first.iter().chain(&last).any(|known: &RemedyText| known.setting == text.setting)
-                {
-                    continue;
-                }
-
-                // Before a plan, a setting that it has left out would read as one of its steps.
-                let is_left_out = Some(position) == setting && !plan.steps.is_empty();
-                if is_worst && !is_left_out && (is_before_step || step.is_none()) {
+                if position < leading {
                     first.push(text);
                 } else {
                     last.push(text);
@@ -169,6 +159,72 @@ impl Speaker<'_> {
     }
 }
 
+/// Returns the remedies of the worst issue to state before the plan, and those to state after it: its
+/// advice, one recovery and, unless the plan addresses it, one setting.
+fn around_plan<'a>(issue: &'a Issue, plan: &Plan) -> [Vec<&'a Remedy>; 2] {
+    let remedies = &issue.remedies;
+    let step = remedies.iter().position(|one| one.is_recommended);
+    let recovery = remedies.iter().position(is_recovery);
+
+    // A trade-off is stated only if nothing before it removes the cause.
+    let is_planned = !plan.steps.is_empty() && plan.unaddressed.is_none();
+    let setting = remedies.iter().position(|one| one.change.is_some() && !is_recovery(one));
+    let setting = setting.filter(|position| {
+        let is_only = remedies[..*position].iter().all(is_recovery);
+        !is_planned && (is_only || !is_trade_off(&remedies[*position]))
+    });
+
+    // Once a lasting step removes the issue, what follows it is only an alternative.
+    let is_solved = step.map(|step| &remedies[step]).is_some_and(|step| {
+        let is_temporary = step.retry_limit.is_some_and(|limit| limit.is_temporary);
+        step.is_complete && step.kind != RemedyKind::Idempotence && !is_temporary
+    });
+
+    let mut before = Vec::new();
+    let mut after = Vec::new();
+    for (position, remedy) in remedies.iter().enumerate() {
+        let is_chosen = remedy.change.is_none() || [recovery, setting].contains(&Some(position));
+        if !is_chosen || remedy.is_recommended {
+            continue;
+        }
+
+        // Before a plan, a setting that it has left out would read as one of its steps.
+        let is_left_out =
+            Some(position) == setting && !plan.steps.is_empty() && !is_trade_off(remedy);
+        if !is_left_out && step.is_none_or(|step| position < step) {
+            before.push(remedy);
+        } else if !is_solved || remedy.kind == RemedyKind::ResetOffset {
+            after.push(remedy);
+        }
+    }
+    [before, after]
+}
+
+/// Returns the first remedy of a lesser issue and its first recovery, as far as the plan leaves a need.
+fn of_lesser<'a>(issue: &'a Issue, plan: &Plan) -> Vec<&'a Remedy> {
+    let is_reduced =
+        issue.symptoms.iter().any(|one| plan.effects.iter().any(|effect| effect.kind == one.kind));
+    let has_step = issue.remedies.iter().any(|one| one.is_recommended);
+
+    let first = issue.remedies.first().filter(|one| match one.change {
+        None => has_step || !is_reduced,
+        Some(_) => !has_step && !is_reduced && !is_trade_off(one) && !issue.symptoms.is_empty(),
+    });
+    let recovery = issue.remedies.iter().find(|one| is_recovery(one));
+    first.into_iter().chain(recovery).collect()
+}
+
+fn without_minor_cost(mut text: RemedyText, remedy: &Remedy) -> RemedyText {
+    if has_minor_cost(remedy.kind) && remedy.side_effects.is_empty() && !remedy.is_harmful {
+        text.trade_off = None;
+    }
+    text
+}
+
 fn is_recovery(remedy: &Remedy) -> bool {
     remedy.change.as_ref().is_some_and(Change::is_now)
+}
+
+fn is_trade_off(remedy: &Remedy) -> bool {
+    remedy.is_harmful || remedy.kind.is_trade_off()
 }

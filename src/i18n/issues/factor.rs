@@ -2,8 +2,10 @@
 
 use lockstep_analysis::diagnose::{BadConsumer, Cause, Held, RootFactor, SecondCause};
 use lockstep_analysis::diagnose::{Issue, Problem};
+use lockstep_analysis::explain::Reason;
 use lockstep_analysis::sweep::{Bottleneck, Throughput};
 use lockstep_sim::base::ids::Party;
+use lockstep_sim::model::Version;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::pop::{GrpcKind, SimpleMode};
 
@@ -48,12 +50,23 @@ impl Speaker<'_> {
                     self.two(text.counted_anew().to_owned(), text.not_renewed().to_owned()),
                 );
             }
+            Cause::MemberNotRemoved { .. }
+            | Cause::Problem {
+                problem:
+                    Problem::DeadOwner { member: true, .. }
+                    | Problem::Stands { reason: Reason::OfAbsentMember { .. }, .. },
+                ..
+            } => {
+                return Some(self.heartbeat_timeout());
+            }
             Cause::Problem { problem, .. } => problem,
             _ => return None,
         };
         match problem {
             Problem::Poison { group, limit: Some(limit), .. }
-                if is_not_renewed(group) && outlasts_invisible_time(group, limit) =>
+                if is_not_renewed(group)
+                    && outlasts_invisible_time(group, limit)
+                    && !issue.has_recovered() =>
             {
                 Some(self.two(text.not_renewed().to_owned(), text.limit_is_later().to_owned()))
             }
@@ -78,6 +91,18 @@ impl Speaker<'_> {
         }
     }
 
+    fn heartbeat_timeout(&self) -> String {
+        let text = IssueText(self.locale);
+        let model = &self.world.shared.model;
+        let time = span(model.channel_expired_timeout_ms);
+
+        if model.version < Version(5, 1, 0) {
+            text.fixed_heartbeat_timeout(&time)
+        } else {
+            text.heartbeat_timeout(&time)
+        }
+    }
+
     pub(super) fn bad_consumer(&self, consumer: BadConsumer) -> String {
         let text = IssueText(self.locale);
         let name = self.client(consumer.client());
@@ -90,6 +115,7 @@ impl Speaker<'_> {
             BadConsumer::Slow { call_ms, of_others_ms, .. } => {
                 text.slow_on(name, &duration(call_ms), &duration(of_others_ms))
             }
+            BadConsumer::Crashing { crashes, .. } => text.crashed(name, crashes),
             _ => String::new(),
         }
     }
@@ -158,6 +184,14 @@ impl Speaker<'_> {
             }
             RootFactor::Resize { topic, at_ms, .. } => {
                 text.resized(self.topic(topic), &clock(at_ms))
+            }
+            RootFactor::RetryPause { client, pause_ms, .. } => {
+                let setting = match self.world.clients[client.index()].grpc().map(|one| one.kind) {
+                    None => text.by_suspend_time(),
+                    Some(GrpcKind::Push) => text.by_retry_policy(),
+                    Some(GrpcKind::Simple(_)) => text.by_invisible_duration(),
+                };
+                text.retry_pause(&duration(pause_ms), setting)
             }
             _ => String::new(),
         }

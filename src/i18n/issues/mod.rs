@@ -10,8 +10,8 @@ mod titles;
 
 use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{
-    Cause, Diagnosis, Issue, Plan, Problem, Remedy, RemedyEffect, RemedyKind, SymptomKind,
-    Unaddressed,
+    BadConsumer, Cause, Diagnosis, Issue, Plan, Problem, Remedy, RemedyEffect, RemedyKind,
+    RootFactor, SymptomKind, Unaddressed,
 };
 use lockstep_analysis::guarantee::Missing;
 use lockstep_analysis::processed::Disorder;
@@ -150,8 +150,12 @@ impl Speaker<'_> {
         if let Some(consumer) = issue.bad_consumer {
             cause = self.two(self.bad_consumer(consumer), cause);
         }
-        if let Some(factor) = &issue.factor {
-            cause = self.two(cause, self.root_factor(factor));
+        // A slow consumer is the bottleneck itself.
+        let is_slow = matches!(issue.bad_consumer, Some(BadConsumer::Slow { .. }));
+        match &issue.factor {
+            Some(RootFactor::Limit(_)) if is_slow => {}
+            Some(factor) => cause = self.two(cause, self.root_factor(factor)),
+            None => {}
         }
         cause
     }
@@ -170,6 +174,16 @@ impl Speaker<'_> {
                 &waiting,
                 &left(waited_ms),
             );
+        }
+
+        match problem {
+            // The heading counts the messages, so one message group adds nothing.
+            Problem::Broken { guilt, .. } if issue.example.is_some() => return self.guilt(&guilt),
+            // The retry limit was never reached.
+            Problem::Poison { msg, failures, .. } if issue.has_recovered() => {
+                return text.failed_for_a_while(&self.msg(msg), failures);
+            }
+            _ => {}
         }
 
         let how = match (problem, issue.advice) {
@@ -304,7 +318,7 @@ impl Speaker<'_> {
         {
             lines.push(text.still_takes(&left(latency_ms)));
         }
-        if after.lost > 0 || after.waiting > 0 {
+        if after.lost > 0 || after.is_blocked || after.has_many_unfinished() {
             lines.push(crate::summary::planned_verdict(summary, plan.steps.len(), self.locale));
         }
         lines
@@ -390,6 +404,10 @@ impl Speaker<'_> {
             _ if remedy.retry_limit.is_some_and(|limit| limit.is_temporary) => {
                 (remedy_table::SET_ASIDE, trade_off)
             }
+            RemedyKind::ResetOffset if remedy.value > 0 => remedy_table::RESET_TO_SKIPPED,
+            RemedyKind::ResetOffset if remedy_code::resets_to_start(remedy) => {
+                (remedy_table::RESET_TO_START, trade_off)
+            }
             RemedyKind::ReadQueues if has_shrunk => (remedy_table::SHRINK, trade_off),
             RemedyKind::MoreConsumers if !remedy_code::resizes(remedy) => {
                 remedy_table::ONLY_CONSUMERS
@@ -421,6 +439,7 @@ impl Speaker<'_> {
                         remedy.consumer.map_or("", |client| self.client(client)).to_owned()
                     }
                     (1, "time") => span(remedy.value),
+                    (1, "clock") => crate::clock(remedy.value),
                     (1, "added") => remedy_code::added_consumers(remedy).to_string(),
                     (1, _) => value.clone(),
                     _ => part.to_owned(),
@@ -483,6 +502,17 @@ impl Speaker<'_> {
             measured,
             trade_off: Some(trade_off),
         }
+    }
+
+    /// Formats the remedies of an issue, and adds them to those already `shown`.
+    pub(crate) fn remedies_lines<'r>(
+        &self,
+        issue: &'r Issue,
+        shown: &mut Vec<&'r Remedy>,
+        describe: &dyn Fn(&Change) -> String,
+    ) -> Vec<String> {
+        let lines = |remedy| self.remedy_lines(self.remedy(issue, remedy), remedy, shown, describe);
+        issue.remedies.iter().flat_map(lines).collect()
     }
 
     /// Formats a remedy. One that is among those already `shown` gets only its measured effect.
@@ -564,13 +594,11 @@ impl Speaker<'_> {
                 .map(|record| self.dated(session, record))
                 .chain(self.issue_checks(issue, session.journal(), quoted));
             section(&mut lines, page.colon(page.evidence()), evidence);
-            let remedies = issue.remedies.iter().flat_map(|remedy| {
-                self.remedy_lines(self.remedy(issue, remedy), remedy, &mut shown, describe)
-            });
+            let remedies = self.remedies_lines(issue, &mut shown, describe);
             section(
                 &mut lines,
                 page.colon(text.change()),
-                self.no_remedy(issue).into_iter().chain(remedies),
+                remedies.into_iter().chain(self.no_remedy(issue)),
             );
         }
         if lines.is_empty() {

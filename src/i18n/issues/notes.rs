@@ -6,6 +6,8 @@ use lockstep_analysis::diagnose::{
 use lockstep_analysis::explain::{Explanation, Run};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::monitor::guarantee::Guarantee;
+use lockstep_sim::monitor::tracker::Breach;
+use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
 
 use super::IssueText;
@@ -21,6 +23,21 @@ const MIN_PERCENT: u32 = 5;
 impl Speaker<'_> {
     /// Describes what the figures or the guarantees show although no issue has it.
     pub fn reservations(&self, session: &Session, diagnosis: &Diagnosis) -> Vec<String> {
+        self.notes_of_run(session, diagnosis, true)
+    }
+
+    /// Like [`Self::reservations`], without the backlog that follows from a reported stall.
+    pub(super) fn short_notes(&self, session: &Session, diagnosis: &Diagnosis) -> Vec<String> {
+        let is_explained = !diagnosis.issues.is_empty() && diagnosis.summary.total().is_stalled;
+        self.notes_of_run(session, diagnosis, !is_explained)
+    }
+
+    fn notes_of_run(
+        &self,
+        session: &Session,
+        diagnosis: &Diagnosis,
+        with_backlog: bool,
+    ) -> Vec<String> {
         let text = IssueText(self.locale);
         let figures = diagnosis.summary.total();
         let has = |kind| diagnosis.symptoms().any(|one| one.kind == kind);
@@ -48,6 +65,7 @@ impl Speaker<'_> {
         };
         let largest =
             diagnosis.backlogs.iter().filter(is_unreported).max_by_key(|one| one.peak_lag);
+        let largest = largest.filter(|_| with_backlog);
         notes
             .extend(largest.map(|backlog| self.backlog(backlog, diagnosis.summary.held_sends > 0)));
 
@@ -58,7 +76,8 @@ impl Speaker<'_> {
                 // A resend follows later messages, or has the label of the other one.
                 let earlier = self.msg(breach.earlier.filter(|earlier| *earlier < breach.msg)?);
                 let later = self.msg(breach.msg);
-                (earlier != later).then(|| text.split(&earlier, &later))
+                let remedy = || against_moved_keys(session, breach, text).to_owned();
+                (earlier != later).then(|| self.two(text.split(&earlier, &later), remedy()))
             }));
         }
 
@@ -69,6 +88,7 @@ impl Speaker<'_> {
             }
             notes.push(note);
         }
+        notes.extend(diagnosis.has_untried_changes.then(|| text.untried_changes().to_owned()));
         notes
     }
 
@@ -116,4 +136,19 @@ impl Speaker<'_> {
         }
         self.two(note, IssueText(self.locale).try_sizing().to_owned())
     }
+}
+
+/// Returns the remedy for the latest change before a breach that can move a key to another queue.
+fn against_moved_keys(session: &Session, breach: &Breach, text: IssueText) -> &'static str {
+    let has_masters = session.world().masters().count() > 1;
+    let past = session.journal().iter().filter(|(at_ms, _)| (1..=breach.at_ms).contains(at_ms));
+
+    let remedy = past.rev().find_map(|(_, command)| match command {
+        Command::UpdateTopic { .. } => Some(text.move_by_resize()),
+        Command::AddBroker { .. } | Command::StopBroker { .. } | Command::StartBroker { .. } => {
+            has_masters.then(|| text.move_by_broker())
+        }
+        _ => None,
+    });
+    remedy.unwrap_or(text.move_by_selector())
 }

@@ -1,5 +1,5 @@
-//! The wording of each remedy. `{group}`, `{consumer}`, `{topic}`, `{value}`, `{time}` and `{added}`
-//! stand for its details.
+//! The wording of each remedy. `{group}`, `{consumer}`, `{topic}`, `{value}`, `{time}`, `{clock}` and
+//! `{added}` stand for its details.
 
 use lockstep_analysis::diagnose::RemedyKind as Kind;
 
@@ -10,9 +10,28 @@ pub(super) const RESETS_GROUP: Wording = (
     "`updateSubGroup` resets every option that you omit, such as `-d`.",
     "`updateSubGroup` 会重置所有未指定的选项，例如 `-d`。",
 );
-pub(super) const SLAVE_FAULTS: Wording = (
-"A 5.3.2 or 5.3.3 slave loses topics that have a type, such as FIFO. A 5.5.0 slave fails to copy consumer offsets, so a switch can repeat whole queues; 5.5.1 fixes that.",
-"5.3.2 和 5.3.3 的从节点会丢失带类型（如 FIFO）的主题。5.5.0 的从节点无法同步消费位点，切换后可能重复消费整个队列；5.5.1 已修复此问题。");
+pub(super) const SLAVE_LOSES_TOPICS: Wording = (
+    "A 5.3.2 or 5.3.3 slave loses topics that have a type, such as FIFO.",
+    "5.3.2 和 5.3.3 的从节点会丢失带类型（如 FIFO）的主题。",
+);
+pub(super) const SLAVE_LACKS_OFFSETS: Wording = (
+    "A 5.5.0 slave fails to copy consumer offsets, so a switch can repeat whole queues; 5.5.1 fixes that.",
+    "5.5.0 的从节点无法同步消费位点，切换后可能重复消费整个队列；5.5.1 已修复此问题。",
+);
+pub(super) const RESET_TO_SKIPPED: (Wording, Wording) = (
+    (
+        "To get the skipped messages, reset the offsets of {group} to {clock}, just before the first. Enter that in local time.",
+        "把 {group} 的位点重置到 {clock}（第一条被跳过的消息写入之前），即可取回这些消息。命令中请填写对应的本地日期和时间。",
+    ),
+    (
+        "They arrive late, and all messages since then are processed again.",
+        "它们会晚于后续消息到达，此后的所有消息也会重复消费。",
+    ),
+);
+pub(super) const RESET_TO_START: Wording = (
+    "Reset the offsets of {group} to the first stored message, and verify the result.",
+    "把 {group} 的位点重置到最早的一条消息，并确认结果。",
+);
 const MOVES_KEYS: Wording = (
     "Sharding keys move to other queues, so stop sending and drain the topic first.",
     "分区键会被映射到其他队列，因此须先停止发送并消费完存量消息。",
@@ -31,46 +50,52 @@ pub(super) const ONLY_CONSUMERS: (Wording, Wording) = (
 );
 const APPLICATION: Wording = ("This needs a change to the application.", "需要修改应用代码。");
 
+/// Whether a kind's cost is no risk, so that a short answer leaves it out.
+pub(super) fn has_minor_cost(kind: Kind) -> bool {
+    matches!(
+        kind,
+        Kind::FixListener
+            | Kind::Idempotence
+            | Kind::CheckResetTarget
+            | Kind::ConsumersFirst
+            | Kind::SameSubscription
+            | Kind::ReadQueues
+            | Kind::SpacedRestarts
+            | Kind::DrainBeforeResize
+            | Kind::MoreProxies
+            | Kind::KeepRetrying
+    )
+}
+
 /// Returns what to change and its trade-off.
-#[rustfmt::skip]
 pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
+    let tables = [
+        of_consumers,
+        of_failures,
+        of_deployments,
+        of_incidents,
+        of_producers,
+        of_topics,
+        of_servers,
+    ];
+    tables.into_iter().find_map(|table| table(kind))
+}
+
+#[rustfmt::skip]
+fn of_consumers(kind: Kind) -> Option<(Wording, Wording)> {
     Some(match kind {
         Kind::Idempotence => (
             ("Make the listener of {group} idempotent: record a business key in the same transaction as its work, and skip keys that are already recorded.", "让 {group} 的监听器幂等：在业务事务中记录业务唯一键，跳过已记录的键。"),
-            ("Messages are still delivered again, and each needs a lookup. A deliberate replay is skipped too.", "消息仍会重复投递，且每条消息都需要一次查询。有意重放的消息也会被跳过。")),
-        Kind::GracefulShutdown => (
-            ("If consumers are killed, for example in a deployment, stop them with SIGTERM and shut the client down instead.", "如果消费者是被强制终止的（例如在发布时），请改用 SIGTERM 并关闭客户端。"),
-            ("No help in a real crash: find its cause, and allow for the wait and for duplicates.", "真正崩溃时此方法无效：请查明崩溃原因，并容忍等待和重复消费。")),
-        Kind::AwaitTermination => (
-            ("Set `awaitTerminationMillisWhenShutdown` to {value} in {group}.", "把 {group} 的 `awaitTerminationMillisWhenShutdown` 设为 {value}。"),
-            ("A shutdown can take up to twice this time, so the grace period must be longer than that.", "停止过程最长需要该时长的两倍，终止宽限期必须更长。")),
+            ("Each message needs a lookup, and a deliberate replay is skipped too.", "每条消息都需要一次查询，有意重放的消息也会被跳过。")),
         Kind::OrderlyListener => (
             ("Use `MessageListenerOrderly` in {group}.", "在 {group} 中使用 `MessageListenerOrderly`。"),
             ("Each queue gets one thread, and a failing message blocks its queue until it succeeds or reaches `maxReconsumeTimes`.", "每个队列只用一个线程；失败的消息会阻塞队列，直到消费成功或达到 `maxReconsumeTimes`。")),
         Kind::OrderedGroup => (
-            ("Enable `consumeMessageOrderly` for {group}, then restart its consumers.", "为 {group} 开启 `consumeMessageOrderly`，然后重启其消费者。"),
+            ("Enable `consumeMessageOrderly` for {group}. Keep its consumers running for 30 s, so that the proxy refreshes its cached settings, and then restart them.", "为 {group} 开启 `consumeMessageOrderly`。让消费者继续运行 30 秒，等 Proxy 刷新缓存的配置后再重启。"),
             ("An unacknowledged message blocks its queue.", "未确认的消息会阻塞所在队列。")),
-        Kind::RetryLimit => (
-            ("Set the retry limit of {group} to {value}.", "把 {group} 的重试上限设为 {value}。"),
-            ("In ordered consumption, later messages wait during the retries, and overtake a message that is dead-lettered.", "顺序消费时，重试期间后续消息须等待；消息进入死信队列后，后续消息会先被处理。")),
-        Kind::BrokerRetries => (
-            ("Leave `delayLevelWhenNextConsume` at 0 in {group}, so that the broker retries a failed message.", "在 {group} 中保持 `delayLevelWhenNextConsume` 为 0，让 Broker 重试失败的消息。"),
-            ("A failed message is delivered again after later ones.", "失败的消息会晚于后续消息重新投递。")),
-        Kind::ListenerRetries => (
-            ("Retry inside the listener of {group}, for up to {value} attempts. In Spring Cloud Stream, this is `maxAttempts`.", "在 {group} 的监听器内部重试，最多尝试 {value} 次。在 Spring Cloud Stream 中对应 `maxAttempts`。"),
-            ("The thread is occupied between attempts, and a message that fails them all is still dropped.", "两次尝试之间线程仍被占用；所有尝试都失败的消息仍会被丢弃。")),
-        Kind::DeadLetterHandling => (
-            ("Repair what made the listener of {group} fail. Then send its dead letters again; the command counts those that have arrived.", "排除导致 {group} 的监听器失败的原因，然后重新发送死信；可用下面的命令查看已有多少死信到达。"),
-            ("They arrive after later messages of their message groups, and a new send reaches every consumer group of the topic.", "它们会晚于同一消息组的后续消息到达，而且重新发送的消息会投递给该主题的每个消费组。")),
-        Kind::SingleMessageBatches => (
-            ("Set `consumeMessageBatchMaxSize` to 1 in {group}.", "把 {group} 的 `consumeMessageBatchMaxSize` 设为 1。"),
-            ("Each message needs its own listener call.", "每条消息都需要单独调用一次监听器。")),
         Kind::AutoCommit => (
             ("Leave `autoCommit` on in {group}.", "在 {group} 中保持 `autoCommit` 开启。"),
             ("ROLLBACK then counts as success.", "ROLLBACK 会被视为消费成功。")),
-        Kind::RetryQueue => (
-            ("Set `retryQueueNums` to 1 for {group}.", "把 {group} 的 `retryQueueNums` 设为 1。"),
-            ("A failed message is delivered again after later ones.", "失败的消息会晚于后续消息重新投递。")),
         Kind::ConsumeTimeout => (
             ("Raise `consumeTimeout` to {time}.", "把 `consumeTimeout` 调大到 {time}。"),
             ("A call that is stuck holds back the consumer offset for longer.", "卡住的调用会更久地阻止消费位点推进。")),
@@ -89,12 +114,59 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
         Kind::AwaitDuration => (
             ("Set the await duration of {group} to {time}.", "把 {group} 的 awaitDuration 设为 {time}。"),
             ("Idle consumers send more requests.", "空闲的消费者会发出更多请求。")),
-        Kind::ProxyInvisibleTime => (
-            ("Raise the proxy's `defaultInvisibleTimeMills` to {time}.", "把 Proxy 的 `defaultInvisibleTimeMills` 调大到 {time}。"),
-            ("This applies to every push consumer, and a dead consumer's messages wait that long.", "该配置作用于所有 PushConsumer；消费者崩溃后，其消息也要等待这么久。")),
         Kind::Acknowledge => (
             ("Process received messages one at a time, and acknowledge each after its work is done.", "逐条处理收到的消息，处理完成后再确认。"),
             APPLICATION),
+        _ => return None,
+    })
+}
+
+#[rustfmt::skip]
+fn of_failures(kind: Kind) -> Option<(Wording, Wording)> {
+    Some(match kind {
+        Kind::RetryLimit => (
+            ("Set the retry limit of {group} to {value}.", "把 {group} 的重试上限设为 {value}。"),
+            ("In ordered consumption, later messages wait during the retries, and overtake a message that is dead-lettered.", "顺序消费时，重试期间后续消息须等待；消息进入死信队列后，后续消息会先被处理。")),
+        Kind::BrokerRetries => (
+            ("Leave `delayLevelWhenNextConsume` at 0 in {group}, so that the broker retries a failed message.", "在 {group} 中保持 `delayLevelWhenNextConsume` 为 0，让 Broker 重试失败的消息。"),
+            ("A failed message is delivered again after later ones.", "失败的消息会晚于后续消息重新投递。")),
+        Kind::ListenerRetries => (
+            ("Retry inside the listener of {group}, for up to {value} attempts. In Spring Cloud Stream, this is `maxAttempts`.", "在 {group} 的监听器内部重试，最多尝试 {value} 次。在 Spring Cloud Stream 中对应 `maxAttempts`。"),
+            ("The thread is occupied between attempts, and a message that fails them all is still dropped.", "两次尝试之间线程仍被占用；所有尝试都失败的消息仍会被丢弃。")),
+        Kind::DeadLetterHandling => (
+            ("Repair what made the listener of {group} fail. Then send its dead letters again; the command counts those that have arrived.", "排除导致 {group} 的监听器失败的原因，然后重新发送死信；可用下面的命令查看已有多少死信到达。"),
+            ("They arrive after later messages of their message groups, and a new send reaches every consumer group of the topic.", "它们会晚于同一消息组的后续消息到达，而且重新发送的消息会投递给该主题的每个消费组。")),
+        Kind::SingleMessageBatches => (
+            ("Set `consumeMessageBatchMaxSize` to 1 in {group}.", "把 {group} 的 `consumeMessageBatchMaxSize` 设为 1。"),
+            ("Each message needs its own listener call.", "每条消息都需要单独调用一次监听器。")),
+        Kind::RetryQueue => (
+            ("Set `retryQueueNums` to 1 for {group}.", "把 {group} 的 `retryQueueNums` 设为 1。"),
+            ("A failed message is delivered again after later ones.", "失败的消息会晚于后续消息重新投递。")),
+        Kind::ShorterPause => (
+            ("Shorten the pause after a failure in {group} to {time}.", "把 {group} 消费失败后的暂停时间缩短为 {time}。"),
+            ("A failing dependency is called more often.", "出故障的依赖会被更频繁地调用。")),
+        Kind::KeepRetrying => (
+            ("Keep the retry settings of {group}: the failures ended, and a retry processed each of these messages.", "保持 {group} 的重试配置不变：故障结束后，这些消息都已通过重试处理成功。"),
+            ("Later messages wait during the failures. A lower retry limit would dead-letter good messages instead.", "故障期间后续消息须等待。若调低重试上限，正常的消息反而会进入死信队列。")),
+        Kind::FixListener => (
+            ("Find out why the listener of {group} fails, and repair it, its data or the service that it depends on.", "查明 {group} 的监听器为何失败，并修复监听器、相关数据或它所依赖的服务。"),
+            ("Until then, the messages are retried up to the retry limit, if there is one.", "修复之前，消息会持续重试，直至达到重试上限（如已设置）。")),
+        Kind::CatchErrors => (
+            ("In the listener of {group}, catch the errors that no retry cures: store the message, raise an alert and return success.", "在 {group} 的监听器中捕获重试无法解决的错误：保存消息、发出告警，然后返回成功。"),
+            ("Later messages of its message group overtake it, unless the listener stores those too.", "除非监听器同时保存同一消息组的后续消息，否则它们会先被处理。")),
+        _ => return None,
+    })
+}
+
+#[rustfmt::skip]
+fn of_deployments(kind: Kind) -> Option<(Wording, Wording)> {
+    Some(match kind {
+        Kind::GracefulShutdown => (
+            ("If a deployment kills consumers, stop them with SIGTERM and shut the client down instead.", "如果发布时会强制终止消费者，请改用 SIGTERM 并关闭客户端。"),
+            ("No help in a real crash, whose cause you must find.", "真正崩溃时此方法无效，须查明崩溃原因。")),
+        Kind::AwaitTermination => (
+            ("Set `awaitTerminationMillisWhenShutdown` to {value} in {group}.", "把 {group} 的 `awaitTerminationMillisWhenShutdown` 设为 {value}。"),
+            ("A shutdown can take up to twice this time, so the grace period must be longer than that.", "停止过程最长需要该时长的两倍，终止宽限期必须更长。")),
         Kind::HandoverDelays => (
             ("Shorten the handover of queues with the consumers' `rocketmq.client` system properties.", "通过消费者的 `rocketmq.client` 系统属性缩短移交队列的等待时间。"),
             ("This applies to every consumer in the JVM. A shorter `waitInterval` adds requests; lowering `unlockDelayTimeMills` risks two owners.", "这会作用于 JVM 中的所有消费者。缩短 `waitInterval` 会增加请求量；调低 `unlockDelayTimeMills` 则可能导致两个消费者同时消费。")),
@@ -104,18 +176,12 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
         Kind::PullMaxIdleTime => (
             ("Shorten `pullMaxIdleTime` to {time}.", "把 `pullMaxIdleTime` 缩短到 {time}。"),
             ("Any queue that is not pulled for that long is dropped and taken again.", "任何队列只要这么久未被拉取，就会被放弃并重新认领。")),
-        Kind::PollingSize => (
-            ("Raise `popPollingSize` to {value}.", "把 `popPollingSize` 调大到 {value}。"),
-            ("The broker keeps more requests in memory.", "Broker 会在内存中保留更多请求。")),
         Kind::ConsumeFromFirst => (
             ("Start {group} at the first offset.", "让 {group} 从最早的位点开始消费。"),
             ("This applies only while the group has no committed offset, and it consumes all retained messages.", "仅在消费组没有已提交位点时生效，且会消费所有保留的消息。")),
-        Kind::ResetOffset => (
-            ("Reset the offsets of {group} now, and verify the result.", "立即重置 {group} 的位点，并确认结果。"),
-            ("Messages after the new offset are delivered again, and unconsumed ones before it are skipped. Cold reads of old messages load the broker.", "新位点之后的消息会重新投递，之前尚未消费的消息会被跳过。冷读历史消息会加重 Broker 的负载。")),
         Kind::SameSubscription => (
             ("Give every consumer in {group} the same topics and tags.", "让 {group} 的所有消费者订阅相同的主题和标签。"),
-            ("Each consumer must handle all of those messages. Skipped messages stay on the broker until they expire: to get them, reset the offsets afterwards, which repeats the others.", "每个消费者都必须能处理所有这些消息。被跳过的消息在过期之前仍保存在 Broker 上：修改之后重置位点即可取回，但其余消息会重复投递。")),
+            ("Each consumer must handle all of those messages.", "每个消费者都必须能处理所有这些消息。")),
         Kind::GroupPerListener => (
             ("Give each listener its own consumer group. One `@RocketMQMessageListener` takes only one topic.", "为每个监听器使用单独的消费组。一个 `@RocketMQMessageListener` 只能订阅一个主题。"),
             ("A new consumer group has no offsets, so choose where it starts. There is no order between consumer groups.", "新的消费组没有位点，需要确定其起始位置。不同消费组之间没有顺序保证。")),
@@ -131,6 +197,50 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
         Kind::OneClientType => (
             ("Run only one type of client in {group}.", "{group} 中只运行一种客户端。"),
             ("To migrate, stop all old consumers before starting the new ones.", "迁移时，须先停止所有旧消费者，再启动新消费者。")),
+        Kind::SpacedRestarts => (
+            ("In a rolling restart, let a consumer run for longer than `unlockDelayTimeMills` (20 s by default) before you stop the next.", "滚动重启时，等一个消费者启动后运行超过 `unlockDelayTimeMills`（默认 20 秒），再停止下一个。"),
+            ("The deployment takes longer, and each handover can still pause a queue.", "部署时间会变长，而且每次移交仍可能让队列暂停。")),
+        Kind::ConsumersFirst => (
+            ("Deploy a new tag to every consumer of {group} before any producer sends it.", "先让 {group} 的所有消费者订阅新标签，再让生产者发送。"),
+            ("The two deployments must be made in order.", "两次发布须按顺序进行。")),
+        _ => return None,
+    })
+}
+
+#[rustfmt::skip]
+fn of_incidents(kind: Kind) -> Option<(Wording, Wording)> {
+    Some(match kind {
+        Kind::ResetOffset => (
+            ("Reset the offsets of {group} now, and verify the result.", "立即重置 {group} 的位点，并确认结果。"),
+            ("Messages after the new offset are delivered again, and unconsumed ones before it are skipped. Cold reads of old messages load the broker.", "新位点之后的消息会重新投递，之前尚未消费的消息会被跳过。冷读历史消息会加重 Broker 的负载。")),
+        Kind::StartServer => (
+            ("Start the broker or proxy that is still down. Then send the failed messages again in their order.", "启动仍处于停机状态的 Broker 或 Proxy，再按原顺序重新发送失败的消息。"),
+            ("A send that timed out may have been stored, so consumers must be idempotent.", "超时的发送可能已经写入，因此消费者必须幂等。")),
+        Kind::RepairConsumer => (
+            ("Repair or replace {consumer}, so that it works like the other consumers of {group}.", "修复或替换 {consumer}，使其与 {group} 的其他消费者表现一致。"),
+            ("If you stop it meanwhile, the others need the capacity for its share.", "如果在此期间将其停止，其他消费者须有能力承担它的负载。")),
+        Kind::Recovery => (
+            ("End the incident: {value}.", "结束当前故障：{value}。"),
+            ("This does not prevent it from happening again.", "此操作不能防止故障再次发生。")),
+        Kind::BoundedCalls => (
+            ("Find what the slow calls of {group} wait for, for example with a thread dump. Repair that, and give it a timeout.", "查明 {group} 的慢调用在等待什么（例如抓取线程转储），修复该问题，并为其设置超时。"),
+            ("A timeout fails the call, so work that always needs longer never succeeds.", "超时会使调用失败，因此耗时总是超过该时限的处理永远不会成功。")),
+        Kind::InvestigateHang => (
+            ("Find out why the consumer hung, for example in garbage collection.", "查明消费者为何假死（例如垃圾回收）。"),
+            ("Killing it shortens only a hang that outlasts its locks or invisible times.", "只有假死的时间超过锁或不可见时间，终止进程才能缩短等待。")),
+        Kind::CheckResetTarget => (
+            ("Check the target of an offset reset before you run it.", "重置位点之前先确认目标位置。"),
+            ("A reset to a later offset skips every unconsumed message before it.", "向后重置位点会跳过此前所有尚未消费的消息。")),
+        Kind::InvestigateCrashes => (
+            ("Find out why {consumer} keeps crashing, from its exit code and its log. Until then, leave it stopped if other consumers can take its share.", "根据退出码和日志查明 {consumer} 反复崩溃的原因。在此之前，如果其他消费者能承担它的负载，就先不要启动它。"),
+            ("If a message causes the crash, it will crash the next owner of its queue too.", "如果崩溃是由某条消息引起的，接管该队列的消费者同样会崩溃。")),
+        _ => return None,
+    })
+}
+
+#[rustfmt::skip]
+fn of_producers(kind: Kind) -> Option<(Wording, Wording)> {
+    Some(match kind {
         Kind::HashSelector => (
             ("Select the queue by the hash of the sharding key in every producer.", "让所有生产者按分区键的哈希值选择队列。"),
             ("The client does not retry a failed send on another queue.", "发送失败时，客户端不会换一个队列重试。")),
@@ -152,6 +262,34 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
         Kind::CheckSendStatus => (
             ("Check `SendResult.getSendStatus()`, and raise an alert for any status but `SEND_OK`: the message has fewer copies than required.", "检查 `SendResult.getSendStatus()`，对 `SEND_OK` 以外的状态发出告警：此时消息的副本数少于要求。"),
             ("The message is delivered. Sending it again stores a second copy.", "该消息会被投递，再次发送会写入第二份。")),
+        Kind::FinerMessageGroups => (
+            ("Use a finer sharding key, such as an order ID instead of a merchant ID.", "使用粒度更细的分区键，例如用订单 ID 代替商户 ID。"),
+            ("Order then holds only within each smaller message group.", "此后只能保证每个更小的消息组内部有序。")),
+        Kind::NoDelay => (
+            ("Send ordered messages without a delay.", "发送顺序消息时不设置延迟。"),
+            ("Work that must wait needs a separate delayed message.", "需要等待的任务须另外发送延迟消息。")),
+        Kind::DelayLevels => (
+            ("Use the next longer delay level instead of a delivery time.", "改用不短于该时间的延迟级别。"),
+            ("Only the broker's fixed delays are available, 2 h at most by default.", "只能使用 Broker 固定的延迟级别，默认最长 2 小时。")),
+        Kind::ShorterDelay => (
+            ("Keep delays within {time}.", "把延迟时间控制在 {time} 以内。"),
+            ("For a longer wait, the listener must send the message again.", "需要等待更久时，须由监听器再次发送该消息。")),
+        Kind::CommitBeforeNextSend => (
+            ("Commit each transaction before sending the next message of its message group.", "提交事务之后，再发送同一消息组的下一条消息。"),
+            ("The next message waits for the local transaction. Order is still not guaranteed: the commit is a one-way request that the broker handles in a thread pool, and a 4.x producer's transactional send has no queue selector.", "下一条消息须等待本地事务完成。顺序仍然没有保证：提交是单向请求，由 Broker 的线程池处理；4.x 生产者发送事务消息时也不能指定队列选择器。")),
+        Kind::AnswerChecks => (
+            ("Answer transaction checks with the result of the local transaction.", "在事务回查中返回本地事务的结果。"),
+            ("The application must store that result.", "应用须保存本地事务的结果。")),
+        Kind::SendTimeout => (
+            ("Raise the producer's send timeout to {time}, and check the status of each result.", "把生产者的发送超时提高到 {time}，并检查每次发送返回的状态。"),
+            ("A slow slave holds up the sending thread for longer.", "从节点缓慢时，发送线程会被阻塞更久。")),
+        _ => return None,
+    })
+}
+
+#[rustfmt::skip]
+fn of_topics(kind: Kind) -> Option<(Wording, Wording)> {
+    Some(match kind {
         Kind::PinnedQueues => (
             ("Fix the queue list of {topic} with `orderTopicConf`, and set `orderMessageEnable=true` on every name server. Use your own name servers and broker names.", "用 `orderTopicConf` 固定 {topic} 的队列列表，并在每个 NameServer 上设置 `orderMessageEnable=true`。请替换为实际的 NameServer 地址和 Broker 名称。"),
             ("Sends to a broker that is down fail until it returns.", "Broker 停机期间，发往它的消息都会失败。")),
@@ -170,30 +308,28 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
         Kind::ReadQueues => (
             ("Keep {value} read queues in {topic} until they are drained.", "在存量消息消费完之前，保持 {topic} 的读队列数为 {value}。"),
             ("Consumers that are allocated only empty queues are idle.", "只分配到空队列的消费者会处于空闲状态。")),
-        Kind::FinerMessageGroups => (
-            ("Use a finer sharding key, such as an order ID instead of a merchant ID.", "使用粒度更细的分区键，例如用订单 ID 代替商户 ID。"),
-            ("Order then holds only within each smaller message group.", "此后只能保证每个更小的消息组内部有序。")),
         Kind::MatchingTopicType => (
             ("Send each type of message to a topic of that type. A MIXED topic needs RocketMQ 5.1.4 and `enableMixedMessageType=true` on the broker.", "把每种类型的消息发送到对应类型的主题。MIXED 类型的主题需要 RocketMQ 5.1.4 及以上，且 Broker 须设置 `enableMixedMessageType=true`。"),
             ("Order is not preserved across topics.", "不同主题之间不保证顺序。")),
-        Kind::NoDelay => (
-            ("Send ordered messages without a delay.", "发送顺序消息时不设置延迟。"),
-            ("Work that must wait needs a separate delayed message.", "需要等待的任务须另外发送延迟消息。")),
-        Kind::DelayLevels => (
-            ("Use the next longer delay level instead of a delivery time.", "改用不短于该时间的延迟级别。"),
-            ("Only the broker's fixed delays are available, 2 h at most by default.", "只能使用 Broker 固定的延迟级别，默认最长 2 小时。")),
-        Kind::ShorterDelay => (
-            ("Keep delays within {time}.", "把延迟时间控制在 {time} 以内。"),
-            ("For a longer wait, the listener must send the message again.", "需要等待更久时，须由监听器再次发送该消息。")),
+        Kind::DrainBeforeMaintenance => (
+            ("Before you stop, start or add a broker, stop sending to {topic} and wait until the lag is 0. Resume after every producer has the new route.", "停止、启动或新增 Broker 之前，先停止向 {topic} 发送并等待堆积降为 0；所有生产者都获取新路由后再恢复发送。"),
+            ("Sending pauses each time, and a crash still moves the keys.", "每次都须暂停发送；Broker 崩溃时分区键仍会被映射到其他队列。")),
+        _ => return None,
+    })
+}
+
+#[rustfmt::skip]
+fn of_servers(kind: Kind) -> Option<(Wording, Wording)> {
+    Some(match kind {
+        Kind::ProxyInvisibleTime => (
+            ("Raise the proxy's `defaultInvisibleTimeMills` to {time}.", "把 Proxy 的 `defaultInvisibleTimeMills` 调大到 {time}。"),
+            ("This applies to every push consumer, and a dead consumer's messages wait that long.", "该配置作用于所有 PushConsumer；消费者崩溃后，其消息也要等待这么久。")),
+        Kind::PollingSize => (
+            ("Raise `popPollingSize` to {value}.", "把 `popPollingSize` 调大到 {value}。"),
+            ("The broker keeps more requests in memory.", "Broker 会在内存中保留更多请求。")),
         Kind::DelayLimit => (
             ("Raise the limit on delays to {time}.", "把延迟时间上限调大到 {time}。"),
             ("The broker keeps delayed messages for longer.", "Broker 需要更久地保存延迟消息。")),
-        Kind::CommitBeforeNextSend => (
-            ("Commit each transaction before sending the next message of its message group.", "提交事务之后，再发送同一消息组的下一条消息。"),
-            ("The next message waits for the local transaction. Order is still not guaranteed: the commit is a one-way request that the broker handles in a thread pool, and a 4.x producer's transactional send has no queue selector.", "下一条消息须等待本地事务完成。顺序仍然没有保证：提交是单向请求，由 Broker 的线程池处理；4.x 生产者发送事务消息时也不能指定队列选择器。")),
-        Kind::AnswerChecks => (
-            ("Answer transaction checks with the result of the local transaction.", "在事务回查中返回本地事务的结果。"),
-            ("The application must store that result.", "应用须保存本地事务的结果。")),
         Kind::TransactionTimeout => (
             ("Raise `transactionTimeOut` to {time}, and answer checks with UNKNOW while the transaction is running.", "把 `transactionTimeOut` 调大到 {time}；本地事务尚未结束时，回查应返回 UNKNOW。"),
             ("A transaction whose result was lost is checked later.", "结果丢失的事务会更晚得到回查。")),
@@ -215,54 +351,24 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
         Kind::DiskSpace => (
             ("If the broker's disk is still full, free or add space, and then send any rejected messages again in their order. Monitor the disk from then on.", "如果 Broker 的磁盘仍然已满，请先清理或扩容，再按原顺序重新发送被拒绝的消息。此后应持续监控磁盘。"),
             ("Shorter retention also frees space, but can delete unconsumed messages.", "缩短保留时间也能释放空间，但可能删除尚未消费的消息。")),
-        Kind::ShorterPause => (
-            ("Shorten the pause after a failure in {group} to {time}.", "把 {group} 消费失败后的暂停时间缩短为 {time}。"),
-            ("A failing dependency is called more often, and the same retry limit would be reached sooner.", "出故障的依赖会被更频繁地调用，重试上限也会更快达到。")),
-        Kind::SendTimeout => (
-            ("Raise the producer's send timeout to {time}, and check the status of each result.", "把生产者的发送超时提高到 {time}，并检查每次发送返回的状态。"),
-            ("A slow slave holds up the sending thread for longer.", "从节点缓慢时，发送线程会被阻塞更久。")),
         Kind::SyncMaster => (
             ("Set `brokerRole=SYNC_MASTER`, and treat every status other than `SEND_OK` as unconfirmed.", "设置 `brokerRole=SYNC_MASTER`，并把 `SEND_OK` 以外的状态都视为未确认。"),
             ("Each send waits for a slave, and a message whose send is still waiting can be lost.", "每次发送都要等待从节点，而仍在等待确认的消息依然可能丢失。")),
         Kind::AutomaticFailover => (
-            ("Let a slave become master automatically, with the controller or, on 4.x, with DLedger.", "使用 Controller（4.x 则使用 DLedger），让从节点自动切换为主节点。"),
+            ("Run slaves that become master automatically, with the controller or, on 4.x, with DLedger.", "部署从节点，并使用 Controller（4.x 则使用 DLedger）让其自动切换为主节点。"),
             ("Sends still fail during the switch, and it needs more nodes. Without synchronous replication, acknowledged messages can be lost. Lockstep does not simulate it.", "切换期间发送仍会失败，而且需要更多节点。如果不使用同步复制，已确认的消息可能丢失。Lockstep 不模拟这一功能。")),
         Kind::MoreProxies => (
             ("Run more than one proxy, behind a load balancer or in the clients' endpoints.", "部署多个 Proxy，通过负载均衡接入，或都写入客户端的接入点。"),
             ("Requests to a stopped proxy still fail until the clients use another.", "在客户端改用其他 Proxy 之前，发往已停止 Proxy 的请求仍会失败。")),
-        Kind::SpacedRestarts => (
-            ("In a rolling restart, let a consumer run for longer than `unlockDelayTimeMills` (20 s by default) before you stop the next.", "滚动重启时，等一个消费者启动后运行超过 `unlockDelayTimeMills`（默认 20 秒），再停止下一个。"),
-            ("The deployment takes longer, and each handover can still pause a queue.", "部署时间会变长，而且每次移交仍可能让队列暂停。")),
-        Kind::StartServer => (
-            ("Start the broker or proxy that is still down. Then send the failed messages again in their order.", "启动仍处于停机状态的 Broker 或 Proxy，再按原顺序重新发送失败的消息。"),
-            ("A send that timed out may have been stored, so consumers must be idempotent.", "超时的发送可能已经写入，因此消费者必须幂等。")),
         Kind::Upgrade => (
             ("Upgrade to RocketMQ {value}.", "升级到 RocketMQ {value}。"),
             ("Other defaults change between releases too.", "不同版本之间，其他默认值也有变化。")),
-        Kind::KeepRetrying => (
-            ("Keep the retry settings of {group}: the failures ended, and a retry processed each of these messages.", "保持 {group} 的重试配置不变：故障结束后，这些消息都已通过重试处理成功。"),
-            ("Later messages wait during the failures. A lower retry limit would dead-letter good messages instead.", "故障期间后续消息须等待。若调低重试上限，正常的消息反而会进入死信队列。")),
-        Kind::FixListener => (
-            ("Find out why the listener of {group} fails, and repair it, its data or the service that it depends on.", "查明 {group} 的监听器为何失败，并修复监听器、相关数据或它所依赖的服务。"),
-            ("Until then, the messages are retried up to the retry limit, if there is one.", "修复之前，消息会持续重试，直至达到重试上限（如已设置）。")),
-        Kind::RepairConsumer => (
-            ("Repair or replace {consumer}, so that it works like the other consumers of {group}.", "修复或替换 {consumer}，使其与 {group} 的其他消费者表现一致。"),
-            ("If you stop it meanwhile, the others need the capacity for its share.", "如果在此期间将其停止，其他消费者须有能力承担它的负载。")),
-        Kind::Recovery => (
-            ("End the incident: {value}.", "结束当前故障：{value}。"),
-            ("This does not prevent it from happening again.", "此操作不能防止故障再次发生。")),
-        Kind::BoundedCalls => (
-            ("Find what the slow calls of {group} wait for, for example with a thread dump. Repair that, and give it a timeout.", "查明 {group} 的慢调用在等待什么（例如抓取线程转储），修复该问题，并为其设置超时。"),
-            ("A timeout turns a stuck call into a failure, which is retried. Work that always needs longer would fail in every attempt.", "超时会使卡住的调用失败并被重试。耗时总是超过该时限的处理，每次尝试都会失败。")),
-        Kind::CatchErrors => (
-            ("In the listener of {group}, catch the errors that no retry cures: store the message, raise an alert and return success.", "在 {group} 的监听器中捕获重试无法解决的错误：保存消息、发出告警，然后返回成功。"),
-            ("Later messages of its message group overtake it, unless the listener stores those too.", "除非监听器同时保存同一消息组的后续消息，否则它们会先被处理。")),
-        Kind::InvestigateHang => (
-            ("Find out why the consumer hung, for example in garbage collection.", "查明消费者为何假死（例如垃圾回收）。"),
-            ("Killing it shortens only a hang that outlasts its locks or invisible times.", "只有假死的时间超过锁或不可见时间，终止进程才能缩短等待。")),
-        Kind::CheckResetTarget => (
-            ("Check the target of an offset reset before you run it.", "重置位点之前先确认目标位置。"),
-            ("Skipped messages come back only with a reset to before them, which repeats the later ones too.", "被跳过的消息只有把位点重置到它们之前才会重新投递，其后的消息也会重复。")),
+        Kind::HeartbeatTimeout => (
+            ("Lower `channelExpiredTimeout` to {time}.", "把 `channelExpiredTimeout` 调低到 {time}。"),
+            ("Any client that misses its heartbeats for that long is removed, also during a pause, and its messages can be repeated.", "任何客户端只要这么久没有心跳就会被移除（包括暂时停顿的），其消息可能重复消费。")),
+        Kind::ShorterInvisibleTime => (
+            ("Lower the proxy's `defaultInvisibleTimeMills` to {time}.", "把 Proxy 的 `defaultInvisibleTimeMills` 调低到 {time}。"),
+            ("Every push consumer must then finish each batch, with its retries, within that time, or the batch is delivered again.", "此后所有 PushConsumer 都必须在该时间内处理完每批消息（含重试），否则整批消息会重复投递。")),
         _ => return None,
     })
 }
@@ -276,7 +382,8 @@ mod tests {
         for kind in Kind::ALL {
             let (setting, trade_off) = wording(*kind).unwrap_or_else(|| panic!("{kind:?}"));
             for ((en, zh), name) in [setting, trade_off].into_iter().flat_map(|text| {
-                ["{group}", "{topic}", "{value}", "{time}", "{added}"].map(|name| (text, name))
+                ["{group}", "{topic}", "{value}", "{time}", "{clock}", "{added}"]
+                    .map(|name| (text, name))
             }) {
                 assert_eq!(en.contains(name), zh.contains(name), "{kind:?} {name}");
             }

@@ -6,7 +6,7 @@ crate::catalogue! {
     plain {
         why = "Why", "原因";
         what_to_do = "What to do", "处理方法";
-        see_verbose = "Add --verbose for the evidence and other changes.", "加上 --verbose 可查看证据和其他修改方案。";
+        see_verbose = "Add --verbose for details.", "加上 --verbose 可查看证据和其他修改方案。";
         total = "Total", "合计";
         example = "Example", "示例";
         change = "Change in production", "生产环境中的修改";
@@ -31,7 +31,15 @@ crate::catalogue! {
         limit_is_later = "Each delivery counts attempts of its own, so the limit is reached only after many more failures.", "每次投递都单独计算尝试次数，因此要再失败很多次才会达到上限。";
         not_renewed = "This proxy does not renew the invisible time, so retries beyond it repeat the whole batch, also after later messages.", "该版本的 Proxy 不会续期不可见时间，重试超过该时间后整批消息会重复投递，甚至晚于后续消息。";
         try_sizing = "If such waits matter, use Sizing (`lockstep sweep`) to find the queues or threads for this traffic.", "如果不能接受这样的等待，可用容量规划（`lockstep sweep`）确定这种流量需要的队列数或线程数。";
+        after_cause = "Remove the cause first.", "须先消除导致跳过的原因，再执行此操作。";
+        move_by_broker = "Keys move when a broker leaves or joins: fix the queue list with `orderTopicConf`, or stop sending and drain the topic before planned maintenance.", "Broker 上下线时分区键会映射到其他队列：请用 `orderTopicConf` 固定队列列表，或在计划维护之前停止发送并消费完存量消息。";
+        move_by_resize = "Keys move when the queue count changes, so stop sending and drain the topic first.", "队列数变化时分区键会映射到其他队列，因此须先停止发送并消费完存量消息。";
+        move_by_selector = "Every producer must select the queue by the key, in the same way.", "所有生产者都必须以相同的方式按分区键选择队列。";
+        untried_changes = "The run is large, so only some changes were replayed. A shorter run gets all of them.", "运行规模较大，因此只重放了部分修改。缩短运行后可以全部重放。";
         needs_slave = "With `inSyncReplicas=2`, sends can fail while no slave is in sync.", "设置 `inSyncReplicas=2` 后，没有保持同步的从节点时，发送可能失败。";
+        by_suspend_time = "`suspendCurrentQueueTimeMillis`", " `suspendCurrentQueueTimeMillis` ";
+        by_retry_policy = "the group's retry policy", "消费组的重试策略";
+        by_invisible_duration = "the invisible duration", "不可见时间";
         second_cause_unknown = "That cause was not identified.", "该原因未能确定。";
         needed_by_plan = "The other changes alone give a worse run.", "只做其他更改时，运行结果更差。";
         example_has_second_cause = "A second cause would also lead to this: in a replay without the first, it remains wholly or in part.", "第二个原因也会导致这种情况：去掉第一个原因后重放，它仍会全部或部分出现。";
@@ -60,6 +68,11 @@ crate::catalogue! {
         of_other_finding(cause: &str) = "It is the cause of another finding: {cause}", "它也是另一个问题的原因：{cause}";
         in_that_replay(cause: &str) = "In that replay: {cause}", "在该次重放中：{cause}";
         fails_on(client: &str, failures: &str, total: &str) = "{client} had {failures} of the group's {total} failed ‹call|calls›.", "消费组的 {total} 次失败调用中，有 {failures} 次发生在 {client}。";
+        failed_for_a_while(msg: &str, failures: u32) = "{msg} failed {failures} ‹time|times› before it succeeded, and later messages waited for it.", "{msg} 失败 {failures} 次后才消费成功，其间后续消息只能等待。";
+        crashed(client: &str, count: u32) = "{client} crashed {count} ‹time|times›.", "{client} 崩溃了 {count} 次。";
+        heartbeat_timeout(time: &str) = "The broker waits {time} for a heartbeat (`channelExpiredTimeout`).", "Broker 等待心跳的时限为 {time}（`channelExpiredTimeout`）。";
+        fixed_heartbeat_timeout(time: &str) = "The broker waits {time} for a heartbeat, which is no setting before 5.1.0.", "Broker 等待心跳的时限为 {time}，5.1.0 之前无法配置。";
+        retry_pause(time: &str, setting: &str) = "After the last failure, the queue waited another {time} for the next attempt, because of {setting}.", "最后一次失败之后，队列又等待了 {time} 才再次尝试，这段时间由{setting}决定。";
         slow_on(client: &str, own: &str, others: &str) = "The mean call took {own} on {client}, and {others} on the other consumers.", "{client} 的调用平均耗时 {own}，其他消费者为 {others}。";
         too_early(count: &str) = "Cannot tell yet whether there are problems: none has shown so far, but {count} ‹message is|messages are› unfinished. Let the run continue for longer.", "暂时无法判断是否存在问题：目前尚未发现问题，但仍有 {count} 条消息未完成。请延长运行时间。";
         pauses(time: &str, most: &str) = "Of that time, {time} is the pause after failed calls, during which the queue waits. Without the pauses, the limit would be about {most} a second.", "其中 {time} 是调用失败后的暂停，期间队列只能等待。没有这些暂停时，上限约为每秒 {most} 条。";
@@ -83,12 +96,12 @@ crate::catalogue! {
         confirms(change: &str) = "Check: {change}, and this finding shrinks by half or more. That shows what brings it about here, but is not a fix.", "验证：{change}后，该问题减少一半以上。这说明了它在本次运行中由什么引发，但不是修复方案。";
         more_groups(names: &str, count: &str) = "{names} and {count} more", "{names} 及另外 {count} 个消费组";
         in_groups(count: &str) = "in {count} consumer ‹group|groups›", "涉及 {count} 个消费组";
-        split(earlier: &str, later: &str) = "{earlier} and {later} share a message group but were stored in different queues, so their order was not guaranteed. They were not processed out of order in this run. A key moves if the selector, the queue count or the brokers in the route change.", "{earlier} 和 {later} 属于同一消息组，却存储在不同的队列中，顺序因此没有保证。本次运行中它们没有乱序消费。选择器、队列数或路由中的 Broker 变化时，分区键会映射到其他队列。";
+        split(earlier: &str, later: &str) = "{earlier} and {later} share a message group but were stored in different queues, so only timing kept their order.", "{earlier} 和 {later} 属于同一消息组，却存储在不同的队列中，没有乱序只是因为时机巧合。";
         with_peak_lags(totals: &str, before: &str, after: &str) = "{totals} (peak lag {before} → {after})", "{totals}（堆积峰值 {before} → {after}）";
         higher_peak(before: &str, after: &str) = "The peak lag rises from {before} to {after}.", "堆积峰值从 {before} 升至 {after}。";
         backlog(peak: &str, group: &str, time: &str, parts: &str) = "The lag reached {peak} in {group}, and messages waited up to {time}: {parts}.", "{group} 的堆积最多达到 {peak} 条，消息最长等待 {time}：{parts}。";
         has_waited(msg: &str, time: &str, parts: &str) = "{msg} has been in its queue for {time}: {parts}.", "{msg} 已在队列中停留 {time}：{parts}。";
-        several_failed(count: usize) = "This affected {count} different ‹message|messages›, so check what their calls share, such as a dependency.", "共有 {count} 条不同的消息受到影响，请检查这些调用的共同点，例如所依赖的服务。";
+        several_failed(count: usize) = "{count} different ‹message|messages› failed, so check what their calls share, such as a dependency.", "共有 {count} 条不同的消息受到影响，请检查这些调用的共同点，例如所依赖的服务。";
         consumer_is_gone(name: &str) = "{name} is no longer running, and the group lacks its capacity.", "{name} 已不再运行，消费组缺少了它的处理能力。";
         invisible_for(time: &str) = "Its batch took longer than the invisible duration of {time}.", "它所在批次的处理时间超过了 {time} 的不可见时间。";
         rebalance_period(time: &str) = "That is normal when consumers or queues are added or removed: a missed queue waits up to {time} for the next rebalance, unless you lower `rocketmq.client.rebalance.waitInterval`.", "消费者或队列增减时这很常见：没有拿到的队列最长要等 {time} 才会再次重平衡，除非调低 `rocketmq.client.rebalance.waitInterval`。";

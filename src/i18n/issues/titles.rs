@@ -108,6 +108,7 @@ const TITLES: &[(&str, &str, &str)] = &[
     ("stalled-queue", "A queue is stalled", "队列消费阻塞"),
     ("statements-rejected", "A statement is rejected", "语句被拒绝"),
     ("stored-despite-failure", "A send fails, but its message is stored", "发送失败，但消息已写入"),
+    ("subscribed-late", "A tag is subscribed to after its messages were sent", "订阅标签晚于消息发送"),
     ("too-few-replicas", "Too few replicas are alive for a send", "存活的副本不足，发送被拒绝"),
     ("transaction-mismatch", "A transaction check contradicts the local transaction", "事务回查的结果与本地事务不一致"),
     ("two-owners", "Two consumers process one queue at the same time", "两个消费者同时处理同一个队列"),
@@ -147,6 +148,9 @@ pub(super) fn title(issue: &Issue, locale: Locale) -> &'static str {
     };
     let specific = match issue.cause {
         Cause::Problem { problem: Problem::Broken { guilt, .. }, .. } => Some(of_root_cause(guilt)),
+        Cause::Problem { problem: Problem::DeadOwner { member: true, .. }, .. } => {
+            return of_code("member-not-removed")
+        }
         Cause::Problem { problem: Problem::Held { by, .. }, .. } => Some(of_stall(by)),
         Cause::Problem { problem: Problem::Stands { reason, .. }, .. }
         | Cause::Status { reason, .. } => match reason {

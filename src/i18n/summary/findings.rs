@@ -27,7 +27,7 @@ pub struct FindingReport {
     pub evidence: Vec<Moment>,
     /// The replays that confirm the cause, or show a second one.
     pub checks: Vec<String>,
-    /// The changes that can be made in production, best first.
+    /// The changes that can be made in production, in the order in which to act.
     pub remedies: Vec<RemedyReport>,
     /// Why no setting prevents the symptom.
     pub no_remedy: Option<String>,

@@ -21,7 +21,7 @@ crate::catalogue! {
     }
     with {
         lost(count: &str) = "{count} ‹message was|messages were› lost", "{count} 条消息丢失";
-        skipped(count: &str) = "{count} ‹message was|messages were› never delivered", "{count} 条消息未被投递";
+        skipped(count: &str) = "{count} ‹message was|messages were› skipped", "{count} 条消息被跳过";
         out_of_order(count: &str) = "{count} ‹message was|messages were› out of order", "{count} 条消息乱序";
         overlapped(count: &str) = "the processing of {count} ‹message|messages› overlapped with that of a later one", "{count} 条消息与后续消息的处理发生重叠";
         stored_late(count: &str) = "{count} ‹message was|messages were› stored out of order", "{count} 条消息写入乱序";

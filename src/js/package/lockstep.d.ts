@@ -237,6 +237,8 @@ export interface Explanation {
   /** The main rule is first. `source` is the RocketMQ class. */
   rules: { name: string; source: string; text: string }[];
   fixes: { text: string; effect: string; effect_at_ms: number | null }[];
+  /** The remedies of the finding that concerns the subject, if there is one. */
+  remedies: Remedy[];
 }
 
 export interface Diagnosis {
@@ -294,7 +296,7 @@ export interface Finding {
   /** Oldest first. */
   evidence: Fact[];
   advice: string | null;
-  /** Changes to make in production, best first. */
+  /** Changes to make in production, in the order in which to act. */
   remedies: Remedy[];
   /** The `change` of each remedy that has one. */
   fixes: string[];

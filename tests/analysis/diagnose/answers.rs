@@ -6,6 +6,9 @@ use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
 use lockstep_scenario::{load, play};
 
+use super::incidents::incident;
+use super::reported_cases::case;
+
 pub(super) fn answer(source: &str) -> String {
     let program = load(source).unwrap();
     let session = play(&program);
@@ -70,10 +73,40 @@ fn a_dead_letter_is_said_to_wait_only_where_it_can() {
 }
 
 #[test]
-fn the_faults_of_5_x_slaves_are_no_warning_for_4_x() {
+fn the_faults_of_slaves_are_a_warning_only_for_their_release() {
     let outage = "at 10s p sends A1..A30, every 1s\nat 20s broker stops\nat 30s broker starts";
-    for (model, has_warning) in [("4.9", false), ("5.3", true)] {
-        let answer = classic(model, "orderly", outage);
-        assert_eq!(answer.contains("5.3.3 slave"), has_warning, "{answer}");
+    for (model, slave, warnings) in [
+        ("4.9", "add slave s1 of broker", [false, false]),
+        ("5.3", "", [false, false]),
+        ("5.3", "add slave s1 of broker", [true, false]),
+        ("5.5", "add slave s1 of broker", [false, true]),
+    ] {
+        let answer = classic(model, "orderly", &format!("{slave}\n{outage}"));
+        assert_eq!(
+            ["5.3.3 slave", "5.5.0 slave"].map(|one| answer.contains(one)),
+            warnings,
+            "{answer}"
+        );
     }
+}
+
+#[test]
+fn messages_in_flight_are_no_result_of_a_plan() {
+    let answer = answer(&incident("hot-key"));
+    assert!(answer.contains("Measured:") && !answer.contains("With the recommended"), "{answer}");
+}
+
+#[test]
+fn a_slow_consumer_is_not_called_a_limit_of_the_queues() {
+    let answer = answer(&case("slow-consumer"));
+    assert!(answer.contains("The mean call took") && !answer.contains("bottleneck"), "{answer}");
+}
+
+#[test]
+fn an_ordered_group_is_restarted_only_after_the_proxy_has_its_settings() {
+    let answer = answer(
+        "topic t FIFO 1 queue\ngroup g reads t concurrent\nproducer p\nconsumer c in g grpc push\n\
+         at 3s A1 takes 2s\nat 5s p sends A1 A2\nrun until 1m\n",
+    );
+    assert!(answer.contains("Keep its consumers running for 30 s"), "{answer}");
 }

@@ -7,7 +7,7 @@ use super::answers::answer;
 use super::reported_cases::{diagnosed, kinds};
 use crate::analysis::helpers::scenario;
 
-fn incident(name: &str) -> String {
+pub(super) fn incident(name: &str) -> String {
     scenario(&format!("tests/data/scenarios/incidents/{name}.scn"))
 }
 
@@ -124,8 +124,8 @@ fn an_answer_has_the_fact_that_decides_what_to_do() {
     for (name, fact) in [
         ("resize-handover", "the queue count of shipments changed at 00:50.000"),
         ("poison-without-renewal", "only after many more failures"),
-        ("other-tags", "48 messages were never delivered"),
-        ("other-tags", "reset the offsets afterwards"),
+        ("other-tags", "48 messages were skipped"),
+        ("other-tags", "Remove the cause first"),
         ("proxy-down", "Run more than one proxy"),
         ("proxy-still-down", "Start the broker or proxy that is still down"),
         ("close-restarts", "let a consumer run for longer than `unlockDelayTimeMills`"),
@@ -145,6 +145,6 @@ fn an_early_unlock_is_in_no_plan() {
 #[test]
 fn filtered_messages_are_no_backlog() {
     let short = answer(&incident("filtered-at-once"));
-    assert!(short.contains("22 messages were never delivered."), "{short}");
+    assert!(short.contains("22 messages were skipped."), "{short}");
     assert!(!short.contains("waited"), "{short}");
 }

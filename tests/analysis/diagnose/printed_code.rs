@@ -2,6 +2,7 @@
 
 use lockstep_analysis::diagnose::RemedyKind;
 
+use super::incidents::incident;
 use super::reported_cases::diagnosed;
 
 const CHECKED: &str = include_str!("../../data/real_broker/advice/remedies.txt");
@@ -9,7 +10,9 @@ const CHECKED: &str = include_str!("../../data/real_broker/advice/remedies.txt")
 #[track_caller]
 fn assert_prints(report: &str, name: &str) {
     let block = CHECKED.split("\n== remedy-").find_map(|block| block.strip_prefix(name)).unwrap();
-    for line in block.lines().filter(|line| !line.starts_with(['#', '/'])) {
+    // The check needs a date, which the user enters.
+    let report = report.replace("yyyy-MM-dd#HH:mm:ss:SSS", "2025-06-01#12:05:00:000");
+    for line in block.lines().filter(|line| !line.starts_with(['#', '/']) && line.len() > 1) {
         assert!(report.contains(line), "{line}\n{report}");
     }
 }
@@ -50,4 +53,19 @@ fn a_graceful_stop_has_its_wait_although_no_call_was_running() {
          consumer c1 in g\nconsumer c2 in g\nat 4s c1 crashes\nat 5s p sends A1\nrun until 3m\n",
     );
     assert_prints(&report, "graceful-shutdown");
+}
+
+#[test]
+fn the_remedies_of_incidents_print_the_checked_code() {
+    let silent_grpc = incident("silent-host").replace(" in g\n", " in g grpc push\n");
+    let silent_grpc = silent_grpc.replace("orderly, handles in 20ms", "fifo");
+    for (name, text) in [
+        ("reset-to-skipped", incident("tag-added-late")),
+        ("shorter-policy", incident("backoff")),
+        ("heartbeat-timeout", incident("silent-host")),
+        ("proxy-heartbeat-timeout", silent_grpc),
+    ] {
+        let text = text.replace(" g reads", " billing reads").replace(" in g", " in billing");
+        assert_prints(&diagnosed(&text).1, name);
+    }
 }

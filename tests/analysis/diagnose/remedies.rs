@@ -90,16 +90,6 @@ fn released_function_returns_the_problems_of_the_diagnosis() {
 }
 
 #[test]
-fn failover_advice_names_the_releases_with_faulty_slaves() {
-    let (_, report) = diagnosed(&case("master-down"));
-    let warning = report.lines().find(|line| line.contains("during the switch")).expect(&report);
-    assert!(
-        ["5.3.2", "5.3.3", "5.5.0"].iter().all(|release| warning.contains(release)),
-        "{warning}"
-    );
-}
-
-#[test]
 fn a_remedy_states_the_duplicates_and_the_wait_that_it_leaves() {
     for (name, harm) in [
         ("grpc-poison-under-load", "In this run: duplicates 0 → "),

@@ -88,7 +88,8 @@ fn broker_outage_names_each_mechanism_once_and_the_price_of_keeping_order() {
         codes(&diagnosis),
         ["order-violated", "sends-failed", "growing-lag", "broker-crashed", "queue-reassigned"]
     );
-    let [pinned] = &diagnosis.issues[0].remedies[..] else { panic!("{report}") };
+    assert_eq!(kinds(&diagnosis.issues[0]), [PinnedQueues, DrainBeforeMaintenance], "{report}");
+    let pinned = &diagnosis.issues[0].remedies[0];
     assert!(
         pinned.side_effects.iter().any(|effect| effect.kind == SymptomKind::Refused),
         "{report}"

@@ -92,7 +92,7 @@ fn a_short_send_timeout_is_named_and_raised() {
 fn a_message_that_is_skipped_after_a_power_loss_is_not_blamed_on_a_new_group() {
     let (diagnosis, _) = diagnosed(&case("power-loss-skips"));
     assert_eq!(codes(&diagnosis), ["skipped-after-power-loss", "sends-failed"]);
-    assert_eq!(kinds(&diagnosis.issues[0]), [SyncFlush]);
+    assert_eq!(kinds(&diagnosis.issues[0]), [ResetOffset, SyncFlush]);
 }
 
 #[test]

@@ -156,7 +156,7 @@ fn reset_does_not_cover_retries() {
 fn fixes_use_only_settings_of_the_modelled_release() {
     let poison = "group billing reads orders orderly\nconsumer c1 in billing\n\
         at 2s A1 fails always\nat 3s p1 sends A1 B1\nrun until 20s";
-    assert_states(&page(poison, 10_000, "B1"), &["Ways to unblock"], &["blocking message-group"]);
+    assert_states(&page(poison, 10_000, "B1"), &["Suggested fixes"], &["blocking message-group"]);
 
     let vanished =
         "topic t 2 queues\ngroup g reads t concurrent\nproducer p selects by round-robin\n\

@@ -147,3 +147,32 @@ fn a_wait_names_the_dead_holder_or_the_queue_as_its_limit() {
     let backlog = folder.run("explain burst.scn --at 100s group g").out;
     assert!(!backlog.contains("free thread") && !backlog.contains("instantly"), "{backlog}");
 }
+
+#[test]
+fn the_suggestions_for_a_finding_are_those_of_the_diagnosis() {
+    let slow = POISON.replace("A2 fails always", "A2 takes 1h");
+    for source in [POISON, &slow] {
+        let source = source.lines().filter(|line| !line.starts_with("run "));
+        let source = source.collect::<Vec<_>>().join("\n") + "\nrun until 5m\n";
+        let folder = Folder::new(&[("a.scn", &source)]);
+
+        let diagnosis = folder.run("diagnose a.scn --json").exits(1).result();
+        let explanation = folder.run("explain a.scn B1 --json").exits(0).result();
+        let remedies = &explanation["explanations"][0]["remedies"];
+        assert_eq!(column(remedies, "text"), column(&diagnosis["findings"][0]["remedies"], "text"));
+
+        let text = folder.run("explain a.scn B1").exits(0).out;
+        assert_contains(&text, remedies[0]["text"].as_str().unwrap());
+        assert!(!text.contains("instantly"), "{text}");
+    }
+
+    let early = Folder::new(&[]).pipe(&slow, "explain - B1 --at 6s").exits(0).out;
+    assert_contains(&early, "Find what the slow calls of billing wait for");
+}
+
+#[test]
+fn a_broadcasting_consumer_is_promised_no_queue_before_the_lock_expires() {
+    let source = include_str!("../../../../tests/data/scenarios/incidents/broadcast-lock.scn");
+    let out = Folder::new(&[]).pipe(source, "explain - A1 --at 30s").exits(0).out;
+    assert_contains(&out, "For c2: c1 holds the broker lock on the queue until 01:01.000");
+}

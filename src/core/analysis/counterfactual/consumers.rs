@@ -14,7 +14,7 @@ use crate::status::faults::{self, Fault};
 use crate::status::{causes, grpc, message, Longer, Refusing, SkippedBy};
 
 /// The first release in which `channelExpiredTimeout` is a setting instead of a constant.
-const CHANNEL_TIMEOUT_SINCE: Version = Version(5, 1, 0);
+pub(crate) const CHANNEL_TIMEOUT_SINCE: Version = Version(5, 1, 0);
 
 impl CandidateBuilder<'_, '_> {
     /// Suggests that a gRPC consumer's proxy stop rejecting this kind of request.

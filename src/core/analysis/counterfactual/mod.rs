@@ -13,6 +13,7 @@ mod source;
 mod transactions;
 
 pub use crate::change::{Change, ChangedCommands, Counterfactual, Effect};
+pub(crate) use consumers::CHANNEL_TIMEOUT_SINCE;
 use edit::{longer_invisible, WITH_DEAD_LETTERS};
 pub(crate) use handover::SHORT_IDLE_MS;
 pub use lines::{Lines, Quoted};

@@ -160,6 +160,9 @@ pub enum Cause {
     /// had reported the first send as failed.
     #[non_exhaustive]
     Resent { first: MsgId, second: MsgId, had_failed: bool },
+    /// `group` subscribed to the tag of `msg` at `at_ms`, after its filter had skipped that message.
+    #[non_exhaustive]
+    SubscribedLate { group: GroupId, msg: MsgId, at_ms: Ms },
 }
 
 impl Cause {
@@ -232,6 +235,7 @@ impl Cause {
             Self::ProducerBacklog { .. } => "producer-backlog",
             Self::RollbackAcknowledged { .. } => "rollback-acknowledged",
             Self::Resent { .. } => "resent",
+            Self::SubscribedLate { .. } => "subscribed-late",
         })
     }
 
@@ -283,9 +287,17 @@ pub enum RootFactor {
         /// The time of the change.
         at_ms: Ms,
     },
+    /// A long pause after a message's last failure prolonged its stall.
+    #[non_exhaustive]
+    RetryPause {
+        /// The consumer that made the next attempt.
+        client: ClientId,
+        /// The pause, in ms.
+        pause_ms: Ms,
+    },
 }
 
-/// A consumer whose listener does worse than the others of its group.
+/// A consumer that does worse than the others of its group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 #[allow(missing_docs, reason = "each variant's sentence names its fields")]
@@ -296,13 +308,18 @@ pub enum BadConsumer {
     /// The mean call took `call_ms` on `client`, and `of_others_ms` on the others.
     #[non_exhaustive]
     Slow { client: ClientId, call_ms: Ms, of_others_ms: Ms },
+    /// The consumer whose latest process is `client` died `crashes` times.
+    #[non_exhaustive]
+    Crashing { client: ClientId, crashes: u32 },
 }
 
 impl BadConsumer {
     /// Returns the consumer.
     pub fn client(self) -> ClientId {
         match self {
-            Self::Failing { client, .. } | Self::Slow { client, .. } => client,
+            Self::Failing { client, .. }
+            | Self::Slow { client, .. }
+            | Self::Crashing { client, .. } => client,
         }
     }
 }

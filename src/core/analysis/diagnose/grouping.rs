@@ -13,6 +13,7 @@ use super::rules::{self, Attribution, Context};
 use super::{queue_skew, run_problems, Cause, Observation, Problem, SymptomKind};
 use crate::counterfactual::safety::PoisonMessages;
 use crate::measure::{Detail, Measurement, Occurrence};
+use crate::status::{reason, Reason};
 
 const POISON: &str = "poison-message";
 /// The key of failures that ended before the retries did.
@@ -142,23 +143,27 @@ pub(super) fn bucket_key(
     }
 }
 
-/// Moves the messages that survived an outage of the listener to those that it dead-lettered.
+/// Moves the messages that survived an outage of the listener to those that it dead-lettered, or
+/// that were skipped during it.
 fn join_outage(measurement: &Measurement<'_>, buckets: &mut Vec<Bucket<'_>>) {
     let Some(survivors) = buckets.iter().position(|bucket| bucket.key == RECOVERED) else { return };
     let groups = buckets[survivors].groups();
 
     let poison = PoisonMessages::of(measurement.session.world());
+    let is_victim = |bucket: &Bucket<'_>, one: &Occurrence| match bucket.key {
+        Key::Code("dead-lettered") => one.kind == SymptomKind::DeadLettered,
+        Key::Code(POISON) => {
+            matches!(reason(&measurement.observer.run, one.msg, one.group), Reason::Passed { .. })
+        }
+        _ => false,
+    };
     let has_victim = |bucket: &Bucket<'_>, group: GroupId| {
         bucket.occurrences.iter().any(|one| {
-            one.kind == SymptomKind::DeadLettered
-                && one.group == Some(group)
-                && !poison.contains(one.msg, group)
+            one.group == Some(group) && is_victim(bucket, one) && !poison.contains(one.msg, group)
         })
     };
-    let victims = buckets.iter().position(|bucket| {
-        bucket.key == Key::Code("dead-lettered")
-            && groups.iter().all(|group| has_victim(bucket, *group))
-    });
+    let victims =
+        buckets.iter().position(|bucket| groups.iter().all(|group| has_victim(bucket, *group)));
 
     if let Some(victims) = victims {
         let moved = std::mem::take(&mut buckets[survivors].occurrences);

@@ -12,10 +12,12 @@ mod queue_skew;
 mod remedy;
 mod replay;
 mod report;
+mod retry_schedule;
 mod rules;
 mod run_problems;
 #[cfg(test)]
 mod scaling_tests;
+mod subject;
 
 pub use blame::SecondCause;
 pub(crate) use cause::Key;
@@ -26,6 +28,7 @@ pub use remedy::{Plan, Remedy, RemedyEffect, RemedyKind, RetryLimit, Unaddressed
 pub use replay::{Harm, Recurrence};
 pub use report::{Diagnosis, Issue};
 pub use rules::{causes_for, waits_for};
+pub use subject::{issue_for, slow_call_remedy};
 
 use crate::counterfactual::Change;
 use crate::guarantee::Missing;

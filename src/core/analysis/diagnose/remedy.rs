@@ -211,7 +211,7 @@ kinds! {
     DiskSpace "disk-space" "Keep free space on the broker's disk.",
     Upgrade "upgrade" "Use a later release of RocketMQ.",
     Recovery "recovery" "End the ongoing incident.",
-    ShorterPause "shorter-pause" "Lower `suspendCurrentQueueTimeMillis`.",
+    ShorterPause "shorter-pause" "Shorten the pause after a failure: `suspendCurrentQueueTimeMillis`, or the retry policy.",
     SendTimeout "send-timeout" "Raise `sendMsgTimeout` above the master's wait for its slaves.",
     SyncMaster "sync-master" "Set `brokerRole=SYNC_MASTER`.",
     AutomaticFailover "automatic-failover" "Let a slave become master automatically.",
@@ -226,12 +226,36 @@ kinds! {
     MoreProxies "more-proxies" "Run more than one proxy.",
     SpacedRestarts "spaced-restarts" "Restart consumers further apart than the delay of an unlock.",
     StartServer "start-server" "Start the broker or proxy that is still down.",
+    DrainBeforeMaintenance "drain-before-maintenance" "Drain a topic before a broker leaves or joins.",
+    ConsumersFirst "consumers-first" "Deploy a new subscription before its producer.",
+    HeartbeatTimeout "heartbeat-timeout" "Lower `channelExpiredTimeout`.",
+    ShorterInvisibleTime "shorter-invisible-time" "Lower the proxy's `defaultInvisibleTimeMills`.",
+    InvestigateCrashes "investigate-crashes" "Find out why a consumer keeps crashing.",
 }
 
 impl RemedyKind {
     /// Whether a change has a risk that a replay of the same incident cannot show. No plan has it.
     pub fn is_trade_off(self) -> bool {
-        matches!(self, Self::ShorterLease | Self::HandoverDelays)
+        matches!(
+            self,
+            Self::ShorterLease
+                | Self::HandoverDelays
+                | Self::HeartbeatTimeout
+                | Self::ShorterInvisibleTime
+        )
+    }
+
+    /// Whether a change only makes the consumers faster, which can hide a fault in the order.
+    pub(super) fn adds_capacity(self) -> bool {
+        matches!(
+            self,
+            Self::ShorterCalls
+                | Self::BoundedCalls
+                | Self::ShorterPause
+                | Self::Threads
+                | Self::MoreQueues
+                | Self::MoreConsumers
+        )
     }
 
     /// Whether a remedy ends or makes up for the present incident, rather than prevent the next.

@@ -46,6 +46,8 @@ pub struct Diagnosis {
     pub pause: Option<Cause>,
     /// Circumstances that are no issue but may surprise, each with a message that it concerns.
     pub notes: Vec<(MsgId, Refinement)>,
+    /// Whether the run is so large that only some changes were replayed.
+    pub has_untried_changes: bool,
 }
 
 /// A cause with the symptoms that it explains, its evidence and its fixes.
@@ -77,7 +79,8 @@ pub struct Issue {
     /// The kinds of change that were replayed and did not help; `None` if the issue's changes have
     /// not been replayed.
     pub ineffective: Option<Vec<RemedyKind>>,
-    /// The consumer without whose failures or slow calls a replay has far less of the issue.
+    /// The consumer that keeps crashing, or without whose failures or slow calls a replay has far less
+    /// of the issue.
     pub bad_consumer: Option<BadConsumer>,
     /// For an overload, the consumer whose stop the check removes.
     pub stopped_consumer: Option<ClientId>,
@@ -114,9 +117,16 @@ impl Issue {
     /// Returns the changes that remove a problem, rather than reduce it or hide its effect.
     fn repair(&self, problem: &Problem) -> Vec<Change> {
         let removes = |remedy: &&Remedy| match remedy.kind {
-            RemedyKind::Idempotence | RemedyKind::ShorterLease => false,
+            RemedyKind::Idempotence
+            | RemedyKind::ShorterLease
+            | RemedyKind::HeartbeatTimeout
+            | RemedyKind::ShorterInvisibleTime => false,
             // The change acknowledges only the message that the problem names.
             RemedyKind::Acknowledge => true,
+            RemedyKind::ResetOffset => {
+                matches!(problem, Problem::ResetLost { .. } | Problem::BeginsBehind { .. })
+                    && self.remedies.len() == 1
+            }
             RemedyKind::Recovery => matches!(problem, Problem::Stands { .. }),
             _ if remedy.side_effects.iter().any(|effect| effect.kind == SymptomKind::TwoOwners)
                 && remedy.kind.corrects_setup() =>
@@ -129,7 +139,7 @@ impl Issue {
         changes.chain(&self.checks).cloned().collect()
     }
 
-    fn new(bucket: &Bucket<'_>) -> Self {
+    pub(super) fn new(bucket: &Bucket<'_>) -> Self {
         let example = &bucket.examples[0];
         let mut symptoms = bucket.symptoms();
         // Redelivery is worth mentioning only if nothing worse came of it.
@@ -168,7 +178,7 @@ impl Issue {
 }
 
 /// Replays the run without the causes of `buckets`. Returns the corrected buckets and their issues.
-fn test_causes<'a>(
+pub(super) fn test_causes<'a>(
     measurement: &'a Measurement<'_>,
     buckets: Vec<Bucket<'a>>,
 ) -> (Vec<Bucket<'a>>, Vec<Issue>) {
@@ -261,6 +271,7 @@ impl Diagnosis {
             .map(|(issue, bucket)| verifier.complete(issue, bucket));
         let options: Vec<_> = options.collect();
         verifier.plan(&mut diagnosis, options);
+        diagnosis.has_untried_changes = verifier.has_untried_changes();
         diagnosis
     }
 
@@ -313,6 +324,7 @@ impl Diagnosis {
             plan: Plan::default(),
             recommended: Vec::new(),
             after: None,
+            has_untried_changes: false,
             overloads,
         }
     }

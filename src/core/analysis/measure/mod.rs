@@ -39,7 +39,7 @@ use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::session::Session;
 pub(crate) use occurrence::{Detail, Occurrence};
 pub use occurrence::{Observation, SymptomKind};
-pub(crate) use outcomes::is_obstacle;
+pub(crate) use outcomes::{is_destroyed, is_obstacle};
 pub(crate) use periods::Period;
 pub(crate) use scan::{thread_count, Scan, Work};
 pub use stalls::is_blocking;

@@ -120,7 +120,7 @@ pub(super) fn of_reader(observer: &Observer<'_>, tally: &Tally) -> Vec<Occurrenc
 }
 
 /// Whether a fact removes a message from the store.
-pub(super) fn is_destroyed(fact: &Fact) -> bool {
+pub(crate) fn is_destroyed(fact: &Fact) -> bool {
     matches!(fact, Fact::MessageLost { .. } | Fact::MessageDeleted { .. })
 }
 

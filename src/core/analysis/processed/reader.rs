@@ -294,7 +294,18 @@ impl Reader {
         } else {
             self.downgrade_before(event, msg, Order::Overlapped, false);
         }
-        self.downgrade(event, earlier, Order::Overlapped);
+
+        // No call for a skipped message is left to overlap.
+        let is_skipped = self.get(earlier).is_some_and(|progress| {
+            let latest =
+                progress.latest.map(|at| &self.rows[progress.row as usize].entries[at as usize]);
+            progress.holder.is_none() && latest.is_some_and(|entry| entry.mark == Mark::Missing)
+        });
+        self.downgrade(
+            event,
+            earlier,
+            if is_skipped { Order::Overtaken } else { Order::Overlapped },
+        );
     }
 
     /// Sets the order of a message. Returns false if it is already as bad.

@@ -136,6 +136,13 @@ pub(crate) fn wants_at(run: &Run<'_>, client: ClientId, msg: MsgId, count: usize
     own.is_none_or(|s| s.tags.is_empty() || s.tags.contains(&message.tag))
 }
 
+/// Whether the live members of a consumer group have inconsistent subscriptions.
+pub(crate) fn differ_now(run: &Run<'_>, group: GroupId) -> bool {
+    let members = super::ownership::processes(run.world, group);
+    let all: Vec<_> = members.map(|one| subscriptions_at(run, one.id(), run.facts.len())).collect();
+    all.windows(2).any(|pair| pair[0] != pair[1])
+}
+
 /// Whether the started members of a consumer group had inconsistent subscriptions after the first
 /// `count` facts.
 pub(crate) fn differ_at(run: &Run<'_>, group: GroupId, count: usize) -> bool {

@@ -1,11 +1,10 @@
 //! Explains invariant violations: the messages involved, the root cause, and the causal chain of
 //! each message.
 
-mod fixes;
 mod report;
 mod root_cause;
 pub(crate) mod storage_order;
-mod two_owners;
+mod would_keep;
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party};
 use lockstep_sim::monitor::invariants::{second_call, Violation, ViolationKind};
@@ -14,7 +13,6 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 pub use report::{violation_report, ViolationReport};
 use root_cause::find_root_cause;
-pub(crate) use two_owners::apart;
 
 use crate::counterfactual::Counterfactual;
 use crate::index::Category;
@@ -41,12 +39,19 @@ pub struct ViolationExplanation {
     pub earlier_causes: Vec<Cause>,
     /// Causal chain of the later message being started, newest first.
     pub later_causes: Vec<Cause>,
-    /// Unverified candidate fixes.
+    /// Unverified changes to the scenario. A [`Diagnosis`](crate::diagnose::Diagnosis) has the remedies.
     pub would_keep: Vec<Counterfactual>,
 }
 
 /// Explains a violation of a run. Returns `None` if the facts show no root cause.
 pub fn explain(run: &Run<'_>, violation: &Violation) -> Option<ViolationExplanation> {
+    let explanation = explain_causes(run, violation)?;
+    let would_keep = would_keep::keeps(run, violation, &explanation.guilt);
+    Some(ViolationExplanation { would_keep, ..explanation })
+}
+
+/// Like [`explain`], without `would_keep`.
+pub(crate) fn explain_causes(run: &Run<'_>, violation: &Violation) -> Option<ViolationExplanation> {
     let group = violation.group;
     match violation.broken {
         ViolationKind::Order { earlier, later, .. } => {
@@ -101,7 +106,7 @@ fn explanation(
         rule: guilt.rule(),
         earlier_causes: earlier.map(|msg| chain(&before, msg, group, step)).unwrap_or_default(),
         later_causes: with_root(&before, later_chain, &guilt),
-        would_keep: fixes::keeps(run, violation, &guilt),
+        would_keep: Vec::new(),
     }
 }
 
@@ -155,7 +160,7 @@ pub(crate) fn evidence(run: &Run<'_>, explanation: &ViolationExplanation) -> Vec
     let mut evidence = vec![explanation.step, begun];
     if let ViolationKind::TwoOwners { queue, first, .. } = violation.broken {
         evidence.extend(second_call(run.facts, violation).map(|(call, _)| call));
-        evidence.extend(two_owners::open_call(run, (first, queue), begun));
+        evidence.extend(open_call(run, (first, queue), begun));
         return evidence;
     }
     let Some(earlier) = explanation.earlier else { return evidence };
@@ -175,6 +180,23 @@ pub(crate) fn evidence(run: &Run<'_>, explanation: &ViolationExplanation) -> Vec
         }
     }
     evidence
+}
+
+/// Returns the start fact of a consumer's call on a queue that was running at fact `before`.
+fn open_call(run: &Run<'_>, (client, queue): (ClientId, MessageQueue), before: u32) -> Option<u32> {
+    let mut open: Vec<(u32, MsgId)> = Vec::new();
+    for &index in run.ledger.calls_of(client, before as usize) {
+        match run.facts[index as usize].fact {
+            Fact::HandlingStarted { queue: of, msg, .. } if of == queue => {
+                open.push((index, msg));
+            }
+            Fact::HandlingEnded { msg, .. } => {
+                open.retain(|(_, call)| *call != msg);
+            }
+            _ => {}
+        }
+    }
+    open.first().map(|(index, _)| *index)
 }
 
 /// Returns the last fact before `before` in which a consumer took a queue.

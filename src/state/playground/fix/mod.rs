@@ -6,7 +6,8 @@ mod text;
 
 pub(crate) use figures::Figure;
 use lockstep_analysis::counterfactual::{source_with_change, Change};
-use lockstep_analysis::diagnose::{Diagnosis, Issue, Remedy, RemedyKind};
+use lockstep_analysis::diagnose::{slow_call_remedy, Diagnosis, Issue, Remedy, RemedyKind};
+use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
@@ -76,14 +77,25 @@ struct Finder<'a> {
 /// Returns at least one fix or piece of advice; `None` if the source is invalid or its run too long.
 pub(crate) fn find(source: &str, concern: Concern, now_ms: Ms, locale: Locale) -> Option<Vec<Fix>> {
     let (session, until_ms) = played(source)?;
-    let diagnosis =
-        Diagnosis::acting_at(&session, &FactIndex::of(session.facts()), until_ms, now_ms);
+    let index = FactIndex::of(session.facts());
+    let diagnosis = Diagnosis::acting_at(&session, &index, until_ms, now_ms);
     let speaker = Speaker { world: session.world(), locale };
     let text = FixText(locale);
     let finder = Finder { source, session: &session, diagnosis: &diagnosis, speaker, text, now_ms };
 
     let issues = issues_of(&diagnosis, concern);
-    let cards = cards(&diagnosis, &issues);
+    let mut cards = cards(&diagnosis, &issues);
+
+    // A slow call holds up messages long before it is an issue.
+    let is_bounded = cards.iter().flatten().any(|one| one.kind == RemedyKind::BoundedCalls);
+    let mut bound = None;
+    if concern == Concern::Backlog && !is_bounded {
+        bound = slow_call_remedy(&Run::of(&session, &index), now_ms);
+    }
+    if let Some(bound) = &bound {
+        cards.insert(0, vec![bound]);
+    }
+
     let mut fixes: Vec<Fix> =
         cards.iter().filter_map(|steps| finder.fix(steps)).take(MAX_FIXES).collect();
     if let Some(first) = fixes.first_mut() {
@@ -296,9 +308,10 @@ fn first_difference_ms(before: &Session, after: &Session) -> Option<Ms> {
 }
 
 fn second_call_ms(session: &Session, message: MsgId) -> Option<Ms> {
-    let mut calls = session
-        .facts()
-        .iter()
-        .filter(|one| matches!(one.fact, Fact::HandlingStarted { msg, .. } if msg == message));
+    let shared = &session.world().shared;
+    let label = shared.label(message);
+    let mut calls = session.facts().iter().filter(
+        |one| matches!(one.fact, Fact::HandlingStarted { msg, .. } if shared.label(msg) == label),
+    );
     Some(calls.nth(1)?.at_ms)
 }

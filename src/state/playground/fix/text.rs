@@ -91,13 +91,17 @@ impl FixText {
             Kind::Resend => ("Send the message again", "重新发送消息"),
             Kind::BoundedCalls => ("Find and bound the slow call", "查明慢调用并设置超时"),
             Kind::InvestigateHang => ("Find the cause of the hang", "查明假死原因"),
+            Kind::InvestigateCrashes => ("Find the cause of the crashes", "查明崩溃原因"),
+            Kind::HeartbeatTimeout => ("Notice a dead consumer sooner", "更早发现失联的消费者"),
+            Kind::ConsumersFirst => ("Deploy the consumers first", "先发布消费者"),
+            Kind::DrainBeforeMaintenance => ("Drain before maintenance", "先消费完再维护"),
             Kind::CheckResetTarget => ("Check the reset", "确认重置位置"),
             Kind::ShorterCalls => ("Process faster", "加快处理"),
             Kind::Threads => ("Add threads", "增加线程"),
             Kind::MoreQueues => ("Add queues", "增加队列"),
             Kind::MoreConsumers => ("Scale out", "扩容"),
             Kind::FinerMessageGroups => ("Use a finer key", "使用更细的分区键"),
-            Kind::InvisibleDuration | Kind::ProxyInvisibleTime => {
+            Kind::InvisibleDuration | Kind::ProxyInvisibleTime | Kind::ShorterInvisibleTime => {
                 ("Change the invisible time", "修改不可见时间")
             }
             Kind::HandoverDelays => ("Hand queues over sooner", "更快地移交队列"),

@@ -177,3 +177,15 @@ fn in_seeded_runs_a_fix_has_the_figures_of_its_card_and_can_be_undone() {
     };
     assert_eq!((0..1_000).filter(has_fix).take(SEEDED_RUNS).count(), SEEDED_RUNS);
 }
+
+#[test]
+fn a_slow_call_is_found_and_bounded() {
+    let mut player = Player::starter();
+    player.send_each("A");
+    player.toggle("A1", Behaviour::Slow);
+    player.send_each("A");
+    player.wait(3_000);
+
+    assert_eq!(titles(&player.fixes()), ["Find and bound the slow call"]);
+    assert_eq!(player.try_each_fix(), 1);
+}

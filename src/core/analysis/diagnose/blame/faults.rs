@@ -7,7 +7,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 
 use super::replay::Replay;
-use super::{BlameCheck, MAX_REPLAYS};
+use super::BlameCheck;
 use crate::counterfactual::Change;
 use crate::diagnose::fixes::injected_faults;
 use crate::diagnose::grouping::Bucket;
@@ -86,7 +86,7 @@ impl BlameCheck<'_> {
 
         let of_examples: Vec<Blame> =
             buckets.iter().map(|one| self.faults.blame(observer, one.examples.first())).collect();
-        while self.faults.remaining.len() < MAX_REPLAYS {
+        while self.faults.remaining.len() < self.max_replays {
             let Tests { blames, remaining, .. } = &self.faults;
             let is_untested = |blame: &&Blame| !blame.is_empty() && !remaining.contains_key(*blame);
             let urgent = of_examples.iter().filter(|blame| blames.contains(blame));

@@ -13,11 +13,9 @@ use second_causes::SecondCauses;
 
 use super::cause::Key;
 use super::grouping::{self, Bucket};
+use super::replay::Limits;
 use super::rules::{self, Attribution, Context};
 use crate::measure::Measurement;
-
-/// The number of replays for faults, and for settings, starting with those of the worst issues.
-const MAX_REPLAYS: usize = 8;
 
 /// The causes that replace those of the rules, by the index of the occurrence.
 pub(super) type Corrections = BTreeMap<usize, Option<Attribution>>;
@@ -48,6 +46,8 @@ pub(super) fn test_causes<'a>(
 struct BlameCheck<'a> {
     measurement: &'a Measurement<'a>,
     context: Context<'a>,
+    /// The number of replays for faults, and for settings, starting with those of the worst issues.
+    max_replays: usize,
     settings: settings::Tests,
     faults: faults::Tests,
     corrections: Corrections,
@@ -61,6 +61,7 @@ impl<'a> BlameCheck<'a> {
         Self {
             measurement,
             context: Context::new(&measurement.observer, Some(measurement.session)),
+            max_replays: Limits::of(measurement).causes,
             settings: settings::Tests::new(buckets.iter().map(|one| one.examples[0].key(world))),
             faults: faults::Tests::new(&measurement.observer),
             corrections: Corrections::new(),

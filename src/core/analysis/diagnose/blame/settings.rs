@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lockstep_sim::base::ids::{GroupId, MessageQueue};
 
 use super::replay::Replay;
-use super::{BlameCheck, MAX_REPLAYS};
+use super::BlameCheck;
 use crate::counterfactual::Change;
 use crate::diagnose::cause::Key;
 use crate::diagnose::fixes::{is_limited_by_pauses, right_release, right_setting};
@@ -68,7 +68,7 @@ impl BlameCheck<'_> {
             let is_due = untested.contains(&key)
                 && (blames_batch(&bucket.examples[0])
                     || bucket.occurrences.iter().any(is_testable));
-            if !is_due || self.settings.tested.len() >= MAX_REPLAYS {
+            if !is_due || self.settings.tested.len() >= self.max_replays {
                 continue;
             }
 

@@ -119,8 +119,17 @@ impl Scope<'_> {
             (queues.unwrap_or(present.queues).into(), change)
         });
         let larger = Kind::MoreConsumers.with(larger);
-        let threads = self.more_threads((calls / f64::from(present.consumers)).ceil() as Ms);
-        Some(vec![threads, self.more_queues(counts), larger])
+        let mut all = Vec::new();
+        // A queue is processed one call at a time, however many threads there are.
+        if bottleneck != Some(&Bottleneck::Queues) {
+            all.push(self.more_threads((calls / f64::from(present.consumers)).ceil() as Ms));
+        }
+        // More queues are of no use to threads that the traffic already fills.
+        if (calls * MAX_LOAD).round() < threads * f64::from(present.consumers) {
+            all.push(self.more_queues(counts));
+        }
+        all.push(larger);
+        Some(all)
     }
 
     /// Returns the smallest usual counts from `least` on. Ordered messages cannot use more queues than

@@ -1,12 +1,13 @@
 //! Changes to all consumers of the affected groups.
 
-use lockstep_sim::base::ids::{ClientId, GroupId, Ms};
+use lockstep_sim::base::ids::{ClientId, Ms};
 use lockstep_sim::base::listener::ListenerKind;
-use lockstep_sim::protocol::command::{Command, GroupSetting, ResetTarget, Subscription};
+use lockstep_sim::protocol::command::{Command, GroupSetting, Subscription};
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, PopFact, PopSetting, SimpleMode};
 use lockstep_sim::protocol::property::Property;
 
+use super::crash_loops::crash_loops;
 use super::{round_up, Candidate, Scope};
 use crate::counterfactual::edit::{instead, without};
 use crate::counterfactual::safety::min_invisible_ms;
@@ -68,11 +69,15 @@ impl Scope<'_> {
         })
     }
 
-    /// Replaces kills with shutdowns. The failure of a host cannot be replaced.
+    /// Replaces kills with shutdowns. The failure of a host cannot be replaced, nor can a crash loop.
     pub(super) fn graceful_shutdown(&self) -> Candidate {
+        let loops = crash_loops(self.observer);
+        let is_looping =
+            |name: &str| loops.iter().any(|one| self.observer.name(one.client()) == name);
+
         Kind::GracefulShutdown.by([instead(self.run, |command| match command {
             Command::StopConsumer { name, how: how @ StopKind::Crash }
-                if self.has_consumer(name) =>
+                if self.has_consumer(name) && !is_looping(name) =>
             {
                 *how = StopKind::Clean;
                 true
@@ -263,25 +268,5 @@ impl Scope<'_> {
             }
             differs
         })
-    }
-
-    pub(super) fn reset_to_start(&self) -> Option<Change> {
-        let topic = self.topic_name()?;
-        let reset = |group: &GroupId| Command::ResetOffset {
-            group: self.run.world.shared.group(*group).name.clone(),
-            topic: topic.to_owned(),
-            broker: None,
-            queue: None,
-            target: ResetTarget::Time(0),
-            force: true,
-        };
-        Some(Change::Now(self.groups.iter().map(reset).collect()))
-    }
-
-    pub(super) fn repeated_reset(&self) -> Option<Change> {
-        let mut past =
-            self.run.journal.iter().filter(|(at_ms, _)| *at_ms <= self.observer.until_ms);
-        let (_, reset) = past.rfind(|(_, command)| matches!(command, Command::ResetOffset { group, .. } if self.has_group(group)))?;
-        Some(Change::Now(vec![reset.clone()]))
     }
 }

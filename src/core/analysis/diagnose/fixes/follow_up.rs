@@ -10,8 +10,6 @@ use crate::diagnose::grouping::{self, Bucket};
 use crate::diagnose::{Remedy, RemedyKind, SymptomKind};
 use crate::measure::Proof;
 
-/// The number of changes that one diagnosis tries on top of its plans.
-pub(super) const MAX_FOLLOW_UPS: usize = 20;
 /// The number of steps that may be added for capacity.
 const MAX_CAPACITY_STEPS: usize = 3;
 /// The number of issues of a plan's run, worst first, whose remedies are tried.
@@ -67,6 +65,12 @@ impl Verifier<'_> {
         for (key, step) in self.next_steps(&steps, Proof::Overload, has_symptom).unwrap_or_default()
         {
             if outcome.issue(key).is_none() || steps.iter().any(|known| known.kind == step.kind) {
+                continue;
+            }
+            // The duplicates that a plan adds are its side effect, and no reason for another step.
+            if step.kind == RemedyKind::Idempotence
+                && self.before.total(SymptomKind::Duplicated) == 0
+            {
                 continue;
             }
             let is_retry_limit = step.kind == RemedyKind::RetryLimit;

@@ -6,11 +6,13 @@ mod capacity;
 mod checks;
 mod combine;
 mod consumer_changes;
+mod crash_loops;
 mod follow_up;
 mod outcome;
 mod plan;
 mod producer_changes;
 mod recoveries;
+mod resets;
 mod resizing;
 mod retry_limits;
 mod table;
@@ -23,7 +25,7 @@ pub(super) use checks::{injected_faults, is_limited_by_pauses, right_release, ri
 pub(super) use verify::Verifier;
 
 use super::grouping::Bucket;
-use super::{Cause, Problem, RemedyKind, RootFactor, SymptomKind};
+use super::{BadConsumer, Cause, Problem, Remedy, RemedyKind, RootFactor, SymptomKind};
 use crate::counterfactual::Change;
 use crate::measure::{Observer, Occurrence};
 use crate::status::Run;
@@ -36,18 +38,26 @@ struct Candidate {
     variants: Option<Vec<(i64, Change)>>,
     /// Whether it remains good advice if the replay cannot show its effect.
     is_advisable: bool,
+    /// The value with which it is given as advice.
+    value: i64,
 }
 
 impl Candidate {
     fn or_advice(self) -> Self {
         Self { is_advisable: true, ..self }
     }
+
+    fn without_replay(self) -> Self {
+        Self { variants: None, ..self.or_advice() }
+    }
 }
 
 impl RemedyKind {
     fn with(self, variants: impl IntoIterator<Item = (i64, Option<Change>)>) -> Candidate {
         let variants = variants.into_iter().filter_map(|(value, change)| Some((value, change?)));
-        Candidate { kind: self, variants: Some(variants.collect()), is_advisable: false }
+        let variants: Vec<_> = variants.collect();
+        let value = variants.first().map_or(0, |(value, _)| *value);
+        Candidate { kind: self, variants: Some(variants), is_advisable: false, value }
     }
 
     /// Returns a candidate whose changes have no value to show.
@@ -56,7 +66,7 @@ impl RemedyKind {
     }
 
     fn as_advice(self) -> Candidate {
-        Candidate { kind: self, variants: None, is_advisable: true }
+        Candidate { kind: self, variants: None, is_advisable: true, value: 0 }
     }
 }
 
@@ -65,7 +75,11 @@ struct Scope<'a> {
     observer: &'a Observer<'a>,
     run: &'a Run<'a>,
     occurrences: &'a [&'a Occurrence],
+    /// The occurrences of all issues; empty unless the operator can act on this run.
+    run_occurrences: &'a [Occurrence],
     example: Option<&'a Occurrence>,
+    /// The crash loop that the example is part of.
+    crash_loop: Option<BadConsumer>,
     factor: Option<&'a RootFactor>,
     groups: Vec<GroupId>,
     topic: Option<TopicId>,
@@ -93,7 +107,9 @@ impl<'a> Scope<'a> {
             observer,
             run,
             occurrences: &bucket.occurrences,
+            run_occurrences: &[],
             example,
+            crash_loop: crash_loops::cited_loop(observer, &bucket.examples[0].evidence),
             factor,
             groups,
             topic,
@@ -126,6 +142,18 @@ impl<'a> Scope<'a> {
     fn topic_name(&self) -> Option<&'a str> {
         Some(&self.run.world.shared.names.topics[self.topic?.index()].name)
     }
+}
+
+/// Returns the table's remedy for a slow call in a consumer group, without a replay.
+pub(super) fn bound_calls(
+    observer: &Observer<'_>,
+    bucket: &Bucket<'_>,
+    group: GroupId,
+) -> Option<Remedy> {
+    let scope = Scope { groups: vec![group], ..Scope::new(observer, bucket) };
+    let candidate = scope.candidates(&bucket.examples).into_iter().next()?;
+    let (value, change) = candidate.variants?.into_iter().next()?;
+    Some(scope.variant(candidate.kind, value, change))
 }
 
 /// Returns the largest power of ten that does not exceed a positive number.

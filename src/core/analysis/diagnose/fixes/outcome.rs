@@ -172,6 +172,11 @@ impl Outcome {
         self.issues.iter().find(|(of, _)| *of == key).map(|(_, weights)| &weights[..])
     }
 
+    /// Returns the number of times that a message overtakes another because of an issue.
+    pub(super) fn disorder(&self, key: Key) -> i64 {
+        get(self.issue(key).unwrap_or_default(), SymptomKind::Reordered)
+    }
+
     /// Compares the amount of one kind of symptom with that in `after`.
     pub(super) fn effect(&self, kind: SymptomKind, after: &Self) -> RemedyEffect {
         let peak_lags = (kind == SymptomKind::GrowingLag).then(|| self.peak_lags(after));

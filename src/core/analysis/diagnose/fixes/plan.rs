@@ -14,6 +14,7 @@ use crate::diagnose::cause::Key;
 use crate::diagnose::{Diagnosis, Issue, Plan, Remedy, RemedyKind, SymptomKind, Unaddressed};
 
 /// The remedies of one issue from which the plan chooses.
+#[derive(Clone)]
 pub(in crate::diagnose) struct Options {
     key: Key,
     /// The remedies that help alone, best first.
@@ -53,69 +54,24 @@ impl Options {
         }
         options
     }
+
+    /// Whether a step is one of the issue's own remedies.
+    fn has(&self, step: &Remedy) -> bool {
+        self.singles.iter().chain(&self.parts).any(|one| one.kind == step.kind)
+    }
 }
 
 impl Verifier<'_> {
     /// Adds the plan to a diagnosis whose issues have these options.
     pub(in crate::diagnose) fn plan(&mut self, diagnosis: &mut Diagnosis, options: Vec<Options>) {
-        let (mut steps, mut outcome) = (Vec::<Remedy>::new(), Rc::clone(&self.before));
-        let parts = options.iter().flat_map(|options| &options.parts);
-        let wait = parts
-            .filter(|part| part.kind == RemedyKind::AwaitTermination)
-            .min_by_key(|part| part.value)
-            .cloned();
-
-        for options in options {
-            // The steps for a worse issue may have removed this one too.
-            if outcome.issue(options.key).is_none() {
-                continue;
-            }
-            if let Some(longer) = self.address(&steps, &outcome, options) {
-                outcome = self.replay_steps(&longer).unwrap_or(outcome);
-                steps = longer;
-            }
-        }
-        let steps = self.with_remaining_fixes(steps);
-
-        let before = Rc::clone(&self.before);
-        let whole = self.replay_steps(&steps).unwrap_or(outcome);
-        let is_as_good = |after: &Outcome| {
-            !after.has_new_violation
-                && !before.is_harmed(after, false)
-                && whole.side_effects(after, false).is_empty()
-                && (whole.has_lost_headroom || !after.has_lost_headroom)
-                && !after.has_other_issue_than(&whole)
-        };
-        let mut steps = self.smallest(steps, is_as_good);
-
-        // A replay can escape a fault by chance: faster consumers hide that a message group is spread
-        // over queues, the next crash is no deployment, and the next shutdown meets a running call.
-        let mut needed = Vec::new();
-        for issue in &diagnosis.issues {
-            let is_unavoidable =
-                issue.remedies.first().is_some_and(|one| one.kind == RemedyKind::Idempotence);
-            needed.extend(issue.remedies.iter().filter(|one| match one.kind {
-                RemedyKind::HashSelector => true,
-                RemedyKind::Idempotence | RemedyKind::GracefulShutdown => is_unavoidable,
-                _ => false,
-            }));
-        }
-        for step in needed.into_iter().chain(&wait) {
-            let has = |kind| steps.iter().any(|known| known.kind == kind);
-            let is_useless =
-                step.kind == RemedyKind::AwaitTermination && !has(RemedyKind::GracefulShutdown);
-            if has(step.kind) || is_useless {
-                continue;
-            }
-
-            let longer = [&steps[..], std::slice::from_ref(step)].concat();
-            if self.replay_steps(&longer).is_some_and(|after| is_as_good(&after)) {
-                steps = longer;
-            }
-        }
+        self.replays_left = self.replays_left.saturating_add(self.limits.plan);
+        let mut steps = self.choose_steps(&diagnosis.issues, &options);
         steps.order_by_key(|step| position_in_table(&diagnosis.issues, step));
 
         drop_contradictions(&mut diagnosis.issues, &steps);
+
+        // The figures are those of the steps in their final order.
+        self.replays_left = 1;
         let (Some(changes), Some(after)) = (self.changes(&steps), self.replay_steps(&steps)) else {
             diagnosis.plan.unaddressed = why_unaddressed(&diagnosis.issues[0]);
             return;
@@ -126,6 +82,7 @@ impl Verifier<'_> {
             remedy.is_recommended = steps.iter().any(|step| step.change == remedy.change);
         }
         let effects = SymptomKind::ALL.iter().map(|kind| self.before.effect(*kind, &after));
+        let before = &self.before;
         let worst = &diagnosis.issues[0];
         let is_reduced =
             worst.symptoms.iter().any(|one| after.is_improved(&before.effect(one.kind, &after)));
@@ -138,6 +95,72 @@ impl Verifier<'_> {
             side_effects: self.before.side_effects(&after, false),
         };
         (diagnosis.recommended, diagnosis.after) = (changes, Some(after.summary.clone()));
+    }
+
+    /// Returns the fewest steps that help with the issues, worst first.
+    fn choose_steps(&mut self, issues: &[Issue], options: &[Options]) -> Vec<Remedy> {
+        let before = Rc::clone(&self.before);
+        let mut outcome = Rc::clone(&before);
+        let mut steps = Vec::new();
+        for options in options {
+            // The steps for a worse issue may have removed this one too.
+            if outcome.issue(options.key).is_none() {
+                continue;
+            }
+            if let Some(longer) = self.address(&steps, &outcome, options.clone()) {
+                outcome = self.replay_steps(&longer).unwrap_or(outcome);
+                steps = longer;
+            }
+        }
+        let steps = self.with_remaining_fixes(steps);
+        let steps = self.without_hiding_steps(steps, options);
+
+        let whole = self.replay_steps(&steps).unwrap_or(outcome);
+        let is_as_good = |after: &Outcome| {
+            !after.has_new_violation
+                && !before.is_harmed(after, false)
+                && whole.side_effects(after, false).is_empty()
+                && (whole.has_lost_headroom || !after.has_lost_headroom)
+                && !after.has_other_issue_than(&whole)
+        };
+        let mut steps = self.smallest(steps, is_as_good);
+
+        for step in steps_against_chance(issues, options) {
+            let has = |kind| steps.iter().any(|known| known.kind == kind);
+            let is_useless =
+                step.kind == RemedyKind::AwaitTermination && !has(RemedyKind::GracefulShutdown);
+            if has(step.kind) || is_useless {
+                continue;
+            }
+
+            let longer = [&steps[..], std::slice::from_ref(step)].concat();
+            if self.replay_steps(&longer).is_some_and(|after| is_as_good(&after)) {
+                steps = longer;
+            }
+        }
+        steps
+    }
+
+    /// Leaves out the added capacity if it hides a fault in the order that no step removes. The plan
+    /// would otherwise be credited with restoring the order.
+    fn without_hiding_steps(&mut self, steps: Vec<Remedy>, options: &[Options]) -> Vec<Remedy> {
+        let is_left =
+            |one: &&Options| one.is_about_order && !steps.iter().any(|step| one.has(step));
+        let left: Vec<Key> = options.iter().filter(is_left).map(|one| one.key).collect();
+        let mut rest = steps.clone();
+        rest.retain(|step| !step.kind.adds_capacity());
+        if left.is_empty() || rest.len() == steps.len() {
+            return steps;
+        }
+
+        let Some(with) = self.replay_steps(&steps) else { return steps };
+        let without = self.replay_steps(&rest).unwrap_or_else(|| Rc::clone(&self.before));
+        let is_hidden = left.iter().any(|key| with.disorder(*key) < without.disorder(*key));
+        if is_hidden && !self.before.is_harmed(&without, false) {
+            rest
+        } else {
+            steps
+        }
     }
 
     /// Returns the steps, whose run has this outcome, with the best harmless option for an issue.
@@ -276,6 +299,27 @@ pub(super) fn is_better(before: &Outcome, after: &Outcome) -> bool {
     });
     !after.has_new_violation
         && verdicts.next().unwrap_or_else(|| before.has_other_issue_than(after))
+}
+
+/// Returns the steps that a plan needs even if its replay escapes a fault by chance: faster consumers
+/// hide that a message group is spread over queues, the next crash is no deployment, and the next
+/// shutdown meets a running call.
+fn steps_against_chance<'a>(issues: &'a [Issue], options: &'a [Options]) -> Vec<&'a Remedy> {
+    let mut needed = Vec::new();
+    for issue in issues {
+        let is_unavoidable =
+            issue.remedies.first().is_some_and(|one| one.kind == RemedyKind::Idempotence);
+        needed.extend(issue.remedies.iter().filter(|one| match one.kind {
+            RemedyKind::HashSelector => true,
+            RemedyKind::Idempotence | RemedyKind::GracefulShutdown => is_unavoidable,
+            _ => false,
+        }));
+    }
+
+    let parts = options.iter().flat_map(|options| &options.parts);
+    let waits = parts.filter(|part| part.kind == RemedyKind::AwaitTermination);
+    needed.extend(waits.min_by_key(|part| part.value));
+    needed
 }
 
 /// Returns the place of a step among the remedies of all issues. One that no issue lists comes last.

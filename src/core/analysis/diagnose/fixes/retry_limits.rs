@@ -2,16 +2,16 @@
 //! listener, so a lasting limit outlasts [`OUTAGE_MS`]. A low one is only for a poison message, for now.
 
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
-use lockstep_sim::base::listener::ListenerKind;
-use lockstep_sim::protocol::command::{Command, GroupSetting};
-use lockstep_sim::protocol::pop::{GrpcKind, SimpleMode};
-use lockstep_sim::rules::retry::{limit_makes_dead_letters, suspend_ms};
+use lockstep_sim::protocol::command::GroupSetting;
+use lockstep_sim::protocol::pop::{Backoff, GrpcKind, PopSetting};
+use lockstep_sim::rules::retry::limit_makes_dead_letters;
 use lockstep_sim::world::World;
 
 use super::{Candidate, Scope};
 use crate::counterfactual::safety::{PoisonMessages, SET_ASIDE_RETRIES};
 use crate::counterfactual::Change;
-use crate::diagnose::{RemedyKind as Kind, RetryLimit, SymptomKind};
+use crate::diagnose::retry_schedule::{last_retry_ms, present_pause_ms, retry_at_ms};
+use crate::diagnose::{RemedyKind as Kind, RetryLimit, RootFactor, SymptomKind};
 use crate::measure::{Occurrence, LONG_STALL_MS};
 use crate::status::{config_history, ownership, Run};
 
@@ -23,52 +23,10 @@ const MAX_RETRIES: u32 = 60_000;
 const LONGER_OUTAGE: u32 = 10;
 /// A higher limit than this is rounded up to a multiple of it.
 const LIMIT_STEP: u32 = 10;
-/// The delay level of a concurrent listener's first retry.
-const FIRST_RETRY_LEVEL: i32 = 3;
-
-/// Returns an orderly listener's pause after a failure. A setting of -1 selects the default.
-fn present_pause_ms(world: &World, setting_ms: Ms) -> Ms {
-    suspend_ms(&world.shared.model, setting_ms, world.shared.model.suspend_current_queue_time_ms)
-}
-
-/// Returns the wait before a retry, counted from 1; `None` if the application decides it.
-fn wait_ms(world: &World, id: GroupId, retry: u32) -> Option<Ms> {
-    let group = world.shared.group(id);
-    let consumer = world.clients.iter().rfind(|process| process.group() == id)?;
-
-    match consumer.grpc().map(|client| client.kind) {
-        Some(GrpcKind::Push) => Some(group.pop.backoff.policy().next_attempt_delay_ms(retry)),
-        Some(GrpcKind::Simple(SimpleMode::Loops { invisible_ms, .. })) => Some(invisible_ms),
-        Some(GrpcKind::Simple(SimpleMode::Scripted)) => None,
-        None if group.listener == ListenerKind::Orderly => {
-            Some(present_pause_ms(world, group.suspend_ms))
-        }
-        None => {
-            let level = match world.shared.names.listener_options(id).next_delay_level {
-                0 => FIRST_RETRY_LEVEL + retry as i32 - 1,
-                level => level.into(),
-            };
-            let table = &world.brokers.first()?.delay.table;
-            table.delay_ms(table.clamp(level)?)
-        }
-    }
-}
-
-/// Returns the earliest time of a retry after the first attempt, given that of the previous one.
-///
-/// An ordered gRPC push consumer keeps the message between retries. Unless the proxy renews its
-/// invisible time, the broker delivers it again meanwhile, and each delivery counts as an attempt.
-fn retry_at_ms(world: &World, group: GroupId, retry: u32, previous_ms: Ms) -> Option<Ms> {
-    let model = &world.shared.model;
-    let at_ms = previous_ms + wait_ms(world, group, retry)?;
-
-    let consumer = world.clients.iter().rfind(|process| process.group() == group)?;
-    let is_push = consumer.grpc().is_some_and(|client| client.kind == GrpcKind::Push);
-    if is_push && world.shared.group(group).pop.orderly && !model.proxy_renews() {
-        return Some(at_ms.min(Ms::from(retry).saturating_mul(model.default_invisible_time_ms)));
-    }
-    Some(at_ms)
-}
+/// The suggested pause of an orderly listener, which is RocketMQ's default.
+const CLASSIC_PAUSE_MS: Ms = 1_000;
+/// The suggested pause of a gRPC push consumer.
+const GRPC_PAUSE_MS: Ms = 5_000;
 
 /// Returns the lowest limit that outlasts [`OUTAGE_MS`].
 fn outlasting_limit(world: &World, group: GroupId) -> Option<u32> {
@@ -80,6 +38,19 @@ fn outlasting_limit(world: &World, group: GroupId) -> Option<u32> {
         }
     }
     None
+}
+
+/// Returns the outage that an ordered group's retry limit outlasts; `None` if it has no limit.
+fn present_outage_ms(world: &World, id: GroupId) -> Option<Ms> {
+    let group = world.shared.group(id);
+    if ownership::is_grpc(world, id) {
+        let default = world.shared.model.retry_max_times as u32;
+        let retries = u32::try_from(group.pop.retry_max_times).unwrap_or(default);
+        return last_retry_ms(world, id, retries.min(MAX_RETRIES));
+    }
+
+    let retries = u32::try_from(group.max_reconsume_times).ok()?;
+    Some(Ms::from(retries).saturating_mul(present_pause_ms(world, group.suspend_ms)))
 }
 
 /// Whether a lower limit would let the messages behind a failing one go on sooner.
@@ -121,7 +92,11 @@ impl Scope<'_> {
             self.observer.history(one.msg, one.group).calls.iter().any(|call| call.succeeded)
         };
         if self.occurrences.iter().all(has_recovered) {
-            return vec![Kind::KeepRetrying.as_advice()];
+            return self
+                .earlier_retry()
+                .into_iter()
+                .chain([Kind::KeepRetrying.as_advice()])
+                .collect();
         }
 
         let poison = PoisonMessages::of(self.run.world);
@@ -130,6 +105,23 @@ impl Scope<'_> {
         } else {
             vec![Kind::FixListener.as_advice()]
         }
+    }
+
+    /// Shortens the pause after which the example succeeded, if that prolonged its stall.
+    fn earlier_retry(&self) -> Option<Candidate> {
+        let Some(&RootFactor::RetryPause { client, .. }) = self.factor else { return None };
+
+        Some(match self.observer.process(client).grpc().map(|client| client.kind) {
+            None => {
+                Kind::ShorterPause.with([(CLASSIC_PAUSE_MS, self.shorter_pause(CLASSIC_PAUSE_MS))])
+            }
+            Some(GrpcKind::Push) => {
+                let policy = PopSetting::Backoff(Backoff::Customized([GRPC_PAUSE_MS].into()));
+                let change = self.with_pause(GroupSetting::Pop(policy), GRPC_PAUSE_MS);
+                Kind::ShorterPause.with([(GRPC_PAUSE_MS, change)])
+            }
+            Some(GrpcKind::Simple(_)) => self.shorter_invisible(),
+        })
     }
 
     pub(super) fn for_poison_message(&self) -> Vec<Candidate> {
@@ -160,40 +152,37 @@ impl Scope<'_> {
         dead.any(|one| one.until_ms <= self.now_ms)
     }
 
-    /// Shortens the pause after a failure, which only a classic orderly listener has. A retry limit
-    /// would then be reached sooner, so it is raised too.
+    /// Sets the pause after a failure, if the groups have classic consumers.
     pub(super) fn shorter_pause(&self, pause_ms: Ms) -> Option<Change> {
         if self.groups.iter().any(|group| ownership::is_grpc(self.run.world, *group)) {
             return None;
         }
+        self.with_pause(GroupSetting::SuspendMs(pause_ms), pause_ms)
+    }
 
-        let mut change = self.set(GroupSetting::SuspendMs(pause_ms))?;
-        if let (Change::From { commands, .. }, Some(limit)) =
-            (&mut change, self.limit_with_pause(pause_ms))
+    /// Applies a setting that shortens the pause after a failure. A retry limit would then be reached
+    /// sooner, so it is raised too.
+    fn with_pause(&self, setting: GroupSetting, pause_ms: Ms) -> Option<Change> {
+        let mut change = self.set(setting)?;
+        let limit = self.limit_with_pause(pause_ms);
+        let raised = limit.and_then(|limit| self.set_retry_limit(limit.retries));
+
+        if let (Change::From { commands, .. }, Some(Change::From { commands: more, .. })) =
+            (&mut change, raised)
         {
-            let setting = GroupSetting::MaxReconsumeTimes(i32::try_from(limit.retries).ok()?);
-            for group in &self.groups {
-                let group = self.run.world.shared.group(*group).name.clone();
-                commands.push(Command::SetGroup { group, setting: setting.clone() });
-            }
+            commands.extend(more);
         }
         Some(change)
     }
 
-    /// Returns the limit that goes with another pause; `None` if the groups have no limit.
+    /// Returns the limit that lasts as long with another pause; `None` if the groups have no limit.
     fn limit_with_pause(&self, pause_ms: Ms) -> Option<RetryLimit> {
-        let groups = self.groups.iter().map(|group| self.run.world.shared.group(*group));
-        let present_ms = groups
-            .filter(|group| group.max_reconsume_times >= 0)
-            .map(|group| {
-                Ms::from(group.max_reconsume_times)
-                    .saturating_mul(present_pause_ms(self.run.world, group.suspend_ms))
-            })
-            .max()?;
+        let outages =
+            self.groups.iter().filter_map(|group| present_outage_ms(self.run.world, *group));
+        let least = u32::try_from(outages.max()?.max(OUTAGE_MS) / pause_ms).ok()?;
 
-        let outage_ms = present_ms.max(OUTAGE_MS);
-        let retries = u32::try_from(outage_ms / pause_ms).ok()?;
-        Some(RetryLimit { retries, outage_ms, is_temporary: false })
+        let retries = least.checked_next_multiple_of(LIMIT_STEP)?;
+        Some(RetryLimit { retries, outage_ms: Ms::from(retries) * pause_ms, is_temporary: false })
     }
 
     /// Returns the retry limit that a remedy with this value sets.
@@ -202,11 +191,7 @@ impl Scope<'_> {
             Kind::ShorterPause => self.limit_with_pause(value),
             Kind::RetryLimit => {
                 let retries = u32::try_from(value).ok()?;
-                let outage_ms = |group: &GroupId| -> Option<Ms> {
-                    (1..=retries).try_fold(0, |at_ms, retry| {
-                        retry_at_ms(self.run.world, *group, retry, at_ms)
-                    })
-                };
+                let outage_ms = |group: &GroupId| last_retry_ms(self.run.world, *group, retries);
                 let outage_ms = self.groups.iter().filter_map(outage_ms).min()?;
                 let is_temporary = retries == SET_ASIDE_RETRIES && outage_ms < OUTAGE_MS;
                 Some(RetryLimit { retries, outage_ms, is_temporary })

@@ -10,7 +10,8 @@ pub(super) enum Rejection {
     SameExample,
     /// The backlog drains only because the load ends, or now counts as a stall.
     BacklogRemains,
-    /// A higher retry limit only moves dead letters beyond the end of the run.
+    /// A higher retry limit only moves dead letters beyond the end of the run, or a reset brings back
+    /// messages that only fail again.
     OnlyPostpones,
     TooLittleEffect,
 }
@@ -24,8 +25,11 @@ impl Outcome {
         kind: Option<RemedyKind>,
     ) -> Result<i64, Rejection> {
         // A message that is out of order may be better than a lost one.
-        let is_worth_listing =
-            kind.is_some_and(|kind| kind.corrects_setup() || self.trades_loss_for_disorder(after));
+        let is_worth_listing = kind.is_some_and(|kind| {
+            kind.corrects_setup()
+                || self.trades_loss_for_disorder(after)
+                || kind == RemedyKind::ResetOffset && after.delivers_more_than(self)
+        });
         if after.has_new_violation && !is_worth_listing {
             return Err(Rejection::NewViolation);
         }
@@ -33,6 +37,9 @@ impl Outcome {
         match kind {
             None if after.same_examples.contains(&key) => Err(Rejection::SameExample),
             Some(RemedyKind::RetryLimit) if self.postpones_dead_letters(after) => {
+                Err(Rejection::OnlyPostpones)
+            }
+            Some(RemedyKind::ResetOffset) if self.brings_back_failures(key, after) => {
                 Err(Rejection::OnlyPostpones)
             }
             // Smaller message groups are for the other groups' sake, whatever the capacity.
@@ -51,6 +58,11 @@ impl Outcome {
         has(SymptomKind::GrowingLag)
             && !has(SymptomKind::Duplicated)
             && !after.is_improved(&self.effect(SymptomKind::GrowingLag, after))
+    }
+
+    fn brings_back_failures(&self, key: Key, after: &Self) -> bool {
+        let has_symptoms = self.issue(key).is_some_and(|weights| !weights.is_empty());
+        has_symptoms && !after.delivers_more_than(self) && after.keeps_failing()
     }
 
     fn postpones_dead_letters(&self, after: &Self) -> bool {

@@ -14,7 +14,6 @@ use lockstep_sim::protocol::command::Label;
 use lockstep_sim::session::Session;
 
 use super::bad_consumers::{suspects, Suspect};
-use super::follow_up::MAX_FOLLOW_UPS;
 use super::outcome::Outcome;
 use super::plan::Options;
 use super::{Candidate, Scope};
@@ -22,9 +21,9 @@ use crate::counterfactual::branch::new_violations;
 use crate::counterfactual::{with_change, Change};
 use crate::diagnose::cause::Key;
 use crate::diagnose::grouping::{self, Bucket};
-use crate::diagnose::replay::{ChangedRun, Matcher};
+use crate::diagnose::replay::{ChangedRun, Limits, Matcher};
 use crate::diagnose::rules::LATE_CAUSE_MS;
-use crate::diagnose::{Cause, Issue, Remedy, RemedyKind, RootFactor, SymptomKind};
+use crate::diagnose::{BadConsumer, Cause, Issue, Remedy, RemedyKind, RootFactor, SymptomKind};
 use crate::guarantee::Missing;
 use crate::measure::{Detail, Measurement, Proof, Throughput};
 use crate::summary::Summary;
@@ -47,6 +46,11 @@ pub(in crate::diagnose) struct Verifier<'a> {
     pub(super) keeping_up: BTreeSet<GroupId>,
     /// Those of them that also have some to spare.
     with_headroom: Vec<GroupId>,
+    pub(super) limits: Limits,
+    /// The number of sets of changes that may still be replayed.
+    pub(super) replays_left: usize,
+    /// The number of times that a replay was left out to stay within the limits.
+    omitted: usize,
     /// The number of changes that may still be tried on top of a plan.
     pub(super) follow_ups_left: usize,
     /// The sets of changes replayed so far, each with its result if it could run.
@@ -85,6 +89,7 @@ impl<'a> Verifier<'a> {
             Throughput::tightest(measurement, *group).is_none_or(|limit| !limit.is_overloaded())
         });
 
+        let limits = Limits::of(measurement);
         Self {
             with_headroom: keeping_up
                 .iter()
@@ -98,9 +103,16 @@ impl<'a> Verifier<'a> {
             present,
             examples,
             suspects: suspects(measurement),
-            follow_ups_left: MAX_FOLLOW_UPS,
+            limits,
+            replays_left: limits.remedies,
+            omitted: 0,
+            follow_ups_left: limits.follow_ups,
             replays: Vec::new(),
         }
+    }
+
+    pub(in crate::diagnose) fn has_untried_changes(&self) -> bool {
+        !self.limits.is_thorough
     }
 
     /// Returns the run with changes, unless they get a statement rejected.
@@ -160,11 +172,20 @@ impl<'a> Verifier<'a> {
         limits.any(|limit| limit.is_overloaded())
     }
 
-    /// Like [`Self::run`], but replays each set of changes only once.
+    /// Like [`Self::run`], but replays each set of changes only once, and none beyond the limits.
     pub(super) fn replay(&mut self, changes: &[Change]) -> Option<Rc<Outcome>> {
         if let Some((_, outcome)) = self.replays.iter().find(|(known, _)| known == changes) {
             return outcome.clone();
         }
+        if changes.is_empty() {
+            return None;
+        }
+        if self.replays_left == 0 {
+            self.omitted += 1;
+            return None;
+        }
+
+        self.replays_left -= 1;
         let outcome = self.run(changes).map(Rc::new);
         self.replays.push((changes.to_vec(), outcome.clone()));
         outcome
@@ -175,9 +196,13 @@ impl<'a> Verifier<'a> {
     fn best(
         &mut self,
         key: Key,
-        variants: Vec<(i64, Change)>,
+        mut variants: Vec<(i64, Change)>,
         kind: Option<RemedyKind>,
     ) -> Option<(i64, Change, Rc<Outcome>)> {
+        if !self.limits.is_thorough {
+            variants = Vec::from_iter(variants.pop());
+        }
+
         let mut best: Option<(i64, _)> = None;
         for (value, change) in variants {
             let Some(after) = self.replay(std::slice::from_ref(&change)) else { continue };
@@ -198,23 +223,80 @@ impl<'a> Verifier<'a> {
         issue: &mut Issue,
         bucket: &Bucket<'_>,
     ) -> Options {
-        let scope = Scope { now_ms: self.now_ms, ..Scope::new(&self.measurement.observer, bucket) };
-        let (mut verified, mut ineffective, mut parts) = (Vec::new(), Vec::new(), Vec::new());
+        let scope = Scope {
+            now_ms: self.now_ms,
+            run_occurrences: &self.measurement.occurrences,
+            ..Scope::new(&self.measurement.observer, bucket)
+        };
+        issue.bad_consumer = scope.crash_loop;
+
+        let parts = self.add_remedies(&scope, issue, bucket);
+        let is_prevented = issue.remedies.iter().any(prevents_issue);
+        drop_weaker_remedies(&scope, &mut issue.remedies);
+        // A mistake in the setup lasts until it is corrected.
+        if !issue.remedies.iter().any(|one| one.is_complete && one.kind.corrects_setup()) {
+            self.add_recoveries(&scope, &mut issue.remedies);
+        }
+        put_in_order(&mut issue.remedies);
+        issue.fixes = issue.remedies.iter().filter_map(|remedy| remedy.change.clone()).collect();
+
+        // More capacity does not say what overloaded the consumers.
+        let is_overload = matches!(issue.factor, Some(RootFactor::Limit(_)));
+        if self.limits.is_thorough && (!is_prevented || is_overload) {
+            self.add_check(&scope, issue, bucket);
+        }
+        if is_overload {
+            issue.stopped_consumer = scope.stopped_consumer(&issue.checks);
+        }
+        if issue.cause == Cause::Unknown {
+            blame_checked_fault(&scope, bucket, issue);
+        }
+
+        let mut singles = issue.remedies.clone();
+        singles.retain(|remedy| {
+            issue.still_out_of_order.is_none()
+                && remedy.change.is_some()
+                && remedy.resumes_at_ms.is_none()
+        });
+        Options::new(issue, singles, parts)
+    }
+
+    /// Adds the candidates that help, and returns the changes that a plan may combine.
+    fn add_remedies(
+        &mut self,
+        scope: &Scope<'_>,
+        issue: &mut Issue,
+        bucket: &Bucket<'_>,
+    ) -> Vec<Remedy> {
+        let mut verified = Vec::new();
         let mut candidates = scope.open_candidates(&bucket.examples);
-        if let Some(repair) = self.repair_of_consumer(&scope, issue) {
+        if let Some(repair) = self.repair_of_consumer(scope, issue) {
             // Settings that make up for a bad consumer only hide it.
             candidates.retain(|one| {
                 !repair.is_complete
                     || matches!(
                         one.kind,
-                        RemedyKind::DeadLetterHandling | RemedyKind::DrainBeforeResize
+                        RemedyKind::DeadLetterHandling
+                            | RemedyKind::DrainBeforeResize
+                            | RemedyKind::ResetOffset
                     )
             });
             verified.push((repair, None));
         }
+
+        let omitted = self.omitted;
+        let mut ineffective = Vec::new();
+        let mut parts = Vec::new();
         for candidate in candidates {
-            let (kind, part) = (candidate.kind, scope.strongest(&candidate));
-            let remedy = self.verify(&scope, bucket.key, candidate);
+            // A large run gets no alternatives to a remedy that prevents the issue.
+            let is_prevented = verified.iter().any(|(remedy, _)| prevents_issue(remedy));
+            if is_prevented && !self.limits.is_thorough && !candidate.is_advisable {
+                continue;
+            }
+
+            let kind = candidate.kind;
+            let part = scope.strongest(&candidate);
+            let remedy = self.verify(scope, bucket.key, candidate);
             // A low retry limit is not worth the dead letters of good messages.
             if remedy.as_ref().is_some_and(|(one, _)| one.is_harmful && one.is_temporary_limit()) {
                 continue;
@@ -226,11 +308,8 @@ impl<'a> Verifier<'a> {
             parts.extend(own.filter(|remedy| remedy.change.is_some()).or(part));
             verified.extend(remedy);
         }
-        parts.extend(scope.order_settings().iter().filter_map(|one| scope.strongest(one)));
-        if parts.iter().any(|part| part.kind == RemedyKind::GracefulShutdown) {
-            parts.extend(scope.shutdown_wait().and_then(|wait| scope.strongest(&wait)));
-        }
-        issue.ineffective = Some(ineffective);
+        issue.ineffective = (self.omitted == omitted).then_some(ineffective);
+
         // A change that restores the order outranks all that only improve it.
         if verified.iter().any(|(remedy, pair)| remedy.change.is_some() && pair.is_none()) {
             verified.retain(|(_, pair)| pair.is_none());
@@ -238,56 +317,28 @@ impl<'a> Verifier<'a> {
         issue.still_out_of_order =
             verified.iter().find_map(|(_, pair)| self.find_pair(pair.as_ref()?));
         issue.remedies = verified.into_iter().map(|(remedy, _)| remedy).collect();
-        let is_prevented = issue.remedies.iter().any(|one| {
-            one.is_complete
-                && one.side_effects.is_empty()
-                && !matches!(one.kind, RemedyKind::Idempotence | RemedyKind::DrainBeforeResize)
-                && !one.kind.is_trade_off()
-        });
-        // Some more capacity is no answer beside enough of it.
-        if scope.has_symptom(SymptomKind::GrowingLag)
-            && issue.remedies.iter().any(|one| one.is_complete)
-        {
-            issue.remedies.retain(|one| one.is_complete || one.change.is_none());
+
+        parts.extend(scope.order_settings().iter().filter_map(|one| scope.strongest(one)));
+        if parts.iter().any(|part| part.kind == RemedyKind::GracefulShutdown) {
+            parts.extend(scope.shutdown_wait().and_then(|wait| scope.strongest(&wait)));
         }
-        // A mistake in the setup lasts until it is corrected.
-        if !issue.remedies.iter().any(|one| one.is_complete && one.kind.corrects_setup()) {
-            self.add_recoveries(&scope, &mut issue.remedies);
-        }
-        issue.remedies.order_by_key(|one| {
-            let is_rejected = one.is_harmful && !one.kind.corrects_setup();
-            (one.consumer.is_none(), is_rejected, !one.kind.is_recovery())
+        parts
+    }
+
+    /// Adds a change that confirms the cause: a setting that the run has made since, or the removal
+    /// of the incident.
+    fn add_check(&mut self, scope: &Scope<'_>, issue: &mut Issue, bucket: &Bucket<'_>) {
+        let mut superseded = scope.superseded_candidates(&bucket.examples).into_iter();
+        let made = superseded.find_map(|one| {
+            let best = self.best(bucket.key, one.variants?, Some(one.kind));
+            best.filter(|(.., after)| after.issue(bucket.key).is_none())
         });
 
-        // More capacity does not say what overloaded the consumers.
-        let is_overload = matches!(issue.factor, Some(RootFactor::Limit(_)));
-        if !is_prevented || is_overload {
-            let mut superseded = scope.superseded_candidates(&bucket.examples).into_iter();
-            let made = superseded.find_map(|one| {
-                let best = self.best(bucket.key, one.variants?, Some(one.kind));
-                best.filter(|(.., after)| after.issue(bucket.key).is_none())
-            });
-            let checks = scope.checks(issue.cause).into_iter().map(|change| (0, change)).collect();
-            let check =
-                made.or_else(|| self.best(bucket.key, checks, None)).filter(|(.., after)| {
-                    issue.still_out_of_order.is_some() || after.left_pair(&scope).is_none()
-                });
-            issue.checks.extend(check.map(|(_, change, _)| change));
-        }
-        if is_overload {
-            issue.stopped_consumer = scope.stopped_consumer(&issue.checks);
-        }
-        if issue.cause == Cause::Unknown {
-            blame_checked_fault(&scope, bucket, issue);
-        }
-        issue.fixes = issue.remedies.iter().filter_map(|remedy| remedy.change.clone()).collect();
-        let mut singles = issue.remedies.clone();
-        singles.retain(|remedy| {
-            issue.still_out_of_order.is_none()
-                && remedy.change.is_some()
-                && remedy.resumes_at_ms.is_none()
+        let checks = scope.checks(issue.cause).into_iter().map(|change| (0, change)).collect();
+        let check = made.or_else(|| self.best(bucket.key, checks, None)).filter(|(.., after)| {
+            issue.still_out_of_order.is_some() || after.left_pair(scope).is_none()
         });
-        Options::new(issue, singles, parts)
+        issue.checks.extend(check.map(|(_, change, _)| change));
     }
 
     /// Names the bad consumer behind an issue, if its repair helps, and returns that repair.
@@ -330,9 +381,8 @@ impl<'a> Verifier<'a> {
         key: Key,
         candidate: Candidate,
     ) -> Option<(Remedy, Option<[Label; 2]>)> {
-        let kind = candidate.kind;
+        let Candidate { kind, value, .. } = candidate;
         let variants = candidate.variants.unwrap_or_default();
-        let value = variants.first().map_or(0, |(value, _)| *value);
         let Some((value, change, after)) = self.best(key, variants, Some(kind)) else {
             return candidate.is_advisable.then(|| (Remedy { value, ..scope.remedy(kind) }, None));
         };
@@ -347,7 +397,13 @@ impl<'a> Verifier<'a> {
         let side_effects = self.before.side_effects(&after, change.is_now());
         let pair = after.left_pair(scope);
         let is_complete = after.issue(key).is_none() && pair.is_none();
-        let is_harmful = self.before.is_harmed(&after, change.is_now());
+        // A skipped message that arrives late is better than one that never does, unless it blocks its queue.
+        let recovers = kind == RemedyKind::ResetOffset && after.delivers_more_than(&self.before);
+        let is_harmful = if recovers {
+            after.keeps_failing() && !self.before.keeps_failing()
+        } else {
+            self.before.is_harmed(&after, change.is_now())
+        };
         let hindered_sends = self.before.added_hindered_sends(&after).filter(|_| !change.is_now());
         Some((
             Remedy {
@@ -377,6 +433,46 @@ impl<'a> Verifier<'a> {
     }
 }
 
+/// Whether a remedy removes its issue from the run at no cost, rather than make up for it.
+fn prevents_issue(remedy: &Remedy) -> bool {
+    let makes_up = matches!(
+        remedy.kind,
+        RemedyKind::Idempotence | RemedyKind::DrainBeforeResize | RemedyKind::ResetOffset
+    );
+    remedy.is_complete && remedy.side_effects.is_empty() && !makes_up && !remedy.kind.is_trade_off()
+}
+
+/// Removes the remedies that another one of their issue makes pointless.
+fn drop_weaker_remedies(scope: &Scope<'_>, remedies: &mut Vec<Remedy>) {
+    // Some more capacity is no answer beside enough of it.
+    if scope.has_symptom(SymptomKind::GrowingLag) && remedies.iter().any(|one| one.is_complete) {
+        remedies.retain(|one| one.is_complete || one.change.is_none());
+    }
+
+    let changes_retries =
+        |one: &Remedy| matches!(one.kind, RemedyKind::ShorterPause | RemedyKind::InvisibleDuration);
+    if remedies.iter().any(changes_retries) {
+        remedies.retain(|one| one.kind != RemedyKind::KeepRetrying);
+    }
+}
+
+/// Moves a bad consumer's remedy and the recoveries to the front. Otherwise the order is the table's,
+/// except that a harmful change yields to a harmless one.
+fn put_in_order(remedies: &mut [Remedy]) {
+    let has_alternative = remedies
+        .iter()
+        .any(|one| one.change.is_some() && !one.is_harmful && !one.kind.is_recovery());
+
+    remedies.order_by_key(|one| {
+        let yields = has_alternative || one.kind.is_recovery();
+        let is_rejected = one.is_harmful && !one.kind.corrects_setup() && yields;
+        // A reset that was not replayed may have to follow another remedy.
+        let is_urgent =
+            one.kind.is_recovery() && (one.kind != RemedyKind::ResetOffset || one.change.is_some());
+        (one.consumer.is_none(), is_rejected, !is_urgent)
+    });
+}
+
 /// Returns a group's throughput in both runs, if `after` has lost much of the capacity.
 fn lost_capacity(group: GroupId, before: &Outcome, after: &Outcome) -> Option<[Throughput; 2]> {
     let old = before.throughputs.get(&group)?;
@@ -397,6 +493,7 @@ impl Scope<'_> {
     }
 
     pub(super) fn remedy(&self, kind: RemedyKind) -> Remedy {
+        let crashing = self.crash_loop.filter(|_| kind == RemedyKind::InvestigateCrashes);
         Remedy {
             kind,
             value: 0,
@@ -409,7 +506,7 @@ impl Scope<'_> {
             resumes_at_ms: None,
             is_recommended: false,
             retry_limit: None,
-            consumer: None,
+            consumer: crashing.map(BadConsumer::client),
             is_harmful: false,
             hindered_sends: None,
             overtaking_calls: None,

@@ -1,9 +1,11 @@
 //! Replays a run with changes, and finds the run's occurrences in the replay. The tests of causes and
 //! of remedies use it, and so does the playground.
 
+mod limits;
 mod matcher;
 mod recurrence;
 
+pub(super) use limits::Limits;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::{RunLimit, Session, MAX_EVENTS};
 pub(super) use matcher::{Match, Matcher, SAME_PERCENT};

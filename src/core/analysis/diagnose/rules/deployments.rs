@@ -1,8 +1,9 @@
 //! Causes in the deployment of a consumer group: client IDs, allocation strategies, client types,
 //! subscriptions and broadcasting.
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MsgId};
+use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId};
 use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::protocol::command::{Command, Subscription};
 use lockstep_sim::protocol::fact::{Fact, PullPause};
 use lockstep_sim::runtime::names::Names;
 
@@ -20,12 +21,17 @@ impl Case<'_> {
         })
     }
 
+    /// Whether the consumer group has a classic consumer in the run. No other takes queue locks.
+    pub(super) fn has_classic_clients(&self) -> bool {
+        let mut clients = self.observer.run.world.clients.iter();
+        clients.any(|one| Some(one.group()) == self.one.group && one.classic().is_some())
+    }
+
     /// Whether the consumer group has both classic and gRPC consumers in the run.
     pub(super) fn has_mixed_clients(&self) -> bool {
-        let clients = self.observer.run.world.clients.iter();
-        let members = clients.filter(|client| Some(client.group()) == self.one.group);
-        members.clone().any(|one| one.grpc().is_some())
-            && members.clone().any(|one| one.classic().is_some())
+        let mut clients = self.observer.run.world.clients.iter();
+        self.has_classic_clients()
+            && clients.any(|one| Some(one.group()) == self.one.group && one.grpc().is_some())
     }
 
     /// Returns the facts that started two consumers.
@@ -108,7 +114,8 @@ pub(super) fn broadcasting_lock(case: &Case<'_>) -> Option<Attribution> {
         let consumer = observer.broadcast_consumer(client);
         consumer.is_some() && case.one.consumer.is_none_or(|own| consumer == Some(own))
     };
-    if case.history.calls.iter().any(|call| is_own(call.client)) {
+    let is_wait = matches!(case.one.detail, Detail::Idle(_));
+    if !is_wait && case.history.calls.iter().any(|call| is_own(call.client)) {
         return None;
     }
     let before = |count: usize| observer.run.ledger.newest_of_queue(queue, count);
@@ -208,4 +215,36 @@ pub(super) fn subscriptions(case: &Case<'_>) -> Option<Attribution> {
     let attribution = Attribution::problem(Symptom::NotDelivered, problem, replaced.chain(read));
     config_history::differ_at(run, group, count)
         .then(|| attribution.advising(Missing::SameSubscriptions(group)))
+}
+
+/// The group filtered the message out, and subscribed to its tag only afterwards.
+pub(super) fn subscribed_late(case: &Case<'_>) -> Option<Attribution> {
+    let Detail::Unprocessed(Reason::Passed { by: SkippedBy::Filter }) = case.one.detail else {
+        return None;
+    };
+    let run = &case.observer.run;
+    let msg = case.one.msg;
+    let group = case.one.group?;
+
+    let (stored, queue, offset) = case.history.first_copy()?;
+    let filtered = skipped::filtered_by(run, msg, group, (queue, offset.into()))
+        .or_else(|| skipped::pop_filtered(run, msg, group));
+    let filtered_ms = case.observer.at_ms(filtered.unwrap_or(stored));
+
+    let names = &run.world.shared.names;
+    let topic = &names.topics[queue.topic.index()].name;
+    let tag = &names.tags[usize::from(run.world.shared.message(msg).tag)];
+    let is_match =
+        |one: &Subscription| one.topic == *topic && (one.tags.is_empty() || one.tags.contains(tag));
+    let subscribes = |(_, command): &(Ms, Command)| {
+        let Command::Subscribe { consumer, subscriptions } = command else { return false };
+        let own_group = names.client(consumer).map(|client| case.observer.group_of(client));
+        own_group == Some(group) && subscriptions.iter().any(is_match)
+    };
+
+    let first = run.journal.partition_point(|(at_ms, _)| *at_ms < filtered_ms);
+    let index = first + run.journal[first..].iter().position(subscribes)?;
+    let cause = Cause::SubscribedLate { group, msg, at_ms: run.journal[index].0 };
+    let subscribed = run.ledger.command(index as u32, run.facts.len());
+    Some(Attribution::of(cause, filtered.into_iter().chain(subscribed)))
 }

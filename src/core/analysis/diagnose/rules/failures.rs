@@ -1,13 +1,14 @@
 //! Causes in the results of listener calls: failures, rollbacks and missing commits.
 
-use lockstep_sim::base::ids::{GroupId, MsgId};
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::base::listener::{ListenerKind, Outcome};
 use lockstep_sim::protocol::fact::{Fact, StoredKind};
 use lockstep_sim::protocol::pop::{ActKind, PopFact};
 use lockstep_sim::rules::retry::{limit_makes_dead_letters, max_attempts};
 
-use super::{Attribution, Case, Cause, Problem, Symptom};
+use super::{Attribution, Case, Cause, Problem, RootFactor, Symptom};
 use crate::counterfactual::{self, Change};
+use crate::diagnose::retry_schedule::wait_ms;
 use crate::guarantee::Missing;
 use crate::measure::{later_messages, Call, Detail, Observer, MIN_STALL_MS, POISON};
 use crate::problem::Above;
@@ -16,6 +17,8 @@ use crate::status::{config_history, message, ownership};
 
 /// Number of failed dead-letter requests that counts as a pattern.
 const MIN_REPEATS: u32 = 3;
+/// The time by which an attempt may follow the end of its pause.
+const RETRY_TOLERANCE_MS: Ms = 2_000;
 
 /// Returns the fact that restricted a failing consumer to another key.
 pub(super) fn key_rule(observer: &Observer<'_>, msg: MsgId, group: GroupId) -> Option<u32> {
@@ -276,6 +279,27 @@ pub(super) fn poison(case: &Case<'_>) -> Option<Attribution> {
             .advising((limit.is_none() && can_end).then_some(Missing::RetryLimit(group)))
             .ranked(case.one.until_ms - case.one.from_ms),
     )
+}
+
+/// Whether a cause lies in the retries of the first message of a queue.
+pub(super) fn is_blocked_by_retries(cause: Cause) -> bool {
+    matches!(cause, Cause::RetriesBlockQueue { .. })
+        || matches!(cause.problem(), Some(Problem::Poison { .. }))
+}
+
+/// Returns the pause before the message's successful attempt, if the group's settings made it long.
+pub(super) fn last_pause(case: &Case<'_>) -> Option<RootFactor> {
+    let Case { observer, history, .. } = case;
+    let success = history.calls.iter().find(|call| call.succeeded)?;
+    let failures = history.calls.iter().filter(|call| call.has_failed());
+    let failures = failures.filter(|call| call.end < Some(success.start));
+    let last = failures.clone().next_back()?;
+
+    let pause_ms = observer.at_ms(success.start) - observer.end_ms(last.end);
+    let setting_ms = wait_ms(observer.run.world, case.one.group?, failures.count() as u32)?;
+    let is_configured = (setting_ms / 2..=setting_ms + RETRY_TOLERANCE_MS).contains(&pause_ms);
+    (pause_ms >= MIN_STALL_MS && is_configured)
+        .then_some(RootFactor::RetryPause { client: success.client, pause_ms })
 }
 
 /// The listener keeps failing for a message that is still unfinished.

@@ -15,6 +15,10 @@ use crate::status::{config_history, ownership};
 /// The next owner was refused the lock of a consumer whose unlock request was dropped.
 pub(super) fn unlock_lost(case: &Case<'_>) -> Option<Attribution> {
     let (observer, Detail::Idle(stall)) = (case.observer, &case.one.detail) else { return None };
+    if !case.has_classic_clients() {
+        return None;
+    }
+
     let mut during =
         observer.facts(observer.first_at(stall.from_ms), stall.end.unwrap_or(u32::MAX)).rev();
     let (refused, owner) = during.find_map(|(index, fact)| match fact {
@@ -219,6 +223,10 @@ pub(super) fn abandoned_unlock(stalled: &Stalled<'_>) -> Option<Attribution> {
 impl Stalled<'_> {
     /// Returns the fact that granted the queue's lock after it had expired, and its former holder.
     fn expired_lock(&self) -> Option<(u32, ClientId)> {
+        if !self.case.has_classic_clients() {
+            return None;
+        }
+
         self.facts().find_map(|(index, fact)| match fact {
             Fact::LockGranted { group, queue, how: GrantKind::Expired { from }, .. }
                 if (group, queue) == (self.stall.group, self.stall.queue) =>

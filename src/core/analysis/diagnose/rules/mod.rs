@@ -188,6 +188,7 @@ const RULES: &[Rule] = &[
     deployments::broadcasting_lock,
     deployments::broadcasting,
     deployments::subscriptions,
+    deployments::subscribed_late,
     delays::above_limit,
     delays::below_progress,
     delays::in_batch,
@@ -252,6 +253,8 @@ pub(super) fn attribute_if(
 
     if handover::is_handover(found.cause) {
         found.factor = handover::resize_before(&case);
+    } else if failures::is_blocked_by_retries(found.cause) {
+        found.factor = failures::last_pause(&case);
     }
     Some(found)
 }
@@ -277,7 +280,7 @@ pub(super) fn background(observer: &Observer<'_>, problem: &Problem, one: &Occur
             stalls::obstacle_facts(&observer.run, msg, group)
         }
         (Problem::Broken { .. }, Detail::Overtaken { violation: Some(violation), .. }) => {
-            let explanation = crate::violation::explain(&observer.run, violation);
+            let explanation = crate::violation::explain_causes(&observer.run, violation);
             explanation
                 .map(|one| crate::violation::evidence(&observer.run, &one))
                 .unwrap_or_default()
@@ -334,7 +337,7 @@ pub fn waits_for(run: &Run<'_>, explanation: &Explanation) -> Option<(MsgId, Wai
     Some((msg, Observer::new(*run, run.now_ms()).long_wait(msg, group)?))
 }
 
-fn message_of(headline: &Headline) -> Option<MsgId> {
+pub(super) fn message_of(headline: &Headline) -> Option<MsgId> {
     match *headline {
         Headline::Message { msg, .. }
         | Headline::Queue {

@@ -102,10 +102,10 @@ pub(super) fn skipped(case: &Case<'_>) -> Option<Attribution> {
     let (problem, fact) = match *reason {
         Reason::Passed { by: SkippedBy::Reset } => {
             let skips = |index: &u32| matches!(observer.fact(*index), Fact::OffsetReset { offset: to, .. } if to > offset);
-            return Some(Attribution::of(
-                Cause::SkippedByReset { group },
-                positions().filter(is_own).find(skips),
-            ));
+            let reset = positions().filter(is_own).find(skips);
+            // An undelivered message is a better example than the order behind a failing one.
+            let rank = if case.history.calls.is_empty() { 3 } else { 0 };
+            return Some(Attribution::of(Cause::SkippedByReset { group }, reset).ranked(rank));
         }
         Reason::Passed { by: SkippedBy::Start } => {
             (Problem::BeginsBehind { group, messages: 1 }, positions().filter(is_own).last())

@@ -179,7 +179,9 @@ pub(crate) fn without_owner(run: &Run<'_>, group: GroupId, queue: MessageQueue) 
 /// Returns the reason when a broadcasting consumer, which takes every queue, lacks this one.
 pub(crate) fn not_taken(world: &World, client: &Client, queue: MessageQueue) -> Reason {
     let lock = lock_of_another(world, client.group, queue, Some(client.id));
-    allocated_to(world, client, (client.group, queue), lock.filter(|_| client.locks_queues()))
+    let needs_lock =
+        client.listener == ListenerKind::Orderly && world.shared.model.locks_when_broadcasting();
+    allocated_to(world, client, (client.group, queue), lock.filter(|_| needs_lock))
 }
 
 /// Returns the reason when a queue is allocated to a live consumer that has not taken it yet.

@@ -6,7 +6,7 @@ use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::command::{Attempts, Command, GroupSetting, HandlerRule};
 use lockstep_sim::protocol::fact::{Fact, RequestKind, StopKind};
 
-use super::fixes::orderly_listener;
+use super::orderly_listener;
 use crate::counterfactual::edit::{at_creation, longer_invisible, without_hangs};
 use crate::counterfactual::Change;
 use crate::guarantee::{can_await_termination, Missing};
@@ -18,7 +18,7 @@ const AWAIT_STEP_MS: Ms = 60_000;
 
 /// Returns the missing setting and the change that keep `by` off a queue while `from` is still
 /// processing it. Both depend on how the queue changed owners.
-pub(crate) fn apart(
+pub(super) fn apart(
     run: &Run<'_>,
     from: ClientId,
     by: ClientId,
@@ -156,27 +156,6 @@ fn overlap(run: &Run<'_>, from: ClientId, by: ClientId) -> Option<Overlap> {
         }
     }
     None
-}
-
-/// Returns the start fact of a consumer's call on a queue that was running at fact `before`.
-pub(super) fn open_call(
-    run: &Run<'_>,
-    (client, queue): (ClientId, MessageQueue),
-    before: u32,
-) -> Option<u32> {
-    let mut open: Vec<(u32, MsgId)> = Vec::new();
-    for &index in run.ledger.calls_of(client, before as usize) {
-        match run.facts[index as usize].fact {
-            Fact::HandlingStarted { queue: of, msg, .. } if of == queue => {
-                open.push((index, msg));
-            }
-            Fact::HandlingEnded { msg, .. } => {
-                open.retain(|(_, call)| *call != msg);
-            }
-            _ => {}
-        }
-    }
-    open.first().map(|(index, _)| *index)
 }
 
 /// Whether a process was shut down before a fact.

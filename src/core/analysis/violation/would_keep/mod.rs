@@ -1,4 +1,7 @@
-//! Candidate fixes for order violations, and helpers that build changes to the journal.
+//! The changes in the released `would_keep` fields. Lockstep itself shows none of them: its remedies
+//! are in `diagnose/fixes/table/`.
+
+mod two_owners;
 
 use lockstep_sim::base::ids::{BrokerId, GroupId, MessageGroupId, Ms, MsgId};
 use lockstep_sim::base::listener::ListenerKind;
@@ -79,7 +82,7 @@ fn repairs(run: &Run<'_>, guilt: &RootCause, series: MessageGroupId) -> Vec<Chan
             let of = group_name(group);
             vec![without(run, |c| matches!(c, Command::ResetOffset { group, .. } if *group == of))]
         }
-        RootCause::TakenOver { from, by } => vec![super::apart(run, from, by).1],
+        RootCause::TakenOver { from, by } => vec![two_owners::apart(run, from, by).1],
         RootCause::Application { .. } => Vec::new(),
     }
     .into_iter()
@@ -108,7 +111,7 @@ fn enough_repeats(run: &Run<'_>, group: GroupId, msg: MsgId) -> Option<Change> {
 }
 
 /// Returns a change that makes a consumer group use `MessageListenerOrderly`.
-pub(super) fn orderly_listener(run: &Run<'_>, group: GroupId) -> Option<Change> {
+fn orderly_listener(run: &Run<'_>, group: GroupId) -> Option<Change> {
     let of = &run.world.shared.group(group).name;
     instead(run, |c| match c {
         Command::CreateGroup { name, listener, .. } if name == of => {

@@ -1,0 +1,182 @@
+//! The remedies of each [`Problem`].
+
+use lockstep_sim::base::ids::Party;
+use lockstep_sim::protocol::command::{Command, FromWhere, GroupSetting};
+use lockstep_sim::protocol::fact::{Decision, DeleteReason, Fact, SendFailure};
+
+use super::{shorter_lease, upgrade, SHORT_CALL_MS};
+use crate::counterfactual;
+use crate::counterfactual::edit::{scripted, without, WITH_DEAD_LETTERS};
+use crate::diagnose::fixes::{Candidate, Scope};
+use crate::diagnose::{Held, Problem, RemedyKind as Kind, RootFactor};
+use crate::status::{ownership, Reason};
+
+impl Scope<'_> {
+    pub(super) fn for_problem(&self, problem: Problem) -> Vec<Candidate> {
+        let tables = [
+            Self::for_consumer_problem,
+            Self::for_send_problem,
+            Self::for_topic_problem,
+            Self::for_deployment_problem,
+        ];
+        tables.into_iter().flat_map(|table| table(self, problem)).collect()
+    }
+
+    fn for_consumer_problem(&self, problem: Problem) -> Vec<Candidate> {
+        match problem {
+            Problem::TwoOwners { .. } => vec![self.shorter(&[SHORT_CALL_MS])],
+            Problem::Slow { .. } => vec![self.for_stuck_call()],
+            Problem::Hung { .. }
+            | Problem::Returned { .. }
+            | Problem::Stands { reason: Reason::Hangs { .. }, .. } => {
+                self.idempotence_and(Kind::InvestigateHang.as_advice())
+            }
+            Problem::AnswersEarly { .. } => vec![Kind::Acknowledge.as_advice()],
+            Problem::NeverAcknowledged { .. } => vec![Kind::Acknowledge.by([self.acknowledge()])],
+            Problem::GivenUp { msg, attempts, .. } => self.for_dead_letter(msg, attempts),
+            Problem::DeadTwice { .. } => {
+                vec![Kind::DeadLetterHandling.as_advice(), self.single_message_batches()]
+            }
+            Problem::Poison { msg, .. } => self.for_failures(msg),
+            Problem::GoesRound { .. } => vec![upgrade(WITH_DEAD_LETTERS)],
+            Problem::BatchFails { .. } => {
+                vec![Kind::SingleMessageBatches.by([self.set(GroupSetting::BatchMax(1))])]
+            }
+            Problem::Uncommitted { .. }
+            | Problem::Stands { reason: Reason::Uncommitted { .. }, .. } => {
+                vec![Kind::AutoCommit.by([self.set(GroupSetting::AutoCommit(true))])]
+            }
+            Problem::InvisibleTooShort { .. } => vec![
+                self.longer_invisible(),
+                Kind::SingleMessageReceives.by([self.single_message_receives()]),
+            ],
+            _ => Vec::new(),
+        }
+    }
+
+    fn for_send_problem(&self, problem: Problem) -> Vec<Candidate> {
+        let run = self.run;
+        match problem {
+            Problem::SentLate { .. } => vec![Kind::OneSender.by(self
+                .sent_in_time()
+                .into_iter()
+                .map(Some)
+                .chain(self.one_sender()))],
+            Problem::CommittedLate { msg } => {
+                let at_once = scripted(run, msg, |script| {
+                    (script.decision, script.after_ms) = (Decision::Commit, 0)
+                });
+                vec![Kind::CommitBeforeNextSend.by([at_once, self.next_send_after_commit()])]
+            }
+            Problem::TypeMismatch { .. } => vec![Kind::MatchingTopicType
+                .by([self.example.and_then(|one| counterfactual::fitting_type(run, one.msg))])],
+            Problem::NegativeKey { .. } => vec![self.keyed_selector()],
+            Problem::SendsFailed { failure: SendFailure::GroupWithDelay, .. } => {
+                vec![Kind::NoDelay.by([self.no_delays()])]
+            }
+            Problem::SendsFailed { failure: SendFailure::IllegalQueueId, .. }
+                if self.has_shrunk() =>
+            {
+                self.for_shrinking()
+            }
+            Problem::SendsFailed { full: Some(_), .. } | Problem::NotPutBack { .. } => {
+                vec![Kind::DiskSpace.as_advice()]
+            }
+            Problem::SendsFailed { .. } => match self.factor {
+                Some(RootFactor::SendPath { by, is_ongoing, .. }) => {
+                    let is_master = matches!(by, Held::Down { party: Party::Broker(_) });
+                    let is_proxy = matches!(by, Held::Down { party: Party::Proxy(_) });
+                    // Sending again is of no use while the obstacle remains.
+                    let kinds = [
+                        (*is_ongoing && (is_master || is_proxy)).then_some(Kind::StartServer),
+                        (!is_ongoing).then_some(Kind::Resend),
+                        is_master.then_some(Kind::AutomaticFailover),
+                        is_proxy.then_some(Kind::MoreProxies),
+                    ];
+                    kinds.into_iter().flatten().map(Kind::as_advice).collect()
+                }
+                _ => vec![Kind::Resend.as_advice()],
+            },
+            Problem::Undecided { msg, .. } => {
+                let decision = |own| if own == Decision::Unknown { Decision::Commit } else { own };
+                vec![Kind::AnswerChecks.by([scripted(run, msg, |script| {
+                    script.checks = vec![decision(script.decision)]
+                })])]
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    fn for_topic_problem(&self, problem: Problem) -> Vec<Candidate> {
+        let run = self.run;
+        match problem {
+            Problem::Broken { guilt, .. } => self.for_root_cause(guilt),
+            Problem::Lost { .. } => {
+                let deletes = |(_, fact): (u32, Fact)| {
+                    matches!(
+                        fact,
+                        Fact::SegmentDeleted {
+                            reason: DeleteReason::DiskFull | DeleteReason::DiskFilling,
+                            ..
+                        }
+                    )
+                };
+                let is_full = self.observer.facts(0, u32::MAX).any(deletes);
+                is_full.then(|| Kind::DiskSpace.as_advice()).into_iter().collect()
+            }
+            Problem::OneQueue { queues, .. } | Problem::FewQueues { queues, .. } => {
+                let conf = without(
+                    run,
+                    |c| matches!(c, Command::SetOrderConf { topic, .. } if Some(&**topic) == self.topic_name()),
+                );
+
+                let mut all = vec![Kind::UnpinnedQueues.by([conf])];
+                // A resize needs a drained topic, and frees nothing that waits behind a poison message.
+                if self.example.is_some() || !self.has_poison_message() {
+                    all.push(self.spread_keys(queues));
+                }
+                all.push(self.keyed_selector());
+                all
+            }
+            Problem::FallsBehind { came, handled, .. } => self.for_lag(came, handled),
+            // Its rates are those of the limit.
+            Problem::HotGroup { .. } if self.factor.is_some() => self.for_lag(0, 0),
+            Problem::WriteAboveRead { removed: true, .. } => self.for_shrinking(),
+            Problem::WriteAboveRead { .. } => vec![self.readable_queues()],
+            _ => Vec::new(),
+        }
+    }
+
+    fn for_deployment_problem(&self, problem: Problem) -> Vec<Candidate> {
+        let run = self.run;
+        match problem {
+            Problem::DeadOwner { member: true, .. }
+            | Problem::Stands { reason: Reason::OfAbsentMember { .. }, .. } => {
+                vec![self.heartbeat_timeout()]
+            }
+            Problem::DeadOwner { .. }
+            | Problem::Stands { reason: Reason::LockHeld { gone: true, .. }, .. } => {
+                vec![self.graceful_shutdown(), shorter_lease()]
+            }
+            Problem::Held { by, .. } => self.for_stall(by),
+            Problem::Subscriptions { .. } => {
+                let mut all = vec![Kind::SameSubscription.by([self.same_subscription()])];
+                // Subscriptions that agree in the end differed only during a deployment.
+                if self.subscriptions_differ() {
+                    all.push(Kind::GroupPerListener.as_advice());
+                }
+                all
+            }
+            Problem::MixedStacks { .. } => vec![Kind::OneClientType.by(self.one_client_type())],
+            Problem::BeginsBehind { group, .. } => {
+                // The proxy always starts at the maximum offset.
+                let from_first = self
+                    .set(GroupSetting::FromWhere(FromWhere::First))
+                    .filter(|_| !ownership::is_grpc(run.world, group));
+                vec![Kind::ConsumeFromFirst.by([from_first])]
+            }
+            Problem::ResetLost { .. } => vec![Kind::ResetOffset.by([self.repeated_reset()])],
+            _ => Vec::new(),
+        }
+    }
+}

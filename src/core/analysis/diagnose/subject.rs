@@ -1,0 +1,135 @@
+//! The part of a diagnosis that concerns one wait or one message.
+
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::session::Session;
+
+use super::fixes::{bound_calls, Verifier};
+use super::grouping::{self, Bucket};
+use super::report::test_causes;
+use super::rules::{message_of, Attribution};
+use super::{Cause, Issue, Remedy, SymptomKind};
+use crate::measure::{Detail, Measurement, Observer, Occurrence};
+use crate::status::{config_history, message, Explanation, Run};
+use crate::summary::Summary;
+
+/// The ratio to a listener's usual time from which a call is slow.
+const SLOW_CALL_RATIO: Ms = 2;
+/// The duration below which no call is slow.
+const MIN_SLOW_CALL_MS: Ms = 2_000;
+
+/// The message behind an explanation.
+struct Subject {
+    msg: MsgId,
+    group: Option<GroupId>,
+    /// The queue in which it is still unfinished.
+    queue: Option<MessageQueue>,
+}
+
+impl Subject {
+    fn of(run: &Run<'_>, explanation: &Explanation) -> Option<Self> {
+        let msg = message_of(&explanation.headline)?;
+        let group = explanation.headline.group(run);
+
+        let unfinished = group.filter(|_| !message::reason(run, msg, group).is_over());
+        let queue = unfinished.and_then(|group| message::lies_in(run, msg, group));
+        Some(Self { msg, group, queue })
+    }
+
+    /// Whether the message has a symptom, or waits because of it.
+    fn is_affected_by(&self, one: &Occurrence) -> bool {
+        if one.group.is_some() && one.group != self.group {
+            return false;
+        }
+
+        match one.detail {
+            Detail::Overtaken { by, .. } => [one.msg, by].contains(&self.msg),
+            _ if one.kind == SymptomKind::Stalled => {
+                let is_behind = self.queue.is_some() && one.queue() == self.queue;
+                one.is_ongoing && (one.msg == self.msg || is_behind)
+            }
+            _ => one.msg == self.msg,
+        }
+    }
+}
+
+/// Returns the worst issue of the message behind an explanation, as a [`Diagnosis`](super::Diagnosis)
+/// up to the explained time has it, with its remedies. `run` is the state of `session` at that time.
+///
+/// A slow call that is too short to be an issue so far gets its remedy too, without a replay.
+pub fn issue_for(session: &Session, run: &Run<'_>, explanation: &Explanation) -> Option<Issue> {
+    let subject = Subject::of(run, explanation)?;
+    let now_ms = run.world.now_ms();
+    let measurement = Measurement::of(session, run.ledger, now_ms);
+    let is_own =
+        |bucket: &Bucket<'_>| bucket.occurrences.iter().any(|one| subject.is_affected_by(one));
+
+    let buckets = grouping::by_cause(&measurement);
+    if !buckets.iter().any(is_own) {
+        return slow_call_issue(&measurement.observer, &subject);
+    }
+
+    let (buckets, mut issues) = test_causes(&measurement, buckets);
+    let index = buckets.iter().position(is_own)?;
+    let summary = Summary::measured(&measurement);
+    let mut issue = issues.swap_remove(index);
+    Verifier::new(&measurement, &buckets, index + 1, &summary, now_ms)
+        .complete(&mut issue, &buckets[index]);
+    Some(issue)
+}
+
+/// Returns the remedy for a listener call that is far slower than usual and holds its queue at `at_ms`,
+/// whether or not it is an issue. Its change has not been replayed.
+pub fn slow_call_remedy(run: &Run<'_>, at_ms: Ms) -> Option<Remedy> {
+    let observer = Observer::new(*run, at_ms.max(run.now_ms()));
+    let (client, _) = slow_calls(&observer, at_ms).into_iter().next()?;
+    bound_calls(&observer, &slow_call_bucket(&observer, client), observer.group_of(client))
+}
+
+fn slow_call_issue(observer: &Observer<'_>, subject: &Subject) -> Option<Issue> {
+    let is_own = |(client, queue): &(ClientId, MessageQueue)| {
+        Some(observer.group_of(*client)) == subject.group && Some(*queue) == subject.queue
+    };
+    let (client, _) = slow_calls(observer, observer.until_ms).into_iter().find(is_own)?;
+
+    let bucket = slow_call_bucket(observer, client);
+    let remedy = bound_calls(observer, &bucket, subject.group?)?;
+    let mut issue = Issue::new(&bucket);
+    issue.remedies.push(Remedy { change: None, ..remedy });
+    Some(issue)
+}
+
+fn slow_call_bucket<'a>(observer: &Observer<'_>, client: ClientId) -> Bucket<'a> {
+    let cause = Attribution::of(Cause::CallBlocksQueue { client }, []);
+    Bucket {
+        key: cause.key(observer.run.world),
+        examples: vec![cause],
+        subjects: vec![None],
+        occurrences: Vec::new(),
+    }
+}
+
+/// Returns the consumer and the queue of each slow call of an ordered group that runs at `at_ms`.
+fn slow_calls(observer: &Observer<'_>, at_ms: Ms) -> Vec<(ClientId, MessageQueue)> {
+    let until = observer.first_at(at_ms + 1);
+    let mut running = Vec::new();
+    for (_, fact) in observer.facts(0, until) {
+        match fact {
+            Fact::HandlingStarted { client, queue, msg, .. } => running.push((client, queue, msg)),
+            Fact::HandlingEnded { client, queue, msg, .. } => {
+                running.retain(|call| *call != (client, queue, msg));
+            }
+            Fact::ConsumerStopped { client, .. } => running.retain(|call| call.0 != client),
+            _ => {}
+        }
+    }
+
+    running.retain(|(client, _, msg)| {
+        let group = observer.group_of(*client);
+        let usual_ms = observer.run.world.shared.group(group).handle_ms.1;
+        let least_ms = usual_ms.saturating_mul(SLOW_CALL_RATIO).max(MIN_SLOW_CALL_MS);
+        observer.work_ms(group, *msg) >= least_ms
+            && config_history::is_ordered_at(&observer.run, group, until as usize)
+    });
+    running.into_iter().map(|(client, queue, _)| (client, queue)).collect()
+}

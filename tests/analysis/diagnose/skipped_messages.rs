@@ -1,0 +1,76 @@
+//! Skipped messages that are still stored are recovered before anything is prevented.
+
+use lockstep_analysis::counterfactual::source_with_change;
+use lockstep_analysis::diagnose::Issue;
+use lockstep_analysis::diagnose::RemedyKind::*;
+
+use super::answers::answer;
+use super::incidents::incident;
+use super::reported_cases::{diagnosed, kinds};
+
+#[test]
+fn the_reset_recovers_every_skipped_message_and_states_its_time() {
+    let grpc = |text: String| {
+        let text = text.replace("model 4.9", "model 5.5").replace("c1 in g", "c1 in g grpc push");
+        text.replace("orders orderly", "orders fifo")
+    };
+    for (text, time, prevention) in [
+        (incident("reset-in-outage"), "00:39.000", CheckResetTarget),
+        (grpc(incident("reset-in-outage")), "00:40.000", CheckResetTarget),
+        (incident("power-loss-skips"), "01:08.000", SyncFlush),
+        (incident("tag-added-late"), "00:09.000", ConsumersFirst),
+    ] {
+        let (diagnosis, report) = diagnosed(&text);
+        let issue = &diagnosis.issues[0];
+        assert_eq!(kinds(issue), [ResetOffset, prevention], "{report}");
+        assert!(answer(&text).contains(&format!("reset the offsets of g to {time}")), "{report}");
+
+        let reset = issue.remedies[0].change.as_ref().unwrap();
+        let recovered = source_with_change(&text, reset, diagnosis.summary.until_ms).unwrap();
+        assert_eq!(diagnosed(&recovered).0.summary.total().lost, 0, "{report}");
+    }
+}
+
+#[test]
+fn destroyed_messages_get_no_reset() {
+    let (diagnosis, report) = diagnosed(
+        "topic t 1 queue\ngroup g reads t orderly, handles in 20s\nproducer p selects by hash\n\
+         consumer c in g\nat 2s c stops\nat 3s p sends A1 A2\nat 3.1s broker loses power\n\
+         at 5s broker starts\nat 9s c starts\nrun until 2m\n",
+    );
+    assert_eq!(kinds(&diagnosis.issues[0]), [SyncFlush], "{report}");
+}
+
+#[test]
+fn subscriptions_that_still_differ_are_corrected_before_the_reset() {
+    let (diagnosis, report) = diagnosed(&incident("other-tags"));
+    let expected = [SameSubscription, GroupPerListener, ResetOffset];
+    assert_eq!(kinds(&diagnosis.issues[0]), expected, "{report}");
+}
+
+#[test]
+fn a_late_subscription_is_named_as_the_cause() {
+    let (diagnosis, report) = diagnosed(&incident("tag-added-late"));
+    assert_eq!(diagnosis.issues[0].code(), "subscribed-late");
+    assert!(report.contains("subscribed to the tag of R1 only at 01:15.000"), "{report}");
+}
+
+#[test]
+fn a_reset_during_an_outage_is_one_finding_beside_that_of_the_outage() {
+    let (diagnosis, report) = diagnosed(&incident("reset-in-outage"));
+    let codes: Vec<_> = diagnosis.issues.iter().map(Issue::code).collect();
+    assert_eq!(codes, ["skipped-by-reset", "poison-message"], "{report}");
+
+    let answer = answer(&incident("reset-in-outage"));
+    assert!(answer.starts_with("80 messages were skipped"), "{answer}");
+    assert!(!answer.contains("overlapped") && !answer.contains("a retry processed"), "{answer}");
+}
+
+#[test]
+fn a_skipped_poison_message_is_not_brought_back() {
+    let (diagnosis, report) = diagnosed(
+        "topic t 1 queue\ngroup g reads t orderly\nproducer p selects by hash\nconsumer c in g\n\
+         at 1s A1 fails always\nat 3s p sends A1 A2\nat 30s reset g to latest\nrun until 2m\n",
+    );
+    assert_eq!(kinds(&diagnosis.issues[0]), [CheckResetTarget], "{report}");
+}
