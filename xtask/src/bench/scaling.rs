@@ -24,6 +24,20 @@ const ROUNDS: u32 = 2;
 pub(super) const MAX_GROWTH: f64 = 15.0;
 /// Maximum ratio of `diagnose` to `check` on a healthy run.
 const MAX_DIAGNOSE_RATIO: f64 = 5.0;
+/// Maximum ratio of `diagnose` to `summary` on [`OVERLOAD`].
+const MAX_REPLAY_RATIO: f64 = 15.0;
+
+/// A large run with many candidate remedies: an overload and a crash.
+const OVERLOAD: &str = "model 5.5
+topic t FIFO 4 queues
+group g reads t fifo, handles in 100ms
+producer p
+consumer c1 in g grpc push
+consumer c2 in g grpc push
+at 3s p sends 100000 messages over 50 groups, 200 a second
+at 20s c1 crashes
+run until 620s
+";
 
 /// Each command with the arguments after the file.
 const COMMANDS: [(&str, &[&str]); 4] = [
@@ -81,12 +95,32 @@ pub fn scaling() -> Result {
             missed.extend(misses(case, &rows).iter().map(|miss| format!("{stack} {case}: {miss}")));
         }
     }
+    missed.extend(measure_replays(&program, &dir)?);
     missed.extend(super::directions::measure_all(&program, &dir)?);
     missed.extend(super::project::measure_import(&program, &dir)?);
     match missed.is_empty() {
         true => Ok(()),
         false => Err(Error(format!("scaling targets missed:\n{}", missed.join("\n")))),
     }
+}
+
+/// Compares `diagnose` with `summary` on [`OVERLOAD`], and describes a missed target.
+fn measure_replays(program: &Path, dir: &Path) -> Result<Option<String>> {
+    let file = dir.join("overload.scn");
+    fs::write(&file, OVERLOAD)?;
+    let summary = measure(program, "summary", &file, &[], 1)?;
+    let diagnose = measure(program, "diagnose", &file, &[], 1)?;
+
+    let ratio = diagnose.user_seconds / summary.user_seconds;
+    println!(
+        "{:<26}{}{}{ratio:>8.1}",
+        "overload: summary, diagnose",
+        cell(summary),
+        cell(diagnose)
+    );
+    Ok((ratio > MAX_REPLAY_RATIO).then(|| {
+        format!("overload: diagnose costs {ratio:.1} times summary, above {MAX_REPLAY_RATIO}")
+    }))
 }
 
 fn scenario((producer, consumer): (&str, &str), case: &str, messages: u32) -> String {
