@@ -67,10 +67,20 @@ fn a_reset_during_an_outage_is_one_finding_beside_that_of_the_outage() {
 }
 
 #[test]
-fn a_skipped_poison_message_is_not_brought_back() {
-    let (diagnosis, report) = diagnosed(
-        "topic t 1 queue\ngroup g reads t orderly\nproducer p selects by hash\nconsumer c in g\n\
-         at 1s A1 fails always\nat 3s p sends A1 A2\nat 30s reset g to latest\nrun until 2m\n",
-    );
+fn a_skipped_poison_message_is_not_brought_back_before_its_repair() {
+    let skipping = |messages: &str| {
+        format!(
+            "topic t 1 queue\ngroup g reads t orderly\nproducer p selects by hash\nconsumer c in g\n\
+             at 1s A1 fails always\nat 3s p sends {messages}\nat 30s reset g to latest\nrun until 2m\n"
+        )
+    };
+
+    let (diagnosis, report) = diagnosed(&skipping("A1"));
     assert_eq!(kinds(&diagnosis.issues[0]), [CheckResetTarget], "{report}");
+
+    let answer = answer(&skipping("A1 A2"));
+    assert!(
+        answer.contains("resetOffsetByTime") && answer.contains("Remove the cause first"),
+        "{answer}"
+    );
 }

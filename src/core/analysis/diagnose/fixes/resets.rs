@@ -6,7 +6,8 @@ use lockstep_sim::protocol::command::{Command, ResetTarget};
 use super::{Candidate, Scope};
 use crate::counterfactual::{Change, AFTERMATH_MS};
 use crate::diagnose::RemedyKind as Kind;
-use crate::measure::{is_destroyed, Detail, Occurrence};
+use crate::measure::{is_destroyed, Call, Detail, Occurrence};
+use crate::status::calls::succeeds_at;
 use crate::status::{config_history, Reason, SkippedBy};
 
 impl Scope<'_> {
@@ -29,6 +30,14 @@ impl Scope<'_> {
         Some((stored_ms - 1) / 1_000 * 1_000)
     }
 
+    /// Whether a message failed before it was skipped, and the listener has not been repaired since.
+    fn would_fail_again(&self, one: &Occurrence) -> bool {
+        let has_failed =
+            self.observer.history(one.msg, one.group).calls.iter().any(Call::has_failed);
+        has_failed
+            && one.group.is_some_and(|group| succeeds_at(self.run, one.msg, group, 0).is_none())
+    }
+
     /// Whether the members of a group still subscribe differently, and would skip messages again.
     pub(super) fn subscriptions_differ(&self) -> bool {
         self.groups.iter().any(|group| config_history::differ_now(self.run, *group))
@@ -36,8 +45,10 @@ impl Scope<'_> {
 
     /// Returns the reset that recovers the issue's skipped messages, and those of other issues too.
     pub(super) fn recovering_reset(&self) -> Option<Candidate> {
-        let skipped = self.occurrences.iter().filter_map(|one| self.reset_time_ms(one)).count();
-        if skipped == 0 {
+        let skipped = self.occurrences.iter().filter(|one| self.reset_time_ms(one).is_some());
+        let (failing, good): (Vec<&Occurrence>, Vec<&Occurrence>) =
+            skipped.partition(|one| self.would_fail_again(one));
+        if good.is_empty() {
             return None;
         }
 
@@ -55,8 +66,8 @@ impl Scope<'_> {
         let candidate = Kind::ResetOffset.with([(at_ms, Some(change))]);
 
         // A replay shows neither a reset after another change, nor more work than its aftermath holds.
-        let work_ms = self.usual_call_ms().saturating_mul(skipped as Ms);
-        if self.subscriptions_differ() || work_ms > AFTERMATH_MS {
+        let work_ms = self.usual_call_ms().saturating_mul(good.len() as Ms);
+        if self.subscriptions_differ() || !failing.is_empty() || work_ms > AFTERMATH_MS {
             return Some(candidate.without_replay());
         }
         Some(candidate)

@@ -10,8 +10,7 @@ pub(super) enum Rejection {
     SameExample,
     /// The backlog drains only because the load ends, or now counts as a stall.
     BacklogRemains,
-    /// A higher retry limit only moves dead letters beyond the end of the run, or a reset brings back
-    /// messages that only fail again.
+    /// A higher retry limit only moves dead letters beyond the end of the run.
     OnlyPostpones,
     TooLittleEffect,
 }
@@ -39,9 +38,6 @@ impl Outcome {
             Some(RemedyKind::RetryLimit) if self.postpones_dead_letters(after) => {
                 Err(Rejection::OnlyPostpones)
             }
-            Some(RemedyKind::ResetOffset) if self.brings_back_failures(key, after) => {
-                Err(Rejection::OnlyPostpones)
-            }
             // Smaller message groups are for the other groups' sake, whatever the capacity.
             Some(kind)
                 if kind != RemedyKind::FinerMessageGroups && self.keeps_backlog(key, after) =>
@@ -58,11 +54,6 @@ impl Outcome {
         has(SymptomKind::GrowingLag)
             && !has(SymptomKind::Duplicated)
             && !after.is_improved(&self.effect(SymptomKind::GrowingLag, after))
-    }
-
-    fn brings_back_failures(&self, key: Key, after: &Self) -> bool {
-        let has_symptoms = self.issue(key).is_some_and(|weights| !weights.is_empty());
-        has_symptoms && !after.delivers_more_than(self) && after.keeps_failing()
     }
 
     fn postpones_dead_letters(&self, after: &Self) -> bool {
