@@ -1,41 +1,47 @@
 //! The offset resets that bring skipped messages back.
 
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, Ms};
 use lockstep_sim::protocol::command::{Command, ResetTarget};
 
 use super::{Candidate, Scope};
 use crate::counterfactual::{Change, AFTERMATH_MS};
-use crate::diagnose::RemedyKind as Kind;
+use crate::diagnose::{RemedyKind as Kind, SymptomKind};
 use crate::measure::{is_destroyed, Call, Detail, Occurrence};
 use crate::status::calls::succeeds_at;
 use crate::status::{config_history, Reason, SkippedBy};
 
 impl Scope<'_> {
-    /// Returns the time to which a reset must go back for a skipped message that is still stored.
-    fn reset_time_ms(&self, one: &Occurrence) -> Option<Ms> {
-        let Detail::Unprocessed(Reason::Passed { by }) = one.detail else { return None };
-        let history = self.observer.history(one.msg, one.group);
-        let (stored, queue, offset) = history.first_copy()?;
-        let stored_ms = self.observer.at_ms(stored);
+    /// Whether an occurrence is a skipped message of the issue's topic and consumer groups.
+    fn is_skipped(&self, one: &Occurrence) -> bool {
+        matches!(one.detail, Detail::Unprocessed(Reason::Passed { .. }))
+            && Some(self.run.world.shared.message(one.msg).topic) == self.topic
+            && one.group.is_some_and(|group| self.groups.contains(&group))
+            && one.from_ms <= self.now_ms
+    }
 
-        let is_own = Some(queue.topic) == self.topic && self.groups.contains(&one.group?);
-        if !is_own || stored_ms > self.now_ms || history.find(is_destroyed).is_some() {
-            return None;
-        }
-        if by == SkippedBy::Start && offset == 0 {
+    /// Returns the time to which a reset must go back for a skipped message, if it is still stored.
+    fn reset_time_ms(&self, one: &Occurrence) -> Option<Ms> {
+        let history = self.observer.history(one.msg, one.group);
+        let (_, _, offset) =
+            history.first_copy().filter(|_| history.find(is_destroyed).is_none())?;
+        let is_before_start =
+            matches!(one.detail, Detail::Unprocessed(Reason::Passed { by: SkippedBy::Start }));
+        if is_before_start && offset == 0 {
             return Some(0);
         }
 
         // The search for a time can end at any message of that millisecond, so go to the second before.
-        Some((stored_ms - 1) / 1_000 * 1_000)
+        Some((one.from_ms - 1) / 1_000 * 1_000)
     }
 
     /// Whether a message failed before it was skipped, and the listener has not been repaired since.
     fn would_fail_again(&self, one: &Occurrence) -> bool {
+        // Only a message that was delivered counts as lost.
+        let Some(group) = one.group.filter(|_| one.kind == SymptomKind::Lost) else { return false };
         let has_failed =
             self.observer.history(one.msg, one.group).calls.iter().any(Call::has_failed);
-        has_failed
-            && one.group.is_some_and(|group| succeeds_at(self.run, one.msg, group, 0).is_none())
+        has_failed && succeeds_at(self.run, one.msg, group, 0).is_none()
     }
 
     /// Whether the members of a group still subscribe differently, and would skip messages again.
@@ -45,14 +51,16 @@ impl Scope<'_> {
 
     /// Returns the reset that recovers the issue's skipped messages, and those of other issues too.
     pub(super) fn recovering_reset(&self) -> Option<Candidate> {
-        let skipped = self.occurrences.iter().filter(|one| self.reset_time_ms(one).is_some());
+        let skipped = self.occurrences.iter().filter(|one| self.is_skipped(one));
         let (failing, good): (Vec<&Occurrence>, Vec<&Occurrence>) =
             skipped.partition(|one| self.would_fail_again(one));
-        if good.is_empty() {
-            return None;
-        }
+        good.iter().find_map(|one| self.reset_time_ms(one))?;
 
-        let at_ms = self.run_occurrences.iter().filter_map(|one| self.reset_time_ms(one)).min()?;
+        let mut all =
+            Vec::from_iter(self.run_occurrences.iter().filter(|one| self.is_skipped(one)));
+        all.order_by_key(|one| (one.from_ms, one.msg));
+        let at_ms = all.into_iter().find_map(|one| self.reset_time_ms(one))?;
+
         let topic = self.topic_name()?;
         let reset = |group: &GroupId| Command::ResetOffset {
             group: self.run.world.shared.group(*group).name.clone(),
