@@ -115,7 +115,7 @@ fn of_consumers(kind: Kind) -> Option<(Wording, Wording)> {
             ("Set the await duration of {group} to {time}.", "把 {group} 的 awaitDuration 设为 {time}。"),
             ("Idle consumers send more requests.", "空闲的消费者会发出更多请求。")),
         Kind::Acknowledge => (
-            ("Process received messages one at a time, and acknowledge each after its work is done.", "逐条处理收到的消息，处理完成后再确认。"),
+            ("Process received messages one at a time, and acknowledge each after its work is done. In an ordered group, stop the batch at its first failure.", "逐条处理收到的消息，处理完成后再确认。在顺序消费组中，遇到第一次失败就停止处理这一批。"),
             APPLICATION),
         _ => return None,
     })
