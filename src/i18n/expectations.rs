@@ -66,8 +66,8 @@ pub fn instead(
         }
         Instead::Offset(value) => texts.offset(&number(*value)),
         Instead::Violations(list) => {
-            let told = list.iter().filter_map(|index| broken.get(*index));
-            told.map(|each| violation(speaker, each)).collect::<Vec<_>>().join(" ")
+            let reported = list.iter().filter_map(|index| broken.get(*index));
+            reported.map(|each| violation(speaker, each)).collect::<Vec<_>>().join(" ")
         }
         Instead::MessageGroup(true) => texts.grouped().to_owned(),
         Instead::MessageGroup(false) => texts.ungrouped().to_owned(),

@@ -42,7 +42,7 @@ pub enum Shape {
 pub struct Term {
     /// English and Chinese spellings, the display name first. English plurals need no entry.
     forms: (&'static [&'static str], &'static [&'static str]),
-    told: (&'static str, &'static str),
+    definition: (&'static str, &'static str),
     /// Chapter and number of the lesson that teaches it.
     pub lesson: (usize, usize),
     /// The message state that it names, if any.
@@ -62,7 +62,7 @@ impl Term {
 
     /// Returns the one-sentence definition.
     pub fn told(&self, locale: Locale) -> &'static str {
-        locale.pick(self.told.0, self.told.1)
+        locale.pick(self.definition.0, self.definition.1)
     }
 
     fn forms(&self, locale: Locale) -> &'static [&'static str] {
@@ -142,11 +142,11 @@ fn longest(locale: Locale, text: &str) -> Option<(&'static Term, usize)> {
 }
 
 macro_rules! terms {
-    ($(($chapter:literal . $number:literal $($shape:ident)?) $en:expr, $zh:expr; $told_en:literal, $told_zh:literal;)*) => {
+    ($(($chapter:literal . $number:literal $($shape:ident)?) $en:expr, $zh:expr; $definition_en:literal, $definition_zh:literal;)*) => {
         /// All terms, in the order in which the lessons introduce them.
         pub static TERMS: &[Term] = &[$(Term {
             forms: (&$en, &$zh),
-            told: ($told_en, $told_zh),
+            definition: ($definition_en, $definition_zh),
             lesson: ($chapter, $number),
             shape: shape!($($shape)?),
         }),*];

@@ -18,7 +18,7 @@ use crate::support;
 const LESSONS: &str = "www/lessons";
 
 fn program(name: &str, text: &str) -> Program {
-    support::program(name, text).unwrap_or_else(|told| panic!("{}", told.join("\n")))
+    support::program(name, text).unwrap_or_else(|reported| panic!("{}", reported.join("\n")))
 }
 
 fn each(test: impl FnMut(&str, &str) -> Vec<String>) {

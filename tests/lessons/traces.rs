@@ -54,7 +54,7 @@ fn root(path: &str) -> PathBuf {
     PathBuf::from(env!("LOCKSTEP_ROOT")).join(path)
 }
 
-fn told(record: &FactRecord) -> bool {
+fn reported(record: &FactRecord) -> bool {
     if let Fact::LockGranted { how, .. } = record.fact {
         return format!("{how:?}") != "Renewed";
     }
@@ -75,7 +75,7 @@ fn trace(session: &Session) -> String {
     for record in session.facts() {
         let text = describe_fact(&record.fact, world);
         writeln!(whole, "{} {} {text}", record.at_ms, record.event).unwrap();
-        if told(record) {
+        if reported(record) {
             lines.push(format!("{:>9} {text}", record.at_ms));
         }
     }

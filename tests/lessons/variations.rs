@@ -84,14 +84,14 @@ fn text(lesson: &str) -> String {
 fn program(change: &Change) -> Result<Program, String> {
     let text = change.apply(&text(&change.lesson))?;
     load(&text).map_err(|problems| {
-        let told: Vec<String> = problems
+        let reported: Vec<String> = problems
             .iter()
             .map(|p| {
                 let line = text.lines().nth(p.span.line as usize - 1).unwrap_or_default();
                 format!("{}: {p} In: {line}", change.name())
             })
             .collect();
-        told.join("\n")
+        reported.join("\n")
     })
 }
 

@@ -123,8 +123,8 @@ fn played(plan: &Plan) -> Result<Run<'_>, String> {
         dead_on_receive: BTreeSet::new(),
         pops: BTreeMap::new(),
     };
-    let told = run.play().and_then(|()| run.at_rest());
-    told.map_err(|why| {
+    let reported = run.play().and_then(|()| run.at_rest());
+    reported.map_err(|why| {
         format!("at {} ms, event {}: {why}", run.world.now_ms(), run.world.event())
     })?;
     Ok(run)
@@ -316,7 +316,7 @@ impl Run<'_> {
             (-1, _) => model.retry_max_times as u32,
             (limit, _) => limit as u32,
         };
-        let told = fate(failing, limit);
+        let reported = fate(failing, limit);
         let dead = self.shadow.dead.contains(&(group, msg));
         let done = self.shadow.finished.contains(&(group, msg));
         // Up to 5.1.0 an exhausted ordered message goes to the retry topic.
@@ -331,12 +331,12 @@ impl Run<'_> {
         // In 4.x a send-back that falls back to a normal send is dead-lettered one attempt early.
         let early = team.stack == Stack::Concurrent && model.version < Version(5, 0, 0);
         let early = early && failing == limit && self.is_lossy();
-        let wrong = match told {
+        let wrong = match reported {
             Fate::Acknowledged => dead && !early && !self.dead_on_receive.contains(&msg),
             Fate::Dead => !dead && done && !again && !self.is_lossy(),
         };
         match wrong {
-            true => Err(format!("{msg:?} was to be {told:?} in {group:?}")),
+            true => Err(format!("{msg:?} was to be {reported:?} in {group:?}")),
             false => Ok(()),
         }
     }

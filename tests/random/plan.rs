@@ -304,7 +304,7 @@ fn fault() -> impl Strategy<Value = (Ms, Fault)> {
     (1_000..FAULTS_END_MS, what)
 }
 
-fn hands() -> impl Strategy<Value = Vec<(Ms, Fault)>> {
+fn manual_actions() -> impl Strategy<Value = Vec<(Ms, Fault)>> {
     let one = (1_000..FAULTS_END_MS, 0..2usize, 0..3usize, hand());
     prop::collection::vec(one.prop_map(|(at, t, c, hand)| (at, Fault::Hand(t, c, hand))), 10..60)
 }
@@ -327,11 +327,11 @@ pub fn plan(stacks: &'static [Stack]) -> impl Strategy<Value = Plan> {
         let sends = prop::collection::vec(send(), 1..20);
         let failures = prop::collection::vec((0..SERIES.len(), 1..8u32, 1..6u32), 0..4);
         let faults = prop::collection::vec(fault(), 0..13);
-        (any::<u64>(), shape, teams, sends, (failures, faults, hands())).prop_map(
-            move |(seed, shape, teams, mut sends, (failures, mut faults, hands))| {
+        (any::<u64>(), shape, teams, sends, (failures, faults, manual_actions())).prop_map(
+            move |(seed, shape, teams, mut sends, (failures, mut faults, manual_actions))| {
                 let by_hand = |team: &Team| team.stack == Stack::SimpleByHand;
                 if teams.iter().any(by_hand) {
-                    faults.extend(hands);
+                    faults.extend(manual_actions);
                 }
                 sends.sort_by_key(|send| send.at_ms);
                 Plan {

@@ -37,7 +37,7 @@ crate::catalogue! {
 
 crate::catalogue! {
     /// Root causes of order violations.
-    GuiltText;
+    RootCauseText;
     plain {
     }
     with {
@@ -171,9 +171,9 @@ impl Speaker<'_> {
     }
 
     /// Describes the root cause of a violation.
-    pub fn guilt(&self, guilt: &RootCause) -> String {
-        let text = GuiltText(self.locale);
-        match *guilt {
+    pub fn guilt(&self, root_cause: &RootCause) -> String {
+        let text = RootCauseText(self.locale);
+        match *root_cause {
             RootCause::RoundRobin { producer } => text.round_robin(self.producer(producer)),
             RootCause::ManyInRequest { producer } => text.many(self.producer(producer)),
             RootCause::QueuesChanged { topic } => text.queues_changed(self.topic(topic)),
@@ -214,8 +214,8 @@ impl Speaker<'_> {
             Problem::CommittedLate { msg: m } => text.committed_late(&msg(m)),
             Problem::SentLate { msg: m } => text.sent_late(&msg(m)),
             Problem::Delays { series } => text.delays(self.series(series)),
-            Problem::Broken { ref guilt, series } => {
-                text.broken(self.series(series), &self.guilt(guilt))
+            Problem::Broken { guilt: ref root_cause, series } => {
+                text.broken(self.series(series), &self.guilt(root_cause))
             }
             Problem::TwoOwners { from, by } => {
                 text.two_owners(self.client(by), &self.earlier_client(from, by))

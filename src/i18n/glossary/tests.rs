@@ -75,9 +75,9 @@ fn each_term_has_a_name_of_its_own_and_one_sentence() {
         forms.dedup();
         assert_eq!(forms.len(), count);
         for term in TERMS {
-            let told = term.told(locale);
+            let definition = term.told(locale);
             let end = locale.pick(". ", "。");
-            assert_eq!(format!("{told} ").matches(end).count(), 1, "{told}");
+            assert_eq!(format!("{definition} ").matches(end).count(), 1, "{definition}");
             // Every spelling resolves to its own term.
             for form in term.forms(locale) {
                 assert_eq!(pieces(locale, form), [Piece::Term(form, term)], "{form}");

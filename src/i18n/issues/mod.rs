@@ -178,7 +178,9 @@ impl Speaker<'_> {
 
         match problem {
             // The heading counts the messages, so one message group adds nothing.
-            Problem::Broken { guilt, .. } if issue.example.is_some() => return self.guilt(&guilt),
+            Problem::Broken { guilt: root_cause, .. } if issue.example.is_some() => {
+                return self.guilt(&root_cause)
+            }
             // The retry limit was never reached.
             Problem::Poison { msg, failures, .. } if issue.has_recovered() => {
                 return text.failed_for_a_while(&self.msg(msg), failures);

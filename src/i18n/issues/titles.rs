@@ -147,7 +147,9 @@ pub(super) fn title(issue: &Issue, locale: Locale) -> &'static str {
         cause_titles(locale).find(|(of, _)| *of == code).map_or("", |(_, title)| title)
     };
     let specific = match issue.cause {
-        Cause::Problem { problem: Problem::Broken { guilt, .. }, .. } => Some(of_root_cause(guilt)),
+        Cause::Problem { problem: Problem::Broken { guilt: root_cause, .. }, .. } => {
+            Some(of_root_cause(root_cause))
+        }
         Cause::Problem { problem: Problem::DeadOwner { member: true, .. }, .. } => {
             return of_code("member-not-removed")
         }

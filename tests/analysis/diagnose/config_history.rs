@@ -137,8 +137,8 @@ run until 90s
 ";
     let later = "at 40s billing autocommit on\nat 45s p1 sends A6\n";
     let again = repaired(text, &format!("at 20s c1 stops\nat 25s c1 starts\n{later}"));
-    let stood = repaired(text, later);
-    for (text, wanted) in [(again, true), (stood, false)] {
+    let running = repaired(text, later);
+    for (text, wanted) in [(again, true), (running, false)] {
         let found = find(
             &text,
             |f| matches!(f.problem, Problem::Uncommitted { again, .. } if again == wanted),

@@ -24,22 +24,22 @@ run until 20s
 ";
 
 /// The root cause of the order violation, and whether a fix preserves the order.
-fn guilt(text: &str) -> RootCause {
+fn root_cause(text: &str) -> RootCause {
     let predicate =
         |p: &Problem| matches!(p, Problem::Broken { .. } | Problem::SeveralProducers { .. });
     let found = findings(text).into_iter().filter(|f| predicate(&f.problem));
-    let mut guilty = found.filter_map(|f| match f.problem {
-        Problem::Broken { guilt, .. } => Some(guilt),
+    let mut root_causes = found.filter_map(|f| match f.problem {
+        Problem::Broken { guilt: root_cause, .. } => Some(root_cause),
         _ => None,
     });
-    guilty.next().unwrap_or_else(|| panic!("{text}{:?}", findings(text)))
+    root_causes.next().unwrap_or_else(|| panic!("{text}{:?}", findings(text)))
 }
 
 #[test]
 fn broker_added_before_the_first_send_is_not_a_cause() {
     let conf = TWO.replace("producer p1", "order-conf of orders is broker:4;b2:4\nproducer p1");
     for text in [TWO, &conf, &TWO.replace("add broker b2\n", "")] {
-        assert!(matches!(guilt(text), RootCause::DifferentChoice { .. }), "{text}");
+        assert!(matches!(root_cause(text), RootCause::DifferentChoice { .. }), "{text}");
     }
     let found = find(TWO, |f| {
         matches!(f.problem, Problem::Broken { guilt: RootCause::DifferentChoice { .. }, .. })

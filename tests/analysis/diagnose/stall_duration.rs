@@ -31,11 +31,10 @@ fn dead_owner(finding: &Finding) -> Option<Ms> {
 fn no_lease_wait_without_a_running_consumer() {
     let again = DEAD.replace("run until", "at 200s c1 starts\nrun until");
     let silent = again.replace("c1 crashes", "c1 vanishes");
-    let stood = "at 11s c2 hangs\nat 200s c2 resumes\nrun until";
-    let stood =
-        DEAD.replace("run until", stood).replace("at 10s", "consumer c2 in billing\nat 10s");
-    let stood = stood.replace("topic orders FIFO 1 queue", "topic orders FIFO 2 queues");
-    for text in [&again, &silent, &stood] {
+    let hung = "at 11s c2 hangs\nat 200s c2 resumes\nrun until";
+    let hung = DEAD.replace("run until", hung).replace("at 10s", "consumer c2 in billing\nat 10s");
+    let hung = hung.replace("topic orders FIFO 1 queue", "topic orders FIFO 2 queues");
+    for text in [&again, &silent, &hung] {
         let reported = findings(text).iter().find_map(dead_owner);
         assert_eq!(reported, None, "{text}");
     }

@@ -116,10 +116,10 @@ fn queue_returning_during_its_call_reports_the_return_time() {
         );
         for (thing, at_ms) in [("A3", 20_000), ("A2", 100_000), ("q1", 100_000)] {
             let one = at(&text, at_ms, thing);
-            let Some(Reason::Returned { at_ms: told_ms, .. }) = one.1.headline.reason() else {
+            let Some(Reason::Returned { at_ms: reported_ms, .. }) = one.1.headline.reason() else {
                 panic!("{thing}: {:?}", one.1.headline)
             };
-            assert_eq!(told_ms, gone_ms, "{thing}");
+            assert_eq!(reported_ms, gone_ms, "{thing}");
             assert_eq!(one.1.rule, Rule::PullIdle, "{thing}");
             let member = |c: &Command| match c {
                 Command::StartConsumer { name, .. } | Command::StopConsumer { name, .. } => {

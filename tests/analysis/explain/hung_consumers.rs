@@ -85,35 +85,38 @@ fn client(session: &Session, name: &str) -> lockstep_sim::base::ids::ClientId {
 #[test]
 fn message_delivered_to_a_hung_consumer_waits_for_it_not_for_a_retry() {
     for label in ["A1", "A2"] {
-        let told = at(HANGS, 20_000, label);
-        let longer = match told.1.headline.reason() {
+        let reported = at(HANGS, 20_000, label);
+        let longer = match reported.1.headline.reason() {
             Some(Reason::Invisible { longer, .. } | Reason::BehindInvisible { longer, .. }) => {
                 longer
             }
             other => panic!("{label}: {other:?}"),
         };
-        assert_eq!(longer, Longer::Standing { client: client(&told.0, "c1") }, "{label}");
-        let hangs = told.1.causes.iter().any(|cause| {
-            let fact = told.0.facts()[cause.fact as usize].fact;
+        assert_eq!(longer, Longer::Standing { client: client(&reported.0, "c1") }, "{label}");
+        let hangs = reported.1.causes.iter().any(|cause| {
+            let fact = reported.0.facts()[cause.fact as usize].fact;
             matches!(fact, Fact::ConsumerStopped { how: StopKind::Hang, .. })
         });
-        assert!(hangs, "{label}: {:?}", told.1.causes);
-        assert!(now(&offered(&told), |c| matches!(c, Command::ResumeConsumer { .. })), "{label}");
+        assert!(hangs, "{label}: {:?}", reported.1.causes);
+        assert!(
+            now(&offered(&reported), |c| matches!(c, Command::ResumeConsumer { .. })),
+            "{label}"
+        );
     }
 }
 
 #[test]
 fn interrupted_receive_is_retried_when_the_partition_heals() {
     for label in ["A1", "A2"] {
-        let told = at(&cut(), 20_000, label);
-        let longer = match told.1.headline.reason() {
+        let reported = at(&cut(), 20_000, label);
+        let longer = match reported.1.headline.reason() {
             Some(Reason::Invisible { longer, .. } | Reason::BehindInvisible { longer, .. }) => {
                 longer
             }
             other => panic!("{label}: {other:?}"),
         };
-        assert_eq!(longer, Longer::Repeatable { client: client(&told.0, "c1") }, "{label}");
-        assert!(now(&offered(&told), |c| matches!(c, Command::Heal { .. })), "{label}");
+        assert_eq!(longer, Longer::Repeatable { client: client(&reported.0, "c1") }, "{label}");
+        assert!(now(&offered(&reported), |c| matches!(c, Command::Heal { .. })), "{label}");
     }
 }
 
@@ -127,13 +130,13 @@ fn receive_of_an_ended_consumer_is_not_retried() {
 #[test]
 fn healing_the_partition_releases_the_message_being_handled() {
     let text = cut().replace("at 8s p1", "at 4500ms p1");
-    let told = at(&text, 20_000, "A1");
+    let reported = at(&text, 20_000, "A1");
     assert!(
-        matches!(told.1.headline.reason(), Some(Reason::Acting { .. })),
+        matches!(reported.1.headline.reason(), Some(Reason::Acting { .. })),
         "{:?}",
-        told.1.headline
+        reported.1.headline
     );
-    assert!(now(&offered(&told), |c| matches!(c, Command::Heal { .. })));
+    assert!(now(&offered(&reported), |c| matches!(c, Command::Heal { .. })));
 }
 
 #[test]
@@ -147,9 +150,9 @@ fn partitioned_consumer_reports_its_own_reason() {
     // c2 waits for the message delivered to c1 and is not affected by the partition.
     let other = of(20_000, "c2");
     assert!(!matches!(other, Some(Reason::CutOff { .. })), "{other:?}");
-    let told = at(&two, 20_000, "c1");
-    assert_eq!(told.1.rule, Rule::GrpcNetwork);
-    assert!(now(&offered(&told), |c| matches!(c, Command::Heal { .. })));
+    let reported = at(&two, 20_000, "c1");
+    assert_eq!(reported.1.rule, Rule::GrpcNetwork);
+    assert!(now(&offered(&reported), |c| matches!(c, Command::Heal { .. })));
 }
 
 #[test]
@@ -201,7 +204,7 @@ fn messages_of_a_hung_consumer_are_done_after_a_takeover() {
     for text in [TAKEN_OVER, &concurrent, &grpc] {
         assert!(matches!(reason_at(text, 30_000, "A5"), Reason::Hangs { .. }), "{text}");
         assert_eq!(reason_at(text, 200_000, "A5"), Reason::Done, "{text}");
-        let told = |f: &Finding| matches!(f.problem, Problem::Stands { .. });
-        assert!(!findings(text).iter().any(told), "{text}");
+        let reported = |f: &Finding| matches!(f.problem, Problem::Stands { .. });
+        assert!(!findings(text).iter().any(reported), "{text}");
     }
 }

@@ -107,12 +107,12 @@ fn undecided_transaction_suggests_a_commit_or_a_check_response() {
     for (at_ms, given_up) in [(100_000, false), (700_000, true)] {
         let one = at(&open, at_ms, "A1");
         let reason = one.1.headline.reason().unwrap();
-        let told = match reason {
+        let reported = match reason {
             Reason::HalfOpen { .. } => !given_up,
-            Reason::NeverVisible { given_up: told, .. } => given_up == told,
+            Reason::NeverVisible { given_up: reported, .. } => given_up == reported,
             _ => false,
         };
-        assert!(told && undone(reason).is_none(), "{reason:?}");
+        assert!(reported && undone(reason).is_none(), "{reason:?}");
         let scripts = scripts(&offered(&one));
         assert!(scripts.iter().any(|s| s.decision == Decision::Commit), "{scripts:?}");
         assert!(scripts.iter().any(|s| s.checks == [Decision::Commit]), "{scripts:?}");

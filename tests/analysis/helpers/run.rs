@@ -185,7 +185,7 @@ run      until 60s
 /// The problem's variant name; for an order violation, that of its root cause.
 pub fn word(problem: &Problem) -> String {
     let debug = match problem {
-        Problem::Broken { guilt, .. } => format!("{guilt:?}"),
+        Problem::Broken { guilt: root_cause, .. } => format!("{root_cause:?}"),
         other => format!("{other:?}"),
     };
     debug.split([' ', '{']).next().unwrap().to_owned()

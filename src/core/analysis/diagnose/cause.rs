@@ -387,7 +387,9 @@ impl Key {
             Problem::Broken { guilt: RootCause::CameBack { group }, .. } => {
                 return Self::Order(discriminant(&RootCause::UnorderedGroup { group }))
             }
-            Problem::Broken { guilt, .. } => return Self::Order(discriminant(&guilt)),
+            Problem::Broken { guilt: root_cause, .. } => {
+                return Self::Order(discriminant(&root_cause))
+            }
             Problem::Held { by, .. } => return Self::Held(discriminant(&by)),
             Problem::Stands { reason, .. } => return Self::of_status(&reason),
             Problem::TypeMismatch { topic, producer } => {

@@ -51,7 +51,7 @@ fn unfinished(
 /// Returns the first unfinished message of a queue that is not held by another gRPC consumer, with
 /// the reason from this consumer's point of view.
 fn head_for(run: &Run<'_>, client: &GrpcClient, queue: MessageQueue) -> Option<(MsgId, Reason)> {
-    let not_of_another = |reason: &Reason| reason.in_hands_of().is_none_or(|of| of == client.id);
+    let not_of_another = |reason: &Reason| reason.at_consumer().is_none_or(|of| of == client.id);
     let (msg, offset, reason) = unfinished(run, queue, client.group, not_of_another)?;
     if let Some(own) = grpc::unreachable(run.world, client, queue.broker) {
         return Some((msg, own));

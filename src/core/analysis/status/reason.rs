@@ -229,7 +229,7 @@ impl Reason {
 
     /// Returns the gRPC consumer that holds the message or that its delivery was meant for. No
     /// other consumer can get it.
-    pub(crate) fn in_hands_of(&self) -> Option<ClientId> {
+    pub(crate) fn at_consumer(&self) -> Option<ClientId> {
         match *self {
             Self::Handled { client, .. }
             | Self::TooLong { client, .. }

@@ -12,7 +12,7 @@ use lockstep_sim::protocol::pop_packet::GrpcCode;
 use super::{ownership, Bound, Doing, Reason, Refusing, Rule, Run, SkippedBy};
 
 /// Returns `pushed` for a gRPC push consumer, or the loop rule for a `SimpleConsumer`.
-fn in_hands_of(run: &Run<'_>, client: ClientId, pushed: Rule) -> Rule {
+fn at_consumer(run: &Run<'_>, client: ClientId, pushed: Rule) -> Rule {
     let process = run.world.clients.get(client.index()).and_then(Process::grpc);
     match process.map(|client| client.kind) {
         Some(GrpcKind::Simple(_)) => Rule::SimpleLoop,
@@ -23,7 +23,7 @@ fn in_hands_of(run: &Run<'_>, client: ClientId, pushed: Rule) -> Rule {
 /// Returns the thread pool rule for a consumer group's client type.
 pub(crate) fn threads_of(run: &Run<'_>, group: GroupId, client: Option<ClientId>) -> Rule {
     match ownership::is_grpc(run.world, group) {
-        true => client.map_or(Rule::GrpcThreads, |of| in_hands_of(run, of, Rule::GrpcThreads)),
+        true => client.map_or(Rule::GrpcThreads, |of| at_consumer(run, of, Rule::GrpcThreads)),
         false if is_concurrent(run, group) => Rule::ConcurrentThreads,
         false => Rule::Threads,
     }
@@ -160,7 +160,7 @@ pub(crate) fn rule_of(run: &Run<'_>, reason: &Reason, group: Option<GroupId>) ->
         Reason::Suspended { .. } => suspend_rule(run),
         Reason::SendingBack { .. } => attempts_of_group(run, group),
         Reason::LocalRetry { .. } => Rule::SendBack,
-        Reason::Behind { client, .. } if pop => in_hands_of(run, *client, Rule::FifoLane),
+        Reason::Behind { client, .. } if pop => at_consumer(run, *client, Rule::FifoLane),
         Reason::Behind { doing, .. } => match doing {
             Doing::Suspended { .. } => suspend_rule(run),
             Doing::LockMissing { .. } => Rule::ClientLock,

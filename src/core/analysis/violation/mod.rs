@@ -55,15 +55,15 @@ pub(crate) fn explain_causes(run: &Run<'_>, violation: &Violation) -> Option<Vio
     let group = violation.group;
     match violation.broken {
         ViolationKind::Order { earlier, later, .. } => {
-            let (guilt, step) = find_root_cause(run, violation, group, earlier, later)?;
-            Some(explanation(run, violation, Some(earlier), later, guilt, step))
+            let (root_cause, step) = find_root_cause(run, violation, group, earlier, later)?;
+            Some(explanation(run, violation, Some(earlier), later, root_cause, step))
         }
         ViolationKind::TwoOwners { queue, first, second } => {
             let (call, msg) = second_call(run.facts, violation)?;
             let started = started(run, violation).unwrap_or(call);
             let added = added(run, second, queue, started);
-            let guilt = RootCause::TakenOver { from: first, by: second };
-            Some(explanation(run, violation, None, msg, guilt, added.unwrap_or(started)))
+            let root_cause = RootCause::TakenOver { from: first, by: second };
+            Some(explanation(run, violation, None, msg, root_cause, added.unwrap_or(started)))
         }
     }
 }
@@ -84,7 +84,7 @@ fn explanation(
     violation: &Violation,
     earlier: Option<MsgId>,
     later: MsgId,
-    guilt: RootCause,
+    root_cause: RootCause,
     step: u32,
 ) -> ViolationExplanation {
     let group = violation.group;
@@ -101,11 +101,11 @@ fn explanation(
         violation: *violation,
         earlier,
         later,
-        guilt,
+        guilt: root_cause,
         step,
-        rule: guilt.rule(),
+        rule: root_cause.rule(),
         earlier_causes: earlier.map(|msg| chain(&before, msg, group, step)).unwrap_or_default(),
-        later_causes: with_root(&before, later_chain, &guilt),
+        later_causes: with_root(&before, later_chain, &root_cause),
         would_keep: Vec::new(),
     }
 }
@@ -260,10 +260,10 @@ fn chain(run: &Run<'_>, msg: MsgId, group: GroupId, step: u32) -> Vec<Cause> {
 }
 
 /// Extends a chain with the command behind the root cause, if there is one.
-fn with_root(run: &Run<'_>, causes: Vec<Cause>, guilt: &RootCause) -> Vec<Cause> {
+fn with_root(run: &Run<'_>, causes: Vec<Cause>, root_cause: &RootCause) -> Vec<Cause> {
     let mut chain = Chain { run, facts: causes.iter().map(|cause| cause.fact).collect() };
     let names = &run.world.shared.names;
-    match *guilt {
+    match *root_cause {
         RootCause::QueuesChanged { topic } => {
             let of = &names.topics[topic.index()].name;
             chain.last_command(|c| matches!(c, Command::UpdateTopic { name, .. } if name == of));

@@ -154,9 +154,9 @@ fn blame(
         }
         (Guarantee::Attempts, ..) => (None, Rule::Attempts, None),
         (_, Some(group), Some(earlier)) => match overtaken(run, breach, group, earlier) {
-            Some((guilt, step)) => {
+            Some((root_cause, step)) => {
                 let series = run.world.shared.message(earlier).series;
-                (Some(Problem::Broken { guilt, series }), guilt.rule(), Some(step))
+                (Some(Problem::Broken { guilt: root_cause, series }), root_cause.rule(), Some(step))
             }
             None => (None, ordering_rule(run, group, [earlier, breach.msg]), None),
         },

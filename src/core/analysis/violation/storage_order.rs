@@ -18,9 +18,12 @@ pub(super) fn problem(run: &Run<'_>, earlier: MsgId, later: MsgId) -> (Option<Pr
         return (None, Rule::SendInTurn);
     };
     if first.1 != second.1 {
-        let guilt = scattered(run, (earlier, later), (first.0, second.0));
+        let root_cause = scattered(run, (earlier, later), (first.0, second.0));
         let series = run.world.shared.message(earlier).series;
-        return (guilt.map(|guilt| Problem::Broken { guilt, series }), Rule::Routing);
+        return (
+            root_cause.map(|root_cause| Problem::Broken { guilt: root_cause, series }),
+            Rule::Routing,
+        );
     }
     (inversion(run, earlier, later), Rule::SendInTurn)
 }

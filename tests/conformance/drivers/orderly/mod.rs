@@ -193,11 +193,11 @@ fn consequences(outcome: Listener, auto_commit: bool) -> Result<Vec<String>, Tro
     stage.store(0, 0, 0..2);
     let mut run = stage.run();
     run.until(60_000)?;
-    let told = |(at_ms, fact): &(Ms, Fact)| match fact {
+    let reported = |(at_ms, fact): &(Ms, Fact)| match fact {
         Fact::HandlingEnded { .. } => None,
         fact => Some(format!("{at_ms} {fact:?}")),
     };
-    Ok(run.facts.iter().filter_map(told).collect())
+    Ok(run.facts.iter().filter_map(reported).collect())
 }
 
 /// The status that null and an exception are treated as.

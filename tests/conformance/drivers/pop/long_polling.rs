@@ -134,9 +134,9 @@ fn notified(case: &Case) -> Outcome {
     let waits_ms = if restart { 1_050 } else { 1_005 };
     run.pop(waits_ms, |p| p.poll_ms = 20_000);
     run.until(30_000)?;
-    let told = woken(&run, |why| matches!(why, Wake::LockFree | Wake::Acked)).first().copied();
-    let Some(told_ms) = told else { return Err(Trouble::Wrong("never told".to_owned())) };
-    let after_ms = told_ms - 1_000;
+    let reported = woken(&run, |why| matches!(why, Wake::LockFree | Wake::Acked)).first().copied();
+    let Some(reported_ms) = reported else { return Err(Trouble::Wrong("never told".to_owned())) };
+    let after_ms = reported_ms - 1_000;
     let mut answer = Answer::new();
     let asked: Vec<String> = case.asked().map(str::to_owned).collect();
     for name in asked {
@@ -181,10 +181,11 @@ fn last_ack(case: &Case) -> Outcome {
             run.handle(acked, 0).ok_or_else(|| Trouble::Wrong("nothing popped".to_owned()))?;
         run.settle(ack_ms, handle, None);
         run.until(expiry_ms + 1_000)?;
-        let told = woken(&run, |why| matches!(why, Wake::Acked | Wake::LockFree)).first().copied();
-        by_ack |= told.is_some();
-        at_expiry |= told.is_none() && !woken(&run, |why| why == Wake::Expiry).is_empty();
-        all.push(told.or_else(|| woken(&run, |why| why == Wake::Expiry).first().copied()));
+        let reported =
+            woken(&run, |why| matches!(why, Wake::Acked | Wake::LockFree)).first().copied();
+        by_ack |= reported.is_some();
+        at_expiry |= reported.is_none() && !woken(&run, |why| why == Wake::Expiry).is_empty();
+        all.push(reported.or_else(|| woken(&run, |why| why == Wake::Expiry).first().copied()));
     }
     let mut answer =
         Answer::new().with("woken_by_ack", by_ack).with("waiter_runs_at_expiry", at_expiry);
@@ -259,7 +260,7 @@ fn hidden_longer(case: &Case) -> Outcome {
     }
     run.pop(pop_ms, |p| p.poll_ms = expiry_ms - pop_ms);
     run.until(expiry_ms + 1_000)?;
-    let told = woken(&run, |why| why == Wake::LockFree);
+    let reported = woken(&run, |why| why == Wake::LockFree);
     let served = run
         .facts
         .iter()
@@ -269,9 +270,9 @@ fn hidden_longer(case: &Case) -> Outcome {
         .map(|(at_ms, _)| *at_ms)
         .next();
     let mut answer = Answer::new()
-        .with("woken_ms", told.clone())
-        .with("woken_at", told.clone())
-        .with("still_blocked", told.first().is_some_and(|ms| Some(*ms) != served));
+        .with("woken_ms", reported.clone())
+        .with("woken_at", reported.clone())
+        .with("still_blocked", reported.first().is_some_and(|ms| Some(*ms) != served));
     for name in ["served_ms", "served_at", "waiter_served_ms", "waiter_runs_ms"] {
         answer.set(name, served);
     }

@@ -42,12 +42,12 @@ pub fn stops(case: &Case) -> Outcome {
     run.until(0)?;
     let owner = run.id(OWNER);
     // New tasks end with the call of `shutdown()`, whatever the listener does.
-    let told = run.client(owner).is_some_and(|client| client.status != Status::Running);
+    let reported = run.client(owner).is_some_and(|client| client.status != Status::Running);
     run.until(40_000)?;
-    observe(&run, told, running)
+    observe(&run, reported, running)
 }
 
-fn observe(run: &Run, told: bool, running: bool) -> Outcome {
+fn observe(run: &Run, reported: bool, running: bool) -> Outcome {
     let (owner, waiter, queue) = (run.id(OWNER), run.id(WAITER), run.queue(0));
     let unlocked = run.first(0, |fact| matches!(fact, Fact::LockReleased { client, queue: q, .. } if *client == owner && *q == queue));
     let left = run.first(0, |fact| matches!(fact, Fact::MemberLeft { client, reason: LeaveReason::Unregistered, .. } if *client == owner));
@@ -65,7 +65,7 @@ fn observe(run: &Run, told: bool, running: bool) -> Outcome {
         && left.is_some()
         && first.to_ms.is_some_and(|to_ms| left.is_some_and(|left| left >= to_ms));
     Ok(Answer::new()
-        .with("order", steps(run, told)?)
+        .with("order", steps(run, reported)?)
         .with("unlock_after_ms", unlocked)
         .with("unregister_after_ms", left)
         .with("waits_for_listener", waits)
@@ -76,11 +76,11 @@ fn observe(run: &Run, told: bool, running: bool) -> Outcome {
 }
 
 /// The steps of the stop in the order in which the run shows them.
-fn steps(run: &Run, told: bool) -> Result<Vec<&'static str>, Trouble> {
+fn steps(run: &Run, reported: bool) -> Result<Vec<&'static str>, Trouble> {
     use lockstep_sim::protocol::event::Packet;
     let (owner, waiter) = (run.id(OWNER), run.id(WAITER));
     let mut steps = Vec::new();
-    if told {
+    if reported {
         steps.push("interrupt listener");
     }
     let mut seen: Vec<(usize, &'static str)> = Vec::new();

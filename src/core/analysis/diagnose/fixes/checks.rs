@@ -30,9 +30,9 @@ impl Scope<'_> {
             without(self.run, is_incident).into_iter().collect()
         };
         let (problem, root_cause) = match cause {
-            Cause::Problem { problem: problem @ Problem::Broken { guilt, .. }, .. } => {
-                (Some(problem), Some(guilt))
-            }
+            Cause::Problem {
+                problem: problem @ Problem::Broken { guilt: root_cause, .. }, ..
+            } => (Some(problem), Some(root_cause)),
             _ => (cause.problem(), None),
         };
         match (cause, problem, root_cause) {

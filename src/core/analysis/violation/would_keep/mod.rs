@@ -20,21 +20,21 @@ use crate::status::{faults, Run};
 pub(super) fn keeps(
     run: &Run<'_>,
     violation: &Violation,
-    guilt: &RootCause,
+    root_cause: &RootCause,
 ) -> Vec<Counterfactual> {
     let ViolationKind::Order { series, .. } = violation.broken else { return Vec::new() };
     let effect = Effect::OrderKept { series, group: violation.group };
-    repairs(run, guilt, series)
+    repairs(run, root_cause, series)
         .into_iter()
         .map(|change| Counterfactual { change, effect })
         .collect()
 }
 
 /// Returns the changes that remove a root cause.
-fn repairs(run: &Run<'_>, guilt: &RootCause, series: MessageGroupId) -> Vec<Change> {
+fn repairs(run: &Run<'_>, root_cause: &RootCause, series: MessageGroupId) -> Vec<Change> {
     let names = &run.world.shared.names;
     let group_name = |group: GroupId| run.world.shared.group(group).name.clone();
-    match *guilt {
+    match *root_cause {
         RootCause::RoundRobin { .. } | RootCause::DifferentChoice { .. } => {
             let senders = senders(run, series);
             vec![instead(run, |c| match c {

@@ -110,7 +110,7 @@ impl Scope<'_> {
     fn for_topic_problem(&self, problem: Problem) -> Vec<Candidate> {
         let run = self.run;
         match problem {
-            Problem::Broken { guilt, .. } => self.for_root_cause(guilt),
+            Problem::Broken { guilt: root_cause, .. } => self.for_root_cause(root_cause),
             Problem::Lost { .. } => {
                 let deletes = |(_, fact): (u32, Fact)| {
                     matches!(
