@@ -3,8 +3,8 @@
 use lockstep::state::guide::Guide;
 use lockstep_sim::session::Session;
 
-const SOURCE: &str = "topic t 1 queue\ngroup g reads t concurrent\nproducer p1\nconsumer c1 in g\n\
-    at 1s p1 sends A1, delay level 5\n";
+const SOURCE: &str = "topic t 1 queue\ngroup g reads t concurrent\nproducer p1 selects by hash\n\
+    consumer c1 in g\nat 1s p1 sends A1, delay level 5\n";
 
 fn session() -> Session {
     let program = lockstep_scenario::load(SOURCE).expect("the scenario is valid");
