@@ -21,9 +21,10 @@ pub(super) struct LeftSlide {
     is_planned: bool,
 }
 
-/// Returns the page's link without its time, which may still change while the page reloads.
+/// Returns the page's link without its time or step, which may still change while the page reloads.
 fn address() -> String {
-    Link::written().split('&').filter(|part| !part.starts_with("t=")).collect()
+    let is_position = |part: &str| part.starts_with("t=") || part.starts_with("b=");
+    Link::written().split('&').filter(|part| !is_position(part)).collect()
 }
 
 /// Whether the page was reloaded, as opposed to opened by a link.

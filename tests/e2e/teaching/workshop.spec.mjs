@@ -115,6 +115,19 @@ test('a lesson outside the track survives a reload, and the track continues afte
   await atSlide(page, SLIDE.challenge);
 });
 
+test('a reload keeps the slide if the address changes from a step to a time meanwhile', async ({ page }) => {
+  await start(page);
+  await jump(page, SLIDE.challenge - 1);
+  await page.goto('./#s=07-2-ticket-45m&b=1');
+  await expect(shell(page)).toHaveAttribute('data-slide', 'step-1');
+  await expect(page).toHaveURL(/&t=\d+/);
+
+  // The reload has the earlier address, and the page that is being left has the later one.
+  await page.addInitScript(() => history.replaceState(null, '', location.hash.replace(/&t=\d+/, '&b=1')));
+  await page.reload();
+  await expect(shell(page)).toHaveAttribute('data-slide', 'step-1');
+});
+
 test('a link opens its slide, and Back and Forward lead out of and into a challenge', async ({ page }) => {
   await page.goto(`./#track=${TRACK}&slide=${SLIDE.challenge}`);
   await button(page, 'Show no address').click();
