@@ -15,6 +15,7 @@ use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::runtime::names::TopicUse;
 
+use super::crash_loops::CrashLoop;
 use super::waits::QueueStates;
 use super::Period;
 use crate::status::{ownership, Run};
@@ -157,6 +158,7 @@ pub(crate) struct Observer<'a> {
     /// By consumer: the periods in which all its threads were busy.
     pub(super) saturated: OnceCell<Vec<Vec<Period>>>,
     pub(super) queue_states: OnceCell<QueueStates>,
+    pub(super) crash_loops: OnceCell<Vec<CrashLoop>>,
     cache: RefCell<Cache>,
 }
 
@@ -169,6 +171,7 @@ impl<'a> Observer<'a> {
             faults: OnceCell::new(),
             saturated: OnceCell::new(),
             queue_states: OnceCell::new(),
+            crash_loops: OnceCell::new(),
             cache: RefCell::default(),
         }
     }

@@ -9,6 +9,7 @@ mod account;
 mod backlog;
 mod broadcasting;
 mod broker_lag;
+mod crash_loops;
 mod delays;
 mod history;
 mod idle_queues;

@@ -7,7 +7,6 @@ use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, PopFact, PopSetting, SimpleMode};
 use lockstep_sim::protocol::property::Property;
 
-use super::crash_loops::crash_loops;
 use super::{round_up, Candidate, Scope};
 use crate::counterfactual::edit::{instead, without};
 use crate::counterfactual::safety::min_invisible_ms;
@@ -71,13 +70,9 @@ impl Scope<'_> {
 
     /// Replaces kills with shutdowns. The failure of a host cannot be replaced, nor can a crash loop.
     pub(super) fn graceful_shutdown(&self) -> Candidate {
-        let loops = crash_loops(self.observer);
-        let is_looping =
-            |name: &str| loops.iter().any(|one| self.observer.name(one.client()) == name);
-
         Kind::GracefulShutdown.by([instead(self.run, |command| match command {
             Command::StopConsumer { name, how: how @ StopKind::Crash }
-                if self.has_consumer(name) && !is_looping(name) =>
+                if self.has_consumer(name) && self.observer.crash_loop(name).is_none() =>
             {
                 *how = StopKind::Clean;
                 true

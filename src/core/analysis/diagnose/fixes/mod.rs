@@ -6,7 +6,6 @@ mod capacity;
 mod checks;
 mod combine;
 mod consumer_changes;
-mod crash_loops;
 mod follow_up;
 mod outcome;
 mod plan;
@@ -103,13 +102,16 @@ impl<'a> Scope<'a> {
             _ => {}
         }
         let factor = bucket.examples[0].factor.as_ref();
+        let crash_loop = observer
+            .cited_crash_loop(&bucket.examples[0].evidence)
+            .map(|one| BadConsumer::Crashing { client: one.client, crashes: one.crashes });
         Self {
             observer,
             run,
             occurrences: &bucket.occurrences,
             run_occurrences: &[],
             example,
-            crash_loop: crash_loops::cited_loop(observer, &bucket.examples[0].evidence),
+            crash_loop,
             factor,
             groups,
             topic,

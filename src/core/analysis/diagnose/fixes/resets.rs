@@ -20,11 +20,22 @@ impl Scope<'_> {
             && one.from_ms <= self.now_ms
     }
 
-    /// Returns the time to which a reset must go back for a skipped message, if it is still stored.
-    fn reset_time_ms(&self, one: &Occurrence) -> Option<Ms> {
+    /// Returns the offset of a skipped message, if it is still stored.
+    fn stored_offset(&self, one: &Occurrence) -> Option<u32> {
         let history = self.observer.history(one.msg, one.group);
-        let (_, _, offset) =
-            history.first_copy().filter(|_| history.find(is_destroyed).is_none())?;
+        let (_, _, offset) = history.first_copy()?;
+        history.find(is_destroyed).is_none().then_some(offset)
+    }
+
+    /// Returns the time to which a reset must go back for the run's first skipped message that is
+    /// still stored.
+    fn reset_time_ms(&self) -> Option<Ms> {
+        let mut skipped =
+            Vec::from_iter(self.run_occurrences.iter().filter(|one| self.is_skipped(one)));
+        skipped.order_by_key(|one| (one.from_ms, one.msg));
+        let (one, offset) =
+            skipped.into_iter().find_map(|one| Some((one, self.stored_offset(one)?)))?;
+
         let is_before_start =
             matches!(one.detail, Detail::Unprocessed(Reason::Passed { by: SkippedBy::Start }));
         if is_before_start && offset == 0 {
@@ -54,13 +65,11 @@ impl Scope<'_> {
         let skipped = self.occurrences.iter().filter(|one| self.is_skipped(one));
         let (failing, good): (Vec<&Occurrence>, Vec<&Occurrence>) =
             skipped.partition(|one| self.would_fail_again(one));
-        good.iter().find_map(|one| self.reset_time_ms(one))?;
+        if good.iter().all(|one| self.stored_offset(one).is_none()) {
+            return None;
+        }
 
-        let mut all =
-            Vec::from_iter(self.run_occurrences.iter().filter(|one| self.is_skipped(one)));
-        all.order_by_key(|one| (one.from_ms, one.msg));
-        let at_ms = all.into_iter().find_map(|one| self.reset_time_ms(one))?;
-
+        let at_ms = self.reset_time_ms()?;
         let topic = self.topic_name()?;
         let reset = |group: &GroupId| Command::ResetOffset {
             group: self.run.world.shared.group(*group).name.clone(),

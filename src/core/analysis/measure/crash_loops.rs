@@ -5,13 +5,20 @@ use std::collections::BTreeMap;
 use lockstep_sim::base::ids::{ClientId, GroupId};
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 
-use crate::diagnose::BadConsumer;
-use crate::measure::Observer;
+use super::Observer;
 
 /// The number of crashes, beyond the stops of another member, that makes a crash loop.
 const MIN_EXTRA_CRASHES: u32 = 2;
 /// The number of stops that may be deployments if a consumer has no other member to compare with.
 const STOPS_IF_ALONE: u32 = 1;
+
+/// A consumer that crashes more often than a deployment explains.
+#[derive(Clone, Copy)]
+pub(crate) struct CrashLoop {
+    /// Its latest process.
+    pub client: ClientId,
+    pub crashes: u32,
+}
 
 /// How the processes of one consumer ended.
 struct Ends {
@@ -21,8 +28,24 @@ struct Ends {
     crashes: u32,
 }
 
-/// Returns the consumers of a run that crash more often than a deployment explains.
-pub(super) fn crash_loops(observer: &Observer<'_>) -> Vec<BadConsumer> {
+impl Observer<'_> {
+    /// Returns the crash loop of the consumer with this name.
+    pub(crate) fn crash_loop(&self, name: &str) -> Option<CrashLoop> {
+        let loops = self.crash_loops.get_or_init(|| find(self));
+        loops.iter().copied().find(|one| self.name(one.client) == name)
+    }
+
+    /// Returns the crash loop to which a crash among these facts belongs.
+    pub(crate) fn cited_crash_loop(&self, evidence: &[u32]) -> Option<CrashLoop> {
+        let name = evidence.iter().find_map(|index| match self.fact(*index) {
+            Fact::ConsumerStopped { client, how } if is_crash(how) => Some(self.name(client)),
+            _ => None,
+        })?;
+        self.crash_loop(name)
+    }
+}
+
+fn find(observer: &Observer<'_>) -> Vec<CrashLoop> {
     let mut consumers: BTreeMap<&str, Ends> = BTreeMap::new();
     for process in &observer.run.world.clients {
         let ends = Ends { group: process.group(), latest: process.id(), stops: 0, crashes: 0 };
@@ -42,19 +65,10 @@ pub(super) fn crash_loops(observer: &Observer<'_>) -> Vec<BadConsumer> {
         let others = others.filter(|one| one.latest != own.latest);
         let deployments = others.map(|one| one.stops).min().unwrap_or(STOPS_IF_ALONE);
         if own.crashes >= deployments + MIN_EXTRA_CRASHES {
-            loops.push(BadConsumer::Crashing { client: own.latest, crashes: own.crashes });
+            loops.push(CrashLoop { client: own.latest, crashes: own.crashes });
         }
     }
     loops
-}
-
-/// Returns the crash loop to which a crash among these facts belongs.
-pub(super) fn cited_loop(observer: &Observer<'_>, evidence: &[u32]) -> Option<BadConsumer> {
-    let name = evidence.iter().find_map(|index| match observer.fact(*index) {
-        Fact::ConsumerStopped { client, how } if is_crash(how) => Some(observer.name(client)),
-        _ => None,
-    })?;
-    crash_loops(observer).into_iter().find(|one| observer.name(one.client()) == name)
 }
 
 fn is_crash(how: StopKind) -> bool {
