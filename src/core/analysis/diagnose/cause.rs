@@ -295,6 +295,26 @@ pub enum RootFactor {
         /// The pause, in ms.
         pause_ms: Ms,
     },
+    /// The long listener call for the example.
+    #[non_exhaustive]
+    LongCall {
+        /// The consumer.
+        client: ClientId,
+        /// The message.
+        msg: MsgId,
+        /// The duration so far, in ms.
+        took_ms: Ms,
+        /// Whether the call had not returned by the end of the run.
+        is_running: bool,
+        /// The invisible time that the call outlasted, in ms, unless the cause states it.
+        invisible_ms: Option<Ms>,
+    },
+    /// For a part of the stall, no consumer of the group was running.
+    #[non_exhaustive]
+    NoConsumer {
+        /// That time, in ms.
+        for_ms: Ms,
+    },
 }
 
 /// A consumer that does worse than the others of its group.

@@ -33,6 +33,11 @@ impl Stall {
     pub(crate) fn within(&self, (from_ms, until_ms): (Ms, Ms)) -> Ms {
         until_ms.min(self.until_ms) - from_ms.max(self.from_ms)
     }
+
+    /// Returns the part of an interval that lies within the stall.
+    pub(crate) fn clamp(&self, (from_ms, until_ms): (Ms, Ms)) -> (Ms, Ms) {
+        (from_ms.max(self.from_ms), until_ms.min(self.until_ms))
+    }
 }
 
 /// Returns the time since which a consumer group has been expected to consume, as of fact `until`. It

@@ -88,7 +88,7 @@ impl SymptomKind {
             Self::Duplicated => "A consumer group, or one broadcasting consumer, processes a message successfully again, or a second send of its label to the same topic. A retry after a failed or interrupted call does not count, nor does a repeat that an idempotent listener ignores; a replay after an offset reset does.",
             Self::Lost => "A broker accepted a message, but it was destroyed, or skipped after a delivery, before the consumer group processed it.",
             Self::NeverDelivered => "A subscribed message was skipped, cannot be read, or was dead-lettered without a delivery.",
-            Self::Stalled => "A queue with waiting messages was idle for 30 s (10 s with a known cause, or at the end). Or one message held up later ones for 60 s, in a slow call of 30 s, or through five failures. Time before the first consumer starts, or after all have shut down gracefully, does not count.",
+            Self::Stalled => "A queue with waiting messages was idle for 30 s (10 s with a known cause, or at the end). Or one message held up later ones for 60 s, for 30 s in a slow call or repeated failures, or through five failures. Time before the first consumer starts, or after all have shut down gracefully, does not count.",
             Self::Early => "A delayed message became available before its delivery time, allowing for `timerPrecisionMs`.",
             Self::Late => "A delayed message became available more than 5 s after its delivery time, allowing for `timerPrecisionMs`.",
             Self::Refused => "A send failed and the message was never stored.",

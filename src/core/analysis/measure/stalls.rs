@@ -139,7 +139,9 @@ pub(super) fn blocking(observer: &Observer<'_>, history: &History) -> Option<Occ
     let held_for = |least_ms| holds_up(observer, group, (first, is_ordered), time, least_ms);
     let is_slow_call =
         observer.duration_ms(&longest) >= LONG_STALL_MS && observer.is_slower_than_usual(&longest);
-    let limit_ms = if is_slow_call { LONG_STALL_MS } else { BLOCKING_MS };
+    // Growing pauses keep the failures of an outage few, however long they block the queue.
+    let keeps_failing = is_ordered && failures > 1;
+    let limit_ms = if is_slow_call || keeps_failing { LONG_STALL_MS } else { BLOCKING_MS };
     let long = (time.1 - time.0 >= limit_ms).then(|| held_for(limit_ms)).flatten();
     let (held, held_up) =
         long.or_else(|| (is_ordered && (failures > 0 || is_slow_call)).then(|| held_for(1))?)?;

@@ -1,6 +1,6 @@
 //! Causes of stalls while a queue passes from one classic consumer to another.
 
-use lockstep_sim::base::ids::{ClientId, Ms};
+use lockstep_sim::base::ids::ClientId;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, GrantKind, StopKind};
 
@@ -40,28 +40,6 @@ pub(super) fn unlock_lost(case: &Case<'_>) -> Option<Attribution> {
     )
 }
 
-/// Returns the time since which other members than `but` have run continuously, as of the end of a
-/// stall; `None` if none is running.
-pub(super) fn others_since(stalled: &Stalled<'_>, but: ClientId) -> Option<Ms> {
-    let (mut running, mut since_ms) = (Vec::new(), None);
-    for (index, fact) in stalled.observer.incidents(0, stalled.until) {
-        match fact {
-            Fact::ConsumerStarted { client } | Fact::ConsumerResumed { client }
-                if client != but && stalled.is_member(client) =>
-            {
-                running.push(client);
-                since_ms = since_ms.or(Some(stalled.observer.at_ms(index)));
-            }
-            Fact::ConsumerStopped { client, .. } => {
-                running.retain(|other| *other != client);
-                since_ms = since_ms.filter(|_| !running.is_empty());
-            }
-            _ => {}
-        }
-    }
-    since_ms
-}
-
 /// The queue's owner died, and the others waited for its lock to expire or for the broker to remove
 /// it from the consumer group.
 pub(super) fn dead_owner(stalled: &Stalled<'_>) -> Option<Attribution> {
@@ -70,7 +48,13 @@ pub(super) fn dead_owner(stalled: &Stalled<'_>) -> Option<Attribution> {
     let client = expired.map(|(_, from)| from).or_else(|| stalled.owner(stalled.from + 1))?;
     let is_death = |fact: &Fact| matches!(*fact, Fact::ConsumerStopped { client: of, how: StopKind::Crash | StopKind::Silent } if of == client);
     let (died, _) = observer.incidents(0, stalled.until).rfind(|(_, fact)| is_death(fact))?;
-    let from_ms = observer.at_ms(died).max(others_since(stalled, client)?);
+    let died_ms = observer.at_ms(died);
+    // In a crash loop, several successors wait in turn.
+    let waited_ms = |until: u32| stalled.running_ms(Some(client), (died_ms, observer.at_ms(until)));
+    let rank = |until: u32| {
+        stalled.running_ms(Some(client), stall.clamp((died_ms, observer.at_ms(until))))
+    };
+
     let left = stalled
         .facts()
         .find(|(_, fact)| matches!(*fact, Fact::MemberLeft { client: of, .. } if of == client))
@@ -86,22 +70,19 @@ pub(super) fn dead_owner(stalled: &Stalled<'_>) -> Option<Attribution> {
 
         let attribution =
             Attribution::of(Cause::MemberNotRemoved { client }, [died].into_iter().chain(left));
-        return Some(attribution.ranked(stall.within((from_ms, observer.at_ms(end)))));
+        return Some(attribution.ranked(rank(end)));
     };
-    let lease_end_ms = observer.at_ms(died)
+    let lease_end_ms = died_ms
         + config_history::model_at(&observer.run, granted as usize).rebalance_lock_max_live_time_ms;
     let left = left.filter(|left| observer.at_ms(*left) > lease_end_ms);
-    let problem = Problem::DeadOwner {
-        client,
-        waited_ms: observer.at_ms(granted) - from_ms,
-        member: left.is_some(),
-    };
+    let problem =
+        Problem::DeadOwner { client, waited_ms: waited_ms(granted), member: left.is_some() };
     let attribution = Attribution::problem(
         Symptom::StandsStill,
         problem,
         [died, granted].into_iter().chain(left),
     );
-    Some(attribution.ranked(stall.within((from_ms, observer.at_ms(granted)))))
+    Some(attribution.ranked(rank(granted)).because_of(stalled.absence()))
 }
 
 /// The owner could not release the queue at once, because its listener was running.

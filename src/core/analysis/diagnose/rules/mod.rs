@@ -1,6 +1,7 @@
 //! Attributes an occurrence to a cause. A rule names a cause only if it finds the facts that prove
 //! it, and its cost must not depend on the length of the run.
 
+mod absences;
 mod context;
 mod delays;
 mod deployments;
@@ -20,6 +21,7 @@ use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::world::World;
 pub(super) use order::violation;
 pub(super) use receipts::WITH_RENEWAL;
+pub(super) use stalls::obstacle_facts;
 pub(super) use takeover::lower_offset;
 
 use super::{Cause, Key, Observation, Problem, RootFactor, Symptom, SymptomKind};
@@ -229,6 +231,7 @@ const RULES: &[Rule] = &[
     stalls::largest_part,
     stalls::backlog,
     stalls::status,
+    absences::no_consumer,
 ];
 
 /// The rules for a message that keeps failing. No fault in its delivery explains that.
@@ -255,6 +258,8 @@ pub(super) fn attribute_if(
         found.factor = handover::resize_before(&case);
     } else if failures::is_blocked_by_retries(found.cause) {
         found.factor = failures::last_pause(&case);
+    } else if stalls::is_about_long_call(found.cause) {
+        found.factor = stalls::longest_call(&case, found.cause);
     }
     Some(found)
 }

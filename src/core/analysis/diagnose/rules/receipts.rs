@@ -127,6 +127,16 @@ impl Case<'_> {
         None
     }
 
+    /// Returns the invisible time of the message's delivery that expired, unless it was renewed.
+    pub(super) fn expired_invisible_ms(&self) -> Option<Ms> {
+        let expiry = self.expiry(&self.history).filter(|expiry| !expiry.is_renewed)?;
+        let [popped, _] = expiry.evidence;
+        let Fact::Pop(PopFact::Popped { until_ms, .. }) = self.observer.fact(popped) else {
+            return None;
+        };
+        Some(until_ms - self.observer.at_ms(popped))
+    }
+
     /// Whether a push consumer held a message at `at_ms` for another attempt, and so repeated it.
     fn awaits_retry(&self, history: &History, client: ClientId, at_ms: Ms) -> bool {
         let is_pause = |(index, fact): &(u32, Fact)| match *fact {

@@ -1,5 +1,7 @@
 //! Causes of stalled queues and growing backlogs.
 
+use std::cmp::Reverse;
+
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId, Party};
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::{BrokerStop, Fact, StopKind};
@@ -64,7 +66,14 @@ fn rules_of(kind: WaitKind) -> &'static [StallRule] {
     }
 }
 
-impl Stalled<'_> {
+impl<'a> Stalled<'a> {
+    pub(super) fn new(case: &'a Case<'a>, stall: Stall) -> Self {
+        let observer = case.observer;
+        let from = observer.first_at(stall.from_ms);
+        let until = stall.end.map_or_else(|| observer.first_at(stall.until_ms + 1), |end| end + 1);
+        Self { case, observer, stall, from, until }
+    }
+
     pub(super) fn facts(&self) -> impl DoubleEndedIterator<Item = (u32, Fact)> + '_ {
         self.observer.facts(self.from, self.until)
     }
@@ -167,11 +176,7 @@ pub(super) fn largest_part(case: &Case<'_>) -> Option<Attribution> {
     if is_idle && one.is_ongoing && stall.queue.id >= topic.read_queues {
         return None;
     }
-    let (from, until) = (
-        observer.first_at(stall.from_ms),
-        stall.end.map_or_else(|| observer.first_at(stall.until_ms + 1), |end| end + 1),
-    );
-    let stalled = Stalled { case, observer, stall, from, until };
+    let stalled = Stalled::new(case, stall);
     let least_ms = |own_ms: Ms| {
         let half_ms = (stall.until_ms - stall.from_ms) / 2;
         match one.detail {
@@ -260,9 +265,10 @@ fn dead_holder(stalled: &Stalled<'_>) -> Option<Attribution> {
             .filter(|(died, _)| since_pop_ms(*died) <= RESPONSE_MS)
             .min_by_key(|(died, _)| since_pop_ms(*died).abs())?,
     };
-    let from_ms = observer.at_ms(died.max(popped)).max(handover::others_since(stalled, client)?);
-    let waited_ms = stalled.stall.within((from_ms, visible_ms(observer, popped)?));
-    Some(stalled.held(Held::Dead { client }, waited_ms, [popped, died]))
+    let invisible = (observer.at_ms(died.max(popped)), visible_ms(observer, popped)?);
+    let waited_ms = stalled.running_ms(Some(client), stalled.stall.clamp(invisible));
+    let attribution = stalled.held(Held::Dead { client }, waited_ms, [popped, died]);
+    Some(attribution.because_of(stalled.absence()))
 }
 
 /// Returns the time at which the message of a POP becomes visible again, after all renewals.
@@ -448,7 +454,7 @@ pub(super) fn obstacle(case: &Case<'_>) -> Option<Attribution> {
 }
 
 /// Returns the stops, hangs, partitions and blocking changes among the causes of a message's status.
-pub(super) fn obstacle_facts(run: &Run<'_>, msg: MsgId, group: GroupId) -> Vec<u32> {
+pub(in crate::diagnose) fn obstacle_facts(run: &Run<'_>, msg: MsgId, group: GroupId) -> Vec<u32> {
     let causes = why(run, About::Message { msg, group: Some(group) })
         .map(|one| one.causes)
         .unwrap_or_default();
@@ -505,6 +511,56 @@ fn long_call(stalled: &Stalled<'_>) -> Option<Attribution> {
         _ => Cause::CallBlocksQueue { client },
     };
     Some(Attribution::of(cause, [call.start].into_iter().chain(call.end)).ranked(running_ms(call)))
+}
+
+/// Whether a cause can lie in a long listener call that it does not name.
+pub(super) fn is_about_long_call(cause: Cause) -> bool {
+    matches!(
+        cause,
+        Cause::CallBlocksQueue { .. }
+            | Cause::CallHoldsOffset { .. }
+            | Cause::ConsumeTimeout { .. }
+            | Cause::NotRenewed { .. }
+    )
+}
+
+/// Returns the longest call for the message of an occurrence, if it is long.
+pub(super) fn longest_call(case: &Case<'_>, cause: Cause) -> Option<RootFactor> {
+    let Case { observer, history, .. } = case;
+    let longest = history.calls.iter().min_by_key(|call| Reverse(observer.duration_ms(call)))?;
+    let call = &with_own_end(case, *longest);
+    let took_ms = observer.duration_ms(call);
+    if took_ms < MIN_STALL_MS {
+        return None;
+    }
+
+    let invisible_ms = match cause {
+        Cause::NotRenewed { .. } => None,
+        _ => case.expired_invisible_ms().filter(|ms| *ms < took_ms),
+    };
+    Some(RootFactor::LongCall {
+        client: call.client,
+        msg: call.msg,
+        took_ms,
+        is_running: observer.is_running(call),
+        invisible_ms,
+    })
+}
+
+/// The facts do not say which of a consumer's two simultaneous calls for a message has ended, and a
+/// history assumes the older. It was the newer if the older one's work lasts until the other end.
+fn with_own_end(case: &Case<'_>, call: Call) -> Call {
+    let observer = case.observer;
+    let Some(end) = call.end else { return call };
+    let is_repeat =
+        |other: &&Call| other.client == call.client && (call.start + 1..end).contains(&other.start);
+    let Some(repeat) = case.history.calls.iter().find(is_repeat) else { return call };
+
+    let longer = Call { end: repeat.end, ..call };
+    if observer.duration_ms(&longer) <= observer.work_ms(observer.group_of(call.client), call.msg) {
+        return longer;
+    }
+    call
 }
 
 /// An ordered consumer group retried the queue's first message.

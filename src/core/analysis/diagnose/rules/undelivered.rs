@@ -36,7 +36,11 @@ pub(super) fn send_failed(case: &Case<'_>) -> Option<Attribution> {
     let fault = fault.map(|period| period.fact).or(obstacle.as_ref().map(|(fact, _)| *fact));
     let attribution =
         Attribution::problem(Symptom::Refused, problem, fault.into_iter().chain(attempt));
-    Some(attribution.because_of(obstacle.map(|(_, factor)| factor)))
+
+    // An obstacle that remains makes the example, because it must be removed first.
+    let factor = obstacle.map(|(_, factor)| factor);
+    let remains = matches!(factor, Some(RootFactor::SendPath { is_ongoing: true, .. }));
+    Some(attribution.because_of(factor).ranked(remains.into()))
 }
 
 /// Returns the outage or partition that a send ran into, with the fact that started it. The route

@@ -58,11 +58,12 @@ impl Scope<'_> {
                 let longer_ms = with_margin(self.longest_call_ms().max(invisible_ms));
                 let longer =
                     constant(Kind::ProxyInvisibleTime, "defaultInvisibleTimeMills", longer_ms);
-                vec![
-                    upgrade(WITH_RENEWAL),
-                    longer,
-                    self.shorter(&[invisible_ms / 2, SHORT_CALL_MS]),
-                ]
+                let faster = if self.longest_call_ms() > self.usual_call_ms().max(invisible_ms) {
+                    self.for_stuck_call()
+                } else {
+                    self.shorter(&[invisible_ms / 2, SHORT_CALL_MS])
+                };
+                vec![upgrade(WITH_RENEWAL), longer, faster]
             }
             Cause::AckMissed { .. } => vec![self.longer_invisible()],
             Cause::ConsumeTimeout { .. } => {
@@ -105,9 +106,10 @@ impl Scope<'_> {
             Cause::RetryToOtherListener { .. } => vec![Kind::GroupPerListener.as_advice()],
             Cause::NoAttempts { .. } => vec![self.higher_retry_limit(DEFAULT_RETRIES)],
             Cause::RetriesExhausted { msg, attempts, .. } => self.for_dead_letter(msg, attempts),
-            Cause::RetriesBlockQueue { .. } => {
-                self.example.map(|one| self.for_failures(one.msg)).unwrap_or_default()
-            }
+            Cause::RetriesBlockQueue { .. } => match self.example {
+                Some(one) => self.for_failures(one.msg),
+                None => vec![self.repair()],
+            },
             Cause::KeepsFailing { msg, .. } => self.for_failures(msg),
             _ => Vec::new(),
         }
