@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use std::mem::discriminant;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::GroupId;
+use lockstep_sim::base::ids::{GroupId, Ms};
 
 use super::blame::Corrections;
 use super::cause::Key;
 use super::rules::{self, Attribution, Context};
-use super::{queue_skew, run_problems, Cause, Observation, Problem, SymptomKind};
+use super::{queue_skew, run_problems, Cause, Observation, Problem, RootFactor, SymptomKind};
 use crate::counterfactual::safety::PoisonMessages;
 use crate::measure::{Detail, Measurement, Occurrence};
 use crate::status::{reason, Reason};
@@ -18,6 +18,8 @@ use crate::status::{reason, Reason};
 const POISON: &str = "poison-message";
 /// The key of failures that ended before the retries did.
 pub(super) const RECOVERED: Key = Key::Numbered(POISON, 0);
+/// The time of traffic without a symptom after which its fault counts as ended.
+const QUIET_MS: Ms = 30_000;
 
 /// The occurrences that share a cause.
 pub(super) struct Bucket<'a> {
@@ -43,6 +45,27 @@ impl<'a> Bucket<'a> {
     pub(super) fn groups(&self) -> Vec<GroupId> {
         let all: BTreeSet<GroupId> = self.occurrences.iter().filter_map(|one| one.group).collect();
         all.into_iter().collect()
+    }
+
+    /// Whether messages wait or fail at the end of the run, or a backlog lasted as long as the traffic.
+    fn continues(&self, traffic_end_ms: Ms) -> bool {
+        self.occurrences.iter().any(|one| match one.kind {
+            SymptomKind::Refused => {
+                matches!(
+                    self.examples[0].factor,
+                    Some(RootFactor::SendPath { is_ongoing: true, .. })
+                )
+            }
+            SymptomKind::Stalled | SymptomKind::Failing => one.is_ongoing,
+            SymptomKind::GrowingLag => one.until_ms >= traffic_end_ms,
+            _ => false,
+        })
+    }
+
+    /// Whether the traffic went on for a while after the last occurrence.
+    fn has_ended(&self, traffic_end_ms: Ms) -> bool {
+        let last_ms = |one: &&Occurrence| one.from_ms + one.duration_ms().unwrap_or(0);
+        self.occurrences.iter().map(last_ms).max().is_some_and(|ms| traffic_end_ms - ms >= QUIET_MS)
     }
 
     fn offer(&mut self, attribution: Attribution, subject: Option<&'a Occurrence>) {
@@ -173,7 +196,8 @@ fn join_outage(measurement: &Measurement<'_>, buckets: &mut Vec<Bucket<'_>>) {
 }
 
 /// Returns one bucket for each cause, worst first: by the worst kind of symptom, then by its count.
-/// A stall that has ended is less bad than one that goes on, and than a lag that still grows.
+/// A stall that has ended is less bad than one that goes on, and than a lag that still grows. A fault
+/// that has ended follows all that continue.
 pub(super) fn by_cause<'a>(measurement: &'a Measurement<'_>) -> Vec<Bucket<'a>> {
     by_corrected_cause(measurement, &Corrections::new())
 }
@@ -239,5 +263,19 @@ pub(super) fn by_corrected_cause<'a>(
         })
         .collect();
     ranked.order_by_key(|(worst, _)| *worst);
-    ranked.into_iter().map(|(_, bucket)| bucket).collect()
+
+    let mut buckets = Vec::from_iter(ranked.into_iter().map(|(_, bucket)| bucket));
+    put_continuing_first(measurement, &mut buckets);
+    buckets
+}
+
+/// Moves the faults that have ended behind those that continue, however bad they were.
+fn put_continuing_first(measurement: &Measurement<'_>, buckets: &mut [Bucket<'_>]) {
+    let messages = &measurement.session.world().shared.messages;
+    let Some(last_sent) = messages.get(messages.len().saturating_sub(1)) else { return };
+    let traffic_end_ms = last_sent.built_ms;
+
+    if let Some(last) = buckets.iter().rposition(|bucket| bucket.continues(traffic_end_ms)) {
+        buckets[..=last].order_by_key(|bucket| bucket.has_ended(traffic_end_ms));
+    }
 }

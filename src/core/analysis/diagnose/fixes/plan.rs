@@ -125,10 +125,13 @@ impl Verifier<'_> {
         };
         let mut steps = self.smallest(steps, is_as_good);
 
-        for step in steps_against_chance(issues, options) {
+        let hidden = self.steps_against_hidden_causes(issues, &steps);
+        for step in steps_against_chance(issues, options).into_iter().chain(hidden.iter().copied())
+        {
             let has = |kind| steps.iter().any(|known| known.kind == kind);
-            let is_useless =
-                step.kind == RemedyKind::AwaitTermination && !has(RemedyKind::GracefulShutdown);
+            let is_useless = step.kind == RemedyKind::AwaitTermination
+                && !has(RemedyKind::GracefulShutdown)
+                && !hidden.contains(&step);
             if has(step.kind) || is_useless {
                 continue;
             }
@@ -139,6 +142,38 @@ impl Verifier<'_> {
             }
         }
         steps
+    }
+
+    /// Returns the first remedy of each issue that is gone only because idempotence hides its duplicates.
+    fn steps_against_hidden_causes<'i>(
+        &mut self,
+        issues: &'i [Issue],
+        steps: &[Remedy],
+    ) -> Vec<&'i Remedy> {
+        let is_lasting_setting = |one: &&Remedy| {
+            one.kind != RemedyKind::Idempotence
+                && one.can_be_combined()
+                && one.change.as_ref().is_some_and(|change| !change.is_now())
+                && steps.iter().all(|step| step.kind != one.kind)
+        };
+        let has_duplicates =
+            |issue: &&Issue| issue.symptoms.iter().any(|one| one.kind == SymptomKind::Duplicated);
+        let mut firsts = Vec::new();
+        for issue in issues.iter().filter(has_duplicates) {
+            firsts.extend(
+                issue.remedies.first().filter(is_lasting_setting).map(|one| (issue.key, one)),
+            );
+        }
+
+        let mut rest = steps.to_vec();
+        rest.retain(|step| step.kind != RemedyKind::Idempotence);
+        if firsts.is_empty() || rest.len() == steps.len() {
+            return Vec::new();
+        }
+
+        let without = self.replay_steps(&rest).unwrap_or_else(|| Rc::clone(&self.before));
+        firsts.retain(|(key, _)| without.issue(*key).is_some());
+        firsts.into_iter().map(|(_, remedy)| remedy).collect()
     }
 
     /// Leaves out the added capacity if it hides a fault in the order that no step removes. The plan

@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::Party;
 use lockstep_sim::protocol::command::{Command, FromWhere, GroupSetting};
-use lockstep_sim::protocol::fact::{Decision, DeleteReason, Fact, SendFailure};
+use lockstep_sim::protocol::fact::{BrokerStop, Decision, DeleteReason, Fact, SendFailure};
 
 use super::{shorter_lease, upgrade, SHORT_CALL_MS};
 use crate::counterfactual;
@@ -86,11 +86,13 @@ impl Scope<'_> {
                 Some(RootFactor::SendPath { by, is_ongoing, .. }) => {
                     let is_master = matches!(by, Held::Down { party: Party::Broker(_) });
                     let is_proxy = matches!(by, Held::Down { party: Party::Proxy(_) });
+                    let is_maintenance = self.is_maintenance(*by);
                     // Sending again is of no use while the obstacle remains.
                     let kinds = [
                         (*is_ongoing && (is_master || is_proxy)).then_some(Kind::StartServer),
                         (!is_ongoing).then_some(Kind::Resend),
-                        is_master.then_some(Kind::AutomaticFailover),
+                        is_maintenance.then_some(Kind::DrainBeforeMaintenance),
+                        (is_master && !is_maintenance).then_some(Kind::AutomaticFailover),
                         is_proxy.then_some(Kind::MoreProxies),
                     ];
                     kinds.into_iter().flatten().map(Kind::as_advice).collect()
@@ -105,6 +107,15 @@ impl Scope<'_> {
             }
             _ => Vec::new(),
         }
+    }
+
+    /// Whether an obstacle is one of several masters, and all its stops were graceful.
+    fn is_maintenance(&self, by: Held) -> bool {
+        let Held::Down { party: Party::Broker(master) } = by else { return false };
+        let has_crashed = self.observer.incidents(0, u32::MAX).any(|(_, fact)| {
+            matches!(fact, Fact::BrokerStopped { broker, how } if broker == master && how != BrokerStop::Clean)
+        });
+        !has_crashed && self.run.world.masters().count() > 1
     }
 
     fn for_topic_problem(&self, problem: Problem) -> Vec<Candidate> {
