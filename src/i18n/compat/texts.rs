@@ -5,7 +5,7 @@ use crate::cli::CliText;
 use crate::commit_log::CommitLogText;
 use crate::compare::CompareText;
 use crate::course::CourseText;
-use crate::explain::GuaranteeText;
+use crate::explain::{GuaranteeText, RuleText};
 use crate::focus_view::SceneText;
 use crate::import::ImportText;
 use crate::live::ConsequenceText;
@@ -269,6 +269,14 @@ crate::catalogue! {
     plain {
         lesson_title = "Lesson title (optional)", "课程标题（可选）";
         occupied = "There is already a step at this time. Close this dialog and go to another time.", "此时刻已有步骤。请关闭对话框，然后跳转到其他时刻。";
+    }
+    with {}
+}
+
+crate::catalogue! {
+    impl RuleText;
+    plain {
+        heading_moves = "Ways to unblock", "如何解除阻塞";
     }
     with {}
 }

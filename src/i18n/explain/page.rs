@@ -1,6 +1,6 @@
 //! Plain-text rendering of a complete explanation, as printed by the command line.
 
-use lockstep_analysis::counterfactual::{verified_fixes_at, Change};
+use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::issue_for;
 use lockstep_analysis::explain::{Constant, Counted, Explanation, ResolveError, Run};
 use lockstep_sim::base::ids::Ms;
@@ -160,8 +160,7 @@ impl Speaker<'_> {
         lines
     }
 
-    /// Formats the remedies of the subject's issue or, for a wait that is no issue, the changes to the
-    /// scenario that end it sooner.
+    /// Formats the remedies of the subject's issue, or of the cause of its wait.
     fn suggestions(
         &self,
         session: &Session,
@@ -170,29 +169,19 @@ impl Speaker<'_> {
         quoted: Quoted<'_>,
         until_ms: Ms,
     ) -> Vec<String> {
+        let Some(issue) = issue_for(session, run, explanation) else { return Vec::new() };
+        let describe = |change: &Change| {
+            if run.world.now_ms() < until_ms {
+                self.change_of(change, session.journal(), quoted)
+            } else {
+                self.fix_of(change, session, until_ms, quoted)
+            }
+        };
+        let remedies = self.remedies_lines(&issue, &mut Vec::new(), &describe);
+
         let page = PageText(self.locale);
         let mut lines = Vec::new();
-
-        let issue = issue_for(session, run, explanation);
-        if let Some(issue) = issue.filter(|issue| !issue.remedies.is_empty()) {
-            let describe = |change: &Change| {
-                if run.world.now_ms() < until_ms {
-                    self.change_of(change, session.journal(), quoted)
-                } else {
-                    self.fix_of(change, session, until_ms, quoted)
-                }
-            };
-            let remedies = self.remedies_lines(&issue, &mut Vec::new(), &describe);
-            section(&mut lines, page.colon(page.repair()), remedies.into_iter());
-            return lines;
-        }
-
-        let tried = verified_fixes_at(session, run.world, &explanation.counterfactuals);
-        let tried = tried.iter().map(|(one, attempt)| {
-            let change = self.change_of(&one.change, session.journal(), quoted);
-            page.labelled(&change, &self.effect_within(one, attempt, until_ms))
-        });
-        section(&mut lines, page.colon(RuleText(self.locale).heading_moves()), tried);
+        section(&mut lines, page.colon(page.repair()), remedies.into_iter());
         lines
     }
 }

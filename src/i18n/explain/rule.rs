@@ -93,7 +93,6 @@ crate::catalogue! {
         heading_rule = "Rule", "规则";
         heading_values = "Current values", "当前值";
         heading_because = "Causes", "原因";
-        heading_moves = "Ways to unblock", "如何解除阻塞";
         heading_collateral = "Other blocked messages", "其他被阻塞的消息";
     }
     with {

@@ -162,10 +162,13 @@ fn fixes_use_only_settings_of_the_modelled_release() {
         "topic t 2 queues\ngroup g reads t concurrent\nproducer p selects by round-robin\n\
         consumer c1 in g\nconsumer c2 in g\nseries A without message-group\n\
         at 30s c2 vanishes\nat 31s p sends A1\nrun until 5m";
-    assert_states(&page(vanished, 40_000, "A1"), &["channelExpiredTimeout 35"], &[]);
-    let old = page(&format!("model 4.9\n{vanished}"), 40_000, "A1");
-    let fixes = old.split_once("Ways to unblock").unwrap().1;
-    assert_states(fixes, &[], &["CHANNEL_EXPIRED_TIMEOUT", "channelExpiredTimeout"]);
+    let old = format!("model 4.9\n{vanished}");
+    assert_states(&page(vanished, 40_000, "A1"), &["channelExpiredTimeout=60000"], &[]);
+    assert_states(&page(&old, 40_000, "A1"), &[], &["Suggested fixes"]);
+
+    let changes = |text| format!("{:?}", at(text, 40_000, "A1").1.counterfactuals);
+    assert_states(&changes(vanished), &["channelExpiredTimeout"], &[]);
+    assert_states(&changes(&old), &[], &["CHANNEL_EXPIRED_TIMEOUT", "channelExpiredTimeout"]);
 }
 
 #[test]

@@ -26,7 +26,7 @@ fn json_and_text_give_the_state_causes_rule_and_fixes() {
     let text = folder.run("explain a.scn --at 6.5s B1").exits(0).out;
     assert!(text.starts_with("00:06.500  B1 "), "{text}");
     assert_contains(&text, "  suspendCurrentQueueTimeMillis  1\u{2009}000 ms");
-    for part in [explanation, &causes[0], rule, fix] {
+    for part in [explanation, &causes[0], rule, &explanation["remedies"][0]] {
         assert_contains(&text, part["text"].as_str().unwrap());
     }
 }
@@ -98,11 +98,11 @@ fn statement_suggested_at_the_end_comes_with_an_end_time_that_loads() {
 #[test]
 fn a_low_retry_limit_is_only_for_a_poison_message_and_states_its_outage() {
     let folder = Folder::new(&[]);
-    let poison = folder.pipe(POISON, "explain - B1 --at 5.5s").exits(0).out;
+    let poison = folder.pipe(POISON, "explain - B1 --at 5.5s --json").exits(0).out;
     assert_contains(&poison, "good messages once the listener has been failing for about 2");
 
     let outage = POISON.replace("A2 fails always", "every message fails");
-    let outage = folder.pipe(&outage, "explain - B1 --at 5.5s").exits(0).out;
+    let outage = folder.pipe(&outage, "explain - B1 --at 5.5s --json").exits(0).out;
     assert!(!outage.contains("max-reconsume-times"), "{outage}");
 }
 
@@ -175,4 +175,38 @@ fn a_broadcasting_consumer_is_promised_no_queue_before_the_lock_expires() {
     let source = include_str!("../../../../tests/data/scenarios/incidents/broadcast-lock.scn");
     let out = Folder::new(&[]).pipe(source, "explain - A1 --at 30s").exits(0).out;
     assert_contains(&out, "For c2: c1 holds the broker lock on the queue until 01:01.000");
+}
+
+fn incident(name: &str) -> String {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/data/scenarios/incidents");
+    std::fs::read_to_string(format!("{folder}/{name}.scn")).unwrap()
+}
+
+#[test]
+fn a_wait_that_is_no_finding_yet_gets_advice_and_no_edit_of_the_scenario() {
+    let crash = incident("silent-host").replace("vanishes", "crashes");
+    let hang = incident("silent-host").replace("vanishes", "hangs");
+
+    for (source, query, advice) in [
+        (POISON, "B1 --at 5.5s", "Find out why the listener of billing fails"),
+        (&crash, "orders --at 42s", "stop them with SIGTERM"),
+        (&hang, "orders --at 42s", "Find out why the consumer hung"),
+    ] {
+        let out = Folder::new(&[]).pipe(source, &format!("explain - {query}")).exits(0).out;
+        assert_contains(&out, advice);
+        assert!(!out.contains("`at "), "{out}");
+    }
+}
+
+#[test]
+fn each_kind_of_subject_gets_the_remedies_of_what_it_waits_for() {
+    for (name, query, advice) in [
+        ("overload", "q0 --at 100s", "queues on each broker"),
+        ("overload", "c1 --at 100s", "queues on each broker"),
+        ("grpc-outage", "c1 --at 50s", "Find out why the listener of g fails"),
+        ("silent-host", "lock q3 --at 70s", "channelExpiredTimeout=60000"),
+    ] {
+        let out = Folder::new(&[]).pipe(&incident(name), &format!("explain - {query}")).exits(0);
+        assert_contains(&out.out, advice);
+    }
 }

@@ -4,13 +4,16 @@ use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 
-use super::fixes::{bound_calls, Verifier};
+use super::fixes::{first_remedy, Verifier};
 use super::grouping::{self, Bucket};
 use super::report::test_causes;
-use super::rules::{message_of, Attribution};
-use super::{Cause, Issue, Remedy, SymptomKind};
-use crate::measure::{Detail, Measurement, Observer, Occurrence};
-use crate::status::{config_history, message, Explanation, Run};
+use super::rules::{message_of, obstacle_facts, Attribution};
+use super::{Cause, Issue, Problem, Remedy, Symptom, SymptomKind};
+use crate::measure::{is_obstacle, Call, Detail, Measurement, Observer, Occurrence};
+use crate::status::{
+    config_history, entity_states, message, Explanation, GroupState, Headline, QueueState, Reason,
+    Run, WorkState,
+};
 use crate::summary::Summary;
 
 /// The ratio to a listener's usual time from which a call is slow.
@@ -28,7 +31,20 @@ struct Subject {
 
 impl Subject {
     fn of(run: &Run<'_>, explanation: &Explanation) -> Option<Self> {
-        let msg = message_of(&explanation.headline)?;
+        let msg = match explanation.headline {
+            Headline::Lock { queue, group, .. } | Headline::NotOwner { queue, group, .. } => {
+                first_in_queue(run, queue, group)?.0
+            }
+            Headline::Consumer { state, .. } | Headline::Thread { state, .. } => match state {
+                WorkState::Handles { msg, .. } | WorkState::Waits { msg, .. } => msg,
+                _ => return None,
+            },
+            Headline::MessageGroup {
+                state: GroupState::Moves { msg, .. } | GroupState::Waits { msg, .. },
+                ..
+            } => msg,
+            ref headline => message_of(headline)?,
+        };
         let group = explanation.headline.group(run);
 
         let unfinished = group.filter(|_| !message::reason(run, msg, group).is_over());
@@ -37,13 +53,18 @@ impl Subject {
     }
 
     /// Whether the message has a symptom, or waits because of it.
-    fn is_affected_by(&self, one: &Occurrence) -> bool {
+    fn is_affected_by(&self, observer: &Observer<'_>, one: &Occurrence) -> bool {
         if one.group.is_some() && one.group != self.group {
             return false;
         }
 
         match one.detail {
             Detail::Overtaken { by, .. } => [one.msg, by].contains(&self.msg),
+            Detail::Backlog(_) if one.is_ongoing && self.queue.is_some() => {
+                one.evidence.iter().any(|index| {
+                    matches!(observer.fact(*index), Fact::MessageStored { queue, .. } if Some(queue) == self.queue)
+                })
+            }
             _ if one.kind == SymptomKind::Stalled => {
                 let is_behind = self.queue.is_some() && one.queue() == self.queue;
                 one.is_ongoing && (one.msg == self.msg || is_behind)
@@ -53,20 +74,32 @@ impl Subject {
     }
 }
 
+/// Returns the first unfinished message of a queue, with its status.
+fn first_in_queue(run: &Run<'_>, queue: MessageQueue, group: GroupId) -> Option<(MsgId, Reason)> {
+    match entity_states::queue(run, queue, group) {
+        QueueState::Moves { msg, reason } | QueueState::Waits { msg, reason } => {
+            Some((msg, reason))
+        }
+        QueueState::Empty => None,
+    }
+}
+
 /// Returns the worst issue of the message behind an explanation, as a [`Diagnosis`](super::Diagnosis)
 /// up to the explained time has it, with its remedies. `run` is the state of `session` at that time.
 ///
-/// A slow call that is too short to be an issue so far gets its remedy too, without a replay.
+/// A wait that is too short to be an issue so far gets the first remedy of its cause, without a replay.
 pub fn issue_for(session: &Session, run: &Run<'_>, explanation: &Explanation) -> Option<Issue> {
     let subject = Subject::of(run, explanation)?;
     let now_ms = run.world.now_ms();
     let measurement = Measurement::of(session, run.ledger, now_ms);
-    let is_own =
-        |bucket: &Bucket<'_>| bucket.occurrences.iter().any(|one| subject.is_affected_by(one));
+    let observer = &measurement.observer;
+    let is_own = |bucket: &Bucket<'_>| {
+        bucket.occurrences.iter().any(|one| subject.is_affected_by(observer, one))
+    };
 
     let buckets = grouping::by_cause(&measurement);
     if !buckets.iter().any(is_own) {
-        return slow_call_issue(&measurement.observer, &subject);
+        return early_issue(observer, &subject);
     }
 
     let (buckets, mut issues) = test_causes(&measurement, buckets);
@@ -83,24 +116,50 @@ pub fn issue_for(session: &Session, run: &Run<'_>, explanation: &Explanation) ->
 pub fn slow_call_remedy(run: &Run<'_>, at_ms: Ms) -> Option<Remedy> {
     let observer = Observer::new(*run, at_ms.max(run.now_ms()));
     let (client, _) = slow_calls(&observer, at_ms).into_iter().next()?;
-    bound_calls(&observer, &slow_call_bucket(&observer, client), observer.group_of(client))
+    let bucket = bucket_of(&observer, Attribution::of(Cause::CallBlocksQueue { client }, []));
+    first_remedy(&observer, &bucket, observer.group_of(client)).filter(|one| one.change.is_some())
 }
 
-fn slow_call_issue(observer: &Observer<'_>, subject: &Subject) -> Option<Issue> {
-    let is_own = |(client, queue): &(ClientId, MessageQueue)| {
-        Some(observer.group_of(*client)) == subject.group && Some(*queue) == subject.queue
-    };
-    let (client, _) = slow_calls(observer, observer.until_ms).into_iter().find(is_own)?;
+fn early_issue(observer: &Observer<'_>, subject: &Subject) -> Option<Issue> {
+    let group = subject.group?;
+    let bucket = bucket_of(observer, cause_of_wait(observer, group, subject.queue?)?);
+    let remedy = first_remedy(observer, &bucket, group)?;
 
-    let bucket = slow_call_bucket(observer, client);
-    let remedy = bound_calls(observer, &bucket, subject.group?)?;
     let mut issue = Issue::new(&bucket);
     issue.remedies.push(Remedy { change: None, ..remedy });
     Some(issue)
 }
 
-fn slow_call_bucket<'a>(observer: &Observer<'_>, client: ClientId) -> Bucket<'a> {
-    let cause = Attribution::of(Cause::CallBlocksQueue { client }, []);
+/// Returns what holds up a queue: a slow call, an obstacle or a failing message.
+fn cause_of_wait(
+    observer: &Observer<'_>,
+    group: GroupId,
+    queue: MessageQueue,
+) -> Option<Attribution> {
+    let run = &observer.run;
+    let mut calls = slow_calls(observer, observer.until_ms).into_iter();
+    if let Some((client, _)) =
+        calls.find(|(client, of)| observer.group_of(*client) == group && *of == queue)
+    {
+        return Some(Attribution::of(Cause::CallBlocksQueue { client }, []));
+    }
+
+    let (msg, reason) = first_in_queue(run, queue, group)?;
+    let history = observer.history(msg, Some(group));
+    if is_obstacle(observer, &reason) {
+        let (stored, ..) = history.first_copy()?;
+        let waited_ms = observer.until_ms - observer.at_ms(stored);
+        let problem = Problem::Stands { msg, group, reason, waited_ms };
+        let evidence = obstacle_facts(run, msg, group);
+        return Some(Attribution::problem(Symptom::StandsStill, problem, evidence));
+    }
+
+    let is_retried = history.calls.iter().any(Call::has_failed)
+        && config_history::is_ordered_at(run, group, run.facts.len());
+    is_retried.then(|| Attribution::of(Cause::RetriesBlockQueue { group }, []))
+}
+
+fn bucket_of<'a>(observer: &Observer<'_>, cause: Attribution) -> Bucket<'a> {
     Bucket {
         key: cause.key(observer.run.world),
         examples: vec![cause],

@@ -146,16 +146,18 @@ impl<'a> Scope<'a> {
     }
 }
 
-/// Returns the table's remedy for a slow call in a consumer group, without a replay.
-pub(super) fn bound_calls(
+/// Returns the table's first remedy that applies to a consumer group, without a replay.
+pub(super) fn first_remedy(
     observer: &Observer<'_>,
     bucket: &Bucket<'_>,
     group: GroupId,
 ) -> Option<Remedy> {
     let scope = Scope { groups: vec![group], ..Scope::new(observer, bucket) };
-    let candidate = scope.candidates(&bucket.examples).into_iter().next()?;
-    let (value, change) = candidate.variants?.into_iter().next()?;
-    Some(scope.variant(candidate.kind, value, change))
+    scope.open_candidates(&bucket.examples).into_iter().find_map(|candidate| {
+        let Some(variants) = candidate.variants else { return Some(scope.remedy(candidate.kind)) };
+        let (value, change) = variants.into_iter().next()?;
+        Some(scope.variant(candidate.kind, value, change))
+    })
 }
 
 /// Returns the largest power of ten that does not exceed a positive number.
