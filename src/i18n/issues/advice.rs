@@ -63,11 +63,6 @@ impl Speaker<'_> {
             Kind::DeadLetterHandling | Kind::RetryLimit if delays_dead_letters => {
                 text.late_dead_letter()
             }
-            Kind::MoreQueues | Kind::MoreConsumers if remedy_code::resizes(remedy) => {
-                text.initial_queues()
-            }
-            Kind::BoundedCalls if remedy.change.is_some() => text.assumes_success(),
-            Kind::ResetOffset if remedy.change.is_none() => text.after_cause(),
             Kind::SyncMaster if remedy.value > 0 => text.needs_slave(),
             Kind::SlaveReads | Kind::ActingMaster | Kind::StrictLocks | Kind::AutomaticFailover
                 if shared.names.has_slaves() =>
@@ -78,6 +73,19 @@ impl Speaker<'_> {
                     _ => return None,
                 }
             }
+            _ => return None,
+        })
+    }
+
+    /// Returns the part of a trade-off that only a full report has, such as an assumption of the replay.
+    pub(super) fn remark(&self, remedy: &Remedy) -> Option<&'static str> {
+        let text = IssueText(self.locale);
+        Some(match remedy.kind {
+            Kind::MoreQueues | Kind::MoreConsumers if remedy_code::resizes(remedy) => {
+                text.initial_queues()
+            }
+            Kind::BoundedCalls if remedy.change.is_some() => text.assumes_success(),
+            Kind::AutomaticFailover => text.failover_costs(),
             _ => return None,
         })
     }

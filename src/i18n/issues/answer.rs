@@ -3,12 +3,16 @@
 use std::collections::BTreeSet;
 
 use lockstep_analysis::counterfactual::Change;
-use lockstep_analysis::diagnose::{Cause, Diagnosis, Issue, Plan, Remedy, RemedyKind, RootFactor};
+use lockstep_analysis::diagnose::{
+    Cause, Diagnosis, Issue, Plan, Remedy, RemedyKind, RootFactor, SymptomKind,
+};
 use lockstep_analysis::sweep::Bottleneck;
+use lockstep_sim::base::ids::{BrokerId, Party};
+use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
 
-use super::remedy_table::has_minor_cost;
-use super::{IssueText, RemedyText};
+use super::remedy::needs_drain;
+use super::{IssueText, Length, RemedyText};
 use crate::explain::PageText;
 use crate::sentence::Speaker;
 use crate::summary::verdict;
@@ -18,37 +22,76 @@ impl Speaker<'_> {
     pub fn diagnosis_answer(&self, session: &Session, diagnosis: &Diagnosis) -> Vec<String> {
         let text = IssueText(self.locale);
         let page = PageText(self.locale);
-        let notes = self.short_notes(session, diagnosis);
-        let Some(worst) = diagnosis.issues.first() else {
+        let notes = self.notes_of_run(session, diagnosis, Length::Short);
+        if diagnosis.issues.is_empty() {
             return [vec![self.without_issues(&diagnosis.summary)], notes].concat();
-        };
+        }
 
         let mut lines =
             vec![verdict(&diagnosis.summary, self.locale), String::new(), page.colon(text.why())];
-        lines.push(format!("  {}", self.issue_heading(worst)));
-        lines.push(format!("    {}", self.first_cause(worst)));
-        for issue in &diagnosis.issues[1..] {
-            lines.push(format!("  {}", self.issue_heading(issue)));
-            lines.extend(self.subject_of(issue, worst).map(|subject| format!("    {subject}")));
+        for (index, issue) in diagnosis.issues.iter().enumerate() {
+            let detail = match &diagnosis.issues[..index] {
+                [] => Some(self.cause_text(issue, Length::Short)),
+                earlier => self.subject_of(issue, earlier),
+            };
+            lines.push(format!("  {}", self.issue_heading(session, diagnosis, issue)));
+            lines.extend(detail.map(|detail| format!("    {detail}")));
         }
         lines.extend(notes.iter().map(|note| format!("  {note}")));
 
-        let plan = &diagnosis.plan;
-        let (first, last) = self.unplanned_remedies(diagnosis);
-        let mut advice = Vec::from_iter(self.opening_advice(diagnosis, &first));
-        advice.extend(first.into_iter().flat_map(|remedy| self.advice_lines(remedy)));
-        for step in &plan.steps {
-            advice.extend(self.advice_lines(without_minor_cost(self.step_of(plan, step), step)));
-        }
-        advice.extend(self.plan_results(diagnosis));
-        advice.extend(last.into_iter().flat_map(|remedy| self.advice_lines(remedy)));
-
+        let advice = self.short_advice(session, diagnosis);
         if !advice.is_empty() {
             lines.extend([String::new(), page.colon(text.what_to_do())]);
             lines.extend(advice.iter().map(|line| format!("  {line}")));
         }
         lines.extend([String::new(), text.see_verbose().to_owned()]);
         lines
+    }
+
+    fn short_advice(&self, session: &Session, diagnosis: &Diagnosis) -> Vec<String> {
+        let steps = &diagnosis.plan.steps;
+        let (first, last) = self.unplanned_remedies(diagnosis);
+
+        let mut lines = Vec::from_iter(self.opening_advice(diagnosis, &first));
+        lines.extend(first.into_iter().flat_map(|remedy| self.advice_lines(remedy)));
+        for step in steps {
+            lines.extend(self.advice_lines(self.step_text(steps, step, Length::Short)));
+        }
+        lines.extend(self.plan_results(diagnosis));
+
+        let rest = self.alternative(diagnosis).into_iter().chain(last);
+        lines.extend(rest.flat_map(|remedy| self.advice_lines(remedy)));
+        if let Some(moved) = self.moved_keys(session, diagnosis) {
+            lines.extend(moved.advice.into_iter().map(str::to_owned));
+        }
+        lines
+    }
+
+    /// Returns another way to remove the worst issue, if that of the plan may be out of reach: it
+    /// needs a pause in sending, or faster code.
+    fn alternative(&self, diagnosis: &Diagnosis) -> Option<RemedyText> {
+        let worst = diagnosis.issues.first()?;
+        let step = worst.remedies.iter().find(|one| one.is_recommended)?;
+        let needs_faster_code =
+            matches!(step.kind, RemedyKind::ShorterCalls | RemedyKind::BoundedCalls);
+        if !needs_drain(step) && !needs_faster_code || diagnosis.plan.unaddressed.is_some() {
+            return None;
+        }
+
+        let is_alternative = |one: &&Remedy| {
+            let is_setting = !is_recovery(one) && one.kind != RemedyKind::Idempotence;
+            one.is_complete
+                && is_setting
+                && !one.is_recommended
+                && !is_trade_off(one)
+                && !needs_drain(one)
+        };
+        let other = worst.remedies.iter().find(is_alternative)?;
+
+        let text = self.remedy_text(worst, other, Length::Short);
+        let setting =
+            PageText(self.locale).labelled(IssueText(self.locale).alternative(), &text.setting);
+        Some(RemedyText { setting, measured: None, ..text })
     }
 
     /// Returns the worst cause, and the advice that the plan lacks, for the head of a report.
@@ -71,9 +114,10 @@ impl Speaker<'_> {
     }
 
     /// Says which consumer, message group or status the title of a lesser issue means.
-    fn subject_of(&self, issue: &Issue, worst: &Issue) -> Option<String> {
+    fn subject_of(&self, issue: &Issue, earlier: &[Issue]) -> Option<String> {
         if let Some(consumer) = issue.bad_consumer {
-            return (worst.bad_consumer != Some(consumer)).then(|| self.bad_consumer(consumer));
+            let is_named = earlier.iter().any(|one| one.bad_consumer == Some(consumer));
+            return (!is_named).then(|| self.bad_consumer(consumer));
         }
 
         match (&issue.factor, issue.cause) {
@@ -86,16 +130,29 @@ impl Speaker<'_> {
         }
     }
 
-    fn issue_heading(&self, issue: &Issue) -> String {
+    /// Returns the title of an issue with its total, its consumer groups and the outage behind it, as far
+    /// as the verdict and the title leave them open.
+    fn issue_heading(&self, session: &Session, diagnosis: &Diagnosis, issue: &Issue) -> String {
         let page = PageText(self.locale);
         let title = self.issue_title(issue);
-        let Some(total) = self.issue_total(issue) else { return title.to_owned() };
+        let Some(mut total) = self.issue_total(issue) else { return title.to_owned() };
 
         let groups: BTreeSet<_> = issue.symptoms.iter().filter_map(|one| one.group).collect();
-        if groups.is_empty() {
-            return page.sourced(title, &total);
+        let needs_groups = !groups.is_empty() && diagnosis.summary.groups.len() > 1;
+        let outage = triggering_outage(session, issue);
+        let is_in_verdict = diagnosis.issues.len() == 1
+            && issue.symptoms.first().is_some_and(|one| is_in_verdict(one.kind));
+        if is_in_verdict && !needs_groups && outage.is_none() {
+            return title.to_owned();
         }
-        page.sourced(title, &page.labelled(&self.group_list(&Vec::from_iter(groups)), &total))
+
+        if needs_groups {
+            total = page.labelled(&self.group_list(&Vec::from_iter(groups)), &total);
+        }
+        if let Some(broker) = outage {
+            total = IssueText(self.locale).after_outage(&total, self.party(Party::Broker(broker)));
+        }
+        page.sourced(title, &total)
     }
 
     /// Returns the advice for the worst issue's symptom, if no remedy stands `first`.
@@ -123,7 +180,7 @@ impl Speaker<'_> {
 
             let leading = before.len();
             for (position, remedy) in before.into_iter().chain(after).enumerate() {
-                let text = without_minor_cost(self.remedy(issue, remedy), remedy);
+                let text = self.remedy_text(issue, remedy, Length::Short);
                 if first.iter().chain(&last).any(|known| known.setting == text.setting) {
                     continue;
                 }
@@ -138,24 +195,54 @@ impl Speaker<'_> {
         (first, last)
     }
 
-    /// Formats a change with its code, its effect and its trade-off.
+    /// Formats a change with its effect and its trade-off. The code comes last, so that nobody pastes it
+    /// before reading those.
     pub(super) fn advice_lines(&self, remedy: RemedyText) -> Vec<String> {
         let text = IssueText(self.locale);
         let page = PageText(self.locale);
 
         let mut lines = vec![remedy.setting];
         for (label, part) in [
-            (remedy.code_label, remedy.code),
             (text.measured(), remedy.measured),
             (text.trade_off(), remedy.trade_off),
+            (remedy.code_label, remedy.code),
         ] {
             let Some(part) = part else { continue };
-            for (index, line) in page.labelled(label, &part).lines().enumerate() {
+            // A command starts with its own name.
+            let part = if part.starts_with(label) { part } else { page.labelled(label, &part) };
+            for (index, line) in part.lines().enumerate() {
                 let indent = if index == 0 { "  " } else { "    " };
                 lines.push(format!("{indent}{line}"));
             }
         }
         lines
+    }
+}
+
+/// Whether the verdict of a run has the total of this kind of symptom.
+fn is_in_verdict(kind: SymptomKind) -> bool {
+    !matches!(kind, SymptomKind::TwoOwners | SymptomKind::Redelivered | SymptomKind::Failing)
+}
+
+/// Returns the broker whose outage is all that the check of an issue removes, unless the issue is named
+/// after that outage.
+fn triggering_outage(session: &Session, issue: &Issue) -> Option<BrokerId> {
+    let [Change::Without(removed)] = &issue.checks[..] else { return None };
+    let is_named = matches!(issue.factor, Some(RootFactor::SendPath { .. }))
+        || matches!(issue.cause, Cause::BrokerCrashed { .. });
+    if is_named {
+        return None;
+    }
+
+    let commands = removed.iter().filter_map(|index| session.journal().get(*index as usize));
+    let commands = Vec::from_iter(commands.map(|(_, command)| command));
+    match commands[..] {
+        [Command::StopBroker { broker, .. }]
+        | [Command::StopBroker { broker, .. }, Command::StartBroker { .. }] => match broker {
+            Some(name) => session.world().shared.names.broker(name),
+            None => Some(BrokerId(0)),
+        },
+        _ => None,
     }
 }
 
@@ -212,13 +299,6 @@ fn of_lesser<'a>(issue: &'a Issue, plan: &Plan) -> Vec<&'a Remedy> {
     });
     let recovery = issue.remedies.iter().find(|one| is_recovery(one));
     first.into_iter().chain(recovery).collect()
-}
-
-fn without_minor_cost(mut text: RemedyText, remedy: &Remedy) -> RemedyText {
-    if has_minor_cost(remedy.kind) && remedy.side_effects.is_empty() && !remedy.is_harmful {
-        text.trade_off = None;
-    }
-    text
 }
 
 fn is_recovery(remedy: &Remedy) -> bool {

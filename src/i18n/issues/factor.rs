@@ -13,7 +13,7 @@ use super::IssueText;
 use crate::sentence::Speaker;
 use crate::summary::duration;
 use crate::sweep::{rate, SweepText};
-use crate::{clock, number, span};
+use crate::{clock, left, number, span};
 
 impl Speaker<'_> {
     /// Returns the figure that an example of one message does not show.
@@ -59,6 +59,7 @@ impl Speaker<'_> {
             } => {
                 return Some(self.heartbeat_timeout());
             }
+            Cause::RetriesBlockQueue { .. } => return self.several_failed(issue),
             Cause::Problem { problem, .. } => problem,
             _ => return None,
         };
@@ -70,12 +71,7 @@ impl Speaker<'_> {
             {
                 Some(self.two(text.not_renewed().to_owned(), text.limit_is_later().to_owned()))
             }
-            Problem::Poison { .. } | Problem::GivenUp { with: 0, .. }
-                if issue.bad_consumer.is_none() =>
-            {
-                let count = issue.symptoms.first()?.messages.len();
-                (count > 1).then(|| text.several_failed(count))
-            }
+            Problem::Poison { .. } | Problem::GivenUp { with: 0, .. } => self.several_failed(issue),
             Problem::InvisibleTooShort { group, .. } => {
                 let members = self.world.clients.iter().filter(|one| one.group() == group);
                 let durations = members.map(|one| match one.grpc()?.kind {
@@ -89,6 +85,12 @@ impl Speaker<'_> {
             }
             _ => None,
         }
+    }
+
+    fn several_failed(&self, issue: &Issue) -> Option<String> {
+        let count = issue.symptoms.first()?.messages.len();
+        let is_general = count > 1 && issue.bad_consumer.is_none();
+        is_general.then(|| IssueText(self.locale).several_failed(count))
     }
 
     fn heartbeat_timeout(&self) -> String {
@@ -193,8 +195,31 @@ impl Speaker<'_> {
                 };
                 text.retry_pause(&duration(pause_ms), setting)
             }
+            RootFactor::LongCall { client, msg, took_ms, is_running, invisible_ms, .. } => {
+                let describe = if is_running { IssueText::call_runs } else { IssueText::call_took };
+                let call = describe(text, self.client(client), &self.msg(msg), &left(took_ms));
+                match invisible_ms {
+                    Some(ms) => self.two(call, text.beyond_invisible_time(&span(ms))),
+                    None => call,
+                }
+            }
+            RootFactor::NoConsumer { for_ms, .. } => text.no_consumer(&left(for_ms)),
             _ => String::new(),
         }
+    }
+}
+
+/// Whether the factor of an issue has the facts of its cause, and more.
+pub(super) fn restates_cause(issue: &Issue) -> bool {
+    match (&issue.factor, issue.cause) {
+        (Some(RootFactor::LongCall { .. }), Cause::CallBlocksQueue { .. }) => true,
+        (Some(RootFactor::SendPath { .. }), Cause::Problem { problem, .. }) => {
+            matches!(problem, Problem::SendsFailed { .. })
+        }
+        (Some(RootFactor::Limit(_)), Cause::Problem { problem, .. }) => {
+            matches!(problem, Problem::FallsBehind { .. } | Problem::HotGroup { .. })
+        }
+        _ => false,
     }
 }
 

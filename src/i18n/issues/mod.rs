@@ -4,6 +4,7 @@ mod advice;
 mod answer;
 mod factor;
 mod notes;
+mod remedy;
 mod remedy_table;
 mod text;
 mod titles;
@@ -16,10 +17,11 @@ use lockstep_analysis::diagnose::{
 use lockstep_analysis::guarantee::Missing;
 use lockstep_analysis::processed::Disorder;
 use lockstep_analysis::summary::Summary;
-use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
+use lockstep_sim::base::ids::{GroupId, Ms};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
-use remedy_table::Wording;
+use remedy::Length;
+pub use remedy::RemedyText;
 pub(crate) use text::IssueText;
 pub use titles::cause_titles;
 
@@ -27,9 +29,8 @@ use crate::code::remedy as remedy_code;
 use crate::explain::page::section;
 use crate::explain::{PageText, Quoted};
 use crate::sentence::Speaker;
-use crate::sweep::rate;
 use crate::symptoms::ObservationText;
-use crate::{left, number, resolve_plurals, span};
+use crate::{left, number, resolve_plurals};
 
 /// Number of consumer groups that a remedy names.
 const NAMED_GROUPS: usize = 3;
@@ -37,22 +38,6 @@ const NAMED_GROUPS: usize = 3;
 const UNEXPLAINED_MS: Ms = 10_000;
 /// The rise of the peak lag with a plan that is worth stating.
 const HIGHER_PEAK: u32 = 20;
-
-/// The description of a [`Remedy`]. Backticks mark code in the prose.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct RemedyText {
-    /// The change in words.
-    pub setting: String,
-    /// The lines to paste.
-    pub code: Option<String>,
-    /// The place for `code`, such as "Java", "mqadmin" or "broker.conf".
-    pub code_label: &'static str,
-    /// The effect in a replay; `None` if the change could not be replayed.
-    pub measured: Option<String>,
-    /// The disadvantages, including every symptom that the replay made worse.
-    pub trade_off: Option<String>,
-}
 
 /// The name of an amount, and the unit after a count, each in both languages.
 type AmountWords = [(&'static str, &'static str); 2];
@@ -143,25 +128,35 @@ impl Speaker<'_> {
 
     /// Like [`Self::issue_cause`], without the second cause that a replay has shown.
     pub(crate) fn first_cause(&self, issue: &Issue) -> String {
-        let mut cause = self.qualified_cause(issue);
-        if let Some(trigger) = self.trigger(issue) {
-            cause = self.two(cause, trigger);
+        self.cause_text(issue, Length::Full)
+    }
+
+    /// The short form leaves out a cause that says no more than the title and the factor.
+    fn cause_text(&self, issue: &Issue, length: Length) -> String {
+        let mut sentences = Vec::from_iter(issue.bad_consumer.map(|one| self.bad_consumer(one)));
+        if length == Length::Full || !factor::restates_cause(issue) {
+            sentences.push(self.qualified_cause(issue));
         }
-        if let Some(consumer) = issue.bad_consumer {
-            cause = self.two(self.bad_consumer(consumer), cause);
-        }
+        sentences.extend(self.trigger(issue));
+
         // A slow consumer is the bottleneck itself.
         let is_slow = matches!(issue.bad_consumer, Some(BadConsumer::Slow { .. }));
         match &issue.factor {
             Some(RootFactor::Limit(_)) if is_slow => {}
-            Some(factor) => cause = self.two(cause, self.root_factor(factor)),
+            Some(factor) => sentences.push(self.root_factor(factor)),
             None => {}
         }
-        cause
+        sentences.into_iter().reduce(|all, next| self.two(all, next)).unwrap_or_default()
     }
 
     fn qualified_cause(&self, issue: &Issue) -> String {
         let (text, cause) = (IssueText(self.locale), self.cause(&issue.cause));
+        if let (Cause::RetriesBlockQueue { .. }, Some(stall)) = (issue.cause, &issue.example) {
+            if let Some(ms) = stall.duration_ms.filter(|_| issue.has_recovered()) {
+                return text.failed_and_blocked(&self.msg(stall.example), &left(ms));
+            }
+        }
+
         let Cause::Problem { problem, .. } = issue.cause else { return cause };
         // The limit states the rates.
         if let (Problem::FallsBehind { group, topic, waiting, waited_ms, .. }, Some(_)) =
@@ -291,7 +286,12 @@ impl Speaker<'_> {
 
     /// Describes the measured effect of a plan.
     pub(crate) fn plan_effects(&self, plan: &Plan) -> String {
-        let all = [&plan.effects[..], &plan.side_effects].concat();
+        let mut all = [&plan.effects[..], &plan.side_effects].concat();
+        // Redelivery is worth mentioning only if nothing worse came of it.
+        if all.len() > 1 {
+            all.retain(|effect| effect.kind != SymptomKind::Redelivered);
+        }
+
         if all.is_empty() {
             IssueText(self.locale).gone().to_owned()
         } else {
@@ -368,141 +368,6 @@ impl Speaker<'_> {
         match groups.len().saturating_sub(NAMED_GROUPS) {
             0 => names,
             more => IssueText(self.locale).more_groups(&names, &number(more as i64)),
-        }
-    }
-
-    /// Describes a remedy of an issue.
-    pub fn remedy(&self, issue: &Issue, remedy: &Remedy) -> RemedyText {
-        self.remedy_leaving(remedy, issue.still_out_of_order, &[])
-    }
-
-    /// Describes a step of a plan. Its effect is that of the whole plan.
-    pub fn plan_step(&self, step: &Remedy) -> RemedyText {
-        self.step_among(&[], step)
-    }
-
-    fn step_among(&self, steps: &[Remedy], step: &Remedy) -> RemedyText {
-        let mut step = step.clone();
-        step.side_effects.clear();
-        step.hindered_sends = None;
-        step.overtaking_calls = None;
-        RemedyText { measured: None, ..self.remedy_leaving(&step, None, steps) }
-    }
-
-    /// Like [`Self::plan_step`], with code that keeps what the other steps of `plan` set.
-    pub fn step_of(&self, plan: &Plan, step: &Remedy) -> RemedyText {
-        let text = self.step_among(&plan.steps, step);
-        let joint = remedy_code::joint_update(self.world, &plan.steps, step);
-        RemedyText { code: joint.or(text.code), ..text }
-    }
-
-    /// Returns the wording of a remedy's kind, or of the special case that its values make it.
-    fn wording(&self, remedy: &Remedy) -> Option<(Wording, Wording)> {
-        let (setting, trade_off) = remedy_table::wording(remedy.kind)?;
-        let topic = remedy.topic.map(|id| &self.world.shared.names.topics[id.index()]);
-        let has_shrunk = topic.is_some_and(|topic| i64::from(topic.write_queues) < remedy.value);
-
-        Some(match remedy.kind {
-            _ if remedy.retry_limit.is_some_and(|limit| limit.is_temporary) => {
-                (remedy_table::SET_ASIDE, trade_off)
-            }
-            RemedyKind::ResetOffset if remedy.value > 0 => remedy_table::RESET_TO_SKIPPED,
-            RemedyKind::ResetOffset if remedy_code::resets_to_start(remedy) => {
-                (remedy_table::RESET_TO_START, trade_off)
-            }
-            RemedyKind::ReadQueues if has_shrunk => (remedy_table::SHRINK, trade_off),
-            RemedyKind::MoreConsumers if !remedy_code::resizes(remedy) => {
-                remedy_table::ONLY_CONSUMERS
-            }
-            _ => (setting, trade_off),
-        })
-    }
-
-    fn remedy_leaving(
-        &self,
-        remedy: &Remedy,
-        out_of_order: Option<[MsgId; 2]>,
-        steps: &[Remedy],
-    ) -> RemedyText {
-        let text = IssueText(self.locale);
-        let value = match &remedy.change {
-            Some(Change::Release(version)) => version.to_string(),
-            Some(Change::Now(commands)) => {
-                commands.iter().map(|c| self.command(c)).collect::<Vec<_>>().join(self.comma())
-            }
-            _ => remedy.value.to_string(),
-        };
-        let fill = |wording| {
-            let parts = self.either(wording).split(['{', '}']).enumerate().map(|(index, part)| {
-                match (index % 2, part) {
-                    (1, "group") => self.group_list(&remedy.groups),
-                    (1, "topic") => remedy.topic.map_or("", |topic| self.topic(topic)).to_owned(),
-                    (1, "consumer") => {
-                        remedy.consumer.map_or("", |client| self.client(client)).to_owned()
-                    }
-                    (1, "time") => span(remedy.value),
-                    (1, "clock") => crate::clock(remedy.value),
-                    (1, "added") => remedy_code::added_consumers(remedy).to_string(),
-                    (1, _) => value.clone(),
-                    _ => part.to_owned(),
-                }
-            });
-            resolve_plurals(parts.collect())
-        };
-        let wording =
-            self.wording(remedy).map(|(setting, trade_off)| (fill(setting), fill(trade_off)));
-        let (mut setting, mut trade_off) = wording.unwrap_or_default();
-        if let Some(limit) = remedy.retry_limit {
-            if remedy.kind != RemedyKind::RetryLimit {
-                setting = self.two(setting, text.with_limit(limit.retries));
-            }
-            let outage = span(limit.outage_ms);
-            trade_off = if limit.is_temporary {
-                self.two(trade_off, text.outlasts_briefly(&outage))
-            } else {
-                self.two(text.outlasts(&outage), trade_off)
-            };
-        }
-        if let Some([before, after]) = &remedy.capacities {
-            trade_off = self
-                .two(text.lower_capacity(&rate(before.capacity), &rate(after.capacity)), trade_off);
-        }
-        if remedy.is_harmful && !remedy.is_recommended || remedy.kind.is_trade_off() {
-            setting = PageText(self.locale).labelled(text.harmful(), &setting);
-        }
-        if let Some(caveat) = self.caveat(remedy, steps) {
-            trade_off = self.two(trade_off, caveat.to_owned());
-        }
-        let code = remedy_code::code(self.world, remedy);
-        if code.as_ref().is_some_and(|(_, code)| code.contains("updateSubGroup")) {
-            trade_off = self.two(trade_off, fill(remedy_table::RESETS_GROUP));
-        }
-        if !remedy.side_effects.is_empty() {
-            trade_off = self.two(trade_off, text.side_effects(&self.effects(&remedy.side_effects)));
-        }
-        if let Some(count) = remedy.overtaking_calls {
-            trade_off = self.two(trade_off, text.overtaking_calls(&number(count.into())));
-        }
-        if let Some(count) = remedy.hindered_sends {
-            trade_off = self.two(trade_off, text.hindered_sends(&number(count.into())));
-        }
-        if let (Some([earlier, later]), Some(_)) = (out_of_order, &remedy.change) {
-            trade_off = self
-                .two(trade_off, PageText(self.locale).leaves(&self.msg(earlier), &self.msg(later)));
-        }
-        let measured = remedy.change.as_ref().map(|_| match remedy.resumes_at_ms {
-            Some(at_ms) => text.resumes(&crate::clock(at_ms)),
-            None if !remedy.effects.is_empty() => self.effects(&remedy.effects),
-            None if remedy.is_complete => text.gone().to_owned(),
-            None => text.reduced().to_owned(),
-        });
-        let code_label = code.as_ref().map_or("", |(label, _)| label);
-        RemedyText {
-            setting,
-            code: code.map(|(_, code)| code),
-            code_label,
-            measured,
-            trade_off: Some(trade_off),
         }
     }
 
@@ -641,8 +506,12 @@ fn explains_part_of_stall(issue: &Issue, problem: Problem) -> bool {
         return false;
     };
 
+    let explained_ms = match issue.factor {
+        Some(RootFactor::NoConsumer { for_ms, .. }) => waited_ms + for_ms,
+        _ => waited_ms,
+    };
     let stall = issue.example.as_ref().filter(|one| one.kind == SymptomKind::Stalled);
-    stall.and_then(|one| one.duration_ms).is_some_and(|ms| ms - waited_ms >= UNEXPLAINED_MS)
+    stall.and_then(|one| one.duration_ms).is_some_and(|ms| ms - explained_ms >= UNEXPLAINED_MS)
 }
 
 /// Whether two remedies ask for the same change in production.

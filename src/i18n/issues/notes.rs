@@ -1,44 +1,44 @@
 //! The notes of a diagnosis: waits and risks that no issue describes.
 
 use lockstep_analysis::diagnose::{
-    waits_for, Backlog, Diagnosis, RootFactor, SymptomKind, WaitKind, Waits,
+    waits_for, Backlog, Diagnosis, RemedyKind, RootFactor, SymptomKind, WaitKind, Waits,
 };
 use lockstep_analysis::explain::{Explanation, Run};
-use lockstep_sim::base::ids::Ms;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::monitor::tracker::Breach;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
 
-use super::IssueText;
+use super::{IssueText, Length};
 use crate::sentence::Speaker;
 use crate::sweep::rate;
 use crate::{left, number};
 
-/// A longer stall without an issue of its own belongs to another symptom.
-const NORMAL_RECOVERY_MS: Ms = 30_000;
 /// The smallest part of the waiting that is worth stating.
 const MIN_PERCENT: u32 = 5;
+
+/// The note on sharding keys that moved to other queues.
+pub(super) struct MovedKeys {
+    example: String,
+    pub advice: Vec<&'static str>,
+}
 
 impl Speaker<'_> {
     /// Describes what the figures or the guarantees show although no issue has it.
     pub fn reservations(&self, session: &Session, diagnosis: &Diagnosis) -> Vec<String> {
-        self.notes_of_run(session, diagnosis, true)
+        self.notes_of_run(session, diagnosis, Length::Full)
     }
 
-    /// Like [`Self::reservations`], without the backlog that follows from a reported stall.
-    pub(super) fn short_notes(&self, session: &Session, diagnosis: &Diagnosis) -> Vec<String> {
-        let is_explained = !diagnosis.issues.is_empty() && diagnosis.summary.total().is_stalled;
-        self.notes_of_run(session, diagnosis, !is_explained)
-    }
-
-    fn notes_of_run(
+    /// The short form of a diagnosis with issues has a verdict and a list of advice, so its notes leave
+    /// out what belongs there, and the backlog that follows from a stall.
+    pub(super) fn notes_of_run(
         &self,
         session: &Session,
         diagnosis: &Diagnosis,
-        with_backlog: bool,
+        length: Length,
     ) -> Vec<String> {
         let text = IssueText(self.locale);
+        let is_short = length == Length::Short && !diagnosis.issues.is_empty();
         let figures = diagnosis.summary.total();
         let has = |kind| diagnosis.symptoms().any(|one| one.kind == kind);
         let circumstances = diagnosis.notes.iter();
@@ -46,16 +46,12 @@ impl Speaker<'_> {
             circumstances.filter_map(|(msg, note)| self.refinement(*msg, *note)).collect();
 
         if figures.is_stalled && !has(SymptomKind::Stalled) {
-            let time = left(figures.longest_stall_ms);
-            let mut note = if figures.longest_stall_ms < NORMAL_RECOVERY_MS {
-                text.short_stall(&time)
-            } else {
-                text.longest_stall(&time)
-            };
-            if let Some(cause) = &diagnosis.pause {
-                note = self.two(note, self.cause(cause));
+            let stall = text.short_stall(&left(figures.longest_stall_ms));
+            match &diagnosis.pause {
+                Some(cause) => notes.push(self.two(stall, self.cause(cause))),
+                None if !is_short => notes.push(stall),
+                None => {}
             }
-            notes.push(note);
         }
 
         let is_unreported = |backlog: &&Backlog| {
@@ -65,20 +61,15 @@ impl Speaker<'_> {
         };
         let largest =
             diagnosis.backlogs.iter().filter(is_unreported).max_by_key(|one| one.peak_lag);
-        let largest = largest.filter(|_| with_backlog);
+        let largest = largest.filter(|_| !is_short || !figures.is_stalled);
         notes
             .extend(largest.map(|backlog| self.backlog(backlog, diagnosis.summary.held_sends > 0)));
 
-        // If no message was stored late, the two are in different queues.
-        if !has(SymptomKind::Reordered) {
-            let mut breaches = session.watch().breaches(Guarantee::OrderStored, None);
-            notes.extend(breaches.find_map(|breach| {
-                // A resend follows later messages, or has the label of the other one.
-                let earlier = self.msg(breach.earlier.filter(|earlier| *earlier < breach.msg)?);
-                let later = self.msg(breach.msg);
-                let remedy = || against_moved_keys(session, breach, text).to_owned();
-                (earlier != later).then(|| self.two(text.split(&earlier, &later), remedy()))
-            }));
+        if let Some(moved) = self.moved_keys(session, diagnosis) {
+            let advice = if is_short { Vec::new() } else { moved.advice };
+            notes.push(
+                advice.into_iter().fold(moved.example, |note, one| self.two(note, one.to_owned())),
+            );
         }
 
         for (group, limit) in &diagnosis.overloads {
@@ -90,6 +81,25 @@ impl Speaker<'_> {
         }
         notes.extend(diagnosis.has_untried_changes.then(|| text.untried_changes().to_owned()));
         notes
+    }
+
+    /// Describes a message group that was spread over queues without getting out of order.
+    pub(super) fn moved_keys(&self, session: &Session, diagnosis: &Diagnosis) -> Option<MovedKeys> {
+        // If no message was stored late, the two of a breach are in different queues.
+        if diagnosis.symptoms().any(|one| one.kind == SymptomKind::Reordered) {
+            return None;
+        }
+
+        let text = IssueText(self.locale);
+        session.watch().breaches(Guarantee::OrderStored, None).find_map(|breach| {
+            // A resend follows later messages, or has the label of the other one.
+            let earlier = self.msg(breach.earlier.filter(|earlier| *earlier < breach.msg)?);
+            let later = self.msg(breach.msg);
+            (earlier != later).then(|| MovedKeys {
+                example: text.split(&earlier, &later),
+                advice: against_moved_keys(session, diagnosis, breach, text),
+            })
+        })
     }
 
     /// Describes where the wait of the message behind an explanation has gone.
@@ -138,17 +148,31 @@ impl Speaker<'_> {
     }
 }
 
-/// Returns the remedy for the latest change before a breach that can move a key to another queue.
-fn against_moved_keys(session: &Session, breach: &Breach, text: IssueText) -> &'static str {
+/// Returns the advice for the latest change before a breach that can move a key to another queue.
+fn against_moved_keys(
+    session: &Session,
+    diagnosis: &Diagnosis,
+    breach: &Breach,
+    text: IssueText,
+) -> Vec<&'static str> {
     let has_masters = session.world().masters().count() > 1;
+    let mut remedies = diagnosis.issues.iter().flat_map(|issue| &issue.remedies);
+    let has_drain = remedies.any(|one| one.kind == RemedyKind::DrainBeforeMaintenance);
     let past = session.journal().iter().filter(|(at_ms, _)| (1..=breach.at_ms).contains(at_ms));
 
-    let remedy = past.rev().find_map(|(_, command)| match command {
-        Command::UpdateTopic { .. } => Some(text.move_by_resize()),
-        Command::AddBroker { .. } | Command::StopBroker { .. } | Command::StartBroker { .. } => {
-            has_masters.then(|| text.move_by_broker())
+    for (_, command) in past.rev() {
+        match command {
+            Command::UpdateTopic { .. } => return vec![text.move_by_resize()],
+            Command::AddBroker { .. }
+            | Command::StopBroker { .. }
+            | Command::StartBroker { .. }
+                if has_masters =>
+            {
+                let drain = (!has_drain).then(|| text.move_by_broker());
+                return drain.into_iter().chain([text.pin_queues()]).collect();
+            }
+            _ => {}
         }
-        _ => None,
-    });
-    remedy.unwrap_or(text.move_by_selector())
+    }
+    vec![text.move_by_selector()]
 }

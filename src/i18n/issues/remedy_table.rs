@@ -1,15 +1,11 @@
 //! The wording of each remedy. `{group}`, `{consumer}`, `{topic}`, `{value}`, `{time}`, `{clock}` and
 //! `{added}` stand for its details.
 
-use lockstep_analysis::diagnose::RemedyKind as Kind;
+use lockstep_analysis::diagnose::{Remedy, RemedyKind as Kind};
 
 /// A text in English and in Chinese.
 pub(super) type Wording = (&'static str, &'static str);
 
-pub(super) const RESETS_GROUP: Wording = (
-    "`updateSubGroup` resets every option that you omit, such as `-d`.",
-    "`updateSubGroup` 会重置所有未指定的选项，例如 `-d`。",
-);
 pub(super) const SLAVE_LOSES_TOPICS: Wording = (
     "A 5.3.2 or 5.3.3 slave loses topics that have a type, such as FIFO.",
     "5.3.2 和 5.3.3 的从节点会丢失带类型（如 FIFO）的主题。",
@@ -20,25 +16,25 @@ pub(super) const SLAVE_LACKS_OFFSETS: Wording = (
 );
 pub(super) const RESET_TO_SKIPPED: (Wording, Wording) = (
     (
-        "To get the skipped messages, reset the offsets of {group} to {clock}, just before the first. Enter that in local time.",
-        "把 {group} 的位点重置到 {clock}（第一条被跳过的消息写入之前），即可取回这些消息。命令中请填写对应的本地日期和时间。",
+        "To get the skipped messages, reset the offsets of {group} to {clock}, entered in local time. All messages since then are processed again, so the listener must be idempotent.",
+        "把 {group} 的位点重置到 {clock}（命令中填写对应的本地日期和时间），即可取回被跳过的消息。此后的所有消息都会重复消费，因此监听器必须幂等。",
     ),
-    (
-        "They arrive late, and all messages since then are processed again.",
-        "它们会晚于后续消息到达，此后的所有消息也会重复消费。",
-    ),
+    ("The skipped messages arrive after later ones.", "被跳过的消息会晚于后续消息到达。"),
 );
 pub(super) const RESET_TO_START: Wording = (
-    "Reset the offsets of {group} to the first stored message, and verify the result.",
-    "把 {group} 的位点重置到最早的一条消息，并确认结果。",
+    "Reset the offsets of {group} to the first stored message, and verify the result. All messages are processed again, so the listener must be idempotent.",
+    "把 {group} 的位点重置到最早的一条消息，并确认结果。所有消息都会重复消费，因此监听器必须幂等。",
 );
 const MOVES_KEYS: Wording = (
-    "Sharding keys move to other queues, so stop sending and drain the topic first.",
-    "分区键会被映射到其他队列，因此须先停止发送并消费完存量消息。",
+    "Sharding keys move to other queues, so sending must pause to drain the topic.",
+    "分区键会被映射到其他队列，因此须暂停发送，以消费完存量消息。",
 );
-pub(super) const SET_ASIDE: Wording = (
-    "For now, lower the retry limit of {group} to {value}, so that a failing message is set aside in the dead-letter queue.",
-    "暂时把 {group} 的重试上限调低到 {value}，让持续失败的消息尽快转入死信队列。",
+pub(super) const SET_ASIDE: (Wording, Wording) = (
+    (
+        "For now, lower the retry limit of {group} to {value}, so that a failing message goes to the dead-letter queue.",
+        "暂时把 {group} 的重试上限调低到 {value}，让持续失败的消息尽快转入死信队列。",
+    ),
+    ("Later messages overtake it.", "后续消息会先于它被处理。"),
 );
 pub(super) const SHRINK: Wording = (
     "To remove queues, lower only the write queues of {topic} first. Keep {value} read queues until the producers have the new route and the removed queues are drained.",
@@ -50,21 +46,31 @@ pub(super) const ONLY_CONSUMERS: (Wording, Wording) = (
 );
 const APPLICATION: Wording = ("This needs a change to the application.", "需要修改应用代码。");
 
-/// Whether a kind's cost is no risk, so that a short answer leaves it out.
-pub(super) fn has_minor_cost(kind: Kind) -> bool {
-    matches!(
-        kind,
+/// Whether a remedy's cost is no risk or is evident from the change, so that a short answer leaves it out.
+pub(super) fn has_minor_cost(remedy: &Remedy) -> bool {
+    match remedy.kind {
+        Kind::RetryLimit => remedy.retry_limit.is_some_and(|limit| !limit.is_temporary),
         Kind::FixListener
-            | Kind::Idempotence
-            | Kind::CheckResetTarget
-            | Kind::ConsumersFirst
-            | Kind::SameSubscription
-            | Kind::ReadQueues
-            | Kind::SpacedRestarts
-            | Kind::DrainBeforeResize
-            | Kind::MoreProxies
-            | Kind::KeepRetrying
-    )
+        | Kind::Idempotence
+        | Kind::CheckResetTarget
+        | Kind::ConsumersFirst
+        | Kind::SameSubscription
+        | Kind::ReadQueues
+        | Kind::SpacedRestarts
+        | Kind::DrainBeforeResize
+        | Kind::DrainBeforeMaintenance
+        | Kind::MoreQueues
+        | Kind::MoreProxies
+        | Kind::KeepRetrying
+        | Kind::ShorterCalls
+        | Kind::InvestigateHang
+        | Kind::RepairConsumer
+        | Kind::Recovery
+        | Kind::SingleMessageReceives
+        | Kind::SingleMessageSends
+        | Kind::SingleMessageBatches => true,
+        _ => false,
+    }
 }
 
 /// Returns what to change and its trade-off.
@@ -85,7 +91,7 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
 fn of_consumers(kind: Kind) -> Option<(Wording, Wording)> {
     Some(match kind {
         Kind::Idempotence => (
-            ("Make the listener of {group} idempotent: record a business key in the same transaction as its work, and skip keys that are already recorded.", "让 {group} 的监听器幂等：在业务事务中记录业务唯一键，跳过已记录的键。"),
+            ("Make the listener of {group} idempotent, by recording a business key in the same transaction as its work.", "让 {group} 的监听器幂等：在业务事务中记录业务唯一键，跳过已记录的键。"),
             ("Each message needs a lookup, and a deliberate replay is skipped too.", "每条消息都需要一次查询，有意重放的消息也会被跳过。")),
         Kind::OrderlyListener => (
             ("Use `MessageListenerOrderly` in {group}.", "在 {group} 中使用 `MessageListenerOrderly`。"),
@@ -134,8 +140,8 @@ fn of_failures(kind: Kind) -> Option<(Wording, Wording)> {
             ("Retry inside the listener of {group}, for up to {value} attempts. In Spring Cloud Stream, this is `maxAttempts`.", "在 {group} 的监听器内部重试，最多尝试 {value} 次。在 Spring Cloud Stream 中对应 `maxAttempts`。"),
             ("The thread is occupied between attempts, and a message that fails them all is still dropped.", "两次尝试之间线程仍被占用；所有尝试都失败的消息仍会被丢弃。")),
         Kind::DeadLetterHandling => (
-            ("Repair what made the listener of {group} fail. Then send its dead letters again; the command counts those that have arrived.", "排除导致 {group} 的监听器失败的原因，然后重新发送死信；可用下面的命令查看已有多少死信到达。"),
-            ("They arrive after later messages of their message groups, and a new send reaches every consumer group of the topic.", "它们会晚于同一消息组的后续消息到达，而且重新发送的消息会投递给该主题的每个消费组。")),
+            ("Repair what made the listener of {group} fail. Then send its dead letters again; this command counts them.", "排除导致 {group} 的监听器失败的原因，然后重新发送死信；可用下面的命令查看已有多少死信到达。"),
+            ("They arrive out of order, and a new send reaches every consumer group of the topic.", "它们会晚于同一消息组的后续消息到达，而且重新发送的消息会投递给该主题的每个消费组。")),
         Kind::SingleMessageBatches => (
             ("Set `consumeMessageBatchMaxSize` to 1 in {group}.", "把 {group} 的 `consumeMessageBatchMaxSize` 设为 1。"),
             ("Each message needs its own listener call.", "每条消息都需要单独调用一次监听器。")),
@@ -217,7 +223,7 @@ fn of_incidents(kind: Kind) -> Option<(Wording, Wording)> {
             ("Start the broker or proxy that is still down. Then send the failed messages again in their order.", "启动仍处于停机状态的 Broker 或 Proxy，再按原顺序重新发送失败的消息。"),
             ("A send that timed out may have been stored, so consumers must be idempotent.", "超时的发送可能已经写入，因此消费者必须幂等。")),
         Kind::RepairConsumer => (
-            ("Repair or replace {consumer}, so that it works like the other consumers of {group}.", "修复或替换 {consumer}，使其与 {group} 的其他消费者表现一致。"),
+            ("Repair or replace {consumer} in {group}.", "修复或替换 {group} 中的 {consumer}。"),
             ("If you stop it meanwhile, the others need the capacity for its share.", "如果在此期间将其停止，其他消费者须有能力承担它的负载。")),
         Kind::Recovery => (
             ("End the incident: {value}.", "结束当前故障：{value}。"),
@@ -232,8 +238,8 @@ fn of_incidents(kind: Kind) -> Option<(Wording, Wording)> {
             ("Check the target of an offset reset before you run it.", "重置位点之前先确认目标位置。"),
             ("A reset to a later offset skips every unconsumed message before it.", "向后重置位点会跳过此前所有尚未消费的消息。")),
         Kind::InvestigateCrashes => (
-            ("Find out why {consumer} keeps crashing, from its exit code and its log. Until then, leave it stopped if other consumers can take its share.", "根据退出码和日志查明 {consumer} 反复崩溃的原因。在此之前，如果其他消费者能承担它的负载，就先不要启动它。"),
-            ("If a message causes the crash, it will crash the next owner of its queue too.", "如果崩溃是由某条消息引起的，接管该队列的消费者同样会崩溃。")),
+            ("Find out why {consumer} keeps crashing, from its exit code and log. Meanwhile, leave it stopped if others can take its share.", "根据退出码和日志查明 {consumer} 反复崩溃的原因。在此之前，如果其他消费者能承担它的负载，就先不要启动它。"),
+            ("A message that causes the crash will crash the next consumer too.", "如果崩溃是由某条消息引起的，接管该队列的消费者同样会崩溃。")),
         _ => return None,
     })
 }
@@ -257,7 +263,7 @@ fn of_producers(kind: Kind) -> Option<(Wording, Wording)> {
             ("Send one message per request.", "每个请求只发送一条消息。"),
             ("The producer makes more requests.", "生产者会发出更多请求。")),
         Kind::Resend => (
-            ("Catch the failure and send the message again before the next one of its message group.", "捕获发送失败，并在发送同一消息组的下一条消息之前重发。"),
+            ("Send a failed message again, before the next one of its message group.", "捕获发送失败，并在发送同一消息组的下一条消息之前重发。"),
             ("A send that timed out may have been stored, so consumers must be idempotent.", "超时的请求可能已经写入，因此消费端必须幂等。")),
         Kind::CheckSendStatus => (
             ("Check `SendResult.getSendStatus()`, and raise an alert for any status but `SEND_OK`: the message has fewer copies than required.", "检查 `SendResult.getSendStatus()`，对 `SEND_OK` 以外的状态发出告警：此时消息的副本数少于要求。"),
@@ -356,7 +362,7 @@ fn of_servers(kind: Kind) -> Option<(Wording, Wording)> {
             ("Each send waits for a slave, and a message whose send is still waiting can be lost.", "每次发送都要等待从节点，而仍在等待确认的消息依然可能丢失。")),
         Kind::AutomaticFailover => (
             ("Run slaves that become master automatically, with the controller or, on 4.x, with DLedger.", "部署从节点，并使用 Controller（4.x 则使用 DLedger）让其自动切换为主节点。"),
-            ("Sends still fail during the switch, and it needs more nodes. Without synchronous replication, acknowledged messages can be lost. Lockstep does not simulate it.", "切换期间发送仍会失败，而且需要更多节点。如果不使用同步复制，已确认的消息可能丢失。Lockstep 不模拟这一功能。")),
+            ("Without synchronous replication, a switch can lose acknowledged messages.", "如果不使用同步复制，切换时已确认的消息可能丢失。")),
         Kind::MoreProxies => (
             ("Run more than one proxy, behind a load balancer or in the clients' endpoints.", "部署多个 Proxy，通过负载均衡接入，或都写入客户端的接入点。"),
             ("Requests to a stopped proxy still fail until the clients use another.", "在客户端改用其他 Proxy 之前，发往已停止 Proxy 的请求仍会失败。")),

@@ -32,10 +32,14 @@ crate::catalogue! {
         not_renewed = "This proxy does not renew the invisible time, so retries beyond it repeat the whole batch, also after later messages.", "该版本的 Proxy 不会续期不可见时间，重试超过该时间后整批消息会重复投递，甚至晚于后续消息。";
         try_sizing = "If such waits matter, use Sizing (`lockstep sweep`) to find the queues or threads for this traffic.", "如果不能接受这样的等待，可用容量规划（`lockstep sweep`）确定这种流量需要的队列数或线程数。";
         after_cause = "Remove the cause first.", "须先消除导致跳过的原因，再执行此操作。";
-        move_by_broker = "Keys move when a broker leaves or joins: fix the queue list with `orderTopicConf`, or stop sending and drain the topic before planned maintenance.", "Broker 上下线时分区键会映射到其他队列：请用 `orderTopicConf` 固定队列列表，或在计划维护之前停止发送并消费完存量消息。";
+        pin_queues = "To keep keys in their queues, fix the queue list with `orderTopicConf`. Sends to a stopped broker then fail.", "如需让分区键始终对应同一个队列，请用 `orderTopicConf` 固定队列列表；此后发往已停机 Broker 的消息都会失败。";
+        move_by_broker = "Keys move when a broker leaves or joins, so stop sending and drain the topic before planned maintenance.", "Broker 上下线时分区键会映射到其他队列，因此在计划维护之前须先停止发送并消费完存量消息。";
         move_by_resize = "Keys move when the queue count changes, so stop sending and drain the topic first.", "队列数变化时分区键会映射到其他队列，因此须先停止发送并消费完存量消息。";
         move_by_selector = "Every producer must select the queue by the key, in the same way.", "所有生产者都必须以相同的方式按分区键选择队列。";
         untried_changes = "The run is large, so only some changes were replayed. A shorter run gets all of them.", "运行规模较大，因此只重放了部分修改。缩短运行后可以全部重放。";
+        other_options = "First add the group's other options, such as `-d`, because `updateSubGroup` resets every option that you omit.", "执行前请补上消费组的其他选项（例如 `-d`），因为 `updateSubGroup` 会重置所有未指定的选项。";
+        failover_costs = "Sends still fail during the switch, and it needs more nodes. Lockstep does not simulate it.", "切换期间发送仍会失败，而且需要更多节点。Lockstep 不模拟这一功能。";
+        alternative = "Alternative", "另一种方法";
         needs_slave = "With `inSyncReplicas=2`, sends can fail while no slave is in sync.", "设置 `inSyncReplicas=2` 后，没有保持同步的从节点时，发送可能失败。";
         by_suspend_time = "`suspendCurrentQueueTimeMillis`", " `suspendCurrentQueueTimeMillis` ";
         by_retry_policy = "the group's retry policy", "消费组的重试策略";
@@ -73,10 +77,15 @@ crate::catalogue! {
         heartbeat_timeout(time: &str) = "The broker waits {time} for a heartbeat (`channelExpiredTimeout`).", "Broker 等待心跳的时限为 {time}（`channelExpiredTimeout`）。";
         fixed_heartbeat_timeout(time: &str) = "The broker waits {time} for a heartbeat, which is no setting before 5.1.0.", "Broker 等待心跳的时限为 {time}，5.1.0 之前无法配置。";
         retry_pause(time: &str, setting: &str) = "After the last failure, the queue waited another {time} for the next attempt, because of {setting}.", "最后一次失败之后，队列又等待了 {time} 才再次尝试，这段时间由{setting}决定。";
+        call_took(client: &str, msg: &str, time: &str) = "The call on {client} for {msg} took {time}.", "{client} 处理 {msg} 的调用耗时 {time}。";
+        call_runs(client: &str, msg: &str, time: &str) = "The call on {client} for {msg} has run for {time}.", "{client} 处理 {msg} 的调用已持续 {time}。";
+        beyond_invisible_time(time: &str) = "That exceeds the invisible time of {time}.", "这超过了 {time} 的不可见时间。";
+        no_consumer(time: &str) = "For another {time}, no consumer was running.", "另有 {time} 没有任何消费者在运行。";
+        failed_and_blocked(msg: &str, time: &str) = "{msg} failed and blocked its queue for {time}, until a retry succeeded.", "{msg} 消费失败，使所在队列阻塞了 {time}，直到重试成功。";
         slow_on(client: &str, own: &str, others: &str) = "The mean call took {own} on {client}, and {others} on the other consumers.", "{client} 的调用平均耗时 {own}，其他消费者为 {others}。";
         too_early(count: &str) = "Cannot tell yet whether there are problems: none has shown so far, but {count} ‹message is|messages are› unfinished. Let the run continue for longer.", "暂时无法判断是否存在问题：目前尚未发现问题，但仍有 {count} 条消息未完成。请延长运行时间。";
         pauses(time: &str, most: &str) = "Of that time, {time} is the pause after failed calls, during which the queue waits. Without the pauses, the limit would be about {most} a second.", "其中 {time} 是调用失败后的暂停，期间队列只能等待。没有这些暂停时，上限约为每秒 {most} 条。";
-        capacity(capacity: &str, rate: &str) = "The consumers can process about {capacity} messages a second; the incoming rate is {rate} a second.", "吞吐上限约为每秒 {capacity} 条，实际每秒到达 {rate} 条。";
+        capacity(capacity: &str, rate: &str) = "The capacity is about {capacity} messages a second, and {rate} arrive.", "吞吐上限约为每秒 {capacity} 条，实际每秒到达 {rate} 条。";
         during(from: &str, until: &str) = "The rates are those from {from} to {until}, when the lag grew.", "这些速率取自堆积增长的时段，即 {from} 至 {until}。";
         master_down(name: &str) = "The master {name} was down; after its restart, sends can fail until the routes are refreshed.", "主节点 {name} 曾停机；它重启后，路由刷新之前发送仍可能失败。";
         slave_takes_no_sends(slave: &str) = "Its slave {slave} accepts no sends, so its queues cannot be written until the master returns.", "从节点 {slave} 不接受写入，因此在主节点恢复之前无法向其队列发送消息。";
@@ -86,8 +95,10 @@ crate::catalogue! {
         side_effects(effects: &str) = "In this run: {effects}.", "本次运行中：{effects}。";
         overtaking_calls(count: &str) = "In the replay, {count} more listener calls start before an earlier message of their message group has finished.", "重放中，在同组更早的消息处理完成之前就开始的监听器调用增加了 {count} 次。";
         hindered_sends(count: &str) = "In the replay, {count} more ‹send fails or waits|sends fail or wait› in the producer.", "重放中，失败或积压在生产者中的发送增加了 {count} 次。";
+        after_drain(change: &str) = "First stop sending and wait until the lag is 0, because keys will move. {change} Resume once every producer has the new route.", "分区键会映射到其他队列，因此须先停止发送并等待堆积降为 0。{change}所有生产者都获取新路由后再恢复发送。";
+        after_outage(total: &str, broker: &str) = "{total}, triggered by the outage of {broker}", "{total}，由 {broker} 停机引发";
         with_limit(retries: u32) = "Also set the retry limit to {retries}.", "同时把重试上限设为 {retries}。";
-        outlasts(time: &str) = "This limit outlasts an outage of about {time}, plus the time of its calls; a longer outage dead-letters good messages.", "该上限可以撑过约 {time}（另加各次调用的耗时）的故障；故障持续更久时，正常的消息也会进入死信队列。";
+        outlasts(time: &str) = "This limit outlasts an outage of about {time}; a longer one dead-letters good messages.", "该上限可以撑过约 {time} 的故障；故障持续更久时，正常的消息也会进入死信队列。";
         outlasts_briefly(time: &str) = "An outage of more than about {time} then dead-letters good messages too, so raise the limit again after the repair.", "此后只要故障超过约 {time}，正常的消息也会进入死信队列，因此修复之后应重新调高上限。";
         lower_capacity(before: &str, after: &str) = "The capacity falls from about {before} to {after} messages a second.", "吞吐上限从每秒约 {before} 条降至 {after} 条。";
         falls_behind(group: &str, topic: &str, count: &str, time: &str) = "{group} cannot keep up with {topic}: the backlog had {count} ‹message|messages›, with a wait of up to {time}.", "{group} 的消费速度跟不上 {topic} 的写入速度：积压了 {count} 条，最长等待 {time}。";
@@ -101,7 +112,7 @@ crate::catalogue! {
         higher_peak(before: &str, after: &str) = "The peak lag rises from {before} to {after}.", "堆积峰值从 {before} 升至 {after}。";
         backlog(peak: &str, group: &str, time: &str, parts: &str) = "The lag reached {peak} in {group}, and messages waited up to {time}: {parts}.", "{group} 的堆积最多达到 {peak} 条，消息最长等待 {time}：{parts}。";
         has_waited(msg: &str, time: &str, parts: &str) = "{msg} has been in its queue for {time}: {parts}.", "{msg} 已在队列中停留 {time}：{parts}。";
-        several_failed(count: usize) = "{count} different ‹message|messages› failed, so check what their calls share, such as a dependency.", "共有 {count} 条不同的消息受到影响，请检查这些调用的共同点，例如所依赖的服务。";
+        several_failed(count: usize) = "{count} different ‹message|messages› failed, so look for a shared dependency.", "共有 {count} 条不同的消息受到影响，请检查这些调用的共同点，例如所依赖的服务。";
         consumer_is_gone(name: &str) = "{name} is no longer running, and the group lacks its capacity.", "{name} 已不再运行，消费组缺少了它的处理能力。";
         invisible_for(time: &str) = "Its batch took longer than the invisible duration of {time}.", "它所在批次的处理时间超过了 {time} 的不可见时间。";
         rebalance_period(time: &str) = "That is normal when consumers or queues are added or removed: a missed queue waits up to {time} for the next rebalance, unless you lower `rocketmq.client.rebalance.waitInterval`.", "消费者或队列增减时这很常见：没有拿到的队列最长要等 {time} 才会再次重平衡，除非调低 `rocketmq.client.rebalance.waitInterval`。";
@@ -110,7 +121,6 @@ crate::catalogue! {
         behind_failures(percent: u32) = "{percent}% behind failures and retries", "{percent}% 的时间在等待失败的调用和重试";
         unavailable(percent: u32) = "{percent}% while the queue was unreachable", "{percent}% 的时间队列无法访问";
         without_owner(percent: u32) = "{percent}% with no consumer working on the queue", "{percent}% 的时间没有消费者处理该队列";
-        longest_stall(time: &str) = "Without any change, the longest stall lasts {time}.", "不做任何修改时，最长停滞持续 {time}。";
         short_stall(time: &str) = "The longest stall lasted {time}.", "最长停滞持续了 {time}。";
     }
 }

@@ -119,6 +119,12 @@ impl Document<'_> {
         let setting = self.labelled(text.setting(), &remedy.setting);
         let above = remedy.is_repeated.then(|| PageText(locale).sourced(&setting, text.as_above()));
         self.push(above.unwrap_or(setting));
+
+        let notes = [(text.measured(), &remedy.measured), (text.trade_off(), &remedy.trade_off)];
+        let notes = notes.iter().filter_map(|(label, note)| Some((label, note.as_ref()?)));
+        let notes: Vec<_> = notes.map(|(label, note)| self.labelled(label, note)).collect();
+        self.list(notes.into_iter());
+
         if let Some((label, code)) = &remedy.code {
             let longest_run = code.split(|c| c != '`').map(str::len).max().unwrap_or(0);
             let fence = "`".repeat(3.max(longest_run + 1));
@@ -129,10 +135,6 @@ impl Document<'_> {
             };
             self.push(format!("{fence}{language}\n{code}\n{fence}"));
         }
-        let notes = [(text.measured(), &remedy.measured), (text.trade_off(), &remedy.trade_off)];
-        let notes = notes.iter().filter_map(|(label, note)| Some((label, note.as_ref()?)));
-        let notes: Vec<_> = notes.map(|(label, note)| self.labelled(label, note)).collect();
-        self.list(notes.into_iter());
     }
 }
 

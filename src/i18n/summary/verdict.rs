@@ -23,7 +23,7 @@ crate::catalogue! {
         lost(count: &str) = "{count} ‹message was|messages were› lost", "{count} 条消息丢失";
         skipped(count: &str) = "{count} ‹message was|messages were› skipped", "{count} 条消息被跳过";
         out_of_order(count: &str) = "{count} ‹message was|messages were› out of order", "{count} 条消息乱序";
-        overlapped(count: &str) = "the processing of {count} ‹message|messages› overlapped with that of a later one", "{count} 条消息与后续消息的处理发生重叠";
+        overlapped(count: &str) = "{count} ‹message|messages› overlapped with a later one", "{count} 条消息与后续消息的处理发生重叠";
         stored_late(count: &str) = "{count} ‹message was|messages were› stored out of order", "{count} 条消息写入乱序";
         dead_letters(count: &str) = "{count} ‹message became a dead letter|messages became dead letters›", "{count} 条消息成为死信";
         failed_sends(count: &str) = "{count} ‹send|sends› failed", "{count} 条消息发送失败";
