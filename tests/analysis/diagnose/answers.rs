@@ -7,7 +7,7 @@ use lockstep_i18n::Locale;
 use lockstep_scenario::{load, play};
 
 use super::incidents::incident;
-use super::reported_cases::case;
+use super::reported_cases::{case, diagnosed};
 
 pub(super) fn answer(source: &str) -> String {
     let program = load(source).unwrap();
@@ -109,4 +109,20 @@ fn an_ordered_group_is_restarted_only_after_the_proxy_has_its_settings() {
          at 3s A1 takes 2s\nat 5s p sends A1 A2\nrun until 1m\n",
     );
     assert!(answer.contains("Keep its consumers running for 30 s"), "{answer}");
+}
+
+#[test]
+fn the_assumptions_of_a_replay_are_only_in_the_report() {
+    for (name, assumption) in
+        [("overload", "The replay has these queues"), ("slow-database", "The replay assumes")]
+    {
+        assert!(!answer(&incident(name)).contains(assumption), "{name}");
+        assert!(diagnosed(&incident(name)).1.contains(assumption), "{name}");
+    }
+}
+
+#[test]
+fn a_total_is_stated_once() {
+    let answer = answer(&incident("tag-added-late"));
+    assert_eq!(answer.matches("5 messages").count(), 1, "{answer}");
 }

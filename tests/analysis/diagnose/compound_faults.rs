@@ -252,7 +252,7 @@ fn a_problem_without_an_error_is_still_reported() {
         ("rollback-with-auto-commit", "ROLLBACK acknowledges a message\n  Total: 1 message lost"),
         ("dead-letter-still-in-a-batch", "F6 before it had finished the earlier message F5"),
         ("overtaken-after-discarded-result", "result for V19 was discarded"),
-        ("call-of-30-seconds", "the longest stall lasts 30"),
+        ("call-of-30-seconds", "The longest stall lasted 30"),
         ("broadcasting-partition", "A network partition stalls consumption"),
         ("burst-and-listener-outage", "The lag reached 1"),
         ("pause-during-a-cleanup", "Consumption is paused"),
@@ -319,7 +319,7 @@ fn no_command_of_a_plan_resets_the_options_of_another() {
     let (_, report) = diagnosed(&case("two-changes-to-one-group"));
     let (_, plan) = report.split_once("Recommended changes").expect(&report);
 
-    let commands: Vec<&str> = plan.lines().filter(|line| line.contains("mqadmin:")).collect();
+    let commands: Vec<&str> = plan.lines().filter(|line| line.contains("  mqadmin ")).collect();
     let updates: Vec<_> = commands.iter().filter(|line| line.contains("updateSubGroup")).collect();
     assert_eq!(updates.len(), 2, "{plan}");
     assert!(updates.iter().all(|line| line.ends_with("-o true -r 8")), "{plan}");

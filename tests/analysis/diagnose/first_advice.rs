@@ -21,7 +21,9 @@ fn capacity_is_not_credited_with_restoring_the_order() {
 fn keys_that_moved_without_disorder_get_the_same_remedies() {
     let answer = answer(&incident("broker-returns").replace("300ms", "5ms"));
     assert!(answer.contains("only timing kept their order"), "{answer}");
-    assert!(answer.contains("`orderTopicConf`, or stop sending and drain"), "{answer}");
+
+    let (_, advice) = answer.split_once("What to do:").unwrap();
+    assert!(advice.contains("`orderTopicConf`") && advice.contains("stop sending"), "{answer}");
 }
 
 #[test]
@@ -106,4 +108,54 @@ fn kills_of_every_consumer_in_turn_are_deployments() {
 
     let (diagnosis, report) = diagnosed(&text);
     assert_eq!(kinds(&diagnosis.issues[0])[0], GracefulShutdown, "{report}");
+}
+
+#[test]
+fn a_fault_that_continues_comes_before_one_that_has_ended() {
+    let at_the_end = incident("slow-after-crash");
+    let drained = at_the_end.replace("until 5m", "until 15m");
+
+    for text in [at_the_end, drained] {
+        let answer = answer(&text);
+        assert!(answer.contains("What to do:\n  Repair or replace c2"), "{answer}");
+        assert!(answer.contains("100 failed sends"), "{answer}");
+    }
+}
+
+#[test]
+fn a_broker_that_is_still_down_comes_before_an_earlier_loss() {
+    let answer = answer(&(incident("power-loss-skips") + "at 120s broker stops\n"));
+    assert!(answer.contains("What to do:\n  Start the broker"), "{answer}");
+}
+
+#[test]
+fn idempotence_does_not_replace_the_remedy_for_the_cause() {
+    let orderly = incident("rolling-restart");
+    let concurrent = orderly.replace("orderly", "concurrent");
+
+    for text in [orderly, concurrent] {
+        let (diagnosis, report) = diagnosed(&text);
+        let steps = Vec::from_iter(diagnosis.plan.steps.iter().map(|step| step.kind));
+        assert!(steps.ends_with(&[AwaitTermination, Idempotence]), "{report}");
+    }
+}
+
+#[test]
+fn maintenance_gets_a_drain_and_is_named_behind_its_duplicates() {
+    let answer = answer(&incident("maintenance"));
+    let (why, advice) = answer.split_once("What to do:").unwrap();
+
+    assert_eq!(why.matches("triggered by the outage of b2").count(), 2, "{answer}");
+    assert_eq!(advice.matches("stop sending").count(), 1, "{answer}");
+    assert!(advice.contains("`orderTopicConf`") && !advice.contains("DLedger"), "{answer}");
+}
+
+#[test]
+fn a_remedy_that_needs_a_drain_or_faster_code_has_an_alternative() {
+    let overload = answer(&incident("overload"));
+    assert!(overload.contains("Alternative: Keep listener calls in g within"), "{overload}");
+
+    let long_call = answer(&incident("long-call").replace(" on attempt 1", ""));
+    assert!(long_call.contains("What to do:\n  Find what the slow calls"), "{long_call}");
+    assert!(long_call.contains("Alternative: Upgrade to RocketMQ 5.5.0"), "{long_call}");
 }

@@ -254,7 +254,7 @@ fn call_that_outlives_an_unrenewed_invisible_time_is_duplicated() {
     ];
     assert_eq!((found.len(), summary(&found)), (2, expected.into()), "{found:#?}");
     let shorter = fixed_sources(NO_RENEWAL, &found[0]).pop().unwrap();
-    assert_mentions(&shorter, "A1 takes 30s");
+    assert_mentions(&shorter, "A1 takes 1s");
     assert_eq!(issues(&shorter), []);
 }
 

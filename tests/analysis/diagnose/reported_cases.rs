@@ -84,9 +84,10 @@ fn removing_the_incident_is_a_check_and_never_a_fix() {
 #[test]
 fn broker_outage_names_each_mechanism_once_and_the_price_of_keeping_order() {
     let (diagnosis, report) = diagnosed(&case("broker-outage"));
+    // The backlog lasts as long as the traffic, while sends failed only at the crash.
     assert_eq!(
         codes(&diagnosis),
-        ["order-violated", "sends-failed", "growing-lag", "broker-crashed", "queue-reassigned"]
+        ["order-violated", "growing-lag", "sends-failed", "broker-crashed", "queue-reassigned"]
     );
     assert_eq!(kinds(&diagnosis.issues[0]), [PinnedQueues, DrainBeforeMaintenance], "{report}");
     let pinned = &diagnosis.issues[0].remedies[0];

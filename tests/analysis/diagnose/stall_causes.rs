@@ -10,6 +10,9 @@ use lockstep_scenario::{load, play, Program};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 
+use super::answers::answer;
+use super::incidents::incident;
+use super::reported_cases::diagnosed;
 use crate::analysis::helpers::{changed, fault, fifo};
 
 fn found(session: &Session, until_ms: Ms) -> Vec<Finding> {
@@ -362,4 +365,52 @@ fn similar_healthy_runs_have_no_finding() {
         let findings = found(&play(&program), program.until_ms);
         assert!(findings.is_empty(), "{lines}: {findings:?}");
     }
+}
+
+#[test]
+fn retries_that_block_a_queue_for_half_a_minute_are_a_finding() {
+    let answer = answer(&incident("grpc-outage"));
+    assert!(answer.contains("Why:\n  Temporary failures block a queue"), "{answer}");
+    assert!(answer.contains("4 different messages failed"), "{answer}");
+    assert!(answer.contains("What to do:\n  Keep the retry settings"), "{answer}");
+}
+
+#[test]
+fn a_long_call_is_named_with_its_duration_and_its_invisible_time() {
+    let once = incident("long-call");
+    let always = once.replace(" on attempt 1", "");
+
+    for text in [once, always] {
+        let answer = answer(&text);
+        assert!(answer.contains("c1 for A2 took 1 m 30 s"), "{answer}");
+        assert!(answer.contains("invisible time of 1 m"), "{answer}");
+    }
+}
+
+#[test]
+fn each_stall_of_a_crash_loop_has_a_cause() {
+    let orderly = incident("only-consumer-crashes");
+    let concurrent = orderly.replace("orderly", "concurrent");
+    let grpc = orderly.replace("4 queues", "FIFO 4 queues").replace("orderly", "fifo");
+    let grpc = grpc.replace("c1 in g", "c1 in g grpc push").replace("40ms", "300ms");
+
+    for text in [orderly, concurrent, grpc] {
+        let (diagnosis, report) = diagnosed(&text);
+        let is_unexplained = |code| matches!(code, "unknown" | "injected-fault");
+        assert!(!diagnosis.issues.iter().any(|one| is_unexplained(one.code())), "{report}");
+
+        let has_finding = diagnosis.symptoms().any(|one| one.kind.code() == "stalled");
+        assert!(has_finding || diagnosis.pause.is_some(), "{report}");
+    }
+}
+
+#[test]
+fn a_stall_of_the_only_consumer_is_divided_between_its_absence_and_its_lease() {
+    let answer = answer(
+        "topic t 1 queue\ngroup g reads t orderly, handles in 40ms\nproducer p selects by hash\n\
+         consumer c1 in g\nat 10s p sends 200 messages, 2 a second\nat 33s c1 crashes\n\
+         at 48s c1 starts\nrun until 3m\n",
+    );
+    assert!(answer.contains("For another 15.0 s, no consumer was running."), "{answer}");
+    assert!(!answer.contains("only part of this stall"), "{answer}");
 }

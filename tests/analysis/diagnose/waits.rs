@@ -163,8 +163,9 @@ fn a_backlog_behind_one_long_call_is_no_overload() {
 
 #[test]
 fn the_retries_during_one_outage_do_not_count_against_the_capacity() {
-    let (_, report) = diagnosed(&case("short-listener-outage"));
-    assert!(report.contains("caught up") && !report.contains("would fall behind"), "{report}");
+    let (diagnosis, report) = diagnosed(&case("short-listener-outage"));
+    assert!(matches!(&diagnosis.issues[..], [only] if only.has_recovered()), "{report}");
+    assert!(!report.contains("would fall behind"), "{report}");
 }
 
 #[test]

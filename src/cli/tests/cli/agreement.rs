@@ -132,8 +132,5 @@ fn a_comparison_reports_the_disorder_of_a_variant() {
                   producer p1 selects by hash\nconsumer c1 in billing\n\
                   at 3s p1 sends 200 messages over 8 groups, 8 a second\nrun until 90s\n";
     let call = Folder::new(&[]).pipe(source, "compare - --with concurrent").exits(1);
-    assert_contains(
-        &call.out,
-        "9 messages were out of order and the processing of 40 messages overlapped",
-    );
+    assert_contains(&call.out, "9 messages were out of order and 40 messages overlapped");
 }

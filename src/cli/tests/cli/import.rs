@@ -82,7 +82,7 @@ fn review_has_json_and_examples_that_run() {
     let document = folder.run("import shop --json --examples out").json();
     let first = &document["review"][0]["conditions"][0];
     assert_eq!([&first["code"], &first["verdict"]], ["keyed-sends", "not-safe"]);
-    assert_contains(&folder.run("diagnose out/1-keyed-sends.scn").exits(1).out, "shelf");
+    assert_contains(&folder.run("diagnose --verbose out/1-keyed-sends.scn").exits(1).out, "shelf");
 }
 
 const SAFE: &str = include_str!("../../../import/tests/cases/review/thread-local.java");
