@@ -111,9 +111,9 @@ fn remedy(remedy: &RemedyReport, locale: Locale, on: &Callback<Msg>) -> Html {
     html! {<>
         <dl class="finding-rows">
             { row(text.setting(), above.as_ref().unwrap_or(&remedy.setting)) }
-            { code }
             { remedy.measured.as_deref().map(|measured| row(text.measured(), measured)) }
             { remedy.trade_off.as_deref().map(|trade_off| row(text.trade_off(), trade_off)) }
+            { code }
         </dl>
         if let Some(onclick) = apply {
             <p class="finding-apply">
