@@ -226,6 +226,8 @@ pub enum Part {
     Queries,
     /// The time chart is folded away until the reader opens it.
     FoldedChart,
+    /// The cache of each 4.x consumer. A step that hides it does so for the whole lesson.
+    Cache,
 }
 
 /// A further position of an exercise's switch.

@@ -65,6 +65,7 @@ pub(crate) const PARTS: &[(&str, Part)] = &[
     ("timers", Part::Timers),
     ("queries", Part::Queries),
     ("folded-chart", Part::FoldedChart),
+    ("cache", Part::Cache),
 ];
 
 /// The period of a time chart, and its rows.

@@ -38,8 +38,8 @@ pub const PRESENTATION_SYNTAX: Section = Section {
             Make::Sentence,
         ),
         form(
-            "show [[no] (routing-keys | hash | locks | offsets | threads | delay-levels | dead-letters | repeats | pulls | receives | pauses | lifecycle | members | requests | changes | timers | queries | folded-chart)]*",
-            "Shows or hides parts of the diagram during the preceding step or question. `repeats` marks the messages that an earlier consumer group has processed too. `pulls` adds the pull position to `offsets`. For a gRPC consumer, `receives` shows its receive call, and `pauses` the time that it waited. `lifecycle` lists the states of the step's message. `members` gives each consumer's position in the member list, and `requests` adds its exchanges with the broker to a time chart, as `changes` does the scenario's faults and changes, `timers` periodic tasks and leases, and `queries` the answers to a consumer's queries. The same line may name the step's subject and view.",
+            "show [[no] (routing-keys | hash | locks | offsets | threads | delay-levels | dead-letters | repeats | pulls | receives | pauses | lifecycle | members | requests | changes | timers | queries | folded-chart | cache)]*",
+            "Shows or hides parts of the diagram during the preceding step or question. `repeats` marks the messages that an earlier consumer group has processed too. `pulls` adds the pull position to `offsets`. `no cache` hides the caches of 4.x consumers in the whole lesson. For a gRPC consumer, `receives` shows its receive call, and `pauses` the time that it waited. `lifecycle` lists the states of the step's message. `members` gives each consumer's position in the member list, and `requests` adds its exchanges with the broker to a time chart, as `changes` does the scenario's faults and changes, `timers` periodic tasks and leases, and `queries` the answers to a consumer's queries. The same line may name the step's subject and view.",
             "the parts that the run uses",
             "show message A2, threads, no locks",
             Make::Sentence,
