@@ -1,4 +1,4 @@
-//! The legs that can be seen only inside a classic consumer: its pulls and its commits.
+//! The legs of a classic consumer's pulls and commits.
 
 use lockstep_analysis::explain::Run;
 use lockstep_sim::base::ids::{ClientId, MessageQueue};
@@ -21,6 +21,22 @@ pub fn is_inner_movement(fact: &Fact, world: &World, client: ClientId) -> bool {
         }
         _ => false,
     }
+}
+
+/// Returns the consumer of a pull, unless the calls of all its messages start in the same millisecond.
+pub(super) fn waiting_puller(run: &Run<'_>, index: usize) -> Option<ClientId> {
+    let pull = run.facts[index];
+    let Fact::MessagesPulled { client, queue, offset, count, .. } = pull.fact else { return None };
+
+    let simultaneous = run.facts[index..].iter().take_while(|record| record.at_ms == pull.at_ms);
+    let mut started = simultaneous.filter(|record| match record.fact {
+        Fact::HandlingStarted { client: by, queue: of, offset: own, .. } => {
+            (by, of) == (client, queue) && own >= offset
+        }
+        _ => false,
+    });
+    let last = usize::from(count).checked_sub(1)?;
+    started.nth(last).is_none().then_some(client)
 }
 
 /// Adds the legs that end in the fact at `index`.

@@ -50,13 +50,27 @@ pub fn waves(run: &Run<'_>, shown_event: u32) -> Vec<Wave> {
 
 /// Like [`waves`], with the pulls and the commits of the consumer whose inside is drawn.
 pub fn waves_inside(run: &Run<'_>, shown_event: u32, open: Option<ClientId>) -> Vec<Wave> {
-    waves_with(run, shown_event, open, Ending::Acknowledged)
+    waves_with(run, shown_event, open, Ending::Acknowledged, Pulls::OfOpenConsumer)
 }
 
 /// Like [`waves_inside`], but a message leaves for [`Station::Acked`] as soon as its listener succeeds.
 /// That is before its acknowledgement, and also happens if none follows.
 pub fn waves_until_processed(run: &Run<'_>, shown_event: u32, open: Option<ClientId>) -> Vec<Wave> {
-    waves_with(run, shown_event, open, Ending::Processed)
+    waves_with(run, shown_event, open, Ending::Processed, Pulls::OfOpenConsumer)
+}
+
+/// Like [`waves_until_processed`], with every pull after which a message waits in a cache. The messages
+/// of any other pull go straight to their listener.
+pub fn waves_through_caches(run: &Run<'_>, shown_event: u32, open: Option<ClientId>) -> Vec<Wave> {
+    waves_with(run, shown_event, open, Ending::Processed, Pulls::Waiting)
+}
+
+/// The pulls that get legs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Pulls {
+    OfOpenConsumer,
+    /// Also those after which a message waits.
+    Waiting,
 }
 
 fn waves_with(
@@ -64,14 +78,16 @@ fn waves_with(
     shown_event: u32,
     open: Option<ClientId>,
     ending: Ending,
+    pulls: Pulls,
 ) -> Vec<Wave> {
     let first = run.facts.partition_point(|record| record.event <= shown_event);
     let new = &run.facts[first..];
     let messages: BTreeSet<_> = new.iter().filter_map(|r| participants(&r.fact).msg).collect();
     let legs = messages.into_iter().flat_map(|msg| legs(run, msg, ending));
     let mut legs: Vec<Leg> = legs.filter(|leg| leg.event > shown_event).collect();
-    if let Some(client) = open {
-        for index in first..run.facts.len() {
+    for index in first..run.facts.len() {
+        let puller = if pulls == Pulls::Waiting { inner::waiting_puller(run, index) } else { None };
+        if let Some(client) = puller.or(open) {
             inner::add_legs(run, client, index, &mut legs);
         }
     }
