@@ -1,5 +1,6 @@
 //! The caption area: a step, a question, the exercise or the takeaway.
 
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use lockstep_scenario::{Ask, Choice};
@@ -26,6 +27,8 @@ use crate::ui::prose::{chips, with_code};
 
 /// A longer question, with its answers, fits a slide only in smaller text.
 const SHORT_QUESTION_BYTES: usize = 150;
+/// A timeline with more marks does not fit above the buttons, and a run with fewer has no steps.
+const SHORT_TIMELINE_MARKS: RangeInclusive<usize> = 3..=8;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -93,12 +96,20 @@ pub(crate) fn Caption(Props { frame, line, on }: &Props) -> Html {
     };
     let is_long =
         matches!(view.stop, Stop::Question(index) if program.asks.get(index).is_some_and(is_long));
+    let is_fitted = !view.is_workbench && !frame.presenting && !frame.is_welcome();
+    let has_short_timeline = is_fitted && SHORT_TIMELINE_MARKS.contains(&view.stops.len());
+    let class = classes!(
+        "caption",
+        is_fitted.then_some("is-fitted"),
+        has_short_timeline.then_some("has-short-timeline")
+    );
+
     // Events follow each other too fast to be read aloud.
     let live = if kind == "outcome" && frame.playing { "off" } else { "polite" };
 
     html! {
-        <section class="caption" data-kind={kind} aria-label={FocusText(frame.locale).caption()}>
-            <>if view.is_workbench { { room(frame) } }</>
+        <section {class} data-kind={kind} aria-label={FocusText(frame.locale).caption()}>
+            <>{ room(frame, &view) }</>
             <>{ line.clone() }</>
             <div class={classes!("caption-body", is_long.then_some("is-long"))} aria-live={live} aria-atomic="true" tabindex={(!frame.presenting).then_some("0")}>
                 <key={format!("{kind}{}", view.index().unwrap_or(0))}>{ content }</>
@@ -108,8 +119,8 @@ pub(crate) fn Caption(Props { frame, line, on }: &Props) -> Html {
     }
 }
 
-/// Stacks the steps and questions invisibly. A short window gives the caption only their height.
-fn room(frame: &Frame) -> Html {
+/// Stacks the lesson's texts invisibly, so that the caption is as high as the longest one needs.
+fn room(frame: &Frame, view: &FocusView) -> Html {
     let program = &frame.scenario.program;
     let language = lang(frame.locale);
 
@@ -120,10 +131,17 @@ fn room(frame: &Frame) -> Html {
     let asks = program.asks.iter().filter(|_| frame.pair.is_none());
     let questions = asks.map(|ask| (Some("has-options"), ask.question.get(language), ""));
 
+    let presentation = frame.scenario.presentation();
+    let verdicts = presentation.options().iter().map(|option| &option.caption);
+    let goals = program.goals.first().map(|goal| &goal.text).into_iter();
+    let exercise = goals.chain(presentation.solved()).chain(verdicts);
+    let exercise = exercise.filter(|_| !view.is_workbench);
+    let exercise = exercise.map(|text| (Some("has-options has-orders"), text.get(language), ""));
+
     let spacer = |(class, heading, text): (Option<&'static str>, &str, &str)| {
         html! { <i class={classes!("caption-room", class)} aria-hidden="true" data-heading={heading.to_owned()} data-text={text.to_owned()} /> }
     };
-    steps.chain(questions).map(spacer).collect()
+    steps.chain(questions).chain(exercise).map(spacer).collect()
 }
 
 /// Renders the verdict on the question that a step answers.
