@@ -17,6 +17,8 @@ pub(crate) mod contrast;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod layout;
 #[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod look;
+#[cfg(any(target_arch = "wasm32", test))]
 mod missing;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod motion;

@@ -5,11 +5,9 @@ use lockstep_sim::nodes::proxy::validate;
 use lockstep_sim::rules::message_type::TopicType;
 use lockstep_view::lifecycle::State;
 
-use crate::i18n::focus_view::SceneText;
 use crate::i18n::lifecycle::LifecycleText;
 use crate::i18n::stage::StageText;
 use crate::i18n::{catalogue, span, Locale};
-use crate::state::message::MessageState;
 
 /// Returns RocketMQ's name for a topic type.
 pub(crate) fn type_name(kind: TopicType) -> &'static str {
@@ -28,12 +26,16 @@ catalogue! {
         visible_again = "visible again", "已重新可见";
         master = "master", "主节点";
         sync_master = "master, responds once a slave has the message", "主节点，从节点收到后才响应";
-        work_lost = "Counts as processed; work lost", "算作已处理，工作已丢失";
         proxy_sends = "checks and forwards sends", "校验并转发消息";
         proxy_receives =
             "any consumer may receive from any queue",
             "任一消费者都可从任一队列接收消息";
         stored = "stored", "已存储";
+        cached = "cached", "已缓存";
+        cache_row = "Cached", "缓存";
+        being_processed = "being processed", "正在处理";
+        out_of_order = "out of order", "乱序";
+        committed_by = "Committed:", "已提交：";
         unassigned = "no consumer", "无消费者";
         offsets_in_consumers = "consumers keep the offsets", "位点由各消费者保存";
         proxy_and_broker = "Proxy and broker", "Proxy 与 Broker";
@@ -47,7 +49,6 @@ catalogue! {
         topics = "Topics", "主题";
         groups = "Consumer groups", "消费组";
         nodes = "Nodes of the diagram", "图中的节点";
-        consumers_note = "process messages", "处理消息";
         no_consumers = "no consumers", "没有消费者";
         show_fewer = "Show fewer", "收起";
         more_above = "More above", "上方还有内容";
@@ -86,7 +87,10 @@ catalogue! {
         silent(seconds: i64, limit: i64) =
             "no heartbeat for {seconds} of {limit} s",
             "已 {seconds} s 无心跳，上限 {limit} s";
-        watch(name: &str) = "Watch {name}", "请观察 {name}";
+        flag(offset: usize) = "Consumer offset {offset}", "消费位点 {offset}";
+        committed_flag(offset: usize) = "Committed offset {offset}", "已提交位点 {offset}";
+        short_flag(offset: usize) = "Offset {offset}", "位点 {offset}";
+        continues_here(group: &str) = "{group} continues here", "{group} 从这里继续";
         view_of(group: &str) = "seen by {group}", "{group} 视角";
         awaits_commit(count: u32) = "{count} uncommitted", "{count} 条未提交";
         member(position: usize, count: usize) =
@@ -122,6 +126,9 @@ catalogue! {
         unfinished =
             ["Acknowledged, not finished", "Not finished"],
             ["已确认，但未处理完", "未处理完"];
+        work_lost =
+            ["Counts as processed; work lost", "Work lost"],
+            ["算作已处理，工作已丢失", "工作已丢失"];
         rebalance_in = ["rebalance in ", ""], ["", " 后重平衡"];
     }
 }
@@ -132,26 +139,6 @@ impl DiagramText {
         match offset {
             Some(offset) => [self.committed_at(offset), self.committed(offset)],
             None => [self.nothing_committed(), self.not_committed()].map(str::to_owned),
-        }
-    }
-
-    /// Returns the name of a message state, followed by its abbreviation if it has one.
-    pub(crate) fn state(self, state: MessageState) -> Vec<&'static str> {
-        let stage = StageText(self.0);
-        match state {
-            MessageState::Initialized => vec![stage.initialised()],
-            MessageState::Scheduled => vec![stage.scheduled()],
-            MessageState::Ready => vec![stage.ready()],
-            MessageState::Blocked => vec![stage.blocked()],
-            MessageState::HandedOn | MessageState::Held | MessageState::Processing { .. } => {
-                vec![stage.in_flight()]
-            }
-            MessageState::Invisible { .. } => vec![stage.invisible()],
-            MessageState::WaitingForRetry(_) => vec![stage.waiting_for_retry(), self.retry()],
-            MessageState::Acknowledged => vec![stage.acknowledged(), self.acked()],
-            MessageState::DeadLetter => vec![stage.dead_letter(), self.dlq()],
-            MessageState::Skipped => vec![stage.passed_over()],
-            MessageState::Failed => vec![SceneText(self.0).slot_retry()],
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The state of a message in one place: a producer, a queue, a consumer or the Processed column.
 
+use lockstep_analysis::processed::Mark;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome;
 use lockstep_view::stage::{SlotState, TokenState};
@@ -11,9 +12,11 @@ pub(crate) enum MessageState {
     Scheduled,
     Ready,
     Blocked,
+    /// Waiting in the cache of a 4.x consumer, as seen from its queue.
+    Cached,
     /// In flight, as seen from a place that has handed it on.
     HandedOn,
-    /// In flight at a consumer that is not processing it.
+    /// Waiting in a consumer that is not processing it.
     Held,
     /// In flight in a listener call.
     Processing {
@@ -28,21 +31,55 @@ pub(crate) enum MessageState {
     },
     /// With the number of failures.
     WaitingForRetry(u32),
+    /// In a place that knows only which consumer groups have committed it.
+    Stored(Commits),
     Acknowledged,
+    /// Processed before an earlier message.
+    OutOfOrder,
+    Duplicate,
+    /// Delivered again, and recognised by an idempotent listener.
+    Ignored,
+    /// Processed, but too late for its result to count.
+    Unacknowledged,
+    /// Acknowledged before its work was done. That work is lost if its process has ended.
+    Unfinished {
+        is_lost: bool,
+    },
     DeadLetter,
+    /// Lost on the way to the broker.
+    Lost,
     /// Left behind without a delivery.
     Skipped,
     /// Left behind after a failure.
     Failed,
 }
 
-impl MessageState {
-    /// Whether the message is in this place and has yet to be processed.
-    pub(crate) fn is_pending(self) -> bool {
-        !matches!(
-            self,
-            Self::HandedOn | Self::Acknowledged | Self::DeadLetter | Self::Skipped | Self::Failed
-        )
+/// For each consumer group that reads a stored message, whether it has committed that.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Commits([Option<bool>; Self::MAX_GROUPS]);
+
+impl Commits {
+    pub(crate) const MAX_GROUPS: usize = 4;
+
+    pub(crate) fn of(mut groups: impl Iterator<Item = bool>) -> Self {
+        Self(std::array::from_fn(|_| groups.next()))
+    }
+
+    pub(crate) fn iter(self) -> impl Iterator<Item = bool> {
+        self.0.into_iter().flatten()
+    }
+}
+
+impl From<Mark> for MessageState {
+    fn from(mark: Mark) -> Self {
+        match mark {
+            Mark::OutOfOrder { .. } => Self::OutOfOrder,
+            Mark::Repeated => Self::Duplicate,
+            Mark::Deduplicated => Self::Ignored,
+            Mark::DeadLettered => Self::DeadLetter,
+            Mark::Missing => Self::Skipped,
+            _ => Self::Acknowledged,
+        }
     }
 }
 

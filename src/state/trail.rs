@@ -15,7 +15,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 use lockstep_view::itinerary::{
-    is_inner_movement, is_movement, waves_until_processed, Leg, Station, Wave,
+    is_inner_movement, is_movement, waves_through_caches, Leg, Station, Wave,
 };
 
 use super::flow::Flow;
@@ -203,7 +203,7 @@ impl Trail {
             Pace::Fixed(_) => self.relaxed_until_ms.max(self.real_ms + MAX_LAG_MS),
             _ => f64::INFINITY,
         };
-        let waves = waves_until_processed(&Run::of(session, &index()), shown, open);
+        let waves = waves_through_caches(&Run::of(session, &index()), shown, open);
         if is_manual && self.travel.is_some() {
             let mut legs = waves.iter().flat_map(|wave| &wave.legs);
             if let Some(leg) = legs.find(|leg| matches!(leg.from, Station::Producer(_))) {

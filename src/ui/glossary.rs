@@ -10,11 +10,12 @@ use yew::prelude::*;
 
 use super::focus;
 use super::screen_terms::ScreenTerms;
-use super::token::{size, Hue, Look, Token, TokenState};
+use super::token::sample;
 use crate::i18n::glossary::{pieces, GlossaryText, Piece, Shape, Term, TERMS};
 use crate::i18n::Locale;
 use crate::platform::viewport;
 use crate::state::lesson::catalogue::{listed, LessonPosition};
+use crate::state::message::MessageState;
 use crate::state::msg::Msg;
 use crate::ui::workbench::panel::breakable;
 
@@ -185,18 +186,17 @@ fn place(word: &NodeRef, card: &NodeRef) {
 /// Renders a sample token if the term names a message state.
 fn shape(term: &Term) -> Option<Html> {
     let state = match term.shape? {
-        Shape::Initialised => TokenState::Initialised,
-        Shape::Ready => TokenState::Ready,
-        Shape::InFlight => TokenState::InFlight(None),
-        Shape::Invisible => TokenState::Invisible(None),
-        Shape::Retry => TokenState::Retry(0),
-        Shape::Blocked => TokenState::Blocked,
-        Shape::Scheduled => TokenState::Scheduled,
-        Shape::Acknowledged => TokenState::Acknowledged,
-        Shape::Dead => TokenState::Dead,
+        Shape::Initialised => MessageState::Initialized,
+        Shape::Ready => MessageState::Ready,
+        Shape::InFlight => MessageState::HandedOn,
+        Shape::Invisible => MessageState::Invisible { from_ms: 0, until_ms: 0 },
+        Shape::Retry => MessageState::WaitingForRetry(0),
+        Shape::Blocked => MessageState::Blocked,
+        Shape::Scheduled => MessageState::Scheduled,
+        Shape::Acknowledged => MessageState::Acknowledged,
+        Shape::Dead => MessageState::DeadLetter,
     };
-    let look = Look { label: "A".into(), hue: Hue(0), state, size: size::LEGEND, again: false };
-    Some(html! { <Token {look} /> })
+    Some(sample(state))
 }
 
 /// Renders a link to the lesson that teaches a term. `card` is the ID of the popover to close.

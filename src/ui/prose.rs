@@ -59,6 +59,16 @@ fn with_durations(frame: &Frame, text: &str, with_events: bool) -> Html {
 
 /// Renders a label as a chip, if the scenario has its series.
 pub(crate) fn chip(frame: &Frame, label: &str, with_event: bool) -> Option<Html> {
+    let hue = label_hue(frame, label)?;
+    let event = frame.scenario.presentation().event(label).filter(|_| with_event);
+    let event = event.map(|text| format!(" {}", text.get(lang(frame.locale))));
+    Some(
+        html! { <span class={classes!("message-chip", hue.class())}><b>{ label }</b>{ event }</span> },
+    )
+}
+
+/// Returns the colour of the message with this label, if the run has its series.
+pub(crate) fn label_hue(frame: &Frame, label: &str) -> Option<Hue> {
     let (series, _) = split(label)?;
     let run = frame.core.read();
     let names = &run.session.world().shared.names;
@@ -67,12 +77,7 @@ pub(crate) fn chip(frame: &Frame, label: &str, with_event: bool) -> Option<Html>
         [letter] if is_sent(&run.session, series) => Some((letter - b'A') % 8),
         _ => None,
     };
-    let colour = names.series(series).map(|id: MessageGroupId| hue(names, id)).or_else(upcoming)?;
-    let event = frame.scenario.presentation().event(label).filter(|_| with_event);
-    let event = event.map(|text| format!(" {}", text.get(lang(frame.locale))));
-    Some(
-        html! { <span class={classes!("message-chip", Hue(colour).class())}><b>{ label }</b>{ event }</span> },
-    )
+    names.series(series).map(|id: MessageGroupId| hue(names, id)).or_else(upcoming).map(Hue)
 }
 
 fn is_sent(session: &lockstep_sim::session::Session, series: &str) -> bool {

@@ -34,7 +34,7 @@ export const overlaps = (page, { inMotion = false } = {}) =>
     for (const canvas of canvases) {
       const all = (selector) => [...canvas.querySelectorAll(selector)].filter(shown).map((element) => [element, rect(element)]);
       const whole = rect(canvas);
-      const texts = all('.scene text:not(.token text, .letter-text, .small-token + text)')
+      const texts = all('.scene text:not(.token text, .letter-text)')
         .filter(([text]) => text.textContent.trim())
         .map(([text]) => [text, ink(text)]);
       const frames = all('.scene :is(.zone, .card, .level)');

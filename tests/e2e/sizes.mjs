@@ -1,10 +1,10 @@
 // The sizes of the focus view's diagram, which lessons and the playground share.
 
-/** Least sizes in CSS px, except that the caption area has exactly this height. */
+/** Least sizes in CSS px, except that the caption area is within `captionArea`. `token` is that of a queue. */
 export const WINDOWS = {
-  desktop: { viewport: { width: 1440, height: 900 }, text: 16, captionText: 20, captionArea: 196, token: [80, 64], dense: { token: [80, 44] }, rows: { text: 14, token: [40, 32] }, strips: { text: 14, token: [40, 20] } },
-  slide: { viewport: { width: 1280, height: 720 }, text: 18, captionText: 22, captionArea: 188, token: [80, 64], dense: { token: [80, 44] }, rows: { token: [48, 40] }, strips: { token: [48, 25] } },
-  phone: { viewport: { width: 390, height: 844 }, text: 13, captionText: 16, captionArea: 184, token: [39, 52], rows: { token: [29, 30] }, strips: { token: [29, 19] } },
+  desktop: { viewport: { width: 1440, height: 900 }, text: 16, captionText: 20, captionArea: [144, 196], token: [68, 52], dense: { token: [52, 44] }, rows: { text: 14, token: [40, 32] }, strips: { text: 14, token: [40, 20] } },
+  slide: { viewport: { width: 1280, height: 720 }, text: 18, captionText: 22, captionArea: [188, 188], token: [68, 52], dense: { token: [52, 44] }, rows: { token: [48, 40] }, strips: { token: [48, 25] } },
+  phone: { viewport: { width: 390, height: 844 }, text: 13, captionText: 16, captionArea: [184, 184], token: [39, 52], rows: { token: [29, 30] }, strips: { token: [29, 19] } },
 };
 
 /** Returns a sentence for each overlap in the diagram and each size that it misses. Runs in the page. */
@@ -18,7 +18,9 @@ export function diagramFaults(sizes) {
   const area = box(document.querySelector(wanted.area ?? '.diagram-scroll'));
   const texts = all('.diagram-scroll .scene text').filter((text) => text.textContent);
   for (const text of texts) {
-    if (fontSize(text) < wanted.text - 0.01) found.push(`"${text.textContent}" has ${fontSize(text)} px`);
+    // A token's event and the count on its mark are smaller.
+    const leastPx = text.matches('.token-mark *') ? 9 : Math.min(wanted.text, text.matches('.token-event') ? 13 : Infinity);
+    if (fontSize(text) < leastPx - 0.01) found.push(`"${text.textContent}" has ${fontSize(text)} px`);
     const { left, right, top, bottom } = box(text);
     if (left < area.left || right > area.right || top < area.top - 3 || bottom > area.bottom + 3) found.push(`"${text.textContent}" is out of view`);
   }
@@ -30,9 +32,13 @@ export function diagramFaults(sizes) {
   });
   // A message that is being sent waits on its wire, at the size at which it travels.
   const resting = all('.diagram-scroll .scene .token-body').filter((body) => !body.closest('.tok:not([data-of]) > .is-initialised'));
-  for (const { width, height } of resting.map((body) => body.getBBox())) {
-    // The outline adds up to 2 px.
-    if (width + 2 < wanted.token[0] || height + 2 < wanted.token[1]) found.push(`a token is ${width} x ${height}`);
+  const CACHED_TOKEN = [34, 28];
+  for (const body of resting) {
+    const { width, height } = body.getBBox();
+    const isInQueue = body.closest('[data-of^="q"]') !== null;
+    const least = wanted.token.map((size, axis) => (isInQueue ? size : Math.min(size, CACHED_TOKEN[axis])));
+    // The outline adds up to 3 px.
+    if (width + 3 < least[0] || height + 3 < least[1]) found.push(`a token is ${width} x ${height}`);
   }
   if (texts.length < 5) found.push('the diagram is empty');
   return found;

@@ -112,20 +112,61 @@ pub(crate) fn strongest(ranks: impl Iterator<Item = Rank>, count: usize) -> Vec<
     choose(&ranks.map(|rank| (rank, 1.0)).collect::<Vec<_>>(), count as f64, 0.0)
 }
 
-/// Stacks boxes with a least and a greatest height. They grow in proportion to the difference, and
-/// the height that remains is spread around them.
-pub(crate) fn stack(area: Rect, heights: &[(f64, f64)], gap: f64) -> Vec<Rect> {
-    let count = heights.len() as f64;
-    let spare = area.h + gap - heights.iter().map(|(least, _)| least + gap).sum::<f64>();
-    let wanted = heights.iter().map(|(least, most)| most - least).sum::<f64>();
-    let share = (spare / wanted.max(1.0)).clamp(0.0, 1.0);
-    let margin = (spare - share * wanted).max(0.0) / count.max(1.0);
-    let mut rest = area;
-    let place = |(least, most): &(f64, f64)| {
-        let h = least + share * (most - least);
-        let cell = rest.take_top(h + margin);
-        rest.take_top(gap);
-        cell.centred(cell.w, h)
+/// A part of a column whose line, such as the middle of its tokens, should be at a certain height.
+#[derive(Clone, Copy)]
+pub(crate) struct Aligned {
+    /// The room that it takes above and below its line, including the space to its neighbours.
+    pub above: f64,
+    pub below: f64,
+    pub wanted_y: f64,
+    /// Of two parts that want the same height, the heavier gives way less.
+    pub weight: f64,
+}
+
+/// Returns the lines of parts that keep their order within an area, each as near as possible to the
+/// height that it wants.
+pub(crate) fn align(area: Rect, parts: &[Aligned]) -> Vec<f64> {
+    /// Neighbours that touch, and so move together.
+    struct Block {
+        len: usize,
+        shift: f64,
+        weight: f64,
+    }
+
+    let mut packed = Vec::new();
+    let mut blocks: Vec<Block> = Vec::new();
+    let mut bottom = area.y;
+    for part in parts {
+        let y = bottom + part.above;
+        bottom = y + part.below;
+        packed.push(y);
+
+        let mut block = Block { len: 1, shift: part.wanted_y - y, weight: part.weight };
+        while let Some(upper) = blocks.pop_if(|upper| upper.shift > block.shift) {
+            let weight = upper.weight + block.weight;
+            let shift = (upper.shift * upper.weight + block.shift * block.weight) / weight;
+            block = Block { len: upper.len + block.len, shift, weight };
+        }
+        blocks.push(block);
+    }
+
+    let spare = (area.bottom() - bottom).max(0.0);
+    let shifts =
+        blocks.iter().flat_map(|block| vec![block.shift.round().clamp(0.0, spare); block.len]);
+    packed.into_iter().zip(shifts).map(|(y, shift)| y + shift).collect()
+}
+
+/// Stacks boxes so that their lines lie around a height. Each has a height, and the distance from its top
+/// to its line.
+pub(crate) fn stack(area: Rect, boxes: &[(f64, f64)], gap: f64, wanted_y: f64) -> Vec<Rect> {
+    let part = |&(h, line): &(f64, f64)| Aligned {
+        above: line,
+        below: h - line + gap,
+        wanted_y,
+        weight: 1.0,
     };
-    heights.iter().map(place).collect()
+    let parts: Vec<Aligned> = boxes.iter().map(part).collect();
+
+    let lines = align(Rect { h: area.h + gap, ..area }, &parts);
+    boxes.iter().zip(lines).map(|(&(h, line), y)| Rect { y: y - line, h, ..area }).collect()
 }

@@ -7,7 +7,6 @@ use super::text::{halves, width};
 use super::{Context, Detail};
 use crate::diagram::geometry::Rect;
 use crate::diagram::scene::Callout;
-use crate::state::message::MessageState;
 
 /// Most steps by which a callout moves away from its subject.
 const MAX_STEPS: u32 = 30;
@@ -15,6 +14,8 @@ const MAX_STEPS: u32 = 30;
 const NEAR_STEPS: u32 = 6;
 /// The distance within which a callout without a pointer is better than one that covers a wire.
 const NEAR_EM: f64 = 4.0;
+/// The space between a token and the middle of its outline.
+const OUTLINE_GAP: f64 = 3.0;
 
 /// Outlines the first target that is in the picture, and points the callout at it.
 pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
@@ -29,38 +30,43 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     let mut drawn =
         cue.targets.iter().enumerate().filter_map(|(rank, t)| Some((rank, picture.locate(*t)?)));
     let Some((rank, subject)) = drawn.next().filter(|_| cue.is_settled) else { return };
-    let is_subject = |item: &&Item| item.rect == subject;
-    let shapes = || picture.items.iter().filter(is_subject).map(|item| &item.shape);
-    let is_alert = shapes().any(|shape| matches!(shape, Shape::Token(chip) if chip.is_alert));
-    let radius = shapes().find_map(|shape| match shape {
-        Shape::Panel(_, radius) => Some((*radius, 0.0)),
-        Shape::Token(_) | Shape::Sending(_) => Some((subject.h * 0.17, 2.5)),
-        _ => None,
+    let own = picture.items.iter().position(|item| item.rect == subject);
+    let token = picture.items.iter().rfind(|item| item.rect == subject && item.message().is_some());
+    let extent = token.map_or(subject, extent);
+    let is_harm = token.is_some_and(|item| match &item.shape {
+        Shape::Token(chip) | Shape::Sending(chip) => chip.drawn_state().look().is_harm(),
+        _ => false,
     });
-    (picture.subject, picture.is_dim) = (None, false);
-    if let Some((radius, away)) = radius.filter(|_| !is_alert) {
-        // Behind the tokens, whose badges reach beyond them.
-        let outline = Item::new(Shape::Panel("outline", radius + away), subject.grown(away));
-        let panel = picture.items.iter().position(|item| item.rect == subject).unwrap_or(0);
-        picture.items.insert(panel + usize::from(away == 0.0), outline);
-    }
-    if let Some(Callout { text, with_name, .. }) = cue.callout.as_ref().filter(|_| rank == 0) {
-        let token = picture.items.iter().rfind(|item| item.rect == subject);
-        point(picture, text, Some(with_name), token.map_or(subject, extent), is_alert);
+    let is_token = token.is_some();
+
+    picture.start_decoration();
+    let callout = cue.callout.as_ref().filter(|_| rank == 0);
+    let has_pointer = callout.is_some_and(|Callout { text, with_name }| {
+        point(picture, text, Some(with_name), extent, is_harm)
+    });
+
+    // An outline would blur the look of a token, which a pointer or its own red singles out anyway.
+    let Some(index) = own.filter(|_| !is_token || !has_pointer && !is_harm) else { return };
+    if is_token {
+        let outline = Shape::Panel("outline", subject.h * 0.17 + OUTLINE_GAP);
+        picture.items.insert(index, Item::new(outline, subject.grown(OUTLINE_GAP)));
+    } else if let Shape::Panel(_, radius) = picture.items[index].shape {
+        picture.items.insert(index + 1, Item::new(Shape::Panel("outline", radius), subject));
     }
 }
 
 /// Draws a callout at the nearest place where neither it nor its pointer covers anything. If there
-/// is none, it draws `with_name`, which needs no pointer, at the nearest free place.
+/// is none, it draws `with_name`, which needs no pointer, at the nearest free place. Returns whether
+/// it has a pointer.
 fn point(
     picture: &mut Picture,
     text: &str,
     with_name: Option<&str>,
     subject: Rect,
-    is_alert: bool,
-) {
+    is_harm: bool,
+) -> bool {
     let metrics = picture.metrics;
-    let (px, line) = (Style::Callout.measuring_px(metrics.px), metrics.line() + 2.0);
+    let (px, line) = (Style::Callout.measuring_px(metrics.px), metrics.line());
     let mut room = room_around(picture, subject);
     room.taken.extend(arrows(picture));
 
@@ -112,17 +118,22 @@ fn point(
         let (w, h) = size(&lines);
         Some((Rect { y: metrics.height, h, ..room.whole }.centred(w, h), None, lines))
     };
-    let Some((rect, pointer, lines)) = placed.or_else(appended) else { return };
+    let Some((rect, pointer, lines)) = placed.or_else(appended) else { return false };
     picture.metrics.height = metrics.height.max((rect.bottom() + 2.0).floor());
-    let class = if is_alert { "callout is-alert" } else { "callout" };
-    picture.add(Shape::Panel(class, metrics.px * 0.55), rect);
+
+    let class = if is_harm { "callout is-alert" } else { "callout" };
+    let has_pointer = pointer.is_some();
+    picture.add(Shape::Panel(class, 8.0), rect);
     if let Some(pointer) = pointer {
-        picture.add(Shape::Path(class, pointer.z()), Rect::default());
+        picture.add(Shape::Path(class, pointer.done()), Rect::default());
     }
+
+    let style = if is_harm { Style::AlertCallout } else { Style::Callout };
     let mut rest = rect.centred(rect.w, lines.len() as f64 * line);
     for text in lines {
-        picture.label(rest.take_top(line), Style::Callout, Align::Middle, text);
+        picture.label(rest.take_top(line), style, Align::Middle, text);
     }
+    has_pointer
 }
 
 /// Returns the space that nothing important takes.
@@ -153,15 +164,11 @@ fn forms(text: &str) -> impl Iterator<Item = Vec<&str>> {
 
 /// Whether a shape must stay visible.
 fn is_content(shape: &Shape) -> bool {
-    matches!(shape, Shape::Panel("number", _))
+    matches!(shape, Shape::Panel("number" | "flag" | "flagpole", _))
         || !matches!(shape, Shape::Panel(..) | Shape::Host(..) | Shape::Path(..) | Shape::Sliver(_))
 }
 
-/// Returns an item's rectangle, including the badge above a token.
+/// Returns an item's rectangle, including the marks of a token.
 fn extent(item: &Item) -> Rect {
-    let Shape::Token(chip) = &item.shape else { return item.rect };
-    let has_badge =
-        chip.badge.is_some() || matches!(chip.state, MessageState::WaitingForRetry(1..));
-    let above = if has_badge { item.rect.h * 0.2 } else { 0.0 };
-    Rect { y: item.rect.y - above, h: item.rect.h + above, ..item.rect }
+    item.parts().iter().fold(item.rect, |all, part| all.union(part))
 }

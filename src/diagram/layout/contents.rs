@@ -8,8 +8,9 @@ use super::panel::ringed;
 use super::strip::Cell;
 use super::{strip, Align, Anchor, Area as _, Context, Glyph, Picture, Shape, Style};
 use crate::diagram::geometry::Rect;
+use crate::diagram::scene::inside::InsideText;
 use crate::diagram::scene::{
-    Consumer, Lane, Lock, Producer, Row, Shelf, ShelfKind, Sign, Task, Tone, Words,
+    Consumer, Lane, Lock, Producer, Row, Shelf, ShelfKind, Sign, Status, Task, Tone, Words,
 };
 
 impl Context<'_> {
@@ -61,18 +62,12 @@ impl Context<'_> {
         ringed(picture, ring, lock.lease, glyph);
     }
 
-    pub(super) fn shelf_panel(
-        &self,
-        picture: &mut Picture,
-        shelf: &Shelf,
-        class: &'static str,
-        rect: Rect,
-    ) {
+    pub(super) fn shelf_panel(&self, picture: &mut Picture, shelf: &Shelf, rect: Rect) {
         let subject = match shelf.kind {
             ShelfKind::Delay(level) => Some(Subject::Level(level)),
             _ => None,
         };
-        self.panel(picture, class, rect, subject, shelf.rank);
+        self.panel(picture, "card", rect, subject, shelf.rank);
         picture.anchor(Anchor::Shelf(shelf.kind), rect);
 
         if let ShelfKind::Slave(id) = shelf.kind {
@@ -84,6 +79,11 @@ impl Context<'_> {
 
     pub(super) fn shelved_messages(&self, picture: &mut Picture, shelf: &Shelf, band: Rect) {
         let cells = strip::window(picture, &shelf.strip, band, strip::ONE_LINE);
+        if shelf.master.is_some() {
+            for cell in cells.iter().filter(|cell| cell.position >= shelf.strip.len) {
+                picture.add(Shape::Panel("vacancy", cell.rect.h * 0.17), cell.rect);
+            }
+        }
         strip::draw(picture, self.cue, &shelf.strip, &cells);
         // Callouts and tokens in motion refer to the master's copy.
         let cells = cells.iter().filter(|_| !matches!(shelf.kind, ShelfKind::Slave(_)));
@@ -100,8 +100,9 @@ impl Context<'_> {
     pub(super) fn consumer_panel(&self, picture: &mut Picture, consumer: &Consumer, rect: Rect) {
         let class = match consumer.id {
             None => "zone is-absent",
+            Some(_) if consumer.has_crashed => "zone is-consumer is-crashed",
             Some(_) if consumer.has_ended => "zone is-ended",
-            Some(_) => "zone",
+            Some(_) => "zone is-consumer",
         };
         self.panel(picture, class, rect, consumer.id.map(Subject::Client), consumer.rank);
         picture.is_dim |= consumer.id.is_none();
@@ -113,6 +114,12 @@ impl Context<'_> {
                 picture.anchor(Anchor::Cache(id, *broker), rect);
             }
         }
+    }
+
+    /// Counts the messages that wait in a consumer's caches, where those have no row.
+    pub(super) fn cached_count(&self, consumer: &Consumer) -> Option<Status> {
+        let count: usize = consumer.caches.iter().map(|cache| cache.len).sum();
+        (count > 0).then(|| Status::new(Tone::Quiet, [InsideText(self.text.0).cached(count)]))
     }
 
     /// Draws the note of a task, behind the ring of its wait for a retry if both fit.

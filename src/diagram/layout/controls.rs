@@ -6,15 +6,15 @@ use lockstep_view::actions::ActionTarget;
 
 use super::boxes::Area as _;
 use super::picture::{Align, Anchor, Picture, Style};
-use super::text::width;
 use super::{Context, Metrics};
 use crate::diagram::geometry::Rect;
-use crate::diagram::scene::{Consumer, Host, Tab};
+use crate::diagram::scene::{Consumer, Host, Tab, Words};
 use crate::i18n::live::LiveText;
 use crate::i18n::processed::ProcessedText;
 
 /// The part of a phone's width that the queues' stepper takes; the consumers have a longer name.
 const QUEUE_STEPPER_FRACTION: f64 = 0.47;
+const CONTROL_GAP: f64 = 8.0;
 const POINTER_TARGET: f64 = 24.0;
 const PHONE_SWITCH_EM: f64 = 12.5;
 
@@ -94,14 +94,7 @@ impl Context<'_> {
         let stepper_w = if self.allows(control) { metrics.stepper_width() } else { 0.0 };
         (picture.subject, picture.is_dim) = (None, false);
         let room = Rect { w: band.w - stepper_w - metrics.gap(), ..band };
-        let fits =
-            width(title, Style::Title.measuring_px(metrics.px)) <= room.w && !metrics.is_vertical;
-        let used = picture.label(
-            room,
-            if fits { Style::Title } else { Style::Strong },
-            Align::Start,
-            title,
-        );
+        let used = picture.label(room, Style::Heading, Align::Start, title);
         band.take_left(used + metrics.gap());
         if self.allows(control) {
             let stepper = band.take_left(stepper_w);
@@ -145,7 +138,7 @@ impl Context<'_> {
         line.take_bottom(metrics.gap());
 
         picture.start_decoration();
-        picture.lead(&mut line, Style::Strong, ProcessedText(self.text.0).title());
+        picture.lead(&mut line, Style::Heading, ProcessedText(self.text.0).title());
         if self.has_switch_below(metrics) {
             picture.anchor(
                 Anchor::Control(Slot::Listener),
@@ -159,8 +152,8 @@ impl Context<'_> {
     pub(super) fn sending_height(&self, metrics: Metrics) -> f64 {
         let rows = [
             (PlaygroundControl::NewOrder, metrics.control()),
-            (PlaygroundControl::Delay, metrics.control() + metrics.gap()),
-            (PlaygroundControl::Traffic, metrics.control() + metrics.line() + metrics.gap()),
+            (PlaygroundControl::Delay, metrics.control() + CONTROL_GAP),
+            (PlaygroundControl::Traffic, metrics.control() + metrics.line() + CONTROL_GAP),
         ];
         rows.into_iter()
             .filter(|(control, _)| self.allows(*control))
@@ -178,20 +171,18 @@ impl Context<'_> {
         }
     }
 
-    /// Says in a line that messages have a card, if that is allowed and fits. Returns whether it does.
-    pub(super) fn message_hint(&self, picture: &mut Picture, line: Rect) -> bool {
+    /// Iterates over the hints that messages have a card, longest first.
+    pub(super) fn message_hints(&self) -> impl Iterator<Item = &'static str> {
         let text = LiveText(self.text.0);
-        let (can_fail, can_slow) =
-            (self.allows(PlaygroundControl::Fail), self.allows(PlaygroundControl::Slow));
-        let hints = [
-            (can_fail && can_slow, text.message_hint()),
-            (can_fail || can_slow, text.message_hint_short()),
-        ];
-        let fits = |hint| width(hint, Style::Note.measuring_px(picture.metrics.px)) <= line.w;
-        let hint = hints.into_iter().find(|(applies, hint)| *applies && fits(hint));
-        if let Some((_, hint)) = hint {
-            picture.label(line, Style::Note, Align::End, hint);
-        }
-        hint.is_some()
+        let can_fail = self.allows(PlaygroundControl::Fail);
+        let can_slow = self.allows(PlaygroundControl::Slow);
+
+        let long = (can_fail && can_slow).then(|| text.message_hint());
+        long.into_iter().chain((can_fail || can_slow).then(|| text.message_hint_short()))
+    }
+
+    pub(super) fn message_hint(&self, picture: &mut Picture, line: Rect) {
+        let hints: Vec<Words> = self.message_hints().map(Words::from).collect();
+        picture.optional_text(line, Style::Note, Align::End, &hints);
     }
 }

@@ -3,13 +3,15 @@
 use super::{Anchor, Area as _, Picture};
 use crate::diagram::geometry::{length, Point, Rect};
 
-/// The distance at which a token passes others, and the least at which it leaves their labels visible,
-/// in token sizes.
+/// The distance at which a token passes the centre of another, in token heights.
 const AISLE: f64 = 0.6;
-const CLEARANCE: f64 = 0.54;
+/// Half the size of a token while it passes another, and of the label that it has to leave visible.
+const PASSING: f64 = 0.29;
+const LABEL: f64 = 0.25;
 
-/// The costs of covering a token and of each px through another node, in px of way.
+/// The costs of covering a token, of each px over it and of each px through another node, in px of way.
 const TOKEN_COST: f64 = 2_000.0;
+const COVER_COST: f64 = 20.0;
 const NODE_COST: f64 = 4.0;
 
 /// The direction in which a way prefers to start.
@@ -31,7 +33,13 @@ impl<'a> Obstacles<'a> {
     pub(super) fn new(picture: &'a Picture, ends: [Point; 2]) -> Self {
         let (w, h) = picture.metrics.token;
         let tokens = picture.items.iter().filter(|item| item.message().is_some());
-        let zones = tokens.map(|item| item.rect.centred(2.0 * CLEARANCE * w, 2.0 * CLEARANCE * h));
+        let zone = |token: Rect| {
+            token.centred(
+                2.0 * (LABEL * token.w + PASSING * w),
+                2.0 * (LABEL * token.h + PASSING * h),
+            )
+        };
+        let zones = tokens.map(|item| zone(item.rect));
         Self {
             picture,
             tokens: zones.filter(|zone| !ends.iter().any(|end| zone.contains(*end))).collect(),
@@ -48,10 +56,11 @@ impl<'a> Obstacles<'a> {
             nodes.partition(|node| node.grown(1.0).contains(from) || node.grown(1.0).contains(to));
 
         let obstruction = |way: &[Point]| {
-            let covered =
-                self.tokens.iter().filter(|zone| length_within(way, **zone) > 0.0).count();
+            let inside = self.tokens.iter().map(|zone| length_within(way, *zone));
+            let covered: f64 =
+                inside.filter(|px| *px > 0.0).map(|px| TOKEN_COST + px * COVER_COST).sum();
             let through: f64 = others.iter().map(|node| length_within(way, *node)).sum();
-            covered as f64 * TOKEN_COST + through * NODE_COST
+            covered + through * NODE_COST
         };
         let way = |first_y, x, last_y| {
             [from, (from.0, first_y), (x, first_y), (x, last_y), (to.0, last_y), to]
@@ -69,9 +78,11 @@ impl<'a> Obstacles<'a> {
             let sides = own.iter().flat_map(|node| [node.x - margin, node.right() + margin]);
             xs.extend(sides.map(|x| x.clamp(edge, metrics.width - edge)));
 
+            let aisle = AISLE * metrics.token.1;
+            let below_cache = LABEL * metrics.cached_token().1 + PASSING * metrics.token.1 + 1.0;
             let aisles = |(x, y): Point| {
                 let around = own.iter().filter(|node| node.grown(1.0).contains((x, y)));
-                let mut ys = vec![y, y - AISLE * metrics.token.1, y + AISLE * metrics.token.1];
+                let mut ys = vec![y, y - aisle, y + aisle, y + below_cache];
                 ys.extend(around.flat_map(|node| [node.y - margin, node.bottom() + margin]));
                 ys
             };

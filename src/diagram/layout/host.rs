@@ -26,7 +26,7 @@ impl Context<'_> {
         let has_controls = self.cue.playground.is_some() || !self.scene.group_tabs.is_empty();
         let content =
             if has_controls && !metrics.is_vertical { metrics.control() } else { metrics.title() };
-        content + metrics.pad()
+        content + 8.0
     }
 
     pub(super) fn host_panel(&self, picture: &mut Picture, host: &Host, rect: Rect) {
@@ -59,7 +59,8 @@ impl Context<'_> {
         picture.anchor(Anchor::Host(host.id), rect);
         picture.mark_fault(&host.status, rect);
 
-        let mut line = rect.inner(metrics.gap(), 0.0);
+        let gap = metrics.gap().min(8.0);
+        let mut line = rect.inner(gap, 0.0);
         if self.has_host_buttons(metrics) && rect.w >= LINE_WITH_BUTTON_EM * metrics.px {
             let cell = line.take_right(BUTTON_EM * metrics.px);
             picture.anchor(
@@ -75,7 +76,7 @@ impl Context<'_> {
         let least_em = if is_healthy { LINE_WITH_OPEN_ICON_EM } else { LINE_WITH_BUTTON_EM };
         let has_room = self.has_host_buttons(metrics) && line.w >= least_em * metrics.px;
         if is_closed_broker && has_room {
-            line.take_right(metrics.gap());
+            line.take_right(gap);
             let side = metrics.control();
 
             // In the playground, this line is the only place for the key and hash of a send.
@@ -89,7 +90,7 @@ impl Context<'_> {
             );
         }
 
-        line = line.inner(metrics.gap(), 0.0);
+        line = line.inner(gap, 0.0);
         picture.lead(&mut line, Style::Title, title);
 
         // In rows, the broker that receives a send says how its queue was selected.

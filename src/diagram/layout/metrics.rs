@@ -1,4 +1,4 @@
-//! Text and token sizes for a diagram of a given size.
+//! Text sizes, token sizes and spacing for a diagram of a given size.
 
 use super::text::width;
 use super::Style;
@@ -10,10 +10,26 @@ const REFERENCE: (f64, f64) = (1_440.0, 648.0);
 const SMALLEST: (f64, f64) = (560.0, 200.0);
 const MIN_VERTICAL_HEIGHT: f64 = 300.0;
 
+/// The sizes of tokens, largest first: with roomy and with dense spacing, and in a small diagram.
+const ROOMY_TOKENS: [(f64, f64); 4] = [(96.0, 80.0), (88.0, 72.0), (80.0, 64.0), USUAL_TOKEN];
+const DENSE_TOKENS: [(f64, f64); 2] = [USUAL_TOKEN, (52.0, EVENT_TOKEN_H)];
+const SMALL_TOKENS: [(f64, f64); 2] = [(44.0, EVENT_TOKEN_H), TINY_TOKEN];
+pub(super) const USUAL_TOKEN: (f64, f64) = (68.0, 52.0);
+const PHONE_TOKEN: (f64, f64) = (39.0, 52.0);
+/// The size of a token without an event: in a cache, or in an earlier outcome.
+const CACHED_TOKEN: (f64, f64) = (44.0, 32.0);
+const TINY_TOKEN: (f64, f64) = (34.0, 28.0);
+
+/// The least height of a token that shows its event.
+pub(super) const EVENT_TOKEN_H: f64 = 44.0;
+/// A long event widens a token by at most this factor.
+const MAX_WIDENING: f64 = 1.6;
 /// The height to which a larger token shrinks on a wire.
 const WIRE_TOKEN_H: f64 = 38.0;
-/// The height that a token needs for its label and its event.
-const TWO_LINES_EM: f64 = 2.9;
+/// The font size of a laptop, and the least of a diagram that is not small.
+const USUAL_PX: f64 = 15.0;
+pub(super) const LEAST_USUAL_PX: f64 = 14.0;
+const LEAST_EVENT_PX: f64 = 13.0;
 
 /// The level of detail of a diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,14 +39,12 @@ pub(crate) enum Detail {
     Strips,
 }
 
-/// The amount that a diagram has to show.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Content {
-    /// One short queue, which allows the largest tokens.
-    Simple,
-    Usual,
-    /// Controls and routing cells too.
-    Playground,
+/// A step on the scale of spaces.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Spacing {
+    Roomy,
+    Dense,
+    Tight,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -41,13 +55,12 @@ pub(crate) struct Metrics {
     pub height: f64,
     /// Whether the flow runs from top to bottom.
     pub is_vertical: bool,
-    /// The smallest font size.
+    /// The font size of plain text.
     pub px: f64,
     pub token: (f64, f64),
-    /// Whether tokens have a second line for the business event.
-    pub has_events: bool,
-    /// Whether tiles save height, so that a queue may have its name beside its tokens.
-    pub is_dense: bool,
+    pub spacing: Spacing,
+    /// The width of the longest business event at a font size of 1; 0 if tokens have none.
+    pub event_em: f64,
 }
 
 /// Whether the flow runs from top to bottom in an area of this size.
@@ -55,12 +68,19 @@ pub(crate) fn is_vertical(size: (f64, f64)) -> bool {
     size.0 < SMALLEST.0 && size.1 >= MIN_VERTICAL_HEIGHT
 }
 
+/// Returns the font size of a token's label: the largest that fits, but no less than `least_px`.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn label_px(label: &str, token: Rect, least_px: f64) -> f64 {
+    let fitting = ((token.w - 8.0) / width(label, 1.04)).floor();
+    (token.h * 0.36).round().min(fitting).max(least_px)
+}
+
 impl Metrics {
-    /// Chooses the sizes for an area.
+    /// Chooses the font size for an area. The tokens are the smallest that it has room for in any case.
     pub(super) fn new(
         (w, h): (f64, f64),
         is_slide: bool,
-        content: Content,
+        has_controls: bool,
         events: &[String],
     ) -> Self {
         let is_vertical = is_vertical((w, h));
@@ -71,38 +91,59 @@ impl Metrics {
             _ => ratio(SMALLEST).clamp(0.1, 1.0),
         };
         let (w, h) = (w / scale, h / scale);
-        let (px, token) = match (w, h) {
-            _ if is_vertical => (13.0, (39.0, 52.0)),
-            (1_200.0.., 440.0..) if is_slide => (18.0, (80.0, 64.0)),
-            (1_200.0.., 300.0..) if is_slide => (18.0, (64.0, 52.0)),
-            (1_400.0.., 600.0..) if content == Content::Simple => (16.0, (88.0, 72.0)),
-            (1_180.0..1_440.0, 400.0..) if content == Content::Playground => (15.0, (68.0, 60.0)),
-            (1_180.0.., 400.0..) => (16.0, (80.0, 64.0)),
-            (960.0.., 340.0..) => (14.0, (60.0, 52.0)),
-            (1_300.0.., 260.0..) => (14.0, (52.0, 44.0)),
-            (720.0.., 300.0..) => (12.0, (44.0, 44.0)),
-            _ => (12.0, (34.0, 28.0)),
+
+        let (px, token, spacing) = match (w, h) {
+            _ if is_vertical => (13.0, PHONE_TOKEN, Spacing::Dense),
+            (1_200.0.., 300.0..) if is_slide => (18.0, USUAL_TOKEN, Spacing::Dense),
+            (1_400.0.., 560.0..) if !has_controls => (16.0, USUAL_TOKEN, Spacing::Dense),
+            (1_180.0.., 380.0..) => (USUAL_PX, USUAL_TOKEN, Spacing::Dense),
+            (960.0.., 340.0..) | (1_300.0.., 260.0..) => {
+                (LEAST_USUAL_PX, USUAL_TOKEN, Spacing::Dense)
+            }
+            (720.0.., 300.0..) => (12.0, SMALL_TOKENS[0], Spacing::Tight),
+            _ => (12.0, TINY_TOKEN, Spacing::Tight),
         };
-        let has_events = token.1 >= 44.0 && !events.is_empty();
-        let widest = events.iter().filter(|_| has_events).map(|e| width(e, px)).fold(0.0, f64::max);
-        let token_w = (widest + px * 0.75).ceil().clamp(token.0, token.0 * 1.6);
-        Self {
-            detail: Detail::Tiles,
-            width: w,
-            height: h,
-            is_vertical,
-            px,
-            token: (token_w, token.1),
-            has_events,
-            is_dense: false,
+        let event_em = events.iter().map(|event| width(event, 1.0)).fold(0.0, f64::max);
+
+        let detail = Detail::Tiles;
+        Self { detail, width: w, height: h, is_vertical, px, token, spacing, event_em }
+            .with_token(token, spacing)
+    }
+
+    /// Returns these metrics with tokens of a size, which are widened for their events.
+    pub(super) fn with_token(self, (w, h): (f64, f64), spacing: Spacing) -> Self {
+        let event_w = self.event_px(h).map_or(0.0, |px| self.event_em * px + 10.0);
+        Self { token: (event_w.ceil().clamp(w, w * MAX_WIDENING), h), spacing, ..self }
+    }
+
+    /// Returns the sizes that wide tiles can have at this font size, largest first.
+    pub(super) fn tile_sizes(self) -> Vec<Self> {
+        let sized = |spacing| move |token| self.with_token(token, spacing);
+        if self.px >= LEAST_USUAL_PX {
+            let roomy = ROOMY_TOKENS.into_iter().map(sized(Spacing::Roomy));
+            roomy.chain(DENSE_TOKENS.into_iter().map(sized(Spacing::Dense))).collect()
+        } else {
+            let fitting = SMALL_TOKENS.into_iter().filter(|token| token.1 <= self.token.1);
+            fitting.map(sized(Spacing::Tight)).collect()
         }
     }
 
-    /// Returns the sizes of dense tiles, with tokens that are at most this high.
-    pub(super) fn dense(self, token_h: f64) -> Self {
-        let token = (self.token.0, self.token.1.min(token_h));
-        let has_events = self.has_events && token.1 >= TWO_LINES_EM * self.px;
-        Self { token, has_events, is_dense: true, ..self }
+    /// Returns the font size of the event in a token of this height, if that shows one.
+    pub(crate) fn event_px(&self, token_h: f64) -> Option<f64> {
+        let px = (token_h / 4.0 * self.px / USUAL_PX).round().max(LEAST_EVENT_PX).min(self.px);
+        (self.event_em > 0.0 && token_h >= EVENT_TOKEN_H).then_some(px)
+    }
+
+    pub(crate) fn has_events(&self) -> bool {
+        self.event_px(self.token.1).is_some()
+    }
+
+    pub(super) fn cached_token(&self) -> (f64, f64) {
+        if self.px >= LEAST_USUAL_PX {
+            CACHED_TOKEN
+        } else {
+            TINY_TOKEN
+        }
     }
 
     pub(crate) fn whole(&self) -> Rect {
@@ -126,19 +167,26 @@ impl Metrics {
 
     /// Padding inside a panel.
     pub(crate) fn pad(&self) -> f64 {
-        if self.px > 13.0 {
-            10.0
-        } else {
-            6.0
+        match self.spacing {
+            Spacing::Roomy => 12.0,
+            Spacing::Dense | Spacing::Tight => 8.0,
         }
     }
 
     /// Space between tokens and between stacked panels.
     pub(crate) fn gap(&self) -> f64 {
-        if self.px > 13.0 {
-            7.0
-        } else {
-            4.0
+        match self.spacing {
+            Spacing::Roomy => 12.0,
+            Spacing::Dense => 8.0,
+            Spacing::Tight => 4.0,
+        }
+    }
+
+    /// Space between a line of text and the edge of its panel. The line has some of its own.
+    pub(super) fn text_pad(&self) -> f64 {
+        match self.spacing {
+            Spacing::Roomy => 12.0,
+            Spacing::Dense | Spacing::Tight => 4.0,
         }
     }
 
@@ -147,42 +195,19 @@ impl Metrics {
         (WIRE_TOKEN_H / self.token.1).min(1.0)
     }
 
-    /// Whether wires lead along the tokens of a queue.
-    pub(crate) fn has_rails(&self) -> bool {
+    /// Whether it has tiles in columns. A token's wire is then drawn inside a queue too.
+    pub(crate) fn has_wide_tiles(&self) -> bool {
         self.detail == Detail::Tiles && !self.is_vertical
-    }
-
-    /// Returns the height of the rail that leads to a token, and of the one that leads away from it.
-    pub(super) fn rails(&self, token: Rect) -> (f64, f64) {
-        (token.y - self.rail() + 1.0, token.bottom() + self.rail() - 3.0)
-    }
-
-    /// Height of the rails above and below a queue's tokens.
-    pub(crate) fn rail(&self) -> f64 {
-        match self.token.1 {
-            _ if self.is_vertical => 4.0,
-            44.0.. => 11.0,
-            _ => 7.0,
-        }
     }
 
     /// Width of a panel that holds `count` tokens.
     pub(crate) fn strip_width(&self, count: usize) -> f64 {
-        count as f64 * (self.token.0 + self.gap()) - self.gap() + 2.0 * self.inset()
+        count as f64 * (self.token.0 + self.gap()) - self.gap() + 2.0 * self.pad()
     }
 
     /// Number of tokens that a panel of this width holds; at least one.
     pub(crate) fn capacity(&self, width: f64) -> usize {
-        let room = width - 2.0 * self.inset() + self.gap() + 0.01;
+        let room = width - 2.0 * self.pad() + self.gap() + 0.01;
         ((room / (self.token.0 + self.gap())) as usize).max(1)
-    }
-
-    /// Space between a panel's edge and its tokens, where hidden ones peek out.
-    pub(crate) fn inset(&self) -> f64 {
-        if self.detail == Detail::Tiles {
-            self.pad() + 3.0
-        } else {
-            self.pad()
-        }
     }
 }

@@ -26,7 +26,9 @@ mod wire;
 
 pub(crate) use boxes::Area;
 pub(crate) use controls::Slot;
-pub(crate) use metrics::{is_vertical, Detail, Metrics};
+#[cfg(target_arch = "wasm32")]
+pub(crate) use metrics::label_px;
+pub(crate) use metrics::{is_vertical, Detail, Metrics, Spacing};
 pub(crate) use passed::{lit_wire, passed_tokens};
 pub(crate) use paths::{request_path, token_path};
 pub(crate) use picture::{Align, Anchor, Glyph, Item, Picture, Shape, Style};
@@ -34,7 +36,6 @@ pub(crate) use text::{truncated, width};
 pub(crate) use tiles::branches;
 pub(crate) use transition::Transition;
 
-use self::metrics::Content;
 use super::scene::{Cue, Scene, Status};
 use super::text::DiagramText;
 use crate::i18n::focus_view::SceneText;
@@ -87,24 +88,20 @@ impl Picture {
             is_simple,
             no_status: Status::default(),
         };
-        let is_short = is_simple && scene.lanes.iter().all(|lane| lane.strip.final_len <= 3);
-        let content = match cue.playground {
-            Some(_) => Content::Playground,
-            None if is_short => Content::Simple,
-            None => Content::Usual,
-        };
-        let usual = Metrics::new(viewport.size, viewport.is_slide, content, &scene.events);
-        let needs_rows = scene.inside.is_some() || cue.expansions > 0;
-        let of_tiles = if needs_rows { None } else { tiles::fitting_metrics(&context, usual) };
+        let has_controls = cue.playground.is_some();
+        let usual = Metrics::new(viewport.size, viewport.is_slide, has_controls, &scene.events);
+        let plan = tiles::Plan::of(&context, usual);
+        let needs_rows = scene.inside.is_some() || cue.expansions > 0 || cue.needs_rows;
 
-        let mut picture = Self::new(of_tiles.unwrap_or(usual), scene.group);
+        let mut picture = Self::new(usual, scene.group);
+        picture.fits_tiles = plan.fits;
         let others = scene.consumers.iter().filter(|one| Some(one.group) != scene.group);
         picture.other_consumers = others.filter_map(|one| one.id).collect();
         picture.pinned = cue.selected;
 
         match ROWS.get() {
-            Some(place_rows) if of_tiles.is_none() => place_rows(&context, &mut picture),
-            _ => tiles::place(&context, &mut picture),
+            Some(place_rows) if needs_rows || !plan.fits => place_rows(&context, &mut picture),
+            _ => tiles::place(&context, &mut picture, &plan),
         }
 
         transit::draw(&context, &mut picture);

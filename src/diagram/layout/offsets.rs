@@ -1,16 +1,14 @@
 //! The markers of offsets between the tokens of a queue.
 
-use lockstep_sim::base::ids::{GroupId, MessageQueue};
-
 use super::strip::Cell;
 use super::{Anchor, Area as _, Context, Detail, Metrics, Picture, Shape, Style};
 use crate::diagram::geometry::Rect;
 use crate::diagram::scene::Lane;
 use crate::diagram::svg::Path;
 
-const BAR_WIDTH: f64 = 3.0;
+const BAR_WIDTH: f64 = 2.0;
 /// The length by which a marker reaches beyond the tokens.
-pub(super) const OVERHANG: f64 = 4.0;
+const OVERHANG: f64 = 4.0;
 
 impl Context<'_> {
     /// Draws the offsets that a lesson is about, or else the committed offset.
@@ -39,10 +37,11 @@ impl Context<'_> {
             }
         }
 
-        // Several consumer groups have their markers on their own lines.
+        // Of several consumer groups, the circles on the tokens show the commits.
         if let ([reader], true) = (&lane.readers[..], is_brokers_view || !shows_offsets) {
             if let Some(bar) = bar(metrics, cells, reader.committed) {
-                committed_marker(picture, lane.queue, reader.group, bar);
+                committed(picture, bar);
+                picture.anchor(Anchor::Committed(lane.queue, reader.group), bar);
             }
         }
     }
@@ -75,16 +74,6 @@ pub(super) fn bar(metrics: Metrics, cells: &[Cell<'_>], offset: Option<usize>) -
 pub(super) fn local_marker(picture: &mut Picture, cell: Rect) {
     let bar = Rect { w: BAR_WIDTH, ..cell }.centred(BAR_WIDTH, picture.metrics.line());
     picture.add(Shape::Panel("marker", BAR_WIDTH / 2.0), bar);
-}
-
-pub(super) fn committed_marker(
-    picture: &mut Picture,
-    queue: MessageQueue,
-    group: GroupId,
-    bar: Rect,
-) {
-    committed(picture, bar);
-    picture.anchor(Anchor::Committed(queue, group), bar);
 }
 
 /// Draws a thin bar on a triangular foot.

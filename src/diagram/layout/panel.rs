@@ -4,12 +4,31 @@ use lockstep_sim::world::subject::Subject;
 
 use super::{width, Align, Area as _, Context, Glyph, Metrics, Picture, Shape, Style};
 use crate::diagram::geometry::Rect;
-use crate::diagram::scene::{Status, Tone, Words, TROUBLED};
+use crate::diagram::scene::{Status, Tone, TROUBLED};
 
 impl Metrics {
-    /// Height of a panel with a title and tokens.
+    /// Height of a tile's title with the spaces around it. The lower one has room for the tokens' marks.
+    pub(super) fn head(&self) -> f64 {
+        self.text_pad() + self.line() + self.pad()
+    }
+
+    /// Returns the line of a tile's title.
+    pub(super) fn title_line(&self, tile: Rect) -> Rect {
+        Rect { y: tile.y + self.text_pad(), h: self.line(), ..tile.inner(self.pad(), 0.0) }
+    }
+
+    /// Returns the band of a tile's tokens.
+    pub(super) fn token_band(&self, tile: Rect) -> Rect {
+        Rect { y: tile.y + self.head(), h: self.token.1, ..tile }
+    }
+
+    /// Height of a tile with a title and tokens, and of one with only a title.
     pub(crate) fn strip_height(&self) -> f64 {
-        self.title() + self.token.1 + self.gap() + 4.0
+        self.head() + self.token.1 + self.pad()
+    }
+
+    pub(super) fn slim_height(&self) -> f64 {
+        self.line() + 2.0 * self.text_pad().min(8.0)
     }
 }
 
@@ -55,27 +74,31 @@ impl Context<'_> {
 }
 
 /// Draws a status behind the sign of its tone.
-pub(crate) fn verdict(picture: &mut Picture, mut line: Rect, status: &Status, may_be_large: bool) {
+pub(crate) fn verdict(picture: &mut Picture, mut line: Rect, align: Align, status: &Status) {
+    let metrics = picture.metrics;
     let glyph = match status.tone {
-        Tone::Quiet => None,
-        Tone::Good => Some(Glyph::Check),
-        Tone::Waiting => Some(Glyph::Hourglass),
-        Tone::Alert => Some(Glyph::Alert),
+        Tone::Quiet => {
+            picture.status(line, align, status);
+            return;
+        }
+        Tone::Good => Glyph::Check,
+        Tone::Waiting => Glyph::Hourglass,
+        Tone::Alert => Glyph::Alert,
     };
-    if let Some(glyph) = glyph {
-        let side = picture.metrics.px * 1.15;
-        picture.add(Shape::Glyph(glyph, status.tone), line.take_left(side).centred(side, side));
-        line.take_left(picture.metrics.gap());
+
+    let mut sign = line.take_left(verdict_sign_width(metrics));
+    let used = picture.status(line, align, status);
+    if align == Align::End {
+        sign.x += line.w - used;
     }
-    let large = if status.tone == Tone::Alert { Style::LargeAlert } else { Style::Title };
-    let fits = |words: &Words| width(&words.text, large.measuring_px(picture.metrics.px)) <= line.w;
-    let is_large = may_be_large && glyph.is_some() && status.words.first().is_some_and(fits);
-    picture.text(
-        line,
-        if is_large { large } else { status.tone.into() },
-        Align::Start,
-        &status.words,
+    picture.add(
+        Shape::Glyph(glyph, status.tone),
+        sign.take_left(metrics.px).centred(metrics.px, metrics.px),
     );
+}
+
+pub(super) fn verdict_sign_width(metrics: Metrics) -> f64 {
+    metrics.px + 4.0
 }
 
 /// Draws a glyph inside a ring that drains over a time span.

@@ -19,10 +19,9 @@ pub(super) fn sampled(path: &[Point]) -> impl Iterator<Item = Point> + '_ {
 
 /// Returns the wire that a token or a pill highlights: its path, except where that lies inside a node.
 pub(crate) fn lit_wire(path: &[Point], picture: &Picture) -> Item {
-    let has_rails = picture.metrics.has_rails();
     let hides_wires = |anchor: &Anchor| match anchor {
         Anchor::Zone(_) => false,
-        Anchor::Lane(_) => !has_rails,
+        Anchor::Lane(_) => !picture.metrics.has_wide_tiles(),
         Anchor::Slot(..) | Anchor::RoutingCell(_) | Anchor::LockText(..) | Anchor::Open => true,
         _ => anchor.is_node(),
     };

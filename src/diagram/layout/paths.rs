@@ -62,11 +62,11 @@ pub(crate) fn token_path(
         return Vec::new();
     };
 
-    // No token crosses a cut wire: the message moves between the consumer's cache and its thread.
+    // A call starts from the cache, if the message has waited there or the wire is cut.
     let cache = |client, queue: MessageQueue, thread: Rect| {
-        let card = before.at(&Anchor::Cache(client, queue.broker))?;
-        let cached = before.at(&Anchor::Cached(client, leg.msg));
-        Some(cached.map_or((card.centre().0, thread.middle()), |cached| cached.centre()))
+        let cached = before.at(&Anchor::Cached(client, leg.msg)).map(|cached| cached.centre());
+        let card = before.at(&Anchor::Cache(client, queue.broker));
+        cached.or(card.map(|card| (card.centre().0, thread.middle())))
     };
     match (leg.from, leg.to) {
         (Station::Queue { queue, .. }, Station::Consumer { client, .. })
@@ -173,9 +173,10 @@ fn passed_nodes(
         (Station::Producer(id) | Station::Routing(id), _) => {
             vec![Anchor::Producer(id), Anchor::Transit]
         }
-        (Station::Queue { queue, .. }, Station::Consumer { client, .. }) => {
-            leg.group.map_or_else(Vec::new, |group| delivery_nodes(queue, group, client).into())
-        }
+        (
+            Station::Queue { queue, .. },
+            Station::Consumer { client, .. } | Station::Cache { client, .. },
+        ) => leg.group.map_or_else(Vec::new, |group| delivery_nodes(queue, group, client).into()),
         (Station::Consumer { client, .. }, Station::Acked { .. }) => {
             vec![Anchor::Consumer(client), Anchor::Result]
         }
@@ -280,7 +281,7 @@ fn join(
     }
 
     // Between rows, wires end on a trunk that runs across the flow.
-    let is_on_trunk = !metrics.has_rails() && !metrics.is_vertical;
+    let is_on_trunk = !metrics.has_wide_tiles() && !metrics.is_vertical;
     obstacles.lead(&mut path, ends[1], if is_on_trunk { across } else { along });
     path.dedup();
     path
@@ -316,7 +317,8 @@ pub(super) fn station(
 ) -> Option<Rect> {
     let shelf = |kind| {
         let shelf = picture.at(&Anchor::Shelf(kind))?;
-        Some(picture.at(&Anchor::Shelved(msg)).unwrap_or(shelf))
+        let beyond = Rect { x: shelf.right(), w: 0.0, ..shelf };
+        Some(picture.at(&Anchor::Shelved(msg)).unwrap_or(beyond))
     };
     let slot = |queue: MessageQueue, offset: i64| {
         picture.at(&Anchor::Slot(queue, offset as usize)).or_else(|| {
@@ -326,7 +328,8 @@ pub(super) fn station(
                 |a| matches!(a, Anchor::Slot(own, at) if *own == queue && *at < offset as usize),
             );
             let w = picture.metrics.token.0;
-            let beyond = before.map(|last| Rect { x: last.right() - w / 2.0, ..last });
+            let beyond = before
+                .map(|last| Rect { x: last.right() + picture.metrics.gap() - w / 2.0, ..last });
             Some(beyond.unwrap_or(Rect { x: lane.x - w / 2.0, w, ..lane }))
         })
     };
@@ -344,12 +347,15 @@ pub(super) fn station(
             drawn.and_then(|rect| if rect.h > 0.0 { Some(rect) } else { above() })
         }
         Station::Routing(id) => {
-            picture.at(&Anchor::Sending(msg)).or_else(|| transit::area(picture, series, id))
+            let unlisted =
+                || Some(transit::beside_others(picture, transit::area(picture, series, id)?));
+            picture.at(&Anchor::Sending(msg)).or_else(unlisted)
         }
         Station::Queue { queue, offset } | Station::Acked { queue, offset } => slot(queue, offset),
         Station::Consumer { client, .. } => {
             picture.at(&Anchor::Held(client, msg)).or_else(|| picture.at(&Anchor::Consumer(client)))
         }
+        Station::Cache { client, .. } => picture.at(&Anchor::Cached(client, msg)),
         other => shelf(shelf_kind(other)?),
     }
 }

@@ -12,13 +12,16 @@ use super::metrics::Metrics;
 use super::paths::InnerPath;
 use super::text::{truncated, width};
 use super::wire::Wire;
-use crate::diagram::geometry::Rect;
+use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::scene::{Chip, Link, ShelfKind, Status, Target, Tone, Words};
+use crate::state::message::MessageState;
 
 /// A laid-out scene.
 #[derive(Clone, Debug)]
 pub(crate) struct Picture {
     pub metrics: Metrics,
+    /// Whether tiles have room for the whole run, whatever is drawn.
+    pub fits_tiles: bool,
     /// From back to front.
     pub items: Vec<Item>,
     anchors: Vec<(Anchor, Rect)>,
@@ -53,6 +56,15 @@ pub(crate) struct Item {
 }
 
 impl Item {
+    /// Returns its place, and those of the marks and rings that stand out from it.
+    pub(crate) fn parts(&self) -> Vec<Rect> {
+        match &self.shape {
+            Shape::Token(chip) | Shape::Sending(chip) => chip.drawn_state().look().parts(self.rect),
+            Shape::Sample(.., state) => state.look().parts(self.rect),
+            _ => vec![self.rect],
+        }
+    }
+
     /// Creates an item that belongs to no entity.
     pub(crate) fn new(shape: Shape, rect: Rect) -> Self {
         Self { shape, rect, subject: None, related: None, is_dim: false, opacity: 1.0 }
@@ -69,8 +81,10 @@ pub(crate) enum Shape {
     Token(Chip),
     /// A token in transit, which may cover other shapes.
     Sending(Chip),
-    /// The label of a processed message on a tint of its colour.
-    SmallToken(String, u8),
+    /// A token that cannot be selected, with its label and colour: in a legend, or of another run.
+    Sample(String, u8, MessageState),
+    /// The circle of a consumer group in the legend of a queue, and whether it is ticked.
+    Tick(bool),
     /// A bar of the time chart on a tint of a colour.
     Period(u8),
     /// The edge of a hidden token, by colour.
@@ -104,9 +118,11 @@ pub(crate) enum Style {
     Title,
     Strong,
     Note,
+    /// The name of a column.
+    Heading,
     Alert,
-    LargeAlert,
     Callout,
+    AlertCallout,
     /// On a dark marker.
     Inverse,
 }
@@ -115,10 +131,13 @@ impl Style {
     /// Returns the font size, given the smallest.
     pub(crate) fn px(self, smallest: f64) -> f64 {
         match self {
-            Self::Title | Self::LargeAlert => (smallest * 1.2).round(),
-            Self::Callout => (smallest * 1.1).round(),
-            Self::Strong | Self::Note | Self::Alert | Self::Inverse => smallest,
+            Self::Title => (smallest * 1.2).round(),
+            _ => smallest,
         }
+    }
+
+    pub(crate) fn is_callout(self) -> bool {
+        matches!(self, Self::Callout | Self::AlertCallout)
     }
 
     /// Returns the font size at which [`width`] gives the width in this style's weight.
@@ -173,8 +192,6 @@ pub(crate) enum Anchor {
     LockText(MessageQueue, GroupId),
     /// The marker of a committed offset.
     Committed(MessageQueue, GroupId),
-    /// The line of one of several consumer groups below a queue's tokens, from its offset on.
-    Rail(MessageQueue, GroupId),
     /// The panel of a broker or proxy, and its title line.
     Zone(ActionTarget),
     Host(ActionTarget),
@@ -187,8 +204,11 @@ pub(crate) enum Anchor {
     Cache(ClientId, BrokerId),
     /// A consumer's task, by its index in the scene.
     Task(ClientId, usize),
-    /// A row of the Processed column, by its index in the scene.
+    /// The span of a consumer's slots, at whose height wires meet its tile.
+    Slots(ClientId),
+    /// A row of the Processed column, by its index in the scene, and the first line of its tokens.
     Row(usize),
+    Entries(usize),
     /// The place of one of the playground's controls.
     Control(Slot),
     /// The tokens of a message.
@@ -222,6 +242,7 @@ impl Picture {
     pub(super) fn new(metrics: Metrics, group: Option<GroupId>) -> Self {
         Self {
             metrics,
+            fits_tiles: true,
             items: Vec::new(),
             anchors: Vec::new(),
             wires: Vec::new(),
@@ -242,6 +263,23 @@ impl Picture {
             is_dim: self.is_dim,
             ..Item::new(shape, rect)
         });
+    }
+
+    /// Draws a column whose tokens or spaces differ from those of the picture.
+    pub(super) fn with_metrics<T>(&mut self, own: Metrics, draw: impl FnOnce(&mut Self) -> T) -> T {
+        let usual = std::mem::replace(&mut self.metrics, own);
+        let result = draw(self);
+        self.metrics = usual;
+        result
+    }
+
+    /// Returns the size of the token whose place is at a point, as a part of the usual size.
+    pub(crate) fn token_scale(&self, centre: Point) -> f64 {
+        let place = self.anchors.iter().rfind(|(anchor, rect)| {
+            matches!(anchor, Anchor::Held(..) | Anchor::Cached(..) | Anchor::Processed(..))
+                && rect.centre() == centre
+        });
+        place.map_or(1.0, |(_, rect)| (rect.h / self.metrics.token.1).min(1.0))
     }
 
     /// Sets [`Item::related`] of the last item.
@@ -401,12 +439,13 @@ impl Picture {
             .or_else(|| self.find(|anchor| matches!(anchor, Anchor::Lock(own, _) if *own == queue)))
     }
 
-    /// Returns the send button of a series, from which its messages start in the playground.
-    pub(super) fn order(&self, series: &str) -> Option<Rect> {
-        self.find(|anchor| matches!(anchor, Anchor::Control(Slot::Order(own, _)) if own == series))
+    /// Returns the height of the middle of a queue's tokens.
+    pub(super) fn queue_line(&self, queue: MessageQueue) -> Option<f64> {
+        let slot = self.find(|anchor| matches!(anchor, Anchor::Slot(own, _) if *own == queue));
+        Some(slot.or_else(|| self.at(&Anchor::Lane(queue)))?.middle())
     }
 
-    /// Like [`Self::order`], at one producer.
+    /// Returns the send button of a series at a producer, from which its messages start in the playground.
     pub(super) fn button(&self, series: &str, producer: ProducerId) -> Option<Rect> {
         self.at(&Anchor::Control(Slot::Order(series.to_owned(), producer)))
     }
@@ -432,6 +471,7 @@ impl Picture {
                 .or_else(|| self.at(&Anchor::Shelved(msg)))
                 .or_else(|| held(msg, &[]))
                 .or_else(|| self.at(&Anchor::Stored(msg)))
+                .or_else(|| self.find(|a| matches!(a, Anchor::Cached(_, own) if *own == msg)))
                 .or_else(|| self.at(&Anchor::Built(msg)))
                 .or_else(|| {
                     self.find(|anchor| matches!(anchor, Anchor::Record(_, own) if *own == msg))

@@ -121,6 +121,7 @@ impl Place {
         let (along_x, along_y) = (dx / length, dy / length);
         let half = POINTER / 2.0 + 1.0;
         let (across_x, across_y) = (along_y * half, along_x * half);
+        // It starts inside the callout, so that its fill covers that part of the outline.
         Path::at(self.from.0 - along_x - across_x, self.from.1 - along_y - across_y)
             .l(dx + across_x, dy + across_y)
             .l(across_x - dx, across_y - dy)

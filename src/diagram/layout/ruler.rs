@@ -7,20 +7,33 @@ use super::Metrics;
 use crate::diagram::geometry::Rect;
 use crate::diagram::scene::Level;
 
+/// The number of levels in RocketMQ's default table, and the width of one of them.
+const USUAL_LEVELS: usize = 18;
+const USUAL_CELL_EM: f64 = 2.33;
+
 /// Returns the number of levels that fit a width.
 fn per_row(metrics: Metrics, levels: &[Level], w: f64) -> usize {
-    let widths = levels.iter().map(|level| width(&level.delay, metrics.px) + metrics.px * 0.3);
+    let widths = levels.iter().map(|level| width(&level.delay, metrics.px) + metrics.px * 0.15);
     ((w / widths.fold(metrics.px * 1.6, f64::max)) as usize).max(1)
 }
 
+/// Returns the width in which the default table fits some rows. A run may change its own.
+pub(super) fn usual_width(metrics: Metrics, rows: usize) -> f64 {
+    USUAL_LEVELS.div_ceil(rows) as f64 * USUAL_CELL_EM * metrics.px
+}
+
 /// Returns the height of a row: the level numbers above their delays.
-fn row_height(metrics: Metrics) -> f64 {
+pub(super) fn row_height(metrics: Metrics) -> f64 {
     2.0 * metrics.line() + metrics.gap() / 2.0
+}
+
+pub(super) fn rows(metrics: Metrics, levels: &[Level], w: f64) -> usize {
+    levels.len().div_ceil(per_row(metrics, levels, w))
 }
 
 /// Returns the height in which all levels fit a width.
 pub(crate) fn height(metrics: Metrics, levels: &[Level], w: f64) -> f64 {
-    levels.len().div_ceil(per_row(metrics, levels, w)) as f64 * row_height(metrics) + metrics.gap()
+    rows(metrics, levels, w) as f64 * row_height(metrics) + metrics.gap()
 }
 
 /// Draws the levels in order, on as many rows as the band has. If they do not all fit, it draws

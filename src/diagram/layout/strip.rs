@@ -4,7 +4,7 @@ use lockstep_sim::world::subject::Subject;
 
 use super::boxes::Area as _;
 use super::picture::{Picture, Shape};
-use super::{width, Align, Detail};
+use super::{width, Align};
 use crate::diagram::geometry::Rect;
 use crate::diagram::scene::{Chip, Cue, Strip, Target};
 
@@ -51,16 +51,10 @@ pub(crate) fn window<'a>(
         first = first.max((pinned + 1).saturating_sub(count)).min(pinned);
     }
 
-    let is_short = strip.final_len < per_line && !metrics.is_vertical;
-    let used = metrics.strip_width(count.min(per_line));
-    let starts_left =
-        metrics.detail != Detail::Tiles || is_short && band.w - used > metrics.token.0;
-    let band = if starts_left { band } else { band.centred(used, band.h) };
     let cell = |index: usize| {
-        let x = band.x
-            + metrics.inset()
-            + (index % per_line) as f64 * (metrics.token.0 + metrics.gap());
-        let y = band.y + ((index / per_line) as f64 - (lines - 1) as f64 / 2.0) * pitch;
+        let x =
+            band.x + metrics.pad() + (index % per_line) as f64 * (metrics.token.0 + metrics.gap());
+        let y = band.y + ((index / per_line) as f64 - (max_lines - 1) as f64 / 2.0) * pitch;
         let rect =
             Rect { x, y, w: metrics.token.0, ..band }.centred(metrics.token.0, metrics.token.1);
         let position = first + index;
@@ -80,7 +74,8 @@ pub(crate) fn draw(picture: &mut Picture, cue: &Cue, strip: &Strip, cells: &[Cel
         let nearest = position.saturating_sub(strip.first).min(strip.chips.len().saturating_sub(1));
         strip.chips.get(nearest).map_or(u8::MAX, |chip| chip.name.hue)
     };
-    let sliver = |x, rect: Rect| Rect { x, w: SLIVER_W, ..rect }.inner(0.0, rect.h * 0.14);
+    // A sliver stays below the mark of its neighbour.
+    let sliver = |x, rect: Rect| Rect { x, w: SLIVER_W, ..rect }.inner(0.0, rect.h * 0.3);
     if first.position > strip.deleted {
         let rect = sliver(first.rect.x - SLIVER_W - 2.0, first.rect);
         picture.add(Shape::Sliver(hue(first.position - 1)), rect);
@@ -89,7 +84,7 @@ pub(crate) fn draw(picture: &mut Picture, cue: &Cue, strip: &Strip, cells: &[Cel
         picture
             .add(Shape::Sliver(hue(last.position + 1)), sliver(last.rect.right() + 2.0, last.rect));
     }
-    // From right to left, so that no token covers the badge of its neighbour.
+    // From right to left, so that no token covers the mark of its neighbour.
     for cell in cells.iter().rev() {
         if let Some(chip) = cell.chip {
             token(picture, cue, chip, cell.rect);
@@ -98,7 +93,7 @@ pub(crate) fn draw(picture: &mut Picture, cue: &Cue, strip: &Strip, cells: &[Cel
 
     // A caption may count the messages. Smaller tokens, and those with an event, have no room.
     let has_room = picture.metrics.token.1 >= COUNTED_TOKEN_H
-        && (!picture.metrics.has_events || strip.chips.iter().all(|chip| chip.event.is_none()));
+        && (!picture.metrics.has_events() || strip.chips.iter().all(|chip| chip.event.is_none()));
     if cue.is_lesson && has_room && cells.len() > 1 {
         overflow(picture, first.position.saturating_sub(strip.deleted), first.rect, Align::Start);
         overflow(picture, strip.len.saturating_sub(last.position + 1), last.rect, Align::End);
@@ -126,12 +121,6 @@ pub(crate) fn token(picture: &mut Picture, cue: &Cue, chip: &Chip, rect: Rect) {
     let around = (picture.subject, picture.is_dim);
     picture.subject = Some(Subject::Message(chip.name.msg));
     picture.is_dim &= cue.rank(|target: Target| target.message() == Some(chip.name.msg)).is_none();
-    // Behind the token, whose badge reaches beyond it.
-    if chip.is_alert {
-        let is_dim = std::mem::take(&mut picture.is_dim);
-        picture.add(Shape::Panel("outline is-alert", rect.h * 0.17 + 2.0), rect.grown(2.0));
-        picture.is_dim = is_dim;
-    }
     picture.add(Shape::Token(chip.clone()), rect);
     picture.relate(around.0);
     (picture.subject, picture.is_dim) = around;

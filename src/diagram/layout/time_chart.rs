@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use lockstep_sim::base::ids::Ms;
 
-use super::{truncated, Align, Area as _, Detail, Metrics, Picture, Shape, Style};
+use super::{truncated, Align, Area as _, Detail, Metrics, Picture, Shape, Spacing, Style};
 use crate::diagram::geometry::Rect;
 use crate::diagram::svg::Path;
 use crate::diagram::time_chart::{Bar, BarKind, ChartRow, TimeChart};
@@ -47,14 +47,14 @@ impl Picture {
     pub(crate) fn of_time_chart(chart: &TimeChart, width: f64) -> Self {
         let (px, tail_em) = if width < WIDE { (13.0, TAIL_EM) } else { (16.0, WIDE_TAIL_EM) };
         let metrics = Metrics {
-            is_dense: false,
+            spacing: if width < WIDE { Spacing::Tight } else { Spacing::Dense },
             detail: Detail::Rows,
             width,
             height: 0.0,
             is_vertical: false,
             px,
             token: (0.0, 0.0),
-            has_events: false,
+            event_em: 0.0,
         };
         let mut picture = Self::new(metrics, None);
 

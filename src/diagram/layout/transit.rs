@@ -24,7 +24,7 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     }
     let w = metrics.token.0 * picture.transit_scale;
     let h = metrics.token.1 * picture.transit_scale;
-    let gap = metrics.gap();
+    let gap = metrics.pad();
 
     // In rows, each of several producers has a place of its own.
     let shares_ways = metrics.detail == Detail::Tiles || context.scene.producers.len() == 1;
@@ -53,20 +53,53 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
         let steps = [0.0, 1.0, -1.0, 2.0, -2.0, 3.0, -3.0]
             .into_iter()
             .skip(usize::from(one.is_passed && shares_ways));
-        let Some(rect) = steps.map(at).find(is_free) else { continue };
+
+        // A token that steps aside stays off the wires of the other producers if it can.
+        let is_off_wires = |rect: &Rect| {
+            let is_other =
+                |wire: &&Wire| matches!(wire.ends[0], Anchor::Producer(id) if id != one.producer);
+            let mut others = picture.wires.iter().filter(is_other);
+            *rect == place
+                || !others.any(|wire| wire.points().iter().any(|point| rect.contains(*point)))
+        };
+        let mut free = steps.map(at).filter(is_free);
+        let Some(rect) = free.clone().take(2).find(is_off_wires).or_else(|| free.next()) else {
+            continue;
+        };
         taken.push(rect);
 
         if rect != place {
             let (x, y) = place.centre();
             picture.path("wire", Path::at(x, y).l(rect.x - place.x, rect.y - place.y));
         }
-        picture.remove_below(rect, |shape| matches!(shape, Shape::Letter(..) | Shape::Text(..)));
+        picture.remove_below(rect.grown(3.0), |shape| {
+            matches!(shape, Shape::Letter(..) | Shape::Text(..))
+        });
         picture.subject = Some(Subject::Message(chip.name.msg));
         let event = if is_small { None } else { chip.event.clone() };
         picture.add(Shape::Sending(Chip { event, ..chip.clone() }), rect);
         picture.subject = None;
         picture.anchor(Anchor::Sending(chip.name.msg), rect);
     }
+}
+
+/// Moves a place across the flow until no message in transit rests there.
+pub(super) fn beside_others(picture: &Picture, mut place: Rect) -> Rect {
+    let metrics = picture.metrics;
+    let is_taken = |place: Rect| {
+        let mut resting =
+            picture.anchors().filter(|(anchor, _)| matches!(anchor, Anchor::Sending(_)));
+        resting.any(|(_, token)| token.contains(place.centre()))
+    };
+
+    while is_taken(place) {
+        if metrics.is_vertical {
+            place.x += metrics.token.0 + metrics.pad();
+        } else {
+            place.y += metrics.token.1 * picture.transit_scale + metrics.pad();
+        }
+    }
+    place
 }
 
 /// Returns the place of a token of this size on its way to the broker.
@@ -91,7 +124,7 @@ fn resting_place(
     // On the card of a route, it takes the place of the letter and leaves the key visible.
     if let Some(card) = route.filter(|_| to_shelf.is_none()) {
         let place = clear_of_broker(picture, card.centred(w, h));
-        let letter_end = card.x + metrics.title() + metrics.pad();
+        let letter_end = card.x + metrics.title() + 4.0;
         return Some(if card.w > 2.0 * card.h {
             Rect { x: (letter_end - w - 1.0).max(0.0), ..place }
         } else {
@@ -179,7 +212,7 @@ fn clear_of_broker(picture: &Picture, mut rect: Rect) -> Rect {
             rect.y = rect.y.max(gap.y);
         }
     } else if metrics.detail == Detail::Tiles {
-        rect.x = rect.x.min(gap.right() + metrics.inset() - rect.w);
+        rect.x = rect.x.min(gap.right() + metrics.pad() - rect.w);
     }
     rect
 }

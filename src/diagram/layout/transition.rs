@@ -10,7 +10,7 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::world::subject::Subject;
 
-use super::{Anchor, Area as _, Item, Metrics, Picture, Shape, Slot, Style};
+use super::{Anchor, Area as _, Item, Metrics, Picture, Shape, Slot};
 use crate::diagram::geometry::{ease, lerp, share_of, Point, Rect};
 use crate::state::message::MessageState;
 use crate::state::motion::TRANSITION_MS;
@@ -123,7 +123,7 @@ impl Item {
                     | Shape::Glyph(..)
                     | Shape::Overflow(_)
                     | Shape::Sliver(_)
-                    | Shape::Panel("vacancy" | "number" | "outline" | "outline is-alert", _)
+                    | Shape::Panel("vacancy" | "number" | "outline", _)
             )
     }
 
@@ -131,17 +131,14 @@ impl Item {
     pub(crate) fn is_part_of_strip(&self) -> bool {
         matches!(
             self.shape,
-            Shape::Token(_)
-                | Shape::Sliver(_)
-                | Shape::Overflow(_)
-                | Shape::Panel("vacancy" | "outline is-alert", _)
+            Shape::Token(_) | Shape::Sliver(_) | Shape::Overflow(_) | Shape::Panel("vacancy", _)
         )
     }
 
     fn is_callout(&self) -> bool {
         match self.shape {
             Shape::Panel(class, _) => class.starts_with("callout"),
-            Shape::Text(style, ..) => style == Style::Callout,
+            Shape::Text(style, ..) => style.is_callout(),
             _ => false,
         }
     }

@@ -66,9 +66,9 @@ pub(super) struct Token {
     pub whole: Look,
     pub small: Look,
     pub wire_scale: f64,
-    /// Whether it is on a wire even at an end of its path.
-    pub starts_small: bool,
-    pub ends_small: bool,
+    /// Its scales at the ends of its path.
+    pub start_scale: f64,
+    pub end_scale: f64,
     /// The progress from which it fades in, unless it takes the place of a token at rest.
     pub appears_at: Option<f64>,
     /// The part of its time for which it stays at its start.
@@ -169,7 +169,7 @@ impl Animation {
     pub(super) fn left_at(&self, progress: f64) -> Option<Item> {
         let Effect::Token(token) = &self.effect else { return None };
         let rect = moved(token.item.rect, token.place(progress));
-        let scale = if token.ends_small { token.wire_scale } else { 1.0 };
+        let scale = token.end_scale;
         Some(Item { rect: rect.centred(rect.w * scale, rect.h * scale), ..token.item.clone() })
     }
 
@@ -245,28 +245,25 @@ impl Token {
         // At its full size on top of another token, it would seem to have taken that one's place.
         let distance = |(x, y): &Point| ((at.0 - x).abs() / w).max((at.1 - y).abs() / h);
         let nearest = self.passed.iter().map(distance).fold(1.0, f64::min);
-        let away_from = |is_small, share: f64| {
-            if is_small {
-                1.0
-            } else {
-                share_of(0.0..h / 2.0, length(&self.path) * share)
-            }
-        };
-        let away = away_from(self.starts_small, share).min(away_from(self.ends_small, 1.0 - share));
-        let on_wire = lerp(1.0, self.wire_scale, away);
-        let scale = on_wire.min((2.0 * nearest - 1.0).max(PASSING_SCALE));
+        let (end_scale, to_end) =
+            if share < 0.5 { (self.start_scale, share) } else { (self.end_scale, 1.0 - share) };
+        let away = share_of(0.0..h / 2.0, length(&self.path) * to_end);
+        let on_wire = lerp(end_scale, self.wire_scale, away);
+        let scale = on_wire.min((2.0 * nearest - 1.0).max(PASSING_SCALE.min(self.wire_scale)));
 
-        let look = if away < 1.0 { &self.whole } else { &self.small };
+        let is_whole = away < 1.0 && (end_scale > self.wire_scale || end_scale == 1.0);
+        let look = if is_whole { &self.whole } else { &self.small };
         let opacity = self.appears_at.map_or(1.0, |first| share_of(first..first + FADE, progress));
         let sprite = Sprite { scale, ..Sprite::new("traveller", look, at, opacity) };
         let size = Rect { w: w * scale, h: h * scale, ..Rect::default() };
-        (sprite, chevrons(&self.path, share, 1.0, size).filter(|_| away == 1.0))
+        (sprite, chevrons(&self.path, share, 1.0, size).filter(|_| !is_whole))
     }
 
     fn marked_at_station(&self, progress: f64) -> Sprite {
         let at = self.path[if progress < REDUCED_ARRIVAL { 0 } else { self.path.len() - 1 }];
         let look = [ring(self.item.rect, RING_GAP), self.item.clone()].into();
-        Sprite::new("traveller", &look, at, 1.0)
+        let scale = if progress < REDUCED_ARRIVAL { self.start_scale } else { self.end_scale };
+        Sprite { scale, ..Sprite::new("traveller", &look, at, 1.0) }
     }
 }
 

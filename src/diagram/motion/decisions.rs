@@ -133,7 +133,7 @@ impl SignBuilder<'_> {
         };
 
         let about = wait.repeated.map(|(decision, _)| decision).or(wait.until);
-        let clock = about.filter(|_| metrics.has_rails()).and_then(|one| self.countdown(one));
+        let clock = about.filter(|_| metrics.has_wide_tiles()).and_then(|one| self.countdown(one));
         // A bare duration would read like another countdown.
         let time = self.text.skipped(skipped_ms);
         let words = if skipped_ms > 0 { self.text.later(&time) } else { time };

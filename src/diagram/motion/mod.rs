@@ -64,6 +64,8 @@ pub(crate) fn interest([last, cue]: [&Cue; 2], to: Stop, outline: &Outline) -> I
     Interest {
         routing: cue.parts.hash && cue.open_node(&outline.world).is_none(),
         locks: cue.parts.locks,
+        renewals: cue.parts.renewals,
+        caches: cue.parts.cache,
         offsets: cue.parts.offsets && cue.shows_commits(outline),
         receives: cue.parts.receives,
         queues: outline.queues().filter(|queue| outline.depth(*queue) > 0).collect(),

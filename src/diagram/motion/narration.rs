@@ -9,10 +9,9 @@ use lockstep_sim::world::World;
 use lockstep_view::itinerary::{Leg, Station};
 
 use super::MotionText;
-use crate::diagram::scene::Callout;
-use crate::diagram::text::DiagramText;
 use crate::i18n::focus_view::SceneText;
 use crate::state::lesson::scenario::{lang, Scenario};
+use crate::state::lesson::stops::Stop;
 use crate::state::motion::{Action, Decision, Kind, Line, Motion, Playhead, Request};
 use crate::state::system::is_scripted;
 
@@ -27,19 +26,22 @@ pub(crate) struct Narrator<'a> {
 }
 
 impl Narrator<'_> {
-    /// Returns the latest line that has begun. Before the first, it says what to watch.
+    /// Returns the latest line that has begun. Before the first, the previous heading stays.
     pub(crate) fn line(&self, playhead: &Playhead) -> Option<String> {
-        if let Some(motion) = playhead.played().find(|motion| motion.line != Line::Stays) {
-            return self.describe(motion);
+        match playhead.played().find(|motion| motion.line != Line::Stays) {
+            Some(motion) => self.describe(motion),
+            None => self.heading(playhead.passage.from.0).map(str::to_owned),
         }
-        if !playhead.passage.has_time_for_hint() {
-            return None;
-        }
+    }
 
-        let locale = self.text.0;
-        Some(match Callout::subject_name(self.scenario, playhead.passage.to.0, locale) {
-            Some(name) => DiagramText(locale).watch(&name),
-            None => self.text.time_passes().to_owned(),
+    fn heading(&self, stop: Stop) -> Option<&str> {
+        let program = &self.scenario.program;
+        let language = lang(self.text.0);
+        Some(match stop {
+            Stop::Step(index) => program.beats.get(index)?.heading(language),
+            Stop::Question(index) => program.asks.get(index)?.question.get(language),
+            _ if program.framing.question.en.is_empty() => self.scenario.title(self.text.0),
+            _ => program.framing.question.get(language),
         })
     }
 
@@ -111,6 +113,12 @@ impl Narrator<'_> {
             (_, Station::Delay(_)) => text.delays(msg),
             (_, Station::Half(_)) => text.prepares(msg),
             (_, Station::Cache { client, .. }) => text.pulls(&consumer(client), msg),
+            // A 4.x consumer has pulled the message before.
+            (_, Station::Consumer { client, .. })
+                if self.world.clients[client.index()].classic().is_some() =>
+            {
+                text.starts_call(&consumer(client), msg)
+            }
             (_, Station::Consumer { client, .. }) => text.gets(&consumer(client), msg),
             _ => return None,
         })
@@ -153,7 +161,7 @@ impl Narrator<'_> {
             Kind::OffsetReset(_) => text.is_reset(queue),
             Kind::OffsetCorrected(_) => text.is_corrected(consumer, queue),
             Kind::QueueTaken => text.takes_queue(consumer, queue),
-            Kind::QueueGivenUp => text.gives_up_queue(consumer, queue),
+            Kind::QueueGivenUp => text.drops_queue(consumer, queue),
             Kind::Started => text.starts(consumer),
             Kind::Stopped(StopKind::Clean) => text.stops(consumer),
             Kind::Stopped(StopKind::Hang) => text.hangs(consumer),
@@ -179,7 +187,8 @@ impl Narrator<'_> {
 
     fn list(&self, mut names: Vec<String>) -> String {
         names.dedup();
-        let more = names.len().saturating_sub(MAX_NAMES);
+        // "and 1 more" is no shorter than the name.
+        let more = if names.len() > MAX_NAMES + 1 { names.len() - MAX_NAMES } else { 0 };
         let named = names[..names.len() - more].join(self.text.separator());
         if more > 0 {
             self.text.and_more(&named, more)

@@ -130,6 +130,7 @@ impl Drawing {
                 None => self.animations[index].set_out_from(&mut from.items, progress),
             }
         }
+        self.clear_starts();
 
         transition(&from, &self.picture)
     }

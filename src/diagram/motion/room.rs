@@ -24,14 +24,23 @@ impl Drawing {
             return;
         }
 
+        for end in self.animations.iter().filter_map(Animation::landed) {
+            slide_strip(&mut self.picture, &end, &after);
+        }
+        self.clear_starts();
+    }
+
+    /// Lets the next message take the place of a token only once that has gone.
+    pub(super) fn clear_starts(&mut self) {
         for animation in &self.animations {
             let Cause::Leg(leg) = animation.cause else { continue };
-            if let Some(end) = animation.landed() {
-                slide_strip(&mut self.picture, &end, &after);
-            }
-
-            // The next message takes the place of a token once that has gone.
-            let has_next = matches!(leg.from, Station::Consumer { .. } | Station::Delay(_));
+            let has_next = match (leg.from, leg.to) {
+                (Station::Consumer { .. } | Station::Delay(_), _) => true,
+                (_, Station::Consumer { client, .. }) => {
+                    self.at(Anchor::Cached(client, leg.msg)).is_some()
+                }
+                _ => false,
+            };
             if let Some(start) = animation.left_at(0.0).filter(|_| has_next) {
                 self.picture.items.retain(|item| !is_displaced(item, &start));
             }

@@ -37,7 +37,6 @@ catalogue! {
         started = "started", "已启动";
         resumed = "resumed", "已恢复";
         fast_forward = "Fast-forward", "快进";
-        time_passes = "The run goes on", "继续运行";
         timeline = "Position in the lesson", "课程进度";
         the_proxy = "The proxy", "Proxy";
         separator = ", ", "、";
@@ -48,7 +47,7 @@ catalogue! {
         reset_to(offset: u32) = "reset to {offset}", "重置到 {offset}";
         corrected_to(offset: u32) = "corrected to {offset}", "修正为 {offset}";
         takes(queue: u16) = "takes q{queue}", "接手 q{queue}";
-        gives_up(queue: u16) = "gives up q{queue}", "让出 q{queue}";
+        drops(queue: u16) = "stops reading q{queue}", "停止读取 q{queue}";
         and_more(names: &str, count: usize) = "{names} and {count} more", "{names} 及另外 {count} 项";
         sentence(line: &str) = "{line}.", "{line}。";
         later(time: &str) = "{time} later", "{time} 之后";
@@ -60,6 +59,7 @@ catalogue! {
         delays(msg: &str) = "The broker holds {msg} back for a delay", "Broker 将 {msg} 延迟投递";
         prepares(msg: &str) = "The broker holds {msg} until the transaction ends", "Broker 暂存 {msg}，等待事务结束";
         gets(consumer: &str, msg: &str) = "{consumer} gets {msg}", "{consumer} 拿到 {msg}";
+        starts_call(consumer: &str, msg: &str) = "{consumer} starts to process {msg}", "{consumer} 开始处理 {msg}";
         pulls(consumer: &str, msg: &str) = "{consumer} pulls {msg}", "{consumer} 拉取 {msg}";
         finishes(consumer: &str, msg: &str) = "{consumer} finishes {msg}", "{consumer} 处理完 {msg}";
         sends_back(consumer: &str, msg: &str) = "{consumer} sends {msg} back to the broker", "{consumer} 将 {msg} 发回 Broker";
@@ -90,7 +90,7 @@ catalogue! {
         is_reset(queue: &str) = "An offset reset is requested for {queue}", "请求重置 {queue} 的位点";
         is_corrected(consumer: &str, queue: &str) = "The broker corrects the offset of {consumer} in {queue}", "Broker 修正 {consumer} 在 {queue} 的位点";
         takes_queue(consumer: &str, queue: &str) = "{consumer} takes {queue}", "{consumer} 接手 {queue}";
-        gives_up_queue(consumer: &str, queue: &str) = "{consumer} gives up {queue}", "{consumer} 让出 {queue}";
+        drops_queue(consumer: &str, queue: &str) = "{consumer} stops reading {queue}", "{consumer} 停止读取 {queue}";
         starts(node: &str) = "{node} starts", "{node} 启动";
         stops(node: &str) = "{node} shuts down", "{node} 关闭";
         crashes(node: &str) = "{node} crashes", "{node} 崩溃";
@@ -127,7 +127,7 @@ impl MotionText {
             Kind::OffsetReset(offset) => return self.reset_to(offset),
             Kind::OffsetCorrected(offset) => return self.corrected_to(offset),
             Kind::QueueTaken => return self.takes(queue),
-            Kind::QueueGivenUp => return self.gives_up(queue),
+            Kind::QueueGivenUp => return self.drops(queue),
             Kind::Request(request) => self.request(request),
             Kind::Routed | Kind::Resized(..) => self.queue(),
             Kind::Retried => self.retry(),

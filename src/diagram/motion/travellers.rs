@@ -8,7 +8,7 @@ use lockstep_view::stage::NO_HUE;
 use super::animation::{ring, Animation, Cause, Effect, Token};
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::layout::{
-    lit_wire, passed_tokens, token_path, Area as _, Item, Picture, Shape, Style,
+    lit_wire, passed_tokens, token_path, Anchor, Area as _, Item, Picture, Shape, Style,
 };
 use crate::diagram::scene::{Chip, Source};
 use crate::state::activity::LegKind;
@@ -37,7 +37,7 @@ pub(super) fn animations(
 
         animations.push(Animation {
             cause: Cause::Leg(*leg),
-            effect: Effect::Token(Box::new(token(source, leg, &others, path, before))),
+            effect: Effect::Token(Box::new(token(source, leg, &others, path, [before, after]))),
         });
     }
     animations
@@ -73,7 +73,7 @@ fn token(
     leg: &Leg,
     others: &[MsgId],
     path: Vec<Point>,
-    before: &Picture,
+    [before, after]: [&Picture; 2],
 ) -> Token {
     let metrics = before.metrics;
     let rect = Rect::default().centred(metrics.token.0, metrics.token.1);
@@ -99,20 +99,22 @@ fn token(
     let mut small = whole.clone();
     small[0].shape = Shape::Token(Chip { event: None, ..chip });
 
-    let rest =
-        if others.is_empty() && is_new_in_queue(source.world, leg) { QUEUE_REST } else { 0.0 };
+    let is_new = others.is_empty() && is_new_in_queue(source.world, leg);
+    let is_cached = matches!(leg.to, Station::Consumer { client, .. } if before.at(&Anchor::Cached(client, leg.msg)).is_some());
+    let rest = if is_new && !is_cached { QUEUE_REST } else { 0.0 };
     let passed = passed_tokens(&path, before);
-    let is_small_at = |station| {
-        matches!(station, Station::Producer(_) | Station::Routing(_)) && before.transit_scale < 1.0
+    let scale_at = |station, picture: &Picture, point| match station {
+        Station::Producer(_) | Station::Routing(_) => before.transit_scale,
+        _ => picture.token_scale(point),
     };
     let mut token = Token {
+        start_scale: scale_at(leg.from, before, path[0]),
+        end_scale: scale_at(leg.to, after, path[path.len() - 1]),
         path,
         item,
         whole: whole.into(),
         small: small.into(),
         wire_scale: metrics.wire_scale(),
-        starts_small: is_small_at(leg.from),
-        ends_small: is_small_at(leg.to),
         appears_at: None,
         rest,
         passed,

@@ -58,6 +58,12 @@ pub(crate) struct Outline {
     pub shelf_senders: Vec<(ShelfKind, ProducerId)>,
     /// Whether a listener call fails.
     pub has_failures: bool,
+    /// Whether a send fails, or the run is too long to tell.
+    pub may_fail_to_send: bool,
+    /// Whether a message waits in the cache of a 4.x consumer.
+    has_waiting_in_cache: bool,
+    /// The time of the latest fact, and the number of messages pulled then whose calls have not started.
+    unstarted: (Ms, usize),
     /// Whether the user may add any action, so that every queue may receive messages.
     is_open: bool,
     /// The queues that a producer writes to without a delay.
@@ -119,6 +125,9 @@ impl Outline {
             is_open: false,
             written: Vec::new(),
             has_failures: false,
+            may_fail_to_send: false,
+            has_waiting_in_cache: false,
+            unstarted: (0, 0),
             labels: Vec::new(),
             sends: Sends::default(),
             plans: Vec::new(),
@@ -153,6 +162,7 @@ impl Outline {
                 outline.read(fact, at_ms);
             }
         }
+        outline.may_fail_to_send |= outline.world.next_event_at().is_some_and(|ms| ms <= until_ms);
         outline.sends.link(&outline.world);
 
         let shared = &outline.world.shared;
@@ -233,7 +243,13 @@ impl Outline {
 
     fn read(&mut self, fact: Fact, at_ms: Ms) {
         self.sends.read(fact, at_ms);
+        if at_ms > self.unstarted.0 {
+            self.has_waiting_in_cache |= self.unstarted.1 > 0;
+            self.unstarted = (at_ms, 0);
+        }
+
         match fact {
+            Fact::MessagesPulled { count, .. } => self.unstarted.1 += usize::from(count),
             Fact::MessageScheduled { level, due_ms, .. } => {
                 let latest_ms = entry(&mut self.due_ms, level.into(), 0);
                 *latest_ms = due_ms.max(*latest_ms);
@@ -250,7 +266,10 @@ impl Outline {
                 self.written.push(queue);
             }
             Fact::TransactionPrepared { .. } => self.has_half_messages = true,
-            Fact::SendFailed { reason, .. } => self.has_proxy_rejection |= reason.is_by_proxy(),
+            Fact::SendFailed { reason, .. } => {
+                self.may_fail_to_send = true;
+                self.has_proxy_rejection |= reason.is_by_proxy();
+            }
             Fact::DeadLettered { .. } => self.has_dead_letters = true,
             Fact::OffsetReset { .. } => {
                 self.has_offset_jump = true;
@@ -268,6 +287,7 @@ impl Outline {
             }
             Fact::QueueAdded { client, queue, .. } => self.note_queue(client, queue),
             Fact::HandlingStarted { client, msg, .. } => {
+                self.unstarted.1 = self.unstarted.1.saturating_sub(1);
                 let threads = &mut self.usage(client).threads;
                 let thread = threads.iter().position(Option::is_none).unwrap_or(threads.len());
                 *entry(threads, thread, None) = Some(msg);
@@ -317,7 +337,12 @@ impl Outline {
         self.received(queue).max(if is_open { OPEN_ROOM } else { 0 })
     }
 
-    fn received(&self, queue: MessageQueue) -> usize {
+    /// Whether the caches of 4.x consumers need room.
+    pub(crate) fn needs_caches(&self) -> bool {
+        self.is_open || self.has_waiting_in_cache
+    }
+
+    pub(crate) fn received(&self, queue: MessageQueue) -> usize {
         let broker = self.world.brokers.get(queue.broker.index());
         broker.map_or(0, |broker| broker.store.range(queue).1 as usize)
     }

@@ -11,8 +11,8 @@ use lockstep_view::stage::{LaneView, LockView, SlotState, SlotView, StageView};
 
 use super::inside::InsideText;
 use super::{
-    group_of, readers, slaves, Chip, Lane, Reader, Source, Status, Strip, Target, Tone, Words,
-    IN_USE, TROUBLED, UNUSED,
+    caches, flag, group_of, readers, slaves, Chip, Lane, Reader, Source, Status, Strip, Target,
+    Tone, Words, IN_USE, TROUBLED, UNUSED,
 };
 use crate::diagram::text::type_name;
 use crate::state::activity::{is_rejection, Unstored};
@@ -204,14 +204,17 @@ fn lane(source: &Source<'_>, views: &[StageView], queue: MessageQueue) -> Lane {
         &lane.slots[..lane.slots.len() - usize::from(lane.hidden > 0).min(lane.slots.len())];
     let (group, event) = (group_of(view), source.world.event());
     let is_held_back = matches!(lane.lock, LockView::Block { .. }) && source.blocks_queue();
+    let cached = group.zip(slots.last()).map_or_else(Vec::new, |(group, last)| {
+        caches::cached_offsets(source, group, queue, last.offset)
+    });
     let chip = |slot: &SlotView| {
         let has_failed = |group| source.history.has_failed(group, queue, slot.offset, event);
-        let is_left_behind = slot.state == SlotState::Passed && group.is_some_and(has_failed);
-        let chip = source.chip(
-            &slot.name,
-            if is_left_behind { MessageState::Failed } else { slot.state.into() },
-        );
-        Chip { is_offline: source.is_offline(queue.broker), ..chip }
+        let state = match slot.state {
+            SlotState::Passed if group.is_some_and(has_failed) => MessageState::Failed,
+            SlotState::Ready if cached.contains(&slot.offset) => MessageState::Cached,
+            state => state.into(),
+        };
+        Chip { is_offline: source.is_offline(queue.broker), ..source.chip(&slot.name, state) }
     };
     let chips = slots.iter().map(chip).collect();
     let first = slots.first().map_or(lane.max, |slot| slot.offset) as usize;
@@ -222,8 +225,8 @@ fn lane(source: &Source<'_>, views: &[StageView], queue: MessageQueue) -> Lane {
     let (next, reset) = (lane.next as usize, lane.reset.map(|offset| offset as usize));
     let named = source.cue.messages().find_map(|msg| strip.position(msg));
     strip.anchor = named.or(reset).or(brokers_view.filter(|_| readers.len() == 1)).unwrap_or(next);
-    if let Some(committed) = brokers_view {
-        readers::show_stored(source, queue, committed, &mut strip);
+    if brokers_view.is_some() {
+        readers::show_stored(source, queue, &readers, &mut strip);
     }
     let is_arriving = |leg: &&Leg| leg.to == Station::Queue { queue, offset: lane.max };
     strip.expect(source.legs.iter().filter(is_arriving).count());
@@ -248,7 +251,7 @@ fn lane(source: &Source<'_>, views: &[StageView], queue: MessageQueue) -> Lane {
         _ => None,
     };
 
-    Lane {
+    let built = Lane {
         queue,
         names: vec![source.stage_text().lane(lane).into()],
         committed: committed.map(|offset| offset.max(0) as usize),
@@ -266,8 +269,10 @@ fn lane(source: &Source<'_>, views: &[StageView], queue: MessageQueue) -> Lane {
         next,
         reset,
         pull: pull.map(|offset| offset as usize),
+        flag: None,
         has_offset: group.is_none_or(|group| has_offset(source, group, lane)),
         is_stalled,
+        is_busy: len > 0 || source.outline.received(queue) > 0,
         is_removed: !lane.retry && !lane.writable,
         is_held_back,
         is_only_delayed: source.outline.is_only_delayed(queue),
@@ -276,7 +281,8 @@ fn lane(source: &Source<'_>, views: &[StageView], queue: MessageQueue) -> Lane {
         most_readers,
         brokers_view,
         rank: rank.unwrap_or(if is_stalled || !lane.up { TROUBLED } else { usual }),
-    }
+    };
+    Lane { flag: flag::flag(source, &built, source.stage_text().limits(lane).is_some()), ..built }
 }
 
 /// Returns the lag and the processed messages that await a commit, unless something else matters more.

@@ -12,8 +12,8 @@ use lockstep_view::stage::{
 };
 
 use super::{
-    by_group, group_of, progress, receives, settings, Consumer, Lane, Link, Sign, Source, Status,
-    Target, Task, Tone, IN_USE, TROUBLED, UNUSED,
+    by_group, caches, group_of, local_offset, receives, settings, Consumer, Lane, Link, Sign,
+    Source, Status, Target, Task, Tone, IN_USE, TROUBLED, UNUSED,
 };
 use crate::diagram::motion::MotionText;
 use crate::state::activity::Incident;
@@ -113,7 +113,9 @@ impl Builder<'_> {
         }
         tasks.iter_mut().for_each(|task| task.rank = self.rank(id, task));
         let peak = |id: &ClientId| match by_thread || is_pop {
-            true => outline.peak_calls(*id).min(MAX_THREADS),
+            true => {
+                outline.peak_calls(*id).min(MAX_THREADS) + receives::reserved_tasks(source, *id)
+            }
             false => outline.queue_count(*id),
         };
         let named = source.cue.rank(
@@ -130,6 +132,9 @@ impl Builder<'_> {
             (true, false) => IN_USE + 3,
             (false, _) => UNUSED,
         };
+        let caches =
+            process.map_or_else(Vec::new, |own| caches::caches(source, own, self.views, &tasks));
+        let needs_cache_row = !is_pop && outline.needs_caches() && source.cue.parts.cache;
         Consumer {
             id,
             group: self.group,
@@ -141,10 +146,14 @@ impl Builder<'_> {
             unreachable: id
                 .map_or_else(Vec::new, |id| source.system().unreachable(Party::Client(id))),
             cached: process.map_or(0, ConsumerState::cached_count),
-            progress: process.and_then(|own| progress::progress(source, own, self.lanes)),
-            progress_lines: progress::reserved_lines(source, self.group),
+            has_cache_row: !caches.is_empty() || needs_cache_row,
+            caches,
+            local_offset: process
+                .and_then(|own| local_offset::local_offset(source, own, self.lanes)),
+            has_offset_line: local_offset::is_reserved(source, self.group),
             has_threads: by_thread && !is_pop,
-            final_tasks: ids.iter().map(peak).chain([tasks.len(), 1]).max().unwrap_or(1),
+            has_queue_tasks: !by_thread && !is_pop,
+            final_tasks: ids.iter().map(peak).fold(tasks.len(), usize::max),
             rank: tasks.iter().map(|task| task.rank).chain(named).fold(usual, u32::min),
             tasks,
             ids,
@@ -619,8 +628,7 @@ impl Builder<'_> {
             }
         };
 
-        let mut chip = self.source.chip(&self.source.name(msg), MessageState::HandedOn);
-        chip.is_alert = true;
+        let chip = self.source.chip(&self.source.name(msg), MessageState::Unacknowledged);
         let is_replaced = |task: &Task| match &task.sign {
             Sign::Message(other) => other.name.msg == msg,
             Sign::Vacant => task.queue().zip(queue).is_none_or(|(own, queue)| own == queue),

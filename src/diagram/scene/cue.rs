@@ -52,8 +52,11 @@ pub(crate) struct Parts {
     pub pauses: bool,
     /// Whether a message that a second consumer group processes counts as a duplicate.
     pub repeats: bool,
-    /// Whether the text names the proxy.
+    /// Whether the text names the proxy, and whether it is about the renewal of a lock.
     pub proxy: bool,
+    pub renewals: bool,
+    /// The caches of 4.x consumers. It is the same in all steps.
+    pub cache: bool,
     /// `None` shows the threads of concurrent listeners only.
     pub threads: Option<bool>,
     /// These three exist only inside a node.
@@ -73,7 +76,15 @@ impl Parts {
     fn of(scenario: &Scenario, outline: &Outline, step: Option<(u32, &[&Text])>) -> Self {
         let declared = |part| scenario.presentation().part(step?.0, part);
 
-        let proxy = step.is_some_and(|(_, texts)| has_word(texts, &["proxy", "proxies"]));
+        let has_word_of = |words| step.is_some_and(|(_, texts)| has_word(texts, words));
+        let proxy = has_word_of(&["proxy", "proxies"]);
+        let renewals = has_word_of(&["renew", "renews", "renewed", "renewal", "renewals", "lease"]);
+
+        let program = &scenario.program;
+        let beats = program.beats.iter().map(|beat| beat.line);
+        let mut lines = beats.chain(program.asks.iter().map(|ask| ask.line));
+        let cache =
+            lines.all(|line| scenario.presentation().part(line, Part::Cache) != Some(false));
 
         // The library's lessons declare their parts. Users' files may rely on their words.
         let texts = match step {
@@ -98,6 +109,8 @@ impl Parts {
             pauses: shows(Part::Pauses, false),
             repeats: shows(Part::Repeats, false),
             proxy,
+            renewals,
+            cache,
             threads: declared(Part::Threads),
             local_locks: shows(Part::LocalLocks, false),
             would_repeat: shows(Part::WouldRepeat, false),
@@ -120,6 +133,9 @@ impl Parts {
             delay_levels: self.delay_levels || other.delay_levels,
             dead_letters: self.dead_letters || other.dead_letters,
             proxy: self.proxy || other.proxy,
+            cache: self.cache || other.cache,
+            receives: self.receives || other.receives,
+            pauses: self.pauses || other.pauses,
             ..self
         }
     }
@@ -160,6 +176,8 @@ pub(crate) struct Cue {
     pub is_lesson: bool,
     /// How often the user has opened a count of hidden items.
     pub expansions: usize,
+    /// Whether the other run of a comparison is too large for tiles.
+    pub needs_rows: bool,
     pub selected: Option<MsgId>,
     /// The name of the node whose inside is drawn.
     pub open: Option<Rc<str>>,
@@ -186,17 +204,9 @@ pub(crate) struct Callout {
     pub text: String,
     /// The text behind the name of its subject, for a place from which it cannot point.
     pub with_name: String,
-    /// That name.
-    pub name: Option<String>,
 }
 
 impl Callout {
-    /// Returns the name of what the callout of a stop points at.
-    pub(crate) fn subject_name(scenario: &Scenario, stop: Stop, locale: Locale) -> Option<String> {
-        let line = stop.line(&scenario.program)?;
-        Self::of(scenario.presentation().callout(line)?, scenario, locale).name
-    }
-
     fn of(declared: &lockstep_scenario::Callout, scenario: &Scenario, locale: Locale) -> Self {
         let text = declared.text.get(lang(locale)).to_owned();
         let name = match &declared.subject {
@@ -206,11 +216,11 @@ impl Callout {
                 let label = scenario.presentation().label(name);
                 label.map_or(name.as_str(), |label| label.get(lang(locale))).to_owned()
             }
-            _ => return Self { with_name: text.clone(), text, name: None },
+            _ => return Self { with_name: text.clone(), text },
         };
         let is_named = words(&text).next() == Some(&name);
         let with_name = if is_named { text.clone() } else { SceneText(locale).about(&name, &text) };
-        Self { text, with_name, name: Some(name) }
+        Self { text, with_name }
     }
 }
 
@@ -259,7 +269,13 @@ impl Cue {
     /// Creates the cue of the playground, which always shows locks and dims nothing.
     pub(crate) fn playground(outline: &Outline, playground: &PlaygroundCue) -> Self {
         let dead_letters = outline.has_dead_letters;
-        let parts = Parts { locks: true, delay_levels: true, dead_letters, ..Parts::default() };
+        let parts = Parts {
+            locks: true,
+            cache: true,
+            delay_levels: true,
+            dead_letters,
+            ..Parts::default()
+        };
 
         // The messages that the sentence names keep their rows in the Processed column.
         let named = words(&playground.sentence).filter_map(|word| message(word, &outline.world));

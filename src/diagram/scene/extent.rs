@@ -1,10 +1,15 @@
 //! The numbers of nodes for which a run needs room. They decide the level of detail, which therefore
 //! stays the same while the run plays.
 
-use lockstep_sim::base::ids::{MessageQueue, TopicId};
+use lockstep_sim::base::ids::{ClientId, MessageQueue, TopicId};
+use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::runtime::names::TopicUse;
 
 use super::{Consumer, Lane, Shelf, Source};
+use crate::diagram::outline::Outline;
+
+/// Further calls of one consumer at the same time do not make the tokens smaller.
+const MAX_PLANNED_CALLS: usize = 3;
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Extent {
@@ -18,8 +23,22 @@ pub(crate) struct Extent {
     /// The most delay levels, including half messages, that are in use at the same time.
     pub shelves: usize,
     pub consumers: usize,
+    pub work: Work,
+    /// The most consumer groups that are drawn on one queue.
+    pub readers: usize,
     /// Whether a broker or a proxy stops, or a disk fills up.
     pub has_host_fault: bool,
+}
+
+/// The parts that the consumers need at one time.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Work {
+    /// The consumers that have work, and the lines of slots in them.
+    pub consumers: usize,
+    pub slots: usize,
+    /// The lines that have several calls side by side.
+    pub shared_slots: usize,
+    pub cache_rows: usize,
 }
 
 impl Extent {
@@ -54,9 +73,63 @@ impl Extent {
             empty_queues: queues.len().max(lanes.len()) - used_queues,
             shelves: peak.max(occupied).min(shelves.len()),
             consumers: consumers.len(),
+            work: Work::of(source, consumers, used_queues),
+            readers: lanes.iter().map(|lane| lane.most_readers).max().unwrap_or(0),
             has_host_fault: outline.has_broker_outage
                 || outline.has_proxy_outage
                 || outline.has_disk_use,
+        }
+    }
+}
+
+impl Work {
+    fn of(source: &Source<'_>, consumers: &[Consumer], queues: usize) -> Self {
+        let mut work = Self::default();
+        for members in consumers.chunk_by(|one, other| one.group == other.group) {
+            work.add_group(source, members, queues);
+        }
+        work
+    }
+
+    fn add_group(&mut self, source: &Source<'_>, members: &[Consumer], queues: usize) {
+        let outline = source.outline;
+        let group = members[0].group;
+        let is_open = source.cue.playground.is_some();
+        let is_classic = source.furthest().members(group).all(|member| member.is_classic());
+        let is_orderly = source.world.shared.group(group).listener == ListenerKind::Orderly;
+        let has_caches = is_classic && source.cue.parts.cache && outline.needs_caches();
+
+        let counts = |count: fn(&Outline, ClientId) -> usize| {
+            let most =
+                move |member: &Consumer| member.ids.iter().map(|id| count(outline, *id)).max();
+            members.iter().filter_map(most)
+        };
+
+        if is_classic && is_orderly {
+            let served = counts(Outline::queue_count);
+            let (working, slots) = if is_open {
+                (members.len().min(queues), queues)
+            } else {
+                (
+                    served.clone().filter(|count| *count > 0).count(),
+                    served.sum::<usize>().min(queues),
+                )
+            };
+
+            self.consumers += working;
+            self.slots += slots.max(working);
+            self.cache_rows += if has_caches { slots } else { 0 };
+            return;
+        }
+
+        let calls = counts(Outline::peak_calls);
+        self.consumers += members.len();
+        self.cache_rows += if has_caches { members.len() } else { 0 };
+        if is_open || members.len() > 1 {
+            self.slots += members.len();
+            self.shared_slots += calls.filter(|count| *count > 1 || is_open).count();
+        } else {
+            self.slots += calls.sum::<usize>().clamp(1, MAX_PLANNED_CALLS);
         }
     }
 }

@@ -3,19 +3,21 @@
 //! It builds on the stage projection, once for each topic and consumer group.
 
 mod broker;
+mod caches;
 mod consumers;
 mod cue;
 mod extent;
+mod flag;
 mod gaps;
 mod hosts;
 pub(crate) mod inside;
+mod local_offset;
 mod locks;
 mod model;
 mod node_states;
 mod nodes;
 mod passing;
 mod producers;
-mod progress;
 mod readers;
 mod receives;
 mod routing;
@@ -39,14 +41,15 @@ use lockstep_view::history::History;
 use lockstep_view::itinerary::Leg;
 use lockstep_view::stage::{hue, Named};
 
+pub(crate) use caches::Cache;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use cue::{callout_subject, named_subject};
 pub(crate) use cue::{Callout, ChartCue, Cue, Parts, PlaygroundCue, Target};
 pub(crate) use extent::Extent;
+pub(crate) use flag::Flag;
 pub(crate) use hosts::Host;
 pub(crate) use model::*;
 pub(crate) use nodes::Node;
-pub(crate) use progress::Progress;
 pub(crate) use readers::Reader;
 pub(crate) use routing::{RoutingCell, RoutingStep};
 pub(crate) use rows::row_limit;
@@ -112,6 +115,10 @@ impl Scene {
             _ => None,
         };
 
+        let shows_transit = source.cue.playground.is_none()
+            && steps.any(|at_ms| source.outline.sends.has_transit_at(at_ms));
+        let producers = producers::producers(source, &views, shows_transit);
+
         let mut scene = Self {
             stage: Rc::default(),
             inside: None,
@@ -124,15 +131,15 @@ impl Scene {
             brokers: hosts::brokers(source, &views, &lanes),
             proxies: hosts::proxies(source, &views),
             send_path: SendPath::of(source, &routes, &lanes),
-            shows_transit: source.cue.playground.is_none()
-                && steps.any(|at_ms| source.outline.sends.has_transit_at(at_ms)),
+            shows_transit,
             queue_headings: broker::queue_headings(source, &views, &lanes),
             broker_headings: broker::broker_headings(source, &views),
             queue_view: broker::viewers(source, &views)
                 .map(|group| source.diagram_text().view_of(&group).into()),
             now_ms: source.now_ms,
             producer_names: producer_names.map(|name| source.display_name(name)).collect(),
-            producers: producers::producers(source, &views),
+            has_send_lists: producers.iter().any(|producer| !producer.lines.is_empty()),
+            producers,
             sending: producers::sending(source, &views),
             ruler: shelves::ruler(source),
             shelves,
@@ -247,7 +254,7 @@ impl Source<'_> {
 
     pub(super) fn chip(&self, name: &Named, state: MessageState) -> Chip {
         let event = self.event(&name.label);
-        Chip { name: name.clone(), state, event, is_alert: false, is_offline: false, badge: None }
+        Chip { name: name.clone(), state, event, is_offline: false }
     }
 
     /// Whether a broker's messages are drawn without their states, because it is down.

@@ -9,8 +9,8 @@ use lockstep_sim::base::ids::{
 use lockstep_view::stage::{Named, Rule, StageView};
 
 use super::inside::Inside;
-use super::{Extent, Host, Progress, Reader, SendPath, Tab};
-use crate::state::message::MessageState;
+use super::{Cache, Extent, Flag, Host, Reader, SendPath, Tab};
+use crate::state::message::{Commits, MessageState};
 
 pub(crate) use crate::state::activity::SendState;
 
@@ -64,6 +64,8 @@ pub(crate) struct Scene {
     /// The number of queues at the end of the run, and the most messages in a message group.
     pub final_lanes: usize,
     pub longest_row: usize,
+    /// Whether a producer lists its messages at some time.
+    pub has_send_lists: bool,
     /// The business events of the whole run, which decide the width of a token.
     pub events: Vec<String>,
     /// The producers' names in the whole run, which decide the width of their column.
@@ -138,10 +140,8 @@ pub(crate) struct Chip {
     pub state: MessageState,
     /// Its business event.
     pub event: Option<String>,
-    pub is_alert: bool,
     /// Whether it lies in a broker that is down, which learns of no change in its state.
     pub is_offline: bool,
-    pub badge: Option<&'static str>,
 }
 
 /// A sequence of messages, of which the layout shows a window.
@@ -269,9 +269,13 @@ pub(crate) struct Lane {
     pub reset: Option<usize>,
     /// The offset of the next pull, if the step is about it and it differs from `next`.
     pub pull: Option<usize>,
+    /// The label of the consumer offset, if the step is about offsets.
+    pub flag: Option<Flag>,
     /// Whether the consumer group has an offset. Otherwise, `next` is the minimum offset.
     pub has_offset: bool,
     pub is_stalled: bool,
+    /// Whether the run stores a message in it. In the playground, the others have room for some too.
+    pub is_busy: bool,
     /// Whether it has left the write route. Only a producer with an outdated route still selects it.
     pub is_removed: bool,
     /// Whether the broker delivers nothing more until a message is acknowledged.
@@ -319,13 +323,17 @@ pub(crate) struct Consumer {
     pub unreachable: Vec<BrokerId>,
     /// The number of messages in the caches of a classic consumer.
     pub cached: usize,
-    /// Its progress, where its queue does not show that, and the lines that a lesson keeps free for it.
-    pub progress: Option<Progress>,
-    pub progress_lines: usize,
-    /// Whether its tasks are threads.
+    /// The messages that wait in each of them, and whether any do at some time of the run.
+    pub caches: Vec<Cache>,
+    pub has_cache_row: bool,
+    /// Its local offset, where its queue does not show that, and whether a lesson keeps a line free for it.
+    pub local_offset: Option<Status>,
+    pub has_offset_line: bool,
+    /// Whether its tasks are threads, and whether they are the queues that it serves.
     pub has_threads: bool,
+    pub has_queue_tasks: bool,
     pub tasks: Vec<Task>,
-    /// The most tasks that it has at any time.
+    /// The most tasks that it has at any time; 0 if it never has work.
     pub final_tasks: usize,
     pub rank: Rank,
 }
@@ -378,8 +386,6 @@ pub(crate) struct Row {
     pub title: String,
     pub status: Status,
     pub strip: Strip,
-    /// The number of messages that were processed before the strip's first, if it is known.
-    pub processed_before: Option<usize>,
     /// The number of stored messages without an outcome.
     pub waiting: usize,
     /// The consumer that processed the message that the step is about, or else the latest.
@@ -392,8 +398,7 @@ pub(crate) struct Row {
 #[derive(Clone, Debug)]
 pub(crate) struct Earlier {
     pub heading: String,
-    /// Each entry's label, and whether it is an alert.
-    pub entries: Vec<(String, bool)>,
+    pub entries: Vec<(String, MessageState)>,
 }
 
 impl Lane {
@@ -458,7 +463,15 @@ impl Row {
 impl Chip {
     /// Whether it stands in the Processed column for a message that was not processed.
     pub(crate) fn is_gap(&self) -> bool {
-        self.state != MessageState::Acknowledged && self.badge.is_none()
+        matches!(self.state, MessageState::DeadLetter | MessageState::Skipped)
+    }
+
+    pub(crate) fn drawn_state(&self) -> MessageState {
+        if self.is_offline {
+            MessageState::Stored(Commits::default())
+        } else {
+            self.state
+        }
     }
 }
 

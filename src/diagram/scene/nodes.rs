@@ -97,12 +97,11 @@ fn chip_in_words(chip: &Chip, text: ProcessedText) -> String {
         Some(event) => format!("{} {event}", chip.name.label),
         None => chip.name.label.to_string(),
     };
-    let remark = match (chip.badge, chip.state) {
-        (Some(badge), _) => badge,
-        (None, MessageState::DeadLetter) => text.dead_lettered(),
-        _ if chip.is_gap() => text.missing(),
-        _ if chip.is_alert => &SceneText(text.0).out_of_order().to_lowercase(),
-        _ => return name,
+    let remark = match chip.state {
+        MessageState::Acknowledged => return name,
+        MessageState::DeadLetter => text.dead_lettered(),
+        MessageState::Skipped => text.missing(),
+        state => state.words(text.0)[0],
     };
     text.entry(&name, remark)
 }

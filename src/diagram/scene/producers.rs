@@ -20,12 +20,23 @@ const MAX_LISTED: usize = 8;
 /// Most messages in transit that are drawn.
 const MAX_SENDING: usize = 4;
 
-pub(crate) fn producers(source: &Source<'_>, views: &[StageView]) -> Vec<Producer> {
-    let all = views.first().into_iter().flat_map(|view| &view.producers);
-    all.map(|view| producer(source, view)).collect()
+pub(crate) fn producers(
+    source: &Source<'_>,
+    views: &[StageView],
+    shows_transit: bool,
+) -> Vec<Producer> {
+    let all = views.first().map_or(&[][..], |view| &view.producers);
+
+    // Otherwise, the queues have all messages as soon as they are sent, and in that order.
+    let outline = source.outline;
+    let has_lists = shows_transit
+        || outline.may_fail_to_send
+        || !outline.shelf_senders.is_empty()
+        || all.iter().any(|view| view.threads.len() > 1);
+    all.iter().map(|view| producer(source, view, has_lists)).collect()
 }
 
-fn producer(source: &Source<'_>, view: &ProducerView) -> Producer {
+fn producer(source: &Source<'_>, view: &ProducerView, has_list: bool) -> Producer {
     let plan = source.outline.plan_of(&view.name);
     let (own, repeated) = plan.map(|plan| sends(source, view.id, plan)).unwrap_or_default();
 
@@ -35,7 +46,7 @@ fn producer(source: &Source<'_>, view: &ProducerView) -> Producer {
     let listed = if own.len() <= MAX_LISTED { &own[..] } else { &[] };
     let threads = by_thread(source, view, listed);
     let mut lines = Vec::new();
-    for (number, sends) in &threads {
+    for (number, sends) in threads.iter().filter(|_| has_list) {
         lines.extend((threads.len() > 1).then(|| SendLine::Thread(source.text().thread(*number))));
         lines.extend(sends.iter().map(|Send { label, state }| {
             let text =
@@ -285,9 +296,7 @@ pub(crate) fn sending(source: &Source<'_>, views: &[StageView]) -> Vec<Sending> 
     let with_series = |token: &lockstep_view::stage::TokenView| {
         let mut chip = source.chip(&token.name, token.state.into());
         if source.past.is_request_lost(token.name.msg) {
-            chip.state = MessageState::Failed;
-            chip.is_alert = true;
-            chip.badge = Some(source.diagram_text().dropped());
+            chip.state = MessageState::Lost;
         }
 
         let shared = &source.world.shared;

@@ -9,7 +9,7 @@ use lockstep_sim::base::ids::{GroupId, MessageQueue, Party};
 use lockstep_view::stage::{LaneView, StageView};
 
 use super::{group_of, locks, Chip, Lock, Source, Status, Strip, Tone, Words};
-use crate::state::message::MessageState;
+use crate::state::message::{Commits, MessageState};
 
 /// Positions that the broker's view has on each side of its anchor.
 const CONTEXT: usize = 24;
@@ -132,7 +132,7 @@ fn hides_consumers_state(source: &Source<'_>, group: GroupId, queue: MessageQueu
 pub(super) fn show_stored(
     source: &Source<'_>,
     queue: MessageQueue,
-    committed: usize,
+    readers: &[Reader],
     strip: &mut Strip,
 ) {
     let broker = source.system().serving(queue);
@@ -140,7 +140,7 @@ pub(super) fn show_stored(
 
     let chip = |offset: usize| {
         let name = source.name(broker.message_at(queue, offset as i64)?);
-        let chip = source.chip(&name, stored_state(offset, committed));
+        let chip = source.chip(&name, stored_state(offset, readers));
         Some(Chip { is_offline: source.is_offline(queue.broker), ..chip })
     };
     strip.chips = (first..strip.len).take(2 * CONTEXT).map_while(chip).collect();
@@ -148,10 +148,7 @@ pub(super) fn show_stored(
 }
 
 /// Returns the state of a message in the broker's view.
-pub(super) fn stored_state(offset: usize, committed: usize) -> MessageState {
-    if offset < committed {
-        MessageState::Acknowledged
-    } else {
-        MessageState::Ready
-    }
+pub(super) fn stored_state(offset: usize, readers: &[Reader]) -> MessageState {
+    let has_committed = |reader: &Reader| reader.committed.is_some_and(|own| offset < own);
+    MessageState::Stored(Commits::of(readers.iter().map(has_committed)))
 }

@@ -1,6 +1,7 @@
 //! The receive calls of a gRPC consumer, for the steps that are about them.
 
-use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::ids::{ClientId, Ms};
+use lockstep_sim::protocol::pop::GrpcKind;
 use lockstep_view::stage::ConsumerView;
 
 use super::{Sign, Source, Status, Task, Tone};
@@ -21,6 +22,18 @@ pub(super) fn add_tasks(source: &Source<'_>, consumer: &ConsumerView, tasks: &mu
             None => tasks.push(task),
         }
     }
+}
+
+/// Returns the most tasks that any step adds to the calls of a consumer. A `SimpleConsumer` receives only
+/// while it has no call.
+pub(super) fn reserved_tasks(source: &Source<'_>, id: ClientId) -> usize {
+    let Some(client) = source.outline.world.clients.get(id.index()).and_then(|one| one.grpc())
+    else {
+        return 0;
+    };
+
+    let reserved = source.cue.reserved;
+    usize::from(reserved.receives && client.kind == GrpcKind::Push) + usize::from(reserved.pauses)
 }
 
 /// Returns the receive call that is pending, or that has returned no messages.

@@ -1,5 +1,6 @@
 //! The steps from the key of a message to its queue.
 
+use lockstep_sim::base::ids::ProducerId;
 use lockstep_view::stage::Rule;
 
 use super::{Lane, Route, Source};
@@ -16,6 +17,7 @@ pub(crate) struct RoutingStep {
 #[derive(Clone, Debug)]
 pub(crate) struct RoutingCell {
     pub series: String,
+    pub sender: Option<ProducerId>,
     /// Only the key, until the order has a route.
     pub steps: Vec<RoutingStep>,
     /// The forms of its result in one line, longest first. Empty without a route.
@@ -56,16 +58,25 @@ impl Route {
 }
 
 pub(super) fn cells(source: &Source<'_>, routes: &[Route], lanes: &[Lane]) -> Vec<RoutingCell> {
-    let orders = source.cue.playground.iter().flat_map(|playground| &playground.orders);
-    orders.map(|series| cell(source, series, routes, lanes)).collect()
+    let Some(playground) = &source.cue.playground else { return Vec::new() };
+    let buttons = playground.orders.iter().zip(&playground.senders);
+    buttons.map(|(series, sender)| cell(source, (series, *sender), routes, lanes)).collect()
 }
 
-fn cell(source: &Source<'_>, series: &str, routes: &[Route], lanes: &[Lane]) -> RoutingCell {
+fn cell(
+    source: &Source<'_>,
+    (series, sender): (&str, Option<ProducerId>),
+    routes: &[Route],
+    lanes: &[Lane],
+) -> RoutingCell {
     let text = MotionText(source.locale);
     let mut cell =
-        RoutingCell { series: series.to_owned(), steps: Vec::new(), summaries: Vec::new() };
+        RoutingCell { series: series.to_owned(), sender, steps: Vec::new(), summaries: Vec::new() };
 
-    let Some(route) = routes.iter().find(|route| route.series == series) else {
+    let is_own = |route: &&Route| {
+        route.series == series && sender.is_none_or(|id| route.producers.contains(&id))
+    };
+    let Some(route) = routes.iter().find(is_own) else {
         let names = &source.world.shared.names;
         let key =
             names.series(series).map_or(Some(series), |id| names.series[id.index()].key.as_deref());

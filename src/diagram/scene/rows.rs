@@ -113,7 +113,7 @@ fn mark_repeats(source: &Source<'_>, row: &mut Row, earlier: &[Row]) {
     let mut count = 0;
     for chip in row.strip.chips.iter_mut().filter(|chip| !chip.is_gap()) {
         if processed.clone().any(|other| other.name.msg == chip.name.msg) {
-            chip.is_alert = true;
+            chip.state = MessageState::Duplicate;
             count += 1;
         }
     }
@@ -162,7 +162,6 @@ fn vacant(source: &Source<'_>, group: GroupId, stream: Stream) -> Row {
         title: order_title(source.scenario, &named.name, source.locale).or(key).unwrap_or_default(),
         status: Status::default(),
         strip: Strip { final_len: stream.size, ..Strip::default() },
-        processed_before: Some(0),
         waiting: 0,
         consumer: None,
         earlier: None,
@@ -278,8 +277,6 @@ fn fill(
     row.strip.expect(source.legs.iter().filter(is_arriving).count());
 
     row.waiting = found.waiting;
-    let is_complete = found.missing + found.dead_lettered == 0;
-    row.processed_before = (first == 0 || is_complete).then_some(first);
     let shown = entries.get(anchor - first).and_then(|entry| entry.client);
     row.consumer = shown.or(found.entries.last().and_then(|entry| entry.client));
     row.reader = found.consumer.map(|id| reader(source, id)).unwrap_or_default();
@@ -335,11 +332,11 @@ fn fill(
     let pending = (!pending.is_empty()).then(|| Status::new(Tone::Waiting, pending));
     row.status = status(source, found, anomaly.or_else(first_anomaly), gap.or(pending));
 
-    // A small token has no room for its badge.
-    let badge = source.diagram_text().not_acknowledged();
-    let discarded = row.strip.chips.last().filter(|chip| chip.badge == Some(badge));
+    let discarded =
+        row.strip.chips.last().filter(|chip| chip.state == MessageState::Unacknowledged);
     if let Some(chip) = discarded.filter(|_| row.status.tone == Tone::Good) {
-        row.status = Status::new(Tone::Waiting, [text.about(&chip.name.label, badge)]);
+        let words = text.about(&chip.name.label, source.diagram_text().not_acknowledged());
+        row.status = Status::new(Tone::Waiting, [words]);
     }
 }
 
@@ -354,24 +351,11 @@ fn reader(source: &Source<'_>, id: ClientId) -> String {
 }
 
 fn chip(source: &Source<'_>, entry: &Entry) -> Chip {
-    let state = match entry.mark {
-        Mark::DeadLettered => MessageState::DeadLetter,
-        Mark::Missing | Mark::Deduplicated => MessageState::Skipped,
-        Mark::Repeated => MessageState::Acknowledged,
-        _ if entry.is_discarded => MessageState::HandedOn,
-        _ => MessageState::Acknowledged,
+    let state = match entry.mark.into() {
+        MessageState::Acknowledged if entry.is_discarded => MessageState::Unacknowledged,
+        state => state,
     };
-
-    Chip {
-        is_alert: matches!(entry.mark, Mark::OutOfOrder { .. } | Mark::Repeated),
-        badge: match entry.mark {
-            Mark::Repeated => Some(source.text().again()),
-            Mark::Deduplicated => Some(source.text().ignored()),
-            _ if entry.is_discarded => Some(source.diagram_text().not_acknowledged()),
-            _ => None,
-        },
-        ..source.chip(&source.name(entry.msg), state)
-    }
+    source.chip(&source.name(entry.msg), state)
 }
 
 /// Says what a row amounts to. `anomaly` is the entry that it should explain, and `pending`
@@ -436,18 +420,13 @@ pub(super) fn mark_unfinished(source: &Source<'_>, groups: &[GroupId], rows: &mu
             if let Some(chip) =
                 row.strip.chips.iter_mut().rfind(|chip| chip.name.msg == work.name.msg)
             {
-                chip.state = MessageState::HandedOn;
-                chip.badge = Some(source.diagram_text().only_acknowledged());
-                chip.is_alert |= work.stopped_ms.is_some();
+                chip.state = MessageState::Unfinished { is_lost: work.stopped_ms.is_some() };
             }
             if row.status.tone == Tone::Good {
                 // An alert has the mark of a violated guarantee, which this is not.
                 let text = source.diagram_text();
                 row.status = if work.stopped_ms.is_some() {
-                    Status::new(
-                        Tone::Quiet,
-                        [text.work_lost()].into_iter().chain(text.unfinished()),
-                    )
+                    Status::new(Tone::Quiet, text.work_lost())
                 } else {
                     Status::new(Tone::Waiting, text.unfinished())
                 };

@@ -1,15 +1,18 @@
-//! The slaves of a scene, each with its copy of one queue.
+//! The slaves of a scene, each with its copy of its master's messages.
 
-use lockstep_sim::base::ids::{BrokerId, MessageQueue, Party};
+use lockstep_sim::base::ids::{BrokerId, MessageQueue, Party, RecordId};
 
 use super::{Lane, Shelf, ShelfKind, Source, Status, Strip, Tone, IN_USE};
 use crate::i18n::sentence::Speaker;
-use crate::state::message::MessageState;
+use crate::state::message::{Commits, MessageState};
 
 /// Most messages of a slave that are projected beyond those of its queue.
 const MAX_CHIPS: usize = 16;
+/// Most free places that push the copied messages out of view.
+const MAX_LACKING: usize = 2;
 
-/// Returns each slave with its copy of the most relevant queue of its master.
+/// Returns each slave with its copy: in a lesson of its master's most relevant queue, and otherwise of the
+/// commit log.
 pub(crate) fn slaves(source: &Source<'_>, lanes: &[Lane]) -> Vec<Shelf> {
     let names = &source.world.shared.names;
     let slaves = names.masters().flat_map(|master| names.slaves_of(master));
@@ -25,23 +28,19 @@ pub(crate) fn slaves(source: &Source<'_>, lanes: &[Lane]) -> Vec<Shelf> {
     slaves.filter_map(with_lane).collect()
 }
 
-fn slave(source: &Source<'_>, id: BrokerId, lane: &Lane, names_queue: bool) -> Shelf {
-    let (world, stage, queue) = (source.world, source.stage_text(), lane.queue);
+/// Returns the same offsets as a queue shows, unless the slave has none of them or more.
+fn copy_of_queue(source: &Source<'_>, id: BrokerId, lane: &Lane, committed: Option<i64>) -> Strip {
     let broker = source.system().broker(id);
-    let (min, max) = broker.range(queue);
-    let offset = lane.group.and_then(|group| broker.committed(group, queue));
-    let offset = offset.filter(|_| source.cue.parts.offsets);
-    // It shows the same offsets as the queue, unless it has none of them or more.
+    let (min, max) = broker.range(lane.queue);
     let shown = lane.strip.chips.len().max(lane.strip.final_len.min(MAX_CHIPS)) as i64;
     let first = (lane.strip.first as i64).min(max - shown).max(min);
-    let chip = |at: i64| {
-        let state = match at < offset.unwrap_or(lane.next as i64) {
-            true => MessageState::Acknowledged,
-            false => MessageState::Ready,
-        };
-        Some(source.chip(&source.name(broker.message_at(queue, at)?), state))
+
+    let chip = |offset: i64| {
+        let commits = Commits::of(committed.map(|own| offset < own).into_iter());
+        let name = source.name(broker.message_at(lane.queue, offset)?);
+        Some(source.chip(&name, MessageState::Stored(commits)))
     };
-    let strip = Strip {
+    Strip {
         chips: (first..max.min(first + shown)).filter_map(chip).collect(),
         first: first as usize,
         deleted: min as usize,
@@ -49,7 +48,43 @@ fn slave(source: &Source<'_>, id: BrokerId, lane: &Lane, names_queue: bool) -> S
         final_len: lane.strip.final_len.max(max as usize).max(1),
         anchor: lane.strip.anchor.min(max as usize),
         arriving: 0,
+    }
+}
+
+/// Returns the end of a slave's commit log, with a free place for each record that it lacks.
+fn copy_of_log(source: &Source<'_>, id: BrokerId, master: BrokerId) -> Strip {
+    let broker = source.system().broker(id);
+    let records = broker.log_range();
+    let first = records.end.saturating_sub(MAX_CHIPS as u32).max(records.start);
+    let len = records.end as usize;
+    let lacking = (source.system().broker(master).log_range().end as usize).saturating_sub(len);
+
+    let chip = |number| {
+        let name = source.name(broker.record(RecordId(number))?.msg);
+        Some(source.chip(&name, MessageState::Stored(Commits::default())))
     };
+    Strip {
+        chips: (first..records.end).map_while(chip).collect(),
+        first: first as usize,
+        deleted: records.start as usize,
+        len,
+        final_len: (len + lacking).max(1),
+        anchor: len,
+        arriving: lacking.min(MAX_LACKING),
+    }
+}
+
+fn slave(source: &Source<'_>, id: BrokerId, lane: &Lane, names_queue: bool) -> Shelf {
+    let (world, stage, queue) = (source.world, source.stage_text(), lane.queue);
+    let broker = source.system().broker(id);
+    let offset = lane.group.and_then(|group| broker.committed(group, queue));
+    let offset = offset.filter(|_| source.cue.parts.offsets);
+    let strip = if source.cue.is_lesson {
+        copy_of_queue(source, id, lane, offset)
+    } else {
+        copy_of_log(source, id, queue.broker)
+    };
+
     let speaker = Speaker { world, locale: source.locale };
     let name = source.display_name(&world.shared.names.brokers[id.index()]);
     let title = source.text().slave(&name);

@@ -5,6 +5,7 @@ use super::super::scene::ShelfKind;
 use super::{assert_texts, one_queue, texts, Fixture};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
+use crate::state::message::MessageState;
 
 #[test]
 fn lesson_steps_name_the_cause_in_their_caption() {
@@ -49,7 +50,7 @@ fn a_dropped_request_differs_from_a_slow_one() {
             _ => None,
         });
 
-        assert_eq!(token.unwrap().is_alert, is_lost, "{fault}");
+        assert_eq!(token.unwrap().state == MessageState::Lost, is_lost, "{fault}");
         assert_texts(
             &texts(&picture),
             &[if is_lost { "request lost" } else { "transit: 2 s" }],

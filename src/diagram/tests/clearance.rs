@@ -37,7 +37,8 @@ pub(super) fn crossed_texts(picture: &Picture) -> Vec<String> {
         let rect = item.rect.grown(-1.5);
         let rect = kurbo::Rect::new(rect.x, rect.y, rect.right(), rect.bottom());
         // Callouts and markers are opaque, and lie above the wires.
-        if !matches!(style, Style::Callout | Style::Inverse)
+        if !style.is_callout()
+            && *style != Style::Inverse
             && points.iter().any(|point| rect.contains(*point))
         {
             crossed.push(format!("a line crosses {:?}", words.text));
@@ -47,7 +48,7 @@ pub(super) fn crossed_texts(picture: &Picture) -> Vec<String> {
 }
 
 fn hides_arrow(picture: &Picture) -> bool {
-    let is_callout = |shape: &Shape| matches!(shape, Shape::Text(Style::Callout, ..));
+    let is_callout = |shape: &Shape| matches!(shape, Shape::Text(style, ..) if style.is_callout());
     let mut callouts = picture.items.iter().filter(|item| is_callout(&item.shape));
 
     callouts.any(|callout| {

@@ -10,7 +10,7 @@ use lockstep_sim::session::Session;
 use super::{Fixture, LESSONS};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::stops;
-use crate::state::message::MessageState;
+use crate::state::message::{Commits, MessageState};
 
 /// Returns the facts about a message, except those of other consumer groups.
 fn facts_of(session: &Session, group: GroupId, msg: MsgId) -> Vec<Fact> {
@@ -59,19 +59,14 @@ fn every_state_in_a_lesson_follows_from_a_fact() {
                 let Some(group) = lane.group else { continue };
 
                 for (offset, chip) in (lane.strip.first..).zip(&lane.strip.chips) {
-                    // The broker knows only whether every group has committed a message.
+                    // The broker knows only which groups have committed a message.
                     if lane.brokers_view.is_some() {
                         let offsets = &fixture.session.world().serving(lane.queue).unwrap().offsets;
-                        let is_committed = lane.readers.iter().all(|reader| {
-                            offsets
-                                .get(&(reader.group, lane.queue))
-                                .is_some_and(|own| *own > offset as i64)
+                        let commits = lane.readers.iter().map(|reader| {
+                            let committed = offsets.get(&(reader.group, lane.queue));
+                            committed.is_some_and(|own| *own > offset as i64)
                         });
-                        let state = if is_committed {
-                            MessageState::Acknowledged
-                        } else {
-                            MessageState::Ready
-                        };
+                        let state = MessageState::Stored(Commits::of(commits));
                         assert_eq!(chip.state, state, "{id} {stop:?}: {}", chip.name.label);
                         compared += 1;
                         continue;

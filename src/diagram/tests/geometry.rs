@@ -1,6 +1,6 @@
 //! Positions: of every lesson at every step, and of the parts that have to stay clear of others.
 
-use super::super::layout::{Anchor, Area as _, Item, Picture, Shape, Style};
+use super::super::layout::{Anchor, Area as _, Item, Picture, Shape};
 use super::{assert_texts, one_queue, texts, Fixture, LESSONS, VIEWPORTS};
 use crate::diagram::geometry::Rect;
 use crate::i18n::Locale;
@@ -10,8 +10,8 @@ use crate::state::lesson::stops::{stops, Stop};
 pub(super) fn faults(picture: &Picture) -> Vec<String> {
     let is_content = |item: &&Item| match item.shape {
         Shape::Panel(class, _) => class.starts_with("callout"),
-        Shape::Text(style, ..) => style != Style::Callout,
-        Shape::Token(_) | Shape::SmallToken(..) | Shape::Sending(_) => true,
+        Shape::Text(style, ..) => !style.is_callout(),
+        Shape::Token(_) | Shape::Sample(..) | Shape::Sending(_) => true,
         Shape::Letter(..) | Shape::Ring(_) => true,
         _ => false,
     };
@@ -28,10 +28,28 @@ pub(super) fn faults(picture: &Picture) -> Vec<String> {
         if whole.overlap(&item.rect) < item.rect.w * item.rect.h - 1.0 {
             faults.push(format!("{} is outside", name(item)));
         }
-        let covered = content[..index].iter().filter(|other| other.rect.overlap(&item.rect) > 0.5);
+        let covered = content[..index].iter().filter(|other| touches(item, other));
         faults.extend(covered.map(|other| format!("{} overlaps {}", name(item), name(other))));
     }
     faults
+}
+
+/// Whether two items overlap, with the marks and rings of tokens.
+fn touches(one: &Item, other: &Item) -> bool {
+    const REACH: f64 = 12.0;
+    const LEADING: f64 = 2.0;
+
+    // The line of a text is higher than its letters, and a mark may reach into that space.
+    let parts = |item: &Item, other: &Item| match item.shape {
+        Shape::Text(..) if other.parts().len() > 1 => vec![item.rect.inner(0.0, LEADING)],
+        _ => item.parts(),
+    };
+
+    let is_near = one.rect.grown(REACH).overlap(&other.rect.grown(REACH)) > 0.0;
+    is_near
+        && parts(one, other)
+            .iter()
+            .any(|own| parts(other, one).iter().any(|part| own.overlap(part) > 0.5))
 }
 
 #[test]
@@ -103,7 +121,7 @@ fn a_callout_breaks_between_words() {
     for step in 0..6 {
         let picture = Fixture::lesson("core-05-consumer-offsets").step(step);
         let lines = picture.items.iter().filter_map(|item| match &item.shape {
-            Shape::Text(Style::Callout, _, words) => Some(words.text.as_str()),
+            Shape::Text(style, _, words) if style.is_callout() => Some(words.text.as_str()),
             _ => None,
         });
         let whole = lines.collect::<Vec<_>>().join(" ");
@@ -116,7 +134,11 @@ fn a_callout_breaks_between_words() {
 fn a_tall_row_wraps() {
     let picture =
         one_queue("consumer c1 in g\nat 2s p1 sends A1..A8\n").picture(Stop::Outcome, 9_000);
-    assert_texts(&texts(&picture), &["1st", "8th"], &[]);
+    let places = picture.anchors().filter(|(anchor, _)| matches!(anchor, Anchor::Processed(..)));
+    let tops: Vec<f64> = places.map(|(_, rect)| rect.y).collect();
+
+    assert_eq!(tops.len(), 8);
+    assert_ne!(tops[0], tops[7]);
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
+mod caches;
 mod causes;
 #[cfg(not(target_arch = "wasm32"))]
 mod clearance;
@@ -15,6 +16,7 @@ mod geometry;
 #[cfg(not(target_arch = "wasm32"))]
 mod inside;
 #[cfg(not(target_arch = "wasm32"))]
+mod looks;
 mod one_scene;
 mod passing;
 mod playground;
@@ -68,7 +70,7 @@ pub(crate) const VIEWPORTS: [Viewport; 5] = [
 
 /// The diagram area of a lesson in a window of 1366x650.
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) const LAPTOP: Viewport = Viewport { size: (1_366.0, 398.0), is_slide: false };
+pub(crate) const LAPTOP: Viewport = Viewport { size: (1_366.0, 450.0), is_slide: false };
 
 /// The playground's diagram areas in windows of 1440x900, 1366x650, 1280x720 and 390x844.
 pub(crate) const PLAYGROUND_VIEWPORTS: [Viewport; 4] = [

@@ -17,8 +17,9 @@ const MAX_SHIFT: f64 = 20.0;
 
 /// This lesson is about the 16 queues of two brokers, which need a line each.
 const SCROLLING: [&str; 1] = ["09-7-half-the-cluster"];
-/// In this lesson, a consumer grows with each call that outlasts its acknowledgement.
-const CHANGING: [&str; 1] = ["03-5-answers-early"];
+/// In these lessons, a consumer grows with each call that outlasts its acknowledgement, each step is a
+/// rebalance, or each step opens the calls of another consumer.
+const CHANGING: [&str; 3] = ["03-5-answers-early", "04-7-idle-consumers", "09-5-more-threads"];
 
 /// Returns the picture of each stop, and whether it is taller than its area.
 fn pictures(id: &str, viewport: Viewport, locale: Locale) -> Vec<(Stop, Picture, bool)> {
@@ -118,7 +119,7 @@ fn the_median_step_of_the_library_has_at_most_45_labels() {
                 item.message().is_some()
                     || matches!(
                         item.shape,
-                        Shape::SmallToken(..) | Shape::Letter(..) | Shape::Overflow(_)
+                        Shape::Sample(..) | Shape::Letter(..) | Shape::Overflow(_)
                     )
             });
             if matches!(stop, Stop::Step(_)) {

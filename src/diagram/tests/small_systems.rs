@@ -53,6 +53,42 @@ fn the_columns_routes_and_locks_stay_while_the_system_grows() {
 }
 
 #[test]
+fn the_shop_keeps_its_tiles_routes_and_controls_after_any_one_addition() {
+    let additions = [
+        ("producer p2 selects by hash\n", 2),
+        ("add slave broker-s of broker\n", 2),
+        ("group shipping reads orders orderly\nconsumer c3 in shipping\n", 2),
+        ("at 0s A1 fails always\n", 2),
+        ("consumer c3 in billing\nconsumer c4 in billing\n", 4),
+    ];
+    for (addition, consumers) in additions {
+        let mut fixture = Fixture::new(&format!("{STARTER}{addition}{SENDS}"));
+        let cue = fixture.open_playground();
+        let scene = fixture.scene_with(&cue, (0, Some(TopicId(0))), 40_000, Locale::En);
+        let picture = Picture::of(&scene, &cue, LAPTOP, Locale::En);
+
+        let slots = picture.slots();
+        let count = |is_it: fn(&Slot) -> bool| slots.iter().filter(|(slot, _)| is_it(slot)).count();
+        let routes = picture.anchors().filter(|(anchor, _)| matches!(anchor, Anchor::Route(..)));
+        let shelves = scene.slaves.iter().chain(&scene.dead_letters);
+
+        assert_eq!(picture.metrics.detail, Detail::Tiles, "{addition}");
+        assert_eq!(picture.metrics.height, LAPTOP.size.1, "{addition}");
+        assert_eq!(routes.count(), 3, "{addition}");
+        assert!(count(|slot| matches!(slot, Slot::Order(..))) >= 3, "{addition}");
+        assert_eq!(count(|slot| matches!(slot, Slot::Crash(_))), consumers, "{addition}");
+        assert_eq!(
+            shelves.clone().count(),
+            usize::from(addition.contains("slave") || addition.contains("fails"))
+        );
+        assert!(shelves
+            .map(|shelf| Anchor::Shelf(shelf.kind))
+            .all(|shelf| picture.at(&shelf).is_some()));
+        assert_eq!([faults(&picture), covering_controls(&picture)].concat(), [""; 0], "{addition}");
+    }
+}
+
+#[test]
 fn a_send_fills_its_routing_cell_and_moves_no_control() {
     let before = picture(STARTER, LAPTOP);
     let after = picture(&shop(2, false), LAPTOP);
@@ -78,7 +114,12 @@ fn buttons_and_labels_stay_with_their_boxes_in_a_layout_change() {
         Transition::new(&picture(&shop(2, false), LAPTOP), &picture(&shop(3, true), LAPTOP));
     for elapsed_ms in [0.0, 100.0, 200.0, 300.0] {
         let shown = transition.at(elapsed_ms);
-        assert_texts(&texts(&shown), &["Queues", "Consumers", "held by c1", "held by c2"], &[]);
+        let texts = texts(&shown);
+        assert_texts(&texts, &["Queues", "Consumers"], &[]);
+        for holder in ["c1", "c2"] {
+            // The consumer and its lock both name it.
+            assert!(texts.iter().filter(|text| text.ends_with(holder)).count() >= 2, "{texts:?}");
+        }
 
         let mut buttons = 0;
         for (slot, button) in shown.slots() {

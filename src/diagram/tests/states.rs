@@ -3,6 +3,7 @@
 use super::{assert_texts, one_queue, simple_consumer, texts, Fixture};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
+use crate::state::message::MessageState;
 
 const RECEIVES: &str = "c1 receives max-message-num 10, invisible-duration 10s, await-duration 5s";
 
@@ -80,7 +81,7 @@ fn a_row_explains_the_named_message_that_was_overtaken() {
 }
 
 #[test]
-fn a_missing_message_stands_at_its_place_without_an_ordinal() {
+fn a_missing_message_stands_at_its_place() {
     let cases = [
         ("11-4-power-loss", 2, vec!["A1", "A2", "A3"], "1 never processed"),
         ("10-4-failed-send", 2, vec!["A1", "A2", "A3"], "A2 missing: its send failed"),
@@ -92,7 +93,8 @@ fn a_missing_message_stands_at_its_place_without_an_ordinal() {
         let (scene, _) = fixture.scene((Stop::Step(step), at_ms), Locale::En);
         let labels: Vec<&str> = scene.rows[0].strip.chips.iter().map(|c| &*c.name.label).collect();
         assert_eq!(labels, order);
-        assert_texts(&texts(&fixture.closed_step(step)), &[status, "missing", "1st"], &["yet"]);
+        assert!(scene.rows[0].strip.chips.iter().any(|chip| chip.state == MessageState::Skipped));
+        assert_texts(&texts(&fixture.closed_step(step)), &[status], &["yet"]);
     }
 }
 
@@ -130,7 +132,7 @@ fn labels_describe_the_state_that_their_step_is_about() {
         ("07-2-ticket-45m", 1, "2 messages", "3 messages"),
         ("08-1-where-a-group-begins", 0, "no consumer offset", "lag"),
         ("09-5-more-threads", 1, "Queues", "seen by"),
-        ("09-8-same-client-id", 1, "c1, c2", "held by c2"),
+        ("09-8-same-client-id", 1, "held by c1, c2", "held by c2"),
         ("10-5-active-consumer-stops", 1, "Gave up q0", "Giving up"),
         ("11-1-master-dies", 2, "unavailable", "free"),
         ("core-11-invisible-time", 1, "waiting", "ready"),
@@ -152,7 +154,7 @@ fn a_long_run_of_missing_messages_is_drawn_without_a_hole() {
 #[test]
 fn work_that_a_crash_interrupted_is_not_called_in_order() {
     let texts = Fixture::lesson("03-5-answers-early").texts(5_000);
-    assert_texts(&texts, &["Counts as processed; work lost"], &["2 in order"]);
+    assert_texts(&texts, &["Work lost"], &["2 in order"]);
 }
 
 #[test]

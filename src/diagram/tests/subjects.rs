@@ -81,18 +81,18 @@ fn empty_queues_and_idle_consumers_are_drawn_if_they_fit() {
     let mut fixture = Fixture::new(&format!(
         "topic t FIFO 4 queues\ngroup g reads t orderly\nproducer p1 selects queue 0\n{consumers}at 3s p1 sends A1\n"
     ));
-    let wanted = ["Queues of topic t", "q3", "c4", "idle", "c5", "no queue"];
+    let wanted = ["Queues of topic t", "q3", "c4", "idle", "c5", "orderly · no queue"];
     assert_texts(&fixture.texts(5_000), &wanted, &["more"]);
 }
 
 #[test]
 fn hidden_tasks_are_counted() {
     let mut fixture = Fixture::new(
-        "topic t FIFO 1 queue\ngroup g reads t concurrent, handles in 5s\nproducer p1\nconsumer c1 in g\nat 3s p1 sends A1..A10\n",
+        "topic t FIFO 1 queue\ngroup g reads t concurrent, handles in 5s\nproducer p1\nconsumer c1 in g\nat 3s p1 sends A1..A20\n",
     );
-    let texts = fixture.texts(4_000);
-    let shown = texts.iter().filter(|text| text.starts_with("Thread")).count();
-    assert_texts(&texts, &["concurrent", &format!("+{}", 10 - shown)], &[]);
+    let picture = fixture.picture(Stop::Outcome, 4_000);
+    let shown = picture.anchors().filter(|(anchor, _)| matches!(anchor, Anchor::Task(..))).count();
+    assert_texts(&texts(&picture), &["concurrent", &format!("+{}", 20 - shown)], &[]);
 }
 
 #[test]
@@ -168,7 +168,7 @@ fn the_causes_that_captions_name_are_drawn() {
     let cases: [(&str, usize, &[&str]); 12] = [
         ("04-5-hand-over", 3, &["Giving up q2"]),
         ("core-03-sending-in-order", 3, &["Thread 1", "Thread 2", "A3 delete"]),
-        ("core-05-consumer-offsets", 1, &["consumer offset 1 · lag 1"]),
+        ("core-05-consumer-offsets", 1, &["Consumer offset 1", "lag 1"]),
         ("core-06-queue-ownership", 3, &["2 duplicates"]),
         ("core-12-delay-levels", 2, &["3", "18", "Level 3 · 10s"]),
         ("01-4-topic-types", 3, &["P1: NORMAL ≠ FIFO"]),
@@ -188,10 +188,12 @@ fn the_causes_that_captions_name_are_drawn() {
 #[test]
 fn a_phone_shows_the_owner_of_each_lock_beside_the_steps_subject() {
     let mut fixture = Fixture::lesson("core-06-queue-ownership");
-    let (scene, cue) = fixture.scene((Stop::Step(2), 18_000), Locale::En);
+    let (scene, cue) = fixture.scene((Stop::Step(2), 24_000), Locale::En);
     let picture = Picture::of(&scene, &cue, VIEWPORTS[2], Locale::En);
     let all = texts(&picture);
-    let locks = all.array_windows().filter(|[group, _]| group.starts_with("billing"));
+    let locks = all
+        .array_windows()
+        .filter(|[group, owner]| group.starts_with("billing") && owner.starts_with('c'));
     let owners: Vec<String> = locks.take(4).map(|lock: &[String; 2]| lock.join(" ")).collect();
     assert_eq!(owners, ["billing c1", "billing-2 c3", "billing c2", "billing-2 c3"]);
     assert!((0..3)

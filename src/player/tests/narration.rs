@@ -43,7 +43,7 @@ fn a_retry_a_deletion_a_partition_and_a_resize_have_lines() {
     let mut film = Film::lesson("core-05-consumer-offsets");
     let passage = film.start((Stop::Step(3), 17_000), (Stop::Step(4), 60_000));
     let end = Playhead { position_ms: passage.duration_ms(), passage };
-    assert_eq!(film.narrator().line(&end).unwrap(), "The broker deletes A1, A2, A3 and 1 more");
+    assert_eq!(film.narrator().line(&end).unwrap(), "The broker deletes A1, A2, A3, A4");
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! The signs that tell each mechanism, in their order.
 
+use std::collections::BTreeSet;
+
 use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
 
 use super::film::Film;
@@ -92,8 +94,11 @@ fn a_failing_message_stays_in_its_consumer_and_blocks_one_message_after_another(
         );
 
         let picture = drawing.changing_picture(position_ms).unwrap_or(drawing.picture);
-        let shapes = picture.items.iter().map(|item| &item.shape);
-        blocked.push(shapes.filter(|shape| matches!(shape, Shape::Token(chip) if chip.state == MessageState::Blocked)).count());
+        let tokens = picture.items.iter().filter_map(|item| match &item.shape {
+            Shape::Token(chip) if chip.state == MessageState::Blocked => Some(chip.name.msg),
+            _ => None,
+        });
+        blocked.push(BTreeSet::from_iter(tokens).len());
     }
     blocked.dedup();
     assert_eq!(blocked, [0, 1, 2]);
@@ -108,7 +113,7 @@ fn the_same_signs_serve_any_run() {
             "at 3s p1 sends A1\nat 4s c1 crashes\nat 5s c2 joins g",
             &["crashed", "✕ lock", "✓ lock", "again"],
         ),
-        ("at 3s p1 sends A1\nat 5s c0 joins g", &["gives up q0", "✓ c1: unlock", "✓ lock"]),
+        ("at 3s p1 sends A1\nat 5s c0 joins g", &["stops reading q0", "✓ c1: unlock", "✓ lock"]),
         ("at 3s p1 sends A1\nat 15s cut c1 from broker", &["✕ no response", "expired"]),
         ("at 1s A1 fails always\nat 3s p1 sends A1", &["✕ failed", ">>"]),
     ];

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use lockstep_analysis::explain::Run;
-use lockstep_view::itinerary::{waves_until_processed, Leg};
+use lockstep_view::itinerary::{waves_through_caches, Leg};
 
 use super::Tab;
 use crate::player::Player;
@@ -38,7 +38,7 @@ impl Tab {
 
 fn all_legs(player: &Player) -> Vec<Leg> {
     let run = player.data();
-    let waves = waves_until_processed(&Run::of(&run.session, &run.ledger()), 0, None);
+    let waves = waves_through_caches(&Run::of(&run.session, &run.ledger()), 0, None);
     waves.into_iter().flat_map(|wave| wave.legs).collect()
 }
 

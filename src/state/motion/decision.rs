@@ -146,12 +146,13 @@ impl Kind {
         matches!(self, Self::Routed | Self::Repeated | Self::Retried)
     }
 
-    /// Whether it is shown outside a lesson. A PushConsumer polls all the time, and a node shows its own
-    /// status and attempts.
+    /// Whether it is shown outside a lesson. A healthy consumer polls, commits and renews all the time, and
+    /// a node shows its own status and attempts.
     pub(super) fn needs_sign(self) -> bool {
         !matches!(
             self,
-            Self::Request(Request::Receive)
+            Self::Request(Request::Receive | Request::Commit(_) | Request::Renew)
+                | Self::InvisibleTimeChanged
                 | Self::ReceivedNothing
                 | Self::Retried
                 | Self::Deleted

@@ -4,7 +4,7 @@ use lockstep_analysis::explain::Run;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
-use lockstep_view::itinerary::{waves_until_processed, Leg, Station};
+use lockstep_view::itinerary::{waves_through_caches, waves_until_processed, Leg, Station};
 
 use super::deadlines::Deadlines;
 use super::decision::{LatestDecisions, REMINDER_MS};
@@ -20,6 +20,9 @@ pub(crate) struct Interest {
     pub routing: bool,
     /// Queue locks, or the invisible time.
     pub locks: bool,
+    pub renewals: bool,
+    /// The pulls into the caches of 4.x consumers.
+    pub caches: bool,
     pub offsets: bool,
     pub receives: bool,
     /// The queues whose locks and offsets matter.
@@ -39,7 +42,14 @@ pub(crate) struct Interest {
 
 impl Interest {
     pub(crate) fn live(open_consumer: Option<ClientId>) -> Self {
-        Self { routing: true, locks: true, open_consumer, is_live: true, ..Self::default() }
+        Self {
+            routing: true,
+            locks: true,
+            caches: true,
+            open_consumer,
+            is_live: true,
+            ..Self::default()
+        }
     }
 
     fn includes_leg(&self, kind: LegKind) -> bool {
@@ -65,6 +75,7 @@ impl Interest {
                 self.offsets && decision.client != self.open_consumer
             }
             Kind::CommitIgnored => self.offsets,
+            Kind::Request(Request::Renew) => self.locks && self.renewals,
             Kind::Request(Request::Receive | Request::Ack) => self.locks || self.receives,
             Kind::ReceivedNothing => self.receives,
             Kind::Unanswered | Kind::InvisibleTimeChanged => self.locks,
@@ -132,7 +143,8 @@ pub(super) fn highlights(ahead: &Lookahead<'_>, interest: &Interest) -> Vec<High
 fn of_legs(ahead: &Lookahead<'_>, interest: &Interest) -> Vec<Highlight> {
     let run = ahead.run();
     let mut all = Vec::new();
-    for mut wave in waves_until_processed(&run, ahead.first_event, interest.open_consumer) {
+    let waves = if interest.caches { waves_through_caches } else { waves_until_processed };
+    for mut wave in waves(&run, ahead.first_event, interest.open_consumer) {
         wave.legs.retain(|leg| interest.includes_leg(LegKind::of(leg, run.world, run.facts)));
         for legs in wave.legs.chunk_by(|one, other| one.event == other.event) {
             all.push(Highlight {

@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 
-use super::{Action, Interest, Kind, Motion, Passage, Request};
+use super::{Action, Interest, Kind, Motion, Request};
 
 /// The least real time for which a line stays.
 pub(super) const LEAST_LINE_MS: f64 = 1_200.0;
@@ -90,13 +90,5 @@ fn claim(motions: &[Motion]) -> Option<Claim> {
         }
         Action::Travel { subject: Some(_), .. } => Some(Claim::Subject),
         _ => None,
-    }
-}
-
-impl Passage {
-    /// Whether there is time to read another text before its first line.
-    pub(crate) fn has_time_for_hint(&self) -> bool {
-        let first = self.motions.iter().find(|motion| motion.line == Line::Begins);
-        first.map_or(self.duration_ms(), |motion| motion.start_ms) >= LEAST_LINE_MS
     }
 }

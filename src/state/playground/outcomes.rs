@@ -9,6 +9,7 @@ use lockstep_sim::protocol::command::Label;
 
 use super::consequence::Consequence;
 use super::Observed;
+use crate::state::message::MessageState;
 
 /// Most entries of a row whose times and consumers are compared.
 const MAX_COMPARED: usize = 64;
@@ -22,8 +23,8 @@ const MIN_SHIFT_MS: Ms = 100;
 pub(crate) struct EarlierRow {
     pub group: GroupId,
     pub series: String,
-    /// Each entry's label, and whether it was out of order, dead-lettered or missing.
-    pub entries: Vec<(String, bool)>,
+    /// Each entry's label and state.
+    pub entries: Vec<(String, MessageState)>,
 }
 
 /// A row of one run. A row that only the other run has is empty.
@@ -232,10 +233,9 @@ fn completions(own: Side<'_>, other: Side<'_>, since_ms: Ms) -> Vec<Consequence>
 
 /// Returns the rows of `baseline` whose latest entries differ from those of `actual`.
 pub(super) fn earlier_rows(actual: &Observed<'_>, baseline: &Observed<'_>) -> Vec<EarlierRow> {
-    let shown = |side: Side<'_>| -> Vec<(String, bool)> {
+    let shown = |side: Side<'_>| -> Vec<(String, MessageState)> {
         let entries = side.window(side.len().saturating_sub(MAX_SHOWN), MAX_SHOWN).into_iter();
-        let is_alert = |mark: Mark| mark.is_anomaly() && mark != Mark::Repeated;
-        entries.map(|entry| (side.run.label(entry.msg).to_string(), is_alert(entry.mark))).collect()
+        entries.map(|entry| (side.run.label(entry.msg).to_string(), entry.mark.into())).collect()
     };
     let mut rows = Vec::new();
     for group in actual.groups().take(baseline.groups().count()) {

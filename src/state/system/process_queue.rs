@@ -288,6 +288,21 @@ impl<'a> ConsumerState<'a> {
         .collect()
     }
 
+    /// Iterates over the offsets and the messages in its cache that wait for a listener call, in order.
+    pub(crate) fn waiting(self, queue: MessageQueue) -> impl Iterator<Item = (i64, MsgId)> + 'a {
+        let cache = self.cache(queue).filter(|cache| !cache.dropped && !self.has_ended());
+        let running: Vec<MsgId> = self.calls(queue).iter().map(|call| call.msg).collect();
+
+        // A concurrent listener's messages are all taken at once, and then wait for a thread.
+        let is_concurrent =
+            self.node.classic().is_some_and(|own| own.listener == ListenerKind::Concurrent);
+        let taken = cache.filter(|_| is_concurrent).map_or(&[][..], ProcessQueue::taken);
+        let queued = taken.iter().filter(move |own| !running.contains(&own.msg));
+
+        let all = queued.chain(cache.into_iter().flat_map(ProcessQueue::waiting));
+        all.map(|own| (own.offset, own.msg))
+    }
+
     /// Returns the messages that a gRPC consumer has of a queue, in order and with their states.
     pub(crate) fn received(self, queue: MessageQueue) -> Vec<(MsgId, MessageState)> {
         let Some(client) = self.node.grpc() else { return Vec::new() };

@@ -11,10 +11,10 @@ use lockstep_view::stage::{
 use yew::prelude::*;
 
 use crate::diagram::svg::{subject_id, subject_of};
-use crate::diagram::text::DiagramText;
 use crate::i18n::compare::CompareText;
 use crate::i18n::stage::StageText;
 use crate::state::frame::Frame;
+use crate::state::message::MessageState;
 use crate::state::msg::Msg;
 use crate::ui::actions::asked;
 use crate::ui::deferred::use_late;
@@ -158,7 +158,7 @@ fn queue(lane: &LaneView, is_open: bool, words: String, text: StageText) -> Html
                         SlotState::Retry(n) => text.retry_count(n),
                         SlotState::Invisible { until_ms, .. } => text.invisible_until(&crate::i18n::clock(until_ms)),
                         SlotState::Passed => text.left_behind().to_owned(),
-                        state => DiagramText(text.0).state(state.into())[0].to_owned(),
+                        state => MessageState::from(state).words(text.0)[0].to_owned(),
                     };
                     html! { <li key={slot.offset.to_string()}>{ line(id, format!("{} {}: {state}", slot.offset, slot.name.label)) }</li> }
                 }) }

@@ -14,7 +14,7 @@ use super::scrolling::{use_scroll_to, use_size, use_visible};
 use super::sections::Sections;
 use super::sprites::Sprites;
 use crate::diagram::geometry::Rect;
-use crate::diagram::layout::{Anchor, Detail, Picture};
+use crate::diagram::layout::{Anchor, Detail, Picture, Spacing};
 use crate::diagram::motion::{Choice, Drawing, ViewConditions};
 use crate::diagram::outline::Outline;
 use crate::diagram::scene::{inside, Cue, PlaygroundCue, Target};
@@ -52,14 +52,19 @@ pub(crate) struct Props {
     pub playground: Option<PlaygroundCue>,
     #[prop_or_default]
     pub onscroll: Option<Callback<Event>>,
+    /// Whether the other run of a comparison is too large for tiles.
+    #[prop_or_default]
+    pub needs_rows: bool,
+    /// Is told whether this run fits tiles.
+    #[prop_or_default]
+    pub onfit: Option<Callback<bool>>,
     pub on: Callback<Msg>,
 }
 
 /// The diagram, with its text alternative and the details of the selection.
 #[component]
-pub(crate) fn Diagram(
-    Props { frame, throttled, stop, heading, playground, onscroll, on }: &Props,
-) -> Html {
+pub(crate) fn Diagram(props: &Props) -> Html {
+    let Props { frame, throttled, stop, heading, playground, onscroll, on, .. } = props;
     let view = use_focus_view();
     let is_workbench = view.is_workbench;
     let has_panel = is_workbench && frame.shows_panel();
@@ -96,7 +101,8 @@ pub(crate) fn Diagram(
     });
 
     let selected = frame.selection.and_then(|subject| Target::Entity(subject).message());
-    let key = (version, cue_stop, is_settled, topic, frame.locale, playground.clone());
+    let key =
+        (version, cue_stop, is_settled, topic, frame.locale, playground.clone(), props.needs_rows);
     let cue_at = |stop, is_settled| {
         let mut cue = match playground {
             Some(playground) => {
@@ -111,7 +117,7 @@ pub(crate) fn Diagram(
             .extend(frame.parting.iter().map(|queue| Target::Entity(Subject::Queue(*queue))));
         cue.is_settled &= frame.parting.is_empty();
 
-        Cue { selected, expansions: *expansions, ..cue }
+        Cue { selected, expansions: *expansions, needs_rows: props.needs_rows, ..cue }
     };
     let key = (key, selected, *expansions, view.opened.clone(), Rc::clone(&frame.parting));
     let cue = use_memo(key, |_| cue_at(cue_stop, is_settled));
@@ -129,6 +135,12 @@ pub(crate) fn Diagram(
     });
     last_drawing.replace(Some(Rc::clone(&drawing)));
     let Drawing { scene, picture: shown, .. } = &*drawing;
+    use_effect_with((shown.fits_tiles, props.onfit.clone()), |(fits, onfit)| {
+        if let Some(onfit) = onfit {
+            onfit.emit(*fits);
+        }
+    });
+
     let is_reduced = prefers_reduced_motion();
     let opened_name = if view.opened == Opened::ByStep {
         None
@@ -290,7 +302,7 @@ pub(crate) fn Diagram(
     let view_box = AttrValue::from(format!("0 0 {width} {height}"));
     let font = AttrValue::from(format!("font-size:{}px", num(metrics.px)));
     html! {
-        <div {class} data-detail={detail} data-dense={metrics.is_dense.then_some("")} onkeydown={deselect.or(close_node)}
+        <div {class} data-detail={detail} data-dense={(metrics.spacing != Spacing::Roomy).then_some("")} onkeydown={deselect.or(close_node)}
             {onpointerover} {onpointerleave} {ondblclick}>
             <div key="drawing" class="diagram-scroll" ref={&host} tabindex="0" role="group"
                 aria-label={StageText(frame.locale).arrows()} onkeydown={arrow} onmousedown={&onclick} onmouseup={&onclick} onclick={&onclick} {onscroll} oncontextmenu={menu}>

@@ -14,25 +14,25 @@ use crate::diagram::scene::named;
 use crate::diagram::text::state_name;
 use crate::i18n::clock;
 use crate::state::frame::Frame;
+use crate::state::message::MessageState;
 use crate::state::msg::Msg;
-use crate::ui::draw::Draw;
-use crate::ui::token::{shape_lettered, Hue, Look, TokenState};
+use crate::ui::token::{Face, Hue};
 
 const TOKEN: (f64, f64) = (36.0, 28.0);
 
 /// The states in the order of the strip, each with its look.
-const STATES: [(State, TokenState); 11] = [
-    (State::Initialized, TokenState::Initialised),
-    (State::Scheduled, TokenState::Scheduled),
-    (State::Ready, TokenState::Ready),
-    (State::Blocked, TokenState::Blocked),
-    (State::InFlight, TokenState::InFlight(None)),
-    (State::WaitingForRetry, TokenState::Retry(0)),
-    (State::Acknowledged, TokenState::Acknowledged),
-    (State::DeadLetter, TokenState::Dead),
-    (State::Skipped, TokenState::Passed),
-    (State::Discarded, TokenState::Passed),
-    (State::Deleted, TokenState::Passed),
+const STATES: [(State, MessageState); 11] = [
+    (State::Initialized, MessageState::Initialized),
+    (State::Scheduled, MessageState::Scheduled),
+    (State::Ready, MessageState::Ready),
+    (State::Blocked, MessageState::Blocked),
+    (State::InFlight, MessageState::HandedOn),
+    (State::WaitingForRetry, MessageState::WaitingForRetry(0)),
+    (State::Acknowledged, MessageState::Acknowledged),
+    (State::DeadLetter, MessageState::DeadLetter),
+    (State::Skipped, MessageState::Skipped),
+    (State::Discarded, MessageState::Skipped),
+    (State::Deleted, MessageState::Skipped),
 ];
 
 /// The states that are listed even if the message has not reached them.
@@ -75,7 +75,7 @@ pub(crate) fn LifecycleStrip(Props { frame, msg, group, on }: &Props) -> Html {
 
     let message = named(&world, *msg);
     let is_given_up = seen.iter().any(|visit| GIVEN_UP.contains(&visit.state));
-    let entry = |(state, look): &(State, TokenState)| {
+    let entry = |(state, look): &(State, MessageState)| {
         let present = current.filter(|visit| visit.state == *state);
         let visit = present.or_else(|| seen.iter().find(|visit| visit.state == *state).copied());
         let is_ruled_out = is_given_up && *state == State::Acknowledged;
@@ -83,16 +83,7 @@ pub(crate) fn LifecycleStrip(Props { frame, msg, group, on }: &Props) -> Html {
             return None;
         }
 
-        let look = Look {
-            label: message.label.clone().into(),
-            hue: Hue(message.hue),
-            state: *look,
-            size: TOKEN,
-            again: false,
-        };
-        let mut token = Draw::new();
-        shape_lettered(&mut token, &look, (2.0, 2.0), None);
-
+        let token = Face::new(&message.label, Hue(message.hue), *look).standalone(TOKEN);
         let name = state_name(*state, world.shared.message(*msg).transaction, frame.locale);
         let onclick = visit.map(|visit| {
             // A state that outlasts its millisecond is shown with everything that happened in it.
@@ -106,7 +97,7 @@ pub(crate) fn LifecycleStrip(Props { frame, msg, group, on }: &Props) -> Html {
         Some(html! {
             <li key={name}>
                 <button {onclick} disabled={visit.is_none()} aria-current={present.map(|_| "step")}>
-                    <svg class="scene" viewBox="0 0 40 32" aria-hidden="true">{ token.finish() }</svg>
+                    { token }
                     <b>{ name }</b>
                     <span>{ visit.map(|visit| clock(visit.from_ms)) }</span>
                 </button>

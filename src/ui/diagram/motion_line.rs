@@ -4,13 +4,13 @@ use yew::prelude::*;
 
 use crate::diagram::motion::{MotionText, Narrator};
 use crate::state::frame::Frame;
-use crate::ui::prose::chips;
+use crate::ui::prose::with_code;
 
 /// Renders a live region, which is empty at rest.
 pub(crate) fn motion_line(frame: &Frame) -> Html {
     let line = motion_text(frame);
     let class = classes!("motion-line", line.is_some().then_some("is-shown"));
-    html! { <p {class} aria-live="polite" aria-atomic="true">{ line.map(|line| chips(frame, &line, false)) }</p> }
+    html! { <p {class} aria-live="polite" aria-atomic="true">{ line.map(|line| with_code(frame, &line, false)) }</p> }
 }
 
 pub(crate) fn motion_text(frame: &Frame) -> Option<String> {

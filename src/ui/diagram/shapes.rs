@@ -4,16 +4,14 @@ use std::ops::Range;
 
 use lockstep_view::actions::ActionTarget;
 
-use super::tokens;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{
-    truncated, width, Align, Area as _, Detail, Glyph, Item, Metrics, Picture, Shape, Style,
+    truncated, Align, Area as _, Glyph, Item, Metrics, Picture, Shape, Style,
 };
 use crate::diagram::scene::{Chip, Tone};
 use crate::diagram::svg::num;
-use crate::state::message::MessageState;
 use crate::ui::draw::{classes, Draw, Timed};
-use crate::ui::token::{shape_lettered, Hue, Lettering, Look, TokenState};
+use crate::ui::token::{tick, Face, Hue};
 
 /// Draws the items that reach into a range of heights. `selection` gets a ring.
 pub(crate) fn draw(picture: &Picture, selection: Option<ActionTarget>, range: Range<f64>) -> Draw {
@@ -66,7 +64,7 @@ pub(super) fn draw_items(
         let subject = item.subject.filter(|_| is_selectable);
         let is_selected = subject.is_some() && subject.map(ActionTarget::Subject) == selection;
         if is_selected
-            && !matches!(item.shape, Shape::Panel(class, _) if ["vacancy", "deleted", "pole", "repeat"].contains(&class) || class.starts_with("marker"))
+            && !matches!(item.shape, Shape::Panel(class, _) if ["vacancy", "deleted", "pole", "repeat", "rule", "flag", "flagpole"].contains(&class) || class.starts_with("marker"))
         {
             draw.rect("ring", "ring", item.rect.grown(3.0), metrics.px);
         }
@@ -121,19 +119,16 @@ fn shape(draw: &mut Draw, Item { shape, rect, .. }: &Item, metrics: Metrics) -> 
             }
         }
         Shape::Token(chip) | Shape::Sending(chip) => {
-            let (look, lettering) =
-                appearance(chip, Metrics { token: (rect.w, rect.h), ..metrics });
-            shape_lettered(draw, &look, (rect.x, rect.y), Some(&lettering));
+            face(chip, rect.h, metrics).paint(draw, *rect);
             return "tok";
         }
-        Shape::SmallToken(label, hue) => {
-            draw.rect("token", "small-token", *rect, rect.h * 0.26);
-            let at = (rect.centre().0, rect.middle() + metrics.px * 0.36);
-            draw.text("label", "is-strong at-middle", at, label.clone());
-            return Hue(*hue).class();
+        Shape::Sample(label, hue, state) => {
+            Face { px: metrics.px, ..Face::new(label, Hue(*hue), *state) }.paint(draw, *rect);
+            return "sample";
         }
+        Shape::Tick(is_ticked) => tick(draw, "tick", *is_ticked, *rect),
         Shape::Period(hue) => {
-            draw.rect("period", "small-token", *rect, 3.0);
+            draw.rect("period", "period", *rect, 3.0);
             return Hue(*hue).class();
         }
         Shape::Sliver(hue) => {
@@ -168,56 +163,22 @@ fn style_class(style: Style) -> &'static str {
         Style::Title => "is-title",
         Style::Strong => "is-strong",
         Style::Note => "is-note",
+        Style::Heading => "is-heading",
         Style::Alert => "is-strong is-alert",
-        Style::LargeAlert => "is-title is-alert",
         Style::Callout => "is-callout",
+        Style::AlertCallout => "is-callout is-on-red",
         Style::Inverse => "is-inverse",
     }
 }
 
-/// The greatest font size of an event, as a part of its token's height.
-const EVENT_SHARE: f64 = 0.32;
-
-/// A span that never begins, which keeps the progress band of a merely held message empty.
-const NOT_STARTED: (i64, i64) = (i64::MAX / 2, i64::MAX);
-
-/// Returns the look and the texts of a token.
-fn appearance(chip: &Chip, metrics: Metrics) -> (Look, Lettering) {
-    let state = match chip.state {
-        _ if chip.is_offline => TokenState::Acknowledged,
-        MessageState::Held => TokenState::InFlight(Some(NOT_STARTED)),
-        state => tokens::look(state),
-    };
-    // A strip has no room for the number of failures above a token.
-    let state = match state {
-        TokenState::Retry(_) if metrics.detail == Detail::Strips => TokenState::Retry(0),
-        state => state,
-    };
-    let (w, h) = metrics.token;
-    let label = &chip.name.label;
-    let fitting = ((w - 8.0) / width(label, 1.04)).floor();
-    let px = (h * 0.36).round().min(fitting).max(metrics.px);
-    let event = chip.event.as_ref().filter(|_| metrics.has_events);
-    let small_px =
-        if event.is_some() { metrics.px.min((h * EVENT_SHARE).floor()) } else { metrics.px };
-    let lettering = Lettering {
-        px,
-        width: (width(label, px) > w - 4.0).then_some(w - 4.0),
-        small_px,
-        event: event.map(|event| truncated(event, small_px, w - 6.0)),
-        badge: chip
-            .badge
-            .filter(|text| width(text, metrics.px) + metrics.px / 2.0 <= w)
-            .map(Into::into),
-    };
-    let look = Look {
-        label: label.clone().into(),
+fn face(chip: &Chip, token_h: f64, metrics: Metrics) -> Face<'_> {
+    Face {
+        label: &chip.name.label,
         hue: if chip.is_offline { Hue::NONE } else { Hue(chip.name.hue) },
-        state,
-        size: metrics.token,
-        again: false,
-    };
-    (look, lettering)
+        state: chip.drawn_state(),
+        event: chip.event.as_deref().zip(metrics.event_px(token_h)),
+        px: metrics.px,
+    }
 }
 
 /// Draws a glyph from a grid of 16 units.
@@ -236,6 +197,7 @@ fn glyph(draw: &mut Draw, kind: Glyph, tone: Tone, rect: Rect) {
     };
     let class = match tone {
         Tone::Quiet => "glyph is-note",
+        Tone::Alert if shapes.is_empty() => "glyph is-plain-alert",
         Tone::Alert => "glyph is-alert",
         Tone::Good | Tone::Waiting => "glyph",
     };

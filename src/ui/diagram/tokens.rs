@@ -1,15 +1,15 @@
-//! The appearance of each message state.
+//! The released states of a standalone token, for those of the stage.
 
 use lockstep_view::stage::{self, SlotState};
 
 use crate::state::message::MessageState;
 use crate::ui::token::TokenState;
 
-pub(super) fn look(state: MessageState) -> TokenState {
+/// The stage's projection has none of the states that only the diagram derives.
+fn look(state: MessageState) -> TokenState {
     match state {
         MessageState::Initialized => TokenState::Initialised,
         MessageState::Scheduled => TokenState::Scheduled,
-        MessageState::Ready => TokenState::Ready,
         MessageState::Blocked => TokenState::Blocked,
         MessageState::HandedOn => TokenState::Away,
         MessageState::Held => TokenState::InFlight(None),
@@ -22,7 +22,8 @@ pub(super) fn look(state: MessageState) -> TokenState {
         MessageState::WaitingForRetry(failures) => TokenState::Retry(failures),
         MessageState::Acknowledged => TokenState::Acknowledged,
         MessageState::DeadLetter => TokenState::Dead,
-        MessageState::Skipped | MessageState::Failed => TokenState::Passed,
+        MessageState::Skipped => TokenState::Passed,
+        _ => TokenState::Ready,
     }
 }
 
@@ -33,6 +34,7 @@ pub fn state(state: stage::TokenState) -> TokenState {
 
 /// Returns the appearance of a slot whose token has left, or `None` if the token is in the slot.
 pub fn resting(state: SlotState) -> Option<TokenState> {
-    let state = MessageState::from(state);
-    (!state.is_pending()).then(|| look(state))
+    let has_left =
+        matches!(state, SlotState::Away | SlotState::Done | SlotState::Dead | SlotState::Passed);
+    has_left.then(|| look(state.into()))
 }

@@ -3,7 +3,6 @@
 
 use std::rc::Rc;
 
-use lockstep_analysis::processed::Mark;
 use lockstep_scenario::{load, solution, solution_with, Lang, Part, Text};
 use lockstep_sim::base::ids::Ms;
 use yew::prelude::*;
@@ -14,11 +13,15 @@ use crate::i18n::span;
 use crate::state::focus_view::{use_focus_view, FocusView, Request};
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
-use crate::ui::icon::{broken_mark, sized, Icon};
+use crate::state::message::MessageState;
+use crate::ui::icon::{sized, Icon};
 use crate::ui::labels;
-use crate::ui::prose::{chip, with_code};
+use crate::ui::prose::{label_hue, with_code};
 use crate::ui::storage::use_record_solved;
+use crate::ui::token::{Face, Hue};
 use crate::ui::workbench::panel::goals_reached;
+
+const TOKEN_SIZE: (f64, f64) = (44.0, 32.0);
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -154,12 +157,12 @@ fn row(
     known: Option<(&[Outcome], Option<Ms>)>,
 ) -> Html {
     let outcome = |outcome: &Outcome| {
-        let class = match outcome.mark {
-            Mark::InOrder => "",
-            Mark::OutOfOrder { .. } | Mark::Repeated => "is-alert",
-            _ => "is-missing",
-        };
-        html! { <span {class}>{ chip(frame, &outcome.label, true).unwrap_or_else(|| outcome.label.clone().into()) }</span> }
+        let state = MessageState::from(outcome.mark);
+        let hue = label_hue(frame, &outcome.label).unwrap_or(Hue::NONE);
+        let name = format!("{} {}", outcome.label, state.words(frame.locale)[0]);
+        html! {
+            <span role="img" aria-label={name.clone()} title={name}>{ Face::new(&outcome.label, hue, state).standalone(TOKEN_SIZE) }</span>
+        }
     };
     let content = match known {
         None => html! { <span class="exercise-unknown">{ "?" }</span> },
@@ -169,7 +172,6 @@ fn row(
             { for outcomes.iter().map(outcome) }
             { (is_cut[1] && at_ms.is_none()).then(|| html! { <i>{ "…" }</i> }) }
             { at_ms.map(|at_ms| html! { <i>{ span(at_ms) }</i> }) }
-            { outcomes.iter().any(|outcome| outcome.mark.is_anomaly()).then(|| broken_mark(20)) }
         </>},
     };
     html! { <><dt>{ name }</dt><dd>{ content }</dd></> }

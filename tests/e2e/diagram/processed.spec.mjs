@@ -27,7 +27,7 @@ zh 已发货
 const rows = (page) => page.locator('.processed-list').getByRole('listitem');
 /** No node holds a processed message. */
 const chips = (page) => scene(page).locator('.tok:not([data-of])');
-const early = (page) => scene(page).locator('g:has(> .outline.is-alert) + .tok:not([data-of])');
+const early = (page) => scene(page).locator('.tok:not([data-of]):has(> .is-early)');
 
 const inReadingOrder = (tokens) =>
   tokens.evaluateAll((all) => {

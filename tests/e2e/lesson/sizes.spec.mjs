@@ -32,7 +32,8 @@ function captionFaults(wanted) {
     if (fontSize(text) < wanted.captionText) found.push(`the caption has ${fontSize(text)} px`);
   }
   const [whole, body] = ['.caption', '.caption-body'].map((selector) => document.querySelector(selector));
-  if (box(whole).height !== wanted.captionArea) found.push(`the caption area is ${box(whole).height} px high`);
+  const [least, most] = wanted.captionArea;
+  if (box(whole).height < least || box(whole).height > most) found.push(`the caption area is ${box(whole).height} px high`);
   if (body.scrollHeight > body.clientHeight + 1 || body.scrollWidth > body.clientWidth + 1) found.push('the caption does not fit');
   // The view switch counts as one, and Code comes in addition to the limit.
   const controls = all('button, a[href], input, select').filter((control) => !control.closest('.diagram, .code-button, #view-menu > [aria-pressed=false]'));

@@ -42,10 +42,10 @@ export const readPicture = (page) =>
     }
 
     // The tokens in Processed belong to no node.
-    const large = all('.tok:not([data-of]) .is-acknowledged .token-label');
+    const large = all('.tok:not([data-of]) .is-tinted .token-label');
     // A compact row starts with a letter. The small tokens on other lines are from before a change.
     const letters = all('.letter:not([data-subject] *)');
-    const small = all('.small-token + text').filter((label) => letters.some((letter) => isOnLineOf(letter, label)));
+    const small = all('.sample .token-label').filter((label) => letters.some((letter) => isOnLineOf(letter, label)));
     messages.Processed = [...large, ...small].map((label) => label.textContent);
 
     const landing = {};

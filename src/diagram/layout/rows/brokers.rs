@@ -1,6 +1,8 @@
 //! The column of the brokers: the proxies around them, and the queues, shelves and slaves in each.
 
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_view::actions::ActionTarget;
+use lockstep_view::stage::NO_HUE;
 
 use super::sizes::SECTION_GAP;
 use super::{queue, shelf};
@@ -10,10 +12,10 @@ use crate::diagram::layout::{
     ruler, Align, Area as _, Context, Detail, Metrics, Picture, Shape, Style,
 };
 use crate::diagram::scene::{Host, Shelf};
+use crate::state::message::MessageState;
 
 /// The greatest distance between the tops of two rows.
 const MAX_PITCH: f64 = 72.0;
-const MAX_FILLING_PITCH: f64 = 180.0;
 const MAX_PHONE_PITCH: f64 = 56.0;
 /// Up to this many rows scroll instead of becoming strips.
 const ALWAYS_ROWS: usize = 4;
@@ -64,13 +66,22 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture, mut column: Re
         Line::Queue(index) if context.cue.is_lesson && !scene.lanes[*index].is_used() => {
             metrics.strip_pitch()
         }
-        Line::Slave(_) if !context.cue.is_lesson => metrics.strip_pitch(),
         _ => pitch,
     };
     let height = |section: &Section<'_>| {
         header_h + section.lines.iter().map(line_height).sum::<f64>() + bottom_padding(metrics)
     };
-    let sections = sections(context);
+    let mut sections = sections(context);
+
+    // Where the rows scroll, the empty queues would push the busy ones out of view.
+    if sections.iter().map(height).sum::<f64>() > column.h {
+        let is_empty =
+            |line: &Line<'_>| matches!(line, Line::Queue(index) if !scene.lanes[*index].is_busy);
+        for section in &mut sections {
+            let queues = section.lines.partition_point(|line| matches!(line, Line::Queue(_)));
+            section.lines[..queues].order_by_key(is_empty);
+        }
+    }
 
     let mut area = column;
     if context.has_separate_proxies() {
@@ -140,7 +151,7 @@ fn header(context: &Context<'_>, picture: &mut Picture, section: &Section<'_>, z
         picture.start_decoration();
         picture.add(Shape::Panel("zone", metrics.px), whole);
         picture.label(
-            line.inner(metrics.inset(), 0.0),
+            line.inner(metrics.pad(), 0.0),
             Style::Note,
             Align::Start,
             context.diagram.all_brokers(),
@@ -152,7 +163,8 @@ fn header(context: &Context<'_>, picture: &mut Picture, section: &Section<'_>, z
 pub(super) fn has_room(context: &Context<'_>, metrics: Metrics) -> bool {
     let height = metrics.height - 2.0 * metrics.control();
     let (_, pitch) = rows_and_pitch(context, metrics, height);
-    let tasks: usize = context.scene.consumers.iter().map(|consumer| consumer.final_tasks).sum();
+    let tasks: usize =
+        context.scene.consumers.iter().map(|consumer| consumer.final_tasks.max(1)).sum();
     pitch.min(height / tasks as f64) >= metrics.token_line() + 2.0 * metrics.row_gap()
 }
 
@@ -160,14 +172,11 @@ pub(super) fn has_room(context: &Context<'_>, metrics: Metrics) -> bool {
 fn rows_and_pitch(context: &Context<'_>, metrics: Metrics, height: f64) -> (usize, f64) {
     let extent = context.scene.extent;
 
-    // A lesson shows what a slave has copied, and needs no room in the queues that stay empty.
+    // A lesson needs no room in the queues that stay empty.
     let shelves = extent.shelves + usize::from(context.scene.dead_letters.is_some());
-    let (optional_rows, thin_lines) = if context.cue.is_lesson {
-        (extent.slaves, extent.empty_queues)
-    } else {
-        (extent.empty_queues, extent.slaves)
-    };
-    let rows = (extent.used_queues + shelves + optional_rows).max(1);
+    let thin_lines = if context.cue.is_lesson { extent.empty_queues } else { 0 };
+    let queues = extent.used_queues + extent.empty_queues - thin_lines;
+    let rows = (queues + shelves + extent.slaves).max(1);
     let sections = extent.masters + usize::from(extent.masters > 1 && shelves > 0);
 
     let fixed = (sections + extent.proxies) as f64 * context.host_height(metrics)
@@ -184,13 +193,7 @@ fn choose_pitch(context: &Context<'_>, picture: &mut Picture, height: f64) -> f6
 
     let least = metrics.two_lines() + metrics.row_gap();
     if pitch >= least || rows <= ALWAYS_ROWS {
-        // Elsewhere, the room below the rows is for other parts.
-        let fills = !metrics.is_vertical
-            && context.scene.inside.is_none()
-            && context.scene.ruler.is_empty();
-        let most = if fills {
-            MAX_FILLING_PITCH
-        } else if metrics.is_vertical && context.cue.playground.is_some() {
+        let most = if metrics.is_vertical && context.cue.playground.is_some() {
             MAX_PHONE_PITCH
         } else {
             MAX_PITCH
@@ -261,7 +264,7 @@ fn footer(context: &Context<'_>, picture: &mut Picture, area: &mut Rect) {
 
     let legend_h = legend_height(context, metrics);
     if legend_h > 0.0 {
-        legend(context, picture, area.take_top(legend_h).inner(metrics.inset(), 0.0));
+        legend(context, picture, area.take_top(legend_h).inner(metrics.pad(), 0.0));
         area.take_top(SECTION_GAP);
     }
 
@@ -282,18 +285,14 @@ fn legend(context: &Context<'_>, picture: &mut Picture, mut line: Rect) {
         return;
     }
 
-    let states = [
-        ("sample is-done", context.stage.acknowledged()),
-        ("sample is-away", context.stage.in_flight()),
-        ("sample", context.stage.ready()),
-    ];
-    for (class, name) in states {
+    for state in [MessageState::Acknowledged, MessageState::HandedOn, MessageState::Ready] {
+        let [name, _] = state.words(context.text.0);
         if metrics.title() + metrics.gap() + metrics.measure(Style::Note, name) > line.w {
             return;
         }
 
         let sample = line.take_left(metrics.title()).centred(metrics.title(), metrics.line());
-        picture.add(Shape::Panel(class, sample.h / 3.0), sample);
+        picture.add(Shape::Sample(String::new(), NO_HUE, state), sample);
         line.take_left(metrics.gap());
         picture.lead(&mut line, Style::Note, name);
     }

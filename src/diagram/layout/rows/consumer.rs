@@ -105,7 +105,7 @@ fn draw_line(
 ) {
     let metrics = picture.metrics;
     let rank = task.map_or(TROUBLED, |task| task.rank);
-    context.panel(picture, "card", rect, Some(Subject::Client(id)), rank);
+    context.panel(picture, "card is-task", rect, Some(Subject::Client(id)), rank);
     picture.relate(line.queue.or(task.and_then(Task::queue)).map(Subject::Queue));
 
     rect.take_left(metrics.gap());
@@ -211,7 +211,7 @@ fn notes(
     if !is_usual {
         notes.push(status.clone());
     }
-    notes.extend(consumer.progress.as_ref().map(|progress| progress.summary.clone()));
+    notes.extend(consumer.local_offset.clone());
     if consumer.has_no_queue {
         notes.push(Status::new(Tone::Quiet, [context.text.no_queue()]));
     }
@@ -237,6 +237,8 @@ fn notes(
             notes.push(Status::new(tone, [short]));
         }
     }
+
+    notes.extend(context.cached_count(consumer));
 
     let fits =
         status.words.iter().any(|words| metrics.measure(status.tone.into(), &words.text) <= room);

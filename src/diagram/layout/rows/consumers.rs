@@ -7,7 +7,7 @@ use super::headings;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::boxes::strongest;
 use crate::diagram::layout::{Align, Area as _, Context, Metrics, Picture, Style};
-use crate::diagram::scene::Sign;
+use crate::diagram::scene::{Sign, Task, TROUBLED};
 
 /// Most tasks of a stacked consumer, until the user opens the others.
 const MAX_TASKS: usize = 8;
@@ -155,10 +155,22 @@ fn line_counts(context: &Context<'_>, room: usize) -> Vec<usize> {
     let mut room = room.saturating_sub(all.len());
     for _ in 1..MAX_TASKS {
         for (count, consumer) in counts.iter_mut().zip(all) {
-            if room > 0 && consumer.id.is_some() && *count < consumer.final_tasks {
+            if room > 0 && consumer.id.is_some() && *count < consumer.final_tasks.min(MAX_TASKS) {
                 *count += 1;
                 room -= 1;
             }
+        }
+    }
+
+    // The calls of a step's subject take the lines that the others have no use for at present.
+    let subject = (0..all.len()).min_by_key(|index| all[*index].rank);
+    if let Some(subject) = subject.filter(|index| all[*index].rank < TROUBLED) {
+        let calls = |index: usize| all[index].tasks.iter().filter_map(Task::chip).count();
+        for other in (0..all.len()).filter(|other| *other != subject) {
+            let lacking = calls(subject).min(MAX_TASKS).saturating_sub(counts[subject]);
+            let moved = lacking.min(counts[other].saturating_sub(calls(other).max(1)));
+            counts[other] -= moved;
+            counts[subject] += moved;
         }
     }
     counts

@@ -123,7 +123,7 @@ fn column_headings(context: &Context<'_>, picture: &mut Picture, columns: &Colum
     let title =
         if scene.producers.len() > 1 { context.stage.producers() } else { context.text.producer() };
     let producers = Rect { w: columns.brokers.x - columns.producers.x, ..columns.producers };
-    picture.label(above(producers), Style::Title, Align::Start, title);
+    picture.label(above(producers), Style::Heading, Align::Start, title);
 
     let mut queues = above(columns.brokers);
     if let Some(lock) = scene.lanes.iter().find_map(|lane| lane.lock()) {
@@ -135,7 +135,7 @@ fn column_headings(context: &Context<'_>, picture: &mut Picture, columns: &Colum
         }
 
         let cell = queues.take_right(lock_width(context, picture.metrics, queues.w));
-        picture.optional_text(cell, Style::Title, Align::Start, &titles);
+        picture.optional_text(cell, Style::Heading, Align::Start, &titles);
     }
 
     if context.cue.playground.is_some() {
@@ -152,14 +152,14 @@ fn column_headings(context: &Context<'_>, picture: &mut Picture, columns: &Colum
         }
     } else {
         queues.take_right(picture.metrics.gap());
-        picture.text(queues, Style::Title, Align::Start, &scene.queue_headings);
+        picture.text(queues, Style::Heading, Align::Start, &scene.queue_headings);
     }
 
     context.heading(picture, above(columns.consumers), Slot::Consumers);
     if let Some(column) = columns.processed {
         picture.label(
             above(column),
-            Style::Title,
+            Style::Heading,
             Align::Start,
             ProcessedText(context.text.0).title(),
         );

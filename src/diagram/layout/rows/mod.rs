@@ -20,14 +20,14 @@ use crate::diagram::geometry::Rect;
 use sizes::{Columns, SECTION_GAP};
 
 pub(super) fn place(context: &Context<'_>, picture: &mut Picture) {
-    let event_token = sizes::event_token(picture.metrics);
     picture.metrics = sizes::row_metrics(picture.metrics);
+    let event_token = sizes::event_token(picture.metrics);
     if let Some(open) = &context.scene.inside {
         return inside::place(context, picture, open, event_token);
     }
 
     if let Some(token) = event_token {
-        let large = Metrics { token, has_events: true, ..picture.metrics };
+        let large = Metrics { token, ..picture.metrics };
         if brokers::has_room(context, large) {
             picture.metrics = large;
         }

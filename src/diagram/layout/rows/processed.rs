@@ -15,6 +15,8 @@ const MIN_TOKENS: usize = 3;
 /// Least width of a card below the rest of the diagram.
 const CARD_EM: f64 = 13.5;
 const MAX_LINES: usize = 3;
+/// The space that the marks of tokens need below a title.
+const MARK_GAP: f64 = 4.0;
 
 /// Returns the height that is kept free for one line of cards below the rest of the diagram.
 pub(super) fn reserved_height(context: &Context<'_>, metrics: Metrics) -> f64 {
@@ -109,7 +111,7 @@ fn card_height(metrics: Metrics, is_wide: bool) -> f64 {
     if is_wide {
         metrics.token_line() + metrics.pad()
     } else {
-        metrics.title() + metrics.token.1 + metrics.pad()
+        metrics.title() + MARK_GAP + metrics.token.1 + metrics.pad()
     }
 }
 
@@ -159,10 +161,10 @@ fn card(
         );
         let mut lines = cell.centred(cell.w, 2.0 * metrics.line());
         picture.text(lines.take_top(metrics.line()), Style::Strong, Align::Start, &titles);
-        verdict(picture, lines, &row.status, false);
+        verdict(picture, lines, Align::Start, &row.status);
     } else {
-        let mut line = band.take_top(metrics.title()).inner(metrics.inset(), 0.0);
-        line.y += 2.0;
+        let mut line = band.take_top(metrics.title()).inner(metrics.pad(), 0.0);
+        band.take_top(MARK_GAP);
         // In the narrow column beside an open node, the sign alone says that all is well.
         let is_brief = row.status.tone == Tone::Good
             && context.scene.inside.is_some()
@@ -173,7 +175,7 @@ fn card(
 
         let room = Rect { w: (line.w - verdict_w).max(line.w / 3.0), ..line };
         line.take_left(picture.text(room, Style::Strong, Align::Start, &titles) + metrics.gap());
-        verdict(picture, line, status, false);
+        verdict(picture, line, Align::Start, status);
     }
 
     let cells = strip::window(picture, &row.strip, band, (lines, line_pitch(metrics)));

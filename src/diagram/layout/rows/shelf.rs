@@ -9,8 +9,7 @@ const TITLE_FRACTION: f64 = 0.45;
 
 pub(super) fn draw(context: &Context<'_>, picture: &mut Picture, shelf: &Shelf, rect: Rect) {
     let metrics = picture.metrics;
-    let has_tokens = context.cue.is_lesson || shelf.master.is_none();
-    context.shelf_panel(picture, shelf, if has_tokens { "card" } else { "host-line" }, rect);
+    context.shelf_panel(picture, shelf, rect);
 
     let mut rest = rect.inner(metrics.pad(), 0.0);
     let mut titles: Vec<Words> = shelf.titles.iter().map(Words::from).collect();
@@ -25,7 +24,7 @@ pub(super) fn draw(context: &Context<'_>, picture: &mut Picture, shelf: &Shelf, 
 
     // In a narrow row, the status moves below the title, so that neither has to be abbreviated.
     let title_w = titles.first().map_or(0.0, |title| metrics.measure(Style::Strong, &title.text));
-    if has_tokens && title_w > rest.w * TITLE_FRACTION && rect.h >= metrics.two_lines() {
+    if title_w > rest.w * TITLE_FRACTION && rect.h >= metrics.two_lines() {
         let wanted = title_w.max(picture.least_width(&shelf.status)).ceil();
         let cell = rest.take_left(wanted.min(rest.w - metrics.strip_width(1)));
         let mut lines = cell.centred(cell.w, 2.0 * metrics.line());
@@ -41,12 +40,6 @@ pub(super) fn draw(context: &Context<'_>, picture: &mut Picture, shelf: &Shelf, 
         &titles,
     );
     rest.take_left(used);
-
-    if !has_tokens {
-        rest.take_left(metrics.pad());
-        picture.status(rest, Align::Start, &shelf.status);
-        return;
-    }
 
     let used = picture.status(
         Rect { x: rest.x + metrics.strip_width(1), w: rest.w - metrics.strip_width(1), ..rest },

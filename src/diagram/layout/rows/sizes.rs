@@ -2,7 +2,7 @@
 //! font size.
 
 use crate::diagram::geometry::Rect;
-use crate::diagram::layout::{Area as _, Context, Detail, Metrics};
+use crate::diagram::layout::{Area as _, Context, Detail, Metrics, Spacing};
 
 /// Space between brokers, and between other sections.
 pub(super) const SECTION_GAP: f64 = 6.0;
@@ -15,7 +15,7 @@ const SMALL_MARGIN: f64 = 6.0;
 const TOKEN: (f64, f64) = (40.0, 32.0);
 const SLIDE_TOKEN: (f64, f64) = (48.0, 40.0);
 const SMALL_TOKEN: (f64, f64) = (29.0, 30.0);
-const EVENT_TOKEN_H: f64 = 44.0;
+const EVENT_TOKEN: (f64, f64) = (60.0, 44.0);
 const EVENTS_WIDTH: f64 = 1_260.0;
 const TEXT_PX: f64 = 14.0;
 const SLIDE_TEXT_PX: f64 = 18.0;
@@ -50,21 +50,21 @@ impl Share {
 
 /// Returns the text and token sizes of rows, given those of tiles in the same area.
 pub(super) fn row_metrics(tiles: Metrics) -> Metrics {
-    let (px, token) = if tiles.px >= SLIDE_TEXT_PX {
-        (SLIDE_TEXT_PX, SLIDE_TOKEN)
+    let (px, token, spacing) = if tiles.px >= SLIDE_TEXT_PX {
+        (SLIDE_TEXT_PX, SLIDE_TOKEN, Spacing::Dense)
     } else if tiles.px >= TEXT_PX {
-        (TEXT_PX, TOKEN)
+        (TEXT_PX, TOKEN, Spacing::Dense)
     } else {
-        (tiles.px, SMALL_TOKEN)
+        (tiles.px, SMALL_TOKEN, Spacing::Tight)
     };
-    Metrics { px, token, has_events: false, detail: Detail::Rows, ..tiles }
+    Metrics { px, token, spacing, detail: Detail::Rows, ..tiles }
 }
 
 /// Returns the size of a token with its event in rows, unless the diagram is too narrow or projected.
-pub(super) fn event_token(tiles: Metrics) -> Option<(f64, f64)> {
-    let has_room = tiles.width >= EVENTS_WIDTH && tiles.px < SLIDE_TEXT_PX;
-    (has_room && tiles.has_events)
-        .then(|| ((tiles.token.0 * TEXT_PX / tiles.px).ceil(), EVENT_TOKEN_H))
+pub(super) fn event_token(rows: Metrics) -> Option<(f64, f64)> {
+    let large = rows.with_token(EVENT_TOKEN, rows.spacing);
+    let has_room = rows.width >= EVENTS_WIDTH && rows.px < SLIDE_TEXT_PX;
+    (has_room && large.has_events()).then_some(large.token)
 }
 
 impl Metrics {

@@ -1,4 +1,4 @@
-//! The tile of a consumer, and its tasks.
+//! The tile of a consumer: its title, its tasks and its cache.
 
 use lockstep_sim::base::ids::ClientId;
 use lockstep_sim::world::subject::Subject;
@@ -7,177 +7,212 @@ use lockstep_view::actions::ActionTarget;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::host::BUTTON_EM;
 use crate::diagram::layout::{
-    offsets, Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Slot, Style,
+    offsets, strip, Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Slot,
+    Spacing, Style,
 };
-use crate::diagram::scene::inside::InsideText;
-use crate::diagram::scene::{Consumer, Progress, Task, Tone};
+use crate::diagram::scene::{Cache, Consumer, Status, Task, Tone, Words};
+use crate::state::message::MessageState;
+
+/// The width of the text beside a slot.
+const TASK_TEXT_EM: f64 = 7.2;
+/// The most tokens in a cache row, the space between them, and the width of its label.
+const CACHE_TOKENS: usize = 3;
+const CACHE_GAP: f64 = 8.0;
+const CACHE_LABEL_EM: f64 = 4.0;
+/// The height of a button in a dense tile.
+const LOW_BUTTON_H: f64 = 28.0;
+/// The distance by which the highlight of a task reaches beyond it.
+const TASK_MARGIN: f64 = 3.0;
 
 impl Metrics {
-    pub(crate) fn task_height(&self) -> f64 {
-        self.token.1.max(2.0 * self.line()) + self.gap() + 1.0
+    pub(super) fn slot_height(&self) -> f64 {
+        self.token.1.max(2.0 * self.line())
     }
 
-    /// Width of a task whose text is beside its token.
-    pub(crate) fn task_width(&self) -> f64 {
-        self.token.0 + 3.0 * self.gap() + self.px * 7.2
+    /// Width of a consumer whose texts are beside its slots.
+    pub(super) fn task_width(&self) -> f64 {
+        2.0 * self.pad() + self.token.0 + self.gap() + TASK_TEXT_EM * self.px
+    }
+
+    /// Height of a cache row, with the space above it.
+    pub(super) fn cache_height(&self) -> f64 {
+        self.pad() + self.cached_token().1
+    }
+
+    /// Width of a consumer with a whole cache row.
+    pub(super) fn cache_width(&self) -> f64 {
+        let tokens_w = CACHE_TOKENS as f64 * (self.cached_token().0 + CACHE_GAP) - CACHE_GAP;
+        2.0 * self.pad() + CACHE_LABEL_EM * self.px + tokens_w
     }
 }
 
 impl Context<'_> {
-    /// Draws a consumer's card and returns the area for its tasks, unless it has none to show.
-    /// `shown` is the number of tasks that get room; the others are counted.
-    pub(crate) fn consumer(
+    /// Returns the space above a consumer's title line, and the height of that line.
+    fn consumer_title(&self, metrics: Metrics) -> (f64, f64) {
+        match self.cue.playground {
+            None => (metrics.text_pad(), metrics.line()),
+            Some(_) if metrics.spacing == Spacing::Roomy => (8.0, metrics.control()),
+            Some(_) if metrics.is_vertical => (4.0, metrics.control()),
+            Some(_) => (4.0, LOW_BUTTON_H.min(metrics.control())),
+        }
+    }
+
+    /// Returns the distance from the top of a consumer to its first slot.
+    pub(super) fn consumer_head(&self, metrics: Metrics) -> f64 {
+        let (above, line_h) = self.consumer_title(metrics);
+        above + line_h + if self.cue.playground.is_some() { 8.0 } else { metrics.pad() }
+    }
+
+    pub(super) fn slim_consumer_height(&self, metrics: Metrics) -> f64 {
+        let (above, line_h) = self.consumer_title(metrics);
+        line_h + 2.0 * above
+    }
+
+    /// Draws a consumer's panel and title. That counts the tasks beyond `shown`, and the cached messages
+    /// unless they have a row.
+    pub(super) fn consumer(
         &self,
         picture: &mut Picture,
         consumer: &Consumer,
         rect: Rect,
         shown: usize,
-    ) -> Option<Rect> {
+        has_cache_row: bool,
+    ) {
         let metrics = picture.metrics;
         self.consumer_panel(picture, consumer, rect);
-        let mut rest = rect.inner(metrics.gap(), 0.0);
-        let needed = (consumer.final_tasks + 1) as f64 * (metrics.task_height() + metrics.gap());
-        let is_playground = self.cue.playground.is_some();
-        let is_roomy = rect.h >= needed && !metrics.is_vertical && !is_playground;
-        rest.take_top(if is_roomy { metrics.pad() } else { 0.0 });
-        let mut title = rest
-            .take_top(self.consumer_title_height(metrics) + metrics.gap())
-            .inner(metrics.gap(), 0.0);
+        let (above, h) = self.consumer_title(metrics);
+        let mut title = Rect { y: rect.y + above, h, ..rect.inner(metrics.pad(), 0.0) };
 
         // The playground has a switch for the listener type.
-        let has_switch =
-            self.cue.playground.as_ref().is_some_and(|playground| playground.has_listener);
-        let is_usual = has_switch && !consumer.has_ended && consumer.status.tone == Tone::Quiet;
-        let status = if is_usual { &self.no_status } else { &consumer.status };
-        if is_playground {
-            title = self.consumer_button(picture, consumer, title);
-        }
+        let playground = self.cue.playground.as_ref();
+        let has_switch = playground.is_some_and(|playground| playground.has_listener);
+        let is_usual =
+            consumer.id.is_some() && !consumer.has_ended && consumer.status.tone == Tone::Quiet;
+        let is_slim = rect.h <= self.slim_consumer_height(metrics);
+        let status = match self.cached_count(consumer) {
+            _ if !is_usual => consumer.status.clone(),
+            _ if consumer.has_no_queue && is_slim => self.without_queue(consumer, has_switch),
+            Some(count) if !has_cache_row && !has_switch => count,
+            _ if has_switch => Status::default(),
+            _ => consumer.status.clone(),
+        };
+
+        title = self.consumer_button(picture, consumer, &status, title);
         let hidden = consumer.tasks.len().saturating_sub(shown);
         if hidden > 0 {
             let text_w = metrics.measure(Style::Note, &format!("+{hidden}")) + metrics.pad();
-            let cell = title.take_right(if is_playground {
-                text_w.max(metrics.least_target())
-            } else {
-                text_w
-            });
-            picture.count(cell, hidden, self.text.more_tasks(hidden));
+            let least_w = if playground.is_some() { metrics.least_target() } else { 0.0 };
+            picture.count(
+                title.take_right(text_w.max(least_w)),
+                hidden,
+                self.text.more_tasks(hidden),
+            );
         }
         let name = self.with_role(metrics, self.text.consumer(), &consumer.name);
-        Self::title(picture, title, &name, status);
-        rest.take_bottom(metrics.gap());
+        Self::title(picture, title, &name, &status);
+    }
+
+    /// Returns the status of a consumer without a queue, after its usual one if both fit.
+    fn without_queue(&self, consumer: &Consumer, has_switch: bool) -> Status {
+        let usual = consumer.status.words.iter().filter(|_| !has_switch);
+        let joined = usual.map(|words| self.stage.joined(&words.text, self.text.no_queue()));
+        Status::new(Tone::Quiet, joined.chain([self.text.no_queue().to_owned()]))
+    }
+
+    /// Fills the slot of a consumer that has no task.
+    pub(super) fn without_tasks(&self, picture: &mut Picture, consumer: &Consumer, band: Rect) {
+        let (w, h) = picture.metrics.token;
         if consumer.has_no_queue {
-            picture.label(rest, Style::Note, Align::Middle, self.text.no_queue());
+            picture.label(band, Style::Note, Align::Middle, self.text.no_queue());
+        } else if consumer.has_crashed {
+            let slot = Rect { w, ..band }.centred(w, h);
+            picture.add(Shape::Panel("vacancy is-crashed", h * 0.17), slot);
+            picture.add(Shape::Glyph(Glyph::Cross, Tone::Alert), slot.centred(h / 3.0, h / 3.0));
         }
-        if consumer.has_crashed && consumer.tasks.is_empty() {
-            let side = rest.h.min(rest.w).min(metrics.token.1 * 1.6);
-            picture.add(Shape::Glyph(Glyph::Cross, Tone::Waiting), rest.centred(side, side));
-        }
-        (!consumer.tasks.is_empty()).then_some(rest)
     }
 
-    /// Returns the height that a consumer's local offset and its cache take, now or later in a lesson.
-    pub(super) fn progress_height(&self, metrics: Metrics, consumer: &Consumer) -> f64 {
-        let needed =
-            consumer.progress.as_ref().map_or(0, |progress| 1 + usize::from(progress.waiting > 0));
-        needed.max(consumer.progress_lines) as f64 * metrics.title()
-    }
-
-    /// Draws a consumer's progress at the bottom of the area of its tasks, as far as they leave room.
-    pub(super) fn progress(
-        &self,
-        picture: &mut Picture,
-        consumer: &Consumer,
-        area: &mut Rect,
-        tasks_h: f64,
-    ) {
+    /// Draws a consumer's local offset on the last line of its tile.
+    pub(super) fn local_offset(&self, picture: &mut Picture, consumer: &Consumer, tile: Rect) {
+        let Some(status) = &consumer.local_offset else { return };
         let metrics = picture.metrics;
-        let free_lines = ((area.h - tasks_h + 0.5) / metrics.title()).floor().max(0.0);
-        let mut band = area
-            .take_bottom(self.progress_height(metrics, consumer).min(free_lines * metrics.title()));
-        let (Some(progress), Some(id), true) = (&consumer.progress, consumer.id, band.h > 0.0)
-        else {
-            return;
-        };
-        band = band.inner(metrics.gap(), 0.0);
-        band.y += metrics.gap() / 2.0;
+        let mut line = tile.grown(-metrics.pad()).take_bottom(metrics.line());
 
-        let mut status = &progress.summary;
-        if band.h >= 2.0 * metrics.title() && progress.waiting > 0 {
-            self.cache(picture, id, progress, band.take_top(metrics.title()));
-            status = &progress.offset;
-        }
-
-        let mut line = band.take_top(metrics.title());
-        offsets::local_marker(picture, line.take_left(metrics.pad()));
+        offsets::local_marker(picture, line.take_left(8.0));
         picture.status(line, Align::Start, status);
     }
 
-    /// Draws the next messages of a cache on one line, and counts the others.
-    fn cache(&self, picture: &mut Picture, id: ClientId, progress: &Progress, mut line: Rect) {
-        let metrics = picture.metrics;
-        picture.lead(&mut line, Style::Note, InsideText(self.text.0).cache());
-        let count_w = metrics.measure(Style::Note, &format!("+{}", progress.waiting));
-
-        let mut shown = 0;
-        for name in &progress.cached {
-            let w = metrics.measure(Style::Strong, &name.label) + metrics.pad();
-            if w + count_w > line.w {
-                break;
-            }
-
-            let cell = line.take_left(w).centred(w, metrics.line());
-            picture.add(Shape::SmallToken(name.label.to_string(), name.hue), cell);
-            picture.anchor(Anchor::Cached(id, name.msg), cell);
-            line.take_left(metrics.gap() / 2.0);
-            shown += 1;
-        }
-        if shown < progress.waiting {
-            picture.label(
-                line,
-                Style::Note,
-                Align::Start,
-                &format!("+{}", progress.waiting - shown),
-            );
-        }
-    }
-
-    pub(crate) fn consumer_title_height(&self, metrics: Metrics) -> f64 {
-        match self.cue.playground {
-            Some(_) if metrics.is_vertical || metrics.is_dense => metrics.control(),
-            Some(_) => metrics.control() + metrics.gap(),
-            None => metrics.title(),
-        }
-    }
-
-    /// Places the button of a consumer at the end of its title line, and returns the rest.
-    pub(crate) fn consumer_button(
+    /// Draws the next messages of some caches at the bottom of a band, and counts the others.
+    pub(super) fn cache_row(
         &self,
         picture: &mut Picture,
         consumer: &Consumer,
+        caches: &[&Cache],
+        mut band: Rect,
+    ) {
+        let metrics = picture.metrics;
+        let len: usize = caches.iter().map(|cache| cache.len).sum();
+        let Some(id) = consumer.id.filter(|_| len > 0) else { return };
+        let (w, h) = metrics.cached_token();
+        let mut row = band.take_bottom(h);
+        let fitting =
+            |room: f64| (((room + CACHE_GAP) / (w + CACHE_GAP)) as usize).min(CACHE_TOKENS);
+
+        picture.subject = Some(Subject::Client(id));
+        let label_w = CACHE_LABEL_EM * metrics.px;
+        if fitting(row.w - label_w) >= 2 {
+            picture.label(
+                row.take_left(label_w),
+                Style::Note,
+                Align::Start,
+                self.diagram.cache_row(),
+            );
+        }
+
+        let room = fitting(row.w);
+        let shown = if len > room { room.saturating_sub(1) } else { len };
+        for (position, chip) in caches.iter().flat_map(|cache| &cache.chips).enumerate() {
+            let place = Rect { w, ..row };
+            picture.anchor(Anchor::Cached(id, chip.name.msg), place);
+            if position < shown {
+                row.take_left(w + CACHE_GAP);
+                if chip.state != MessageState::HandedOn {
+                    strip::token(picture, self.cue, chip, place);
+                }
+            }
+        }
+        if shown < len {
+            picture.label(row, Style::Note, Align::Start, &format!("+{}", len - shown));
+        }
+    }
+
+    /// Places the buttons of a consumer at the end of its title line, and returns the rest.
+    fn consumer_button(
+        &self,
+        picture: &mut Picture,
+        consumer: &Consumer,
+        status: &Status,
         mut line: Rect,
     ) -> Rect {
         let Some(slot) = self.consumer_slot(consumer) else { return line };
         let metrics = picture.metrics;
+        let gap = 4.0;
 
         // A status such as "stopping" needs the room more than the button's label does.
-        let is_usual = consumer.status.tone == Tone::Quiet && !consumer.has_ended;
         let name_w = metrics.measure(Style::Title, &consumer.name);
+        let text_w = name_w + metrics.px + picture.least_width(status);
         let labelled_w = metrics.px * BUTTON_EM;
-        let has_room =
-            name_w + picture.least_width(&consumer.status) + metrics.gap() + labelled_w <= line.w;
-        let w =
-            if is_usual || consumer.has_ended && has_room { labelled_w } else { metrics.control() };
-        let mut rest = line.take_left(line.w + metrics.gap() / 2.0 - w);
-        picture.anchor(Anchor::Control(slot), Rect { w, ..line }.centred(w, metrics.control()));
-        rest.take_right(metrics.gap());
+        let has_label = status.words.is_empty() || text_w + labelled_w <= line.w;
+        let w = if has_label { labelled_w } else { metrics.control() };
+        picture.anchor(Anchor::Control(slot), line.take_right(w));
+        line.take_right(gap);
 
-        // The name, a fault and the count of hidden tasks come first.
+        // The name and the count of hidden tasks come first.
         let side = metrics.control();
-        let needed = name_w + metrics.least_target();
-        if is_usual && !metrics.is_vertical && needed + side <= rest.w {
-            self.open_button(picture, consumer, rest.take_right(side).centred(side, side));
+        let has_room = name_w + metrics.least_target() + side <= line.w;
+        if status.words.is_empty() && !metrics.is_vertical && has_room {
+            self.open_button(picture, consumer, line.take_right(side));
         }
-        rest
+        line
     }
 
     /// Places the button that opens a running consumer, unless a node is open.
@@ -189,36 +224,55 @@ impl Context<'_> {
         }
     }
 
-    pub(crate) fn task(
+    /// Draws a task with its texts beside its slot, or else with as many of them below it as fit.
+    pub(super) fn task(
         &self,
         picture: &mut Picture,
         (id, index): (ClientId, usize),
         task: &Task,
-        rect: Rect,
+        cell: Rect,
     ) {
         let metrics = picture.metrics;
-        self.panel(picture, "card", rect, Some(Subject::Client(id)), task.rank);
-        picture.relate(task.queue().map(Subject::Queue));
-        picture.anchor(Anchor::Task(id, index), rect);
         let (w, h) = metrics.token;
-        let mut rest = rect.inner(metrics.gap(), 0.0);
-        let (sign, title, note, align) = if rect.w + 0.5 >= metrics.task_width() {
-            let sign = rest.take_left(w).centred(w, h);
-            rest.take_left(metrics.gap() + 2.0);
-            let lines = if task.title.is_empty() { 1.0 } else { 2.0 };
-            let mut text = Rect {
-                w: rest.w + metrics.gap() / 2.0,
-                ..rest.centred(rest.w, lines * metrics.line())
-            };
-            (sign, text.take_top((lines - 1.0) * metrics.line()), text, Align::Start)
+        let is_wide = cell.w + 2.0 * metrics.pad() + 0.5 >= metrics.task_width();
+        let mut rest = cell;
+        let slot = if is_wide { rest.take_left(w) } else { rest.take_top(metrics.slot_height()) };
+        let slot = slot.centred(w, h);
+
+        self.panel(
+            picture,
+            "card is-task",
+            cell.grown(TASK_MARGIN),
+            Some(Subject::Client(id)),
+            task.rank,
+        );
+        picture.relate(task.queue().map(Subject::Queue));
+        picture.anchor(
+            Anchor::Task(id, index),
+            if is_wide { cell } else { Rect { y: slot.y, h, ..cell } },
+        );
+        self.sign(picture, id, &task.sign, slot);
+
+        let has_title = !task.title.is_empty();
+        let (mut lines, align) = if is_wide {
+            rest.take_left(metrics.gap());
+            let count = if has_title { 2.0 } else { 1.0 };
+            (Rect { w: rest.w + 4.0, ..rest.centred(rest.w, count * metrics.line()) }, Align::Start)
         } else {
-            let mut all = rest.centred(rect.w - 4.0, h + 2.0 * metrics.line());
-            let (title, note) = (all.take_top(metrics.line()), all.take_bottom(metrics.line()));
-            (all.centred(w, h), title, note, Align::Middle)
+            rest.take_top(metrics.label_height() - metrics.line());
+            (rest.inner(-metrics.gap() / 2.0 + 1.0, 0.0), Align::Middle)
         };
-        self.sign(picture, id, &task.sign, sign);
-        let style = if task.note.tone == Tone::Alert { Style::Alert } else { Style::Strong };
-        picture.text(title, style, align, &Vec::from_iter(task.titles().map(Into::into)));
-        Self::task_note(picture, task, note, align);
+
+        let has_both = lines.h + 0.5 >= 2.0 * metrics.line();
+        let is_title_enough =
+            !task.is_routine() && task.note.tone != Tone::Quiet && task.pause.is_none();
+        if has_title && (has_both || is_title_enough) {
+            let style = if task.note.tone == Tone::Alert { Style::Alert } else { Style::Strong };
+            let titles: Vec<Words> = task.titles().map(Into::into).collect();
+            picture.text(lines.take_top(metrics.line()), style, align, &titles);
+        }
+        if lines.h + 0.5 >= metrics.line() {
+            Self::task_note(picture, task, Rect { h: metrics.line(), ..lines }, align);
+        }
     }
 }

@@ -1,74 +1,80 @@
 //! The tile of a message group in the Processed column.
 
 use crate::diagram::geometry::Rect;
-use crate::diagram::layout::panel::verdict;
-use crate::diagram::layout::strip::Cell;
+use crate::diagram::layout::panel::{verdict, verdict_sign_width};
 use crate::diagram::layout::{
     strip, width, Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style,
 };
-use crate::diagram::scene::{Chip, Earlier, Row, Tone};
+use crate::diagram::scene::{Earlier, Row, Tone};
 use crate::i18n::live::LiveText;
 use crate::state::message::MessageState;
 
 /// Most lines onto which a row wraps.
-const MAX_ROW_LINES: usize = 3;
+pub(super) const MAX_ROW_LINES: usize = 3;
+/// The space between two small tokens, and that for their marks above them.
+const SMALL_GAP: f64 = 8.0;
+/// The height of a line of small tokens on a phone.
+const PHONE_STRIP_H: f64 = 26.0;
 
 impl Metrics {
+    /// Height of a row's tile with some lines of tokens.
+    pub(super) fn row_height(&self, lines: usize) -> f64 {
+        self.strip_height() + (lines - 1) as f64 * (self.token.1 + self.pad())
+    }
+
     /// Height of the earlier outcome below a row.
     pub(crate) fn earlier_height(&self) -> f64 {
-        self.title() + self.small_strip() + self.gap() / 2.0
+        self.title() + self.small_strip()
     }
 
     /// Height of a line of small tokens.
     pub(crate) fn small_strip(&self) -> f64 {
-        self.title() + self.gap()
+        if self.is_vertical {
+            PHONE_STRIP_H
+        } else {
+            self.cached_token().1 + SMALL_GAP
+        }
     }
 }
 
 impl Context<'_> {
-    pub(crate) fn row(&self, picture: &mut Picture, index: usize, row: &Row, mut rect: Rect) {
+    pub(super) fn row(&self, picture: &mut Picture, index: usize, row: &Row, mut rect: Rect) {
         let metrics = picture.metrics;
         self.panel(picture, "card", rect, None, row.rank);
         picture.is_dim &= row.status.tone != Tone::Alert;
         picture.anchor(Anchor::Row(index), rect);
+        picture.anchor(Anchor::Entries(index), metrics.token_band(rect));
         if let Some(earlier) = &row.earlier {
             self.earlier(picture, earlier, row.hue, rect.take_bottom(metrics.earlier_height()));
         }
-        let has_footer = rect.h + 0.5 >= metrics.strip_height() + metrics.line();
-        let content_h = metrics.strip_height() + if has_footer { metrics.line() } else { 0.0 };
-        let spare = ((rect.h - content_h) / 4.0).clamp(0.0, metrics.px);
-        let mut rest = rect.inner(0.0, 2.0 + spare);
-        let mut title = rest.take_top(metrics.title()).inner(metrics.inset(), 0.0);
-        let side = metrics.title() - 4.0;
+
+        let has_verdict_line = self.has_verdict_lines(metrics);
+        let mut title = metrics.title_line(rect);
+        let mut tokens = rect.inner(0.0, metrics.pad()).below(rect.y + metrics.head());
+        if has_verdict_line {
+            let mut line = tokens.take_bottom(metrics.label_height()).inner(metrics.pad(), 0.0);
+            verdict(picture, line.take_bottom(metrics.line()), Align::Start, &row.status);
+        }
+
+        let side = metrics.line();
         let letter_w = side.max(width(&row.series, metrics.px) + 8.0).min(title.w / 2.0);
-        let letter = title.take_left(letter_w).centred(letter_w, side);
-        picture.add(Shape::Letter(row.series.clone(), row.hue), letter);
-        title.take_left(metrics.gap());
-        if has_footer {
+        picture.add(Shape::Letter(row.series.clone(), row.hue), title.take_left(letter_w));
+        title.take_left(8.0);
+        if has_verdict_line {
             picture.label(title, Style::Strong, Align::Start, &row.title);
-            rest.take_bottom(metrics.gap() / 2.0);
-            let line = rest.take_bottom(metrics.line()).inner(metrics.inset(), 0.0);
-            verdict(picture, line, &row.status, rect.h >= 2.0 * metrics.strip_height());
-        } else if matches!(row.status.tone, Tone::Alert | Tone::Waiting) {
-            let reader = Rect { w: title.w * 0.42, ..title };
-            let used = picture.label(reader, Style::Strong, Align::Start, &row.reader);
-            title.take_left(if used > 0.0 { used + metrics.gap() } else { 0.0 });
-            verdict(picture, title, &row.status, false);
         } else {
-            picture.label(title, Style::Strong, Align::Start, &row.title);
+            name_and_verdict(picture, row, title);
         }
-        // Between the lines is room for the ordinals, or for a callout and a badge.
-        let pitch = metrics.token.1 + 2.0 * (metrics.line() + metrics.gap());
-        let lines = (((rest.h - 2.0 * metrics.line()) / pitch) as usize).clamp(1, MAX_ROW_LINES);
-        let cells = strip::window(picture, &row.strip, rest, (lines, pitch));
-        for cell in &cells {
-            if rest.h >= metrics.token.1 + 3.0 * metrics.line() {
-                let line =
-                    Rect { y: cell.rect.bottom() + metrics.gap(), h: metrics.line(), ..cell.rect };
-                picture.label(line, Style::Note, Align::Middle, &self.ordinal(row, cell));
-            }
-        }
+
+        let pitch = metrics.token.1 + metrics.pad();
+        let lines = ((tokens.h + metrics.pad() + 0.5) / pitch) as usize;
+        let cells = strip::window(picture, &row.strip, tokens, (lines.max(1), pitch));
         self.processed_messages(picture, row, &cells);
+    }
+
+    /// Whether the rows have their verdicts on lines of their own, as those side by side on a phone do.
+    pub(super) fn has_verdict_lines(&self, metrics: Metrics) -> bool {
+        metrics.is_vertical && self.scene.rows.len() > 1
     }
 
     /// Counts the rows that have no room. A message group has one for each of its readers.
@@ -77,20 +83,6 @@ impl Context<'_> {
             self.text.more_rows(count)
         } else {
             self.text.more_results(count)
-        }
-    }
-
-    /// Returns a cell's place among the processed messages. A message that was not processed has none.
-    fn ordinal(&self, row: &Row, cell: &Cell<'_>) -> String {
-        match cell.chip.filter(|chip| chip.is_gap()) {
-            Some(chip) if chip.state == MessageState::DeadLetter => self.diagram.dlq().into(),
-            Some(_) => self.text.gap().into(),
-            None => {
-                let index = cell.position.saturating_sub(row.strip.first);
-                let gaps = row.strip.chips.iter().take(index).filter(|chip| chip.is_gap()).count();
-                let number = row.processed_before.map(|before| before + index - gaps + 1);
-                number.map(|number| self.text.ordinal(number)).unwrap_or_default()
-            }
         }
     }
 
@@ -106,24 +98,23 @@ impl Context<'_> {
         (picture.subject, picture.is_dim) = (None, false);
         picture.add(Shape::Panel("card", metrics.px * 0.6), rect);
         picture.anchor(Anchor::Row(index), rect);
-        let mut line =
-            rect.take_top(metrics.small_strip() + metrics.gap()).inner(metrics.pad(), 0.0);
-        let mut strip = line.take_left(line.w * 0.52);
+        let mut line = rect.take_top(metrics.small_strip()).inner(metrics.pad(), 0.0);
+        let mut strip = line.take_left(line.w * 0.55);
         let side = metrics.title();
         let letter = strip.take_left(side).centred(side, side);
         picture.add(Shape::Letter(row.series.clone(), row.hue), letter);
         strip.take_left(metrics.pad());
-        let entry = |chip: &Chip| (chip.name.label.to_string(), chip.is_alert);
-        let entries: Vec<_> = row.strip.chips.iter().map(entry).collect();
+        let entries: Vec<_> =
+            row.strip.chips.iter().map(|chip| (chip.name.label.to_string(), chip.state)).collect();
         for (chip, cell) in
             row.strip.chips.iter().rev().zip(small_tokens(picture, &entries, row.hue, strip))
         {
             picture.anchor(Anchor::Processed(row.group, chip.name.msg), cell);
         }
-        verdict(picture, line.inner(metrics.gap(), 0.0), &row.status, false);
+        verdict(picture, line.inner(4.0, 0.0), Align::Start, &row.status);
         if let Some(earlier) = &row.earlier {
             let mut line = rect.take_top(metrics.small_strip()).inner(metrics.pad(), 0.0);
-            let mut strip = line.take_left(line.w * 0.52);
+            let mut strip = line.take_left(line.w * 0.55);
             strip.take_left(side + metrics.pad());
             self.earlier_entries(picture, earlier, row.hue, strip);
             picture.label(
@@ -145,7 +136,7 @@ impl Context<'_> {
     ) {
         let metrics = picture.metrics;
         picture.add(Shape::Panel("rule", 0.0), Rect { h: 1.0, ..rect });
-        rect = rect.inner(metrics.inset(), 0.0);
+        rect = rect.inner(metrics.pad(), 0.0);
         picture.label(rect.take_top(metrics.title()), Style::Note, Align::Start, &earlier.heading);
         self.earlier_entries(picture, earlier, hue, rect.take_top(metrics.small_strip()));
     }
@@ -159,30 +150,72 @@ impl Context<'_> {
     }
 }
 
+/// Draws the name of a row and its verdict on one line. If they do not both fit, trouble has priority.
+fn name_and_verdict(picture: &mut Picture, row: &Row, mut line: Rect) {
+    let metrics = picture.metrics;
+    let gap = metrics.px / 2.0;
+    let sign_w = verdict_sign_width(metrics) + gap;
+    let mut verdict_w = picture.least_width(&row.status) + sign_w;
+
+    // The letter names the row well enough if that leaves room for all words about harm.
+    if row.status.tone == Tone::Alert && row.reader.is_empty() {
+        let mut widths =
+            row.status.words.iter().map(|words| metrics.measure(Style::Alert, &words.text));
+        verdict_w = widths.find(|w| w + sign_w - gap <= line.w).map_or(verdict_w, |w| w + sign_w);
+    }
+
+    if matches!(row.status.tone, Tone::Alert | Tone::Waiting) {
+        let room = Rect { w: line.w - verdict_w, ..line };
+        let used = match picture.optional_text(
+            room,
+            Style::Strong,
+            Align::Start,
+            &[row.title.as_str().into()],
+        ) {
+            0.0 => picture.label(
+                Rect { w: room.w.max(0.4 * line.w), ..line },
+                Style::Strong,
+                Align::Start,
+                &row.reader,
+            ),
+            used => used,
+        };
+        line.take_left(if used > 0.0 { used + gap } else { 0.0 });
+        return verdict(picture, line, Align::End, &row.status);
+    }
+
+    let used = picture.label(line, Style::Strong, Align::Start, &row.title);
+    line.take_left(used);
+    if verdict_w <= line.w {
+        line.take_left(gap);
+        verdict(picture, line, Align::End, &row.status);
+    }
+}
+
 /// Draws the last entries that fit a line. Returns their places, from the last to the first.
 fn small_tokens(
     picture: &mut Picture,
-    entries: &[(String, bool)],
+    entries: &[(String, MessageState)],
     hue: u8,
     mut line: Rect,
 ) -> Vec<Rect> {
     let metrics = picture.metrics;
-    let widest = entries.iter().map(|(label, _)| width(label, metrics.px)).fold(0.0, f64::max);
-    let (w, gap) = (widest + metrics.px * 0.9, metrics.gap() + 2.0);
-    let count = (((line.w + gap) / (w + gap)) as usize).min(entries.len());
+    let (least_w, h) = metrics.cached_token();
+    let h = h.min(line.h - 2.0);
+    let widths = entries.iter().map(|(label, _)| width(label, metrics.px) + SMALL_GAP);
+    let w = widths.fold(least_w, f64::max);
+
+    let count = (((line.w + SMALL_GAP) / (w + SMALL_GAP)) as usize).min(entries.len());
     if count < entries.len() {
-        let edge = Rect { x: line.x - gap, w: gap, ..line };
-        picture.add(Shape::Sliver(hue), edge.centred(gap / 2.0, metrics.px));
+        let edge = Rect { x: line.x - SMALL_GAP, w: SMALL_GAP, ..line };
+        picture.add(Shape::Sliver(hue), edge.centred(SMALL_GAP / 2.0, metrics.px));
     }
 
     let mut cells = Vec::new();
-    for (label, is_alert) in &entries[entries.len() - count..] {
-        let cell = line.take_left(w).centred(w, metrics.title());
-        line.take_left(gap);
-        if *is_alert {
-            picture.add(Shape::Panel("outline is-alert", cell.h * 0.26 + 2.0), cell.grown(1.5));
-        }
-        picture.add(Shape::SmallToken(label.clone(), hue), cell);
+    for (label, state) in &entries[entries.len() - count..] {
+        let cell = line.take_left(w).centred(w, h);
+        line.take_left(SMALL_GAP);
+        picture.add(Shape::Sample(label.clone(), hue, *state), cell);
         cells.insert(0, cell);
     }
     cells

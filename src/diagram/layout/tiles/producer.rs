@@ -1,63 +1,99 @@
 //! The tile of a producer.
 
 use crate::diagram::geometry::Rect;
-use crate::diagram::layout::{width, Align, Area as _, Context, Glyph, Picture, Shape, Style};
+use crate::diagram::layout::{Align, Area as _, Context, Glyph, Metrics, Picture, Shape, Style};
 use crate::diagram::scene::{Producer, SendLine, SendState, Tone};
+
+const ICON_EM: f64 = 1.6;
+/// A narrower tile does not list its messages.
+const LIST_EM: f64 = 9.0;
+
+impl Metrics {
+    /// Height of a producer's tile with only its name and its status.
+    pub(super) fn least_producer_height(&self) -> f64 {
+        self.title() + self.line() + 2.0 * self.pad()
+    }
+
+    fn icon_height(&self) -> f64 {
+        ICON_EM * self.px + 4.0
+    }
+
+    /// Returns the height of a producer's list in a tile of this width.
+    fn list_height(&self, producer: &Producer, tile_w: f64) -> f64 {
+        if producer.lines.is_empty() || tile_w < LIST_EM * self.px {
+            0.0
+        } else {
+            producer.lines.len() as f64 * self.title() + 2.0 * self.gap()
+        }
+    }
+
+    /// Returns the height of the fullest form of a producer's tile that fits an area.
+    pub(super) fn producer_height(&self, producer: &Producer, room: Rect) -> f64 {
+        let least = self.least_producer_height();
+        let with_icon = least + self.icon_height();
+        let forms = [with_icon + self.list_height(producer, room.w), with_icon];
+        forms.into_iter().find(|h| *h <= room.h + 0.5).unwrap_or(least)
+    }
+}
 
 impl Context<'_> {
     pub(crate) fn producer(&self, picture: &mut Picture, producer: &Producer, rect: Rect) {
         let metrics = picture.metrics;
         self.producer_panel(picture, producer, rect);
-        let mut inner = rect.inner(metrics.pad().min(8.0), metrics.gap());
         let title = self.with_role(metrics, self.text.producer(), &producer.name);
-        if inner.h + 0.5 < metrics.title() + metrics.line() {
-            return Self::title(picture, inner, &title, &producer.status);
+        if rect.h + 0.5 < metrics.least_producer_height() {
+            return Self::title(picture, rect.inner(metrics.pad(), 0.0), &title, &producer.status);
         }
 
-        let list_h = producer.lines.len() as f64 * metrics.title();
-        let has_list =
-            list_h > 0.0 && inner.h >= list_h + 3.0 * metrics.title() && inner.w > metrics.px * 8.0;
-        if has_list && inner.h >= list_h + 6.0 * metrics.title() {
-            inner = inner.inner(0.0, metrics.pad());
+        let mut rest = rect.inner(4.0, metrics.pad());
+        let status = rest.take_bottom(metrics.line());
+        if rest.h + 0.5 >= metrics.title() + metrics.icon_height() {
+            let side = ICON_EM * metrics.px;
+            let icon = rest.take_top(metrics.icon_height()).centred(side, side);
+            picture.add(Shape::Glyph(Glyph::Producer, Tone::Quiet), icon);
         }
-        let icon = metrics.px * 2.0;
-        if has_list || inner.h + 0.5 >= metrics.title() + metrics.line() + icon + metrics.gap() {
-            let band = inner.take_top(icon + metrics.gap());
-            picture.add(Shape::Glyph(Glyph::Producer, Tone::Quiet), band.centred(icon, icon));
-        }
-        let name = inner.take_top(metrics.title()).inner(-metrics.gap() / 2.0, 0.0);
-        let is_large = width(&title, Style::Title.measuring_px(metrics.px)) <= name.w;
+
+        let name = rest.take_top(metrics.title());
+        let is_large = metrics.measure(Style::Title, &title) <= name.w;
         picture.label(
             name,
             if is_large { Style::Title } else { Style::Strong },
             Align::Middle,
             &title,
         );
-        picture.status(inner.take_bottom(metrics.line()), Align::Middle, &producer.status);
-        let pitch = (inner.h / producer.lines.len().max(1) as f64).min(metrics.px * 3.4);
-        let mut list = inner.centred(inner.w - metrics.pad(), pitch * producer.lines.len() as f64);
-        for entry in producer.lines.iter().filter(|_| has_list) {
-            let mut line = list.take_top(pitch);
-            let (text, state) = match entry {
-                SendLine::Thread(name) => {
-                    picture.label(line, Style::Note, Align::Start, name);
-                    continue;
-                }
-                SendLine::Message(text, state) => (text, state),
-            };
-            let mark = line.take_left(metrics.px * 1.6).centred(metrics.px, metrics.px);
-            let (glyph, style) = match state {
-                SendState::Unsent => (None, Style::Note),
-                SendState::Sent => (Some(Shape::Glyph(Glyph::Check, Tone::Quiet)), Style::Strong),
-                SendState::InTransit | SendState::Awaiting => {
-                    (Some(Shape::Glyph(Glyph::Hourglass, Tone::Waiting)), Style::Strong)
-                }
-                SendState::Failed => (Some(Shape::Glyph(Glyph::Alert, Tone::Alert)), Style::Alert),
-            };
-            if let Some(glyph) = glyph {
-                picture.add(glyph, mark);
-            }
-            picture.label(line, style, Align::Start, text);
+        picture.status(status, Align::Middle, &producer.status);
+
+        let list_h = metrics.list_height(producer, rect.w);
+        if list_h > 0.0 && rest.h + 0.5 >= list_h {
+            list(picture, &producer.lines, rest.inner(metrics.pad() - 4.0, metrics.gap()));
         }
+    }
+}
+
+fn list(picture: &mut Picture, entries: &[SendLine], mut area: Rect) {
+    let metrics = picture.metrics;
+    for entry in entries {
+        let mut line = area.take_top(metrics.title());
+        let (text, state) = match entry {
+            SendLine::Thread(name) => {
+                picture.label(line, Style::Note, Align::Start, name);
+                continue;
+            }
+            SendLine::Message(text, state) => (text, state),
+        };
+
+        let mark = Rect { w: metrics.px, ..line.take_left(metrics.px + 8.0) };
+        let (glyph, style) = match state {
+            SendState::Unsent => (None, Style::Note),
+            SendState::Sent => (Some(Shape::Glyph(Glyph::Check, Tone::Quiet)), Style::Strong),
+            SendState::InTransit | SendState::Awaiting => {
+                (Some(Shape::Glyph(Glyph::Hourglass, Tone::Waiting)), Style::Strong)
+            }
+            SendState::Failed => (Some(Shape::Glyph(Glyph::Alert, Tone::Alert)), Style::Alert),
+        };
+        if let Some(glyph) = glyph {
+            picture.add(glyph, mark.centred(metrics.px, metrics.px));
+        }
+        picture.label(line, style, Align::Start, text);
     }
 }

@@ -2,145 +2,152 @@
 
 use lockstep_sim::world::subject::Subject;
 
+use super::plan::Need;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::strip::Cell;
 use crate::diagram::layout::{
-    strip, width, Align, Anchor, Area as _, Context, Item, Metrics, Picture, Shape, Style,
+    offsets, strip, Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Spacing, Style,
 };
-use crate::diagram::scene::{Chip, Lane, Status, Tone};
+use crate::diagram::scene::{Chip, Flag, Lane, Reader, Status, Tone, Words};
 use crate::state::message::MessageState;
 
-/// The width that a name such as "q0" adds to a dense tile.
-const NAME_EM: f64 = 1.8;
 /// The classes of the free slots, which fade so that a queue does not seem to have a capacity.
 const FREE_SLOTS: [&str; 4] =
     ["free-slot", "free-slot is-second", "free-slot is-third", "free-slot is-last"];
+/// The space between tokens and their words, into which the circles of stored messages reach.
+const LABEL_GAP: f64 = 8.0;
+/// The space above a flag, and around its text.
+const FLAG_GAP: f64 = 4.0;
+const FLAG_PADDING: (f64, f64) = (8.0, 4.0);
 
 impl Metrics {
-    /// Height of a queue's panel, without the line below its tokens.
-    pub(crate) fn lane_height(&self, lane: &Lane) -> f64 {
-        if lane.is_used() {
-            self.used_lane_height()
-        } else {
-            self.title() + self.gap()
-        }
+    /// Height of a line of words below tokens, with the space above it.
+    pub(super) fn label_height(&self) -> f64 {
+        self.line() + LABEL_GAP
     }
 
-    pub(super) fn used_lane_height(&self) -> f64 {
-        let title_h = if self.is_dense { 0.0 } else { self.title() + self.gap() };
-        title_h + self.token.1 + 2.0 * self.rail()
-    }
-
-    pub(super) fn lane_name_width(&self) -> f64 {
-        NAME_EM * self.px
+    fn flag_height(&self, lines: f64) -> f64 {
+        lines * self.line() + 2.0 * FLAG_PADDING.1
     }
 }
 
 impl Context<'_> {
-    /// Returns the number of lines that a queue needs below its tokens: one for each of several consumer
-    /// groups, or else one for its labels.
-    pub(super) fn lines_below_tokens(&self, has_labels: bool) -> f64 {
-        match self.scene.lanes.iter().map(|lane| lane.most_readers).max() {
-            Some(readers @ 2..) => readers as f64,
-            _ => f64::from(u8::from(has_labels)),
-        }
+    /// Returns the height of the words below a queue's tokens. Several consumer groups have a line each
+    /// for their offsets.
+    pub(super) fn labels_height(&self, metrics: Metrics) -> f64 {
+        let lines = if self.cue.reserved.offsets { self.scene.extent.readers.max(1) } else { 1 };
+        metrics.label_height() + (lines - 1) as f64 * metrics.line()
     }
 
-    pub(crate) fn lane(&self, picture: &mut Picture, lane: &Lane, rect: Rect) {
-        let titled = Metrics { is_dense: false, ..picture.metrics };
-        let is_slim = !lane.is_used();
-        let has_room = is_slim || rect.h + 0.5 >= titled.lane_height(lane) + titled.line();
-        let metrics = if has_room { titled } else { picture.metrics };
-        let is_dense = metrics.is_dense;
+    /// Returns the height that the queues need below their tokens.
+    pub(super) fn below_tokens(&self, metrics: Metrics, need: Need) -> f64 {
+        let extent = self.scene.extent;
+        let has_offsets = self.cue.reserved.offsets;
+        if need == Need::Least {
+            let has_labels = extent.readers > 1 || has_offsets && metrics.spacing != Spacing::Tight;
+            return if has_labels { self.labels_height(metrics) } else { 0.0 };
+        }
 
-        let is_marked = is_dense && lane.is_stalled;
-        let class = if is_marked { "card is-stalled" } else { "card" };
-        self.panel(picture, class, rect, Some(Subject::Queue(lane.queue)), lane.rank);
-        picture.anchor(Anchor::Lane(lane.queue), rect);
-
-        let free_lines = ((rect.h + 0.5 - metrics.lane_height(lane)) / metrics.line()).floor();
+        let has_flag = has_offsets && self.cue.is_lesson && extent.readers == 1;
         let lines =
-            if is_slim { 0.0 } else { free_lines.clamp(0.0, lane.most_readers.max(1) as f64) };
-        let has_line = lines > 0.0;
-        let content_h = metrics.lane_height(lane) + lines * metrics.line();
-        let spare = (rect.h - content_h).max(0.0) / 3.0;
-        let mut rest = rect.inner(0.0, if is_slim { spare * 1.5 } else { spare });
-        if !is_dense {
-            rest = rest.inner(0.0, metrics.gap() / 2.0);
-            let title = rest.take_top(metrics.title()).inner(metrics.inset(), 0.0);
-            Self::title(picture, title, &lane.title, &self.lane_status(lane));
+            if extent.used_queues == 1 && metrics.spacing == Spacing::Roomy { 2.0 } else { 1.0 };
+        self.labels_height(metrics)
+            + if has_flag { FLAG_GAP + metrics.flag_height(lines) } else { 0.0 }
+    }
+
+    pub(super) fn lane(&self, picture: &mut Picture, lane: &Lane, rect: Rect) {
+        let metrics = picture.metrics;
+        self.panel(picture, "card", rect, Some(Subject::Queue(lane.queue)), lane.rank);
+        picture.anchor(Anchor::Lane(lane.queue), rect);
+        if !lane.is_used() {
+            let line = rect.inner(metrics.pad(), 0.0);
+            return Self::title(picture, line, &lane.title, &self.lane_status(lane));
         }
 
-        let band = rest.take_bottom(lines * metrics.line());
-        let below = Rect { h: band.h.min(metrics.line()), ..band };
-        if is_dense {
-            let room = Rect { x: rest.x + metrics.gap(), w: rest.w / 3.0, ..rest };
-            let used = picture.text(room, Style::Strong, Align::Start, &lane.names);
-            rest.take_left(metrics.lane_name_width().max(used + metrics.gap()));
-        }
+        let tokens = metrics.token_band(rect);
+        let cells = strip::window(picture, &lane.strip, tokens, strip::ONE_LINE);
+        let mut below = rect.grown(-metrics.pad()).below(tokens.bottom());
+        let has_labels = below.h + 0.5 >= metrics.label_height();
+        below.take_top(metrics.label_height() - metrics.line());
 
-        let cells = strip::window(picture, &lane.strip, rest, strip::ONE_LINE);
-        let free = &cells[cells.partition_point(|cell| cell.position < lane.strip.len)..];
-        free_slots(picture, free);
-        if let Some(first) = free.first().filter(|_| is_dense) {
-            let level = if has_line { below } else { first.rect };
-            let line =
-                Rect { x: first.rect.x, w: rect.right() - metrics.inset() - first.rect.x, ..level };
-            picture.optional_text(line, lane.status.tone.into(), Align::End, &lane.status.words);
-        }
+        let flag = lane.flag.as_ref().and_then(|flag| {
+            let room = below.below(below.y + metrics.line() + FLAG_GAP);
+            let pole = offsets::bar(metrics, &cells, Some(flag.offset))?;
+            (room.h + 0.5 >= metrics.flag_height(1.0)).then_some((flag, pole, room))
+        });
+        let status = flag.map_or_else(|| self.lane_status(lane), |(flag, ..)| flag.status.clone());
+        Self::title(picture, metrics.title_line(rect), &lane.title, &status);
 
-        let first_item = picture.items.len();
+        free_slots(picture, &cells[cells.partition_point(|cell| cell.position < lane.strip.len)..]);
         self.stored_messages(picture, lane, &cells);
-        if lane.brokers_view.is_none() {
-            self.hand_on_retries(lane, &mut picture.items[first_item..]);
-        }
-        if lane.readers.len() > 1 {
-            if lines >= lane.readers.len() as f64 {
-                self.reader_lines(picture, lane, &cells, band);
-            }
-            return;
+        if let Some((flag, pole, room)) = flag {
+            draw_flag(picture, flag, pole, room);
         }
 
-        let has_offsets = self.cue.parts.offsets || lane.brokers_view.is_some();
-        for Cell { position, rect, chip } in &cells {
-            let line =
-                Rect { x: rect.x, w: rect.w, ..below }.inner(-metrics.gap() / 2.0 + 1.0, 0.0);
-            let words = match chip {
-                _ if has_offsets && *position < lane.strip.len => {
-                    vec![position.to_string().into()]
-                }
-                Some(Chip { is_offline: true, .. }) => vec![self.diagram.stored().into()],
-                Some(chip) => {
-                    // Neighbouring words must not run together.
-                    let px = Style::Note.measuring_px(metrics.px);
-                    let names = self.state_names(lane, chip);
-                    let fitting =
-                        names.iter().find(|name| width(name, px) + metrics.gap() <= line.w);
-                    Vec::from_iter(fitting.or(names.last()).map(|name| (*name).into()))
-                }
-                None => continue,
-            };
-            // Small tokens have room for an offset, but not for the usual states.
-            let word_w = width(self.stage.in_flight(), Style::Note.measuring_px(metrics.px));
-            if has_line && (has_offsets || word_w <= line.w) {
-                picture.text(line, Style::Note, Align::Middle, &words);
-            }
+        if has_labels && lane.readers.len() > 1 {
+            self.readers(picture, lane, below);
+        } else if has_labels {
+            self.labels(picture, lane, &cells, below.take_top(metrics.line()));
         }
     }
 
-    /// Leaves only the outline of a message that waits for its retry in a consumer.
-    fn hand_on_retries(&self, lane: &Lane, items: &mut [Item]) {
-        let members = self.scene.consumers.iter().filter(|one| Some(one.group) == lane.group);
-        let paused = members.flat_map(|one| &one.tasks).filter(|task| task.pause.is_some());
-        for held in paused.filter_map(|task| task.chip()) {
-            for item in items.iter_mut() {
-                match &mut item.shape {
-                    Shape::Token(chip) if chip.name == held.name => {
-                        chip.state = MessageState::HandedOn
-                    }
-                    _ => {}
+    /// Draws the offset or the state of each message below its token.
+    fn labels(&self, picture: &mut Picture, lane: &Lane, cells: &[Cell<'_>], line: Rect) {
+        let metrics = picture.metrics;
+        let has_offsets = self.cue.parts.offsets || lane.brokers_view.is_some();
+
+        // Neighbouring words must not run together, or touch the pole of a flag.
+        let room = metrics.token.0 + metrics.gap() - 6.0;
+        let has_states = metrics.measure(Style::Note, self.stage.in_flight()) <= room;
+        let longest_offset = self.text.offset(&lane.strip.len.to_string());
+        let names_offsets = metrics.measure(Style::Note, &longest_offset) <= room;
+
+        for Cell { position, rect, chip } in cells {
+            let words: Vec<Words> = match chip {
+                _ if has_offsets && *position < lane.strip.len => {
+                    let offset = position.to_string();
+                    vec![if names_offsets { self.text.offset(&offset) } else { offset }.into()]
                 }
-            }
+                Some(chip) if has_states => self.state_words(lane, chip).map(Words::from).into(),
+                _ => continue,
+            };
+            let cell = Rect { y: line.y, h: line.h, ..*rect }.centred(room, line.h);
+            picture.text(cell, Style::Note, Align::Middle, &words);
+        }
+    }
+
+    /// Names the consumer groups in the order of their circles on the tokens. The circle of a group is
+    /// ticked if that has committed all of them.
+    fn readers(&self, picture: &mut Picture, lane: &Lane, mut area: Rect) {
+        let metrics = picture.metrics;
+        let count = lane.readers.len();
+        let sign_w = metrics.px + 4.0;
+        let entry_w = |reader: &Reader| {
+            let widths = reader.label.iter().map(|words| metrics.measure(Style::Note, &words.text));
+            sign_w + widths.fold(0.0, f64::max) + metrics.pad()
+        };
+
+        let has_lines = area.h + 0.5 >= count as f64 * metrics.line() && self.cue.parts.offsets;
+        let mut line = Rect { h: metrics.line(), ..area };
+        let wanted_w: f64 = lane.readers.iter().map(entry_w).sum();
+        let heading = self.diagram.committed_by();
+        if !has_lines && metrics.measure(Style::Note, heading) + wanted_w <= line.w {
+            picture.lead(&mut line, Style::Note, heading);
+        }
+
+        let scale = ((line.w + metrics.pad()) / wanted_w).min(1.0);
+        for reader in &lane.readers {
+            let mut cell = if has_lines {
+                area.take_top(metrics.line())
+            } else {
+                let cell = line.take_left(scale * entry_w(reader));
+                Rect { w: cell.w - metrics.pad() + 1.0, ..cell }
+            };
+
+            let is_ticked = reader.committed.is_some_and(|offset| offset >= lane.strip.len.max(1));
+            let sign = Rect { w: metrics.px, ..cell.take_left(sign_w) };
+            picture.add(Shape::Tick(is_ticked), sign.centred(metrics.px, metrics.px));
+            picture.text(cell, Style::Note, Align::Start, &reader.label);
         }
     }
 
@@ -166,17 +173,20 @@ impl Context<'_> {
         status
     }
 
-    /// Returns the names of a stored message's state, longest first.
-    fn state_names(&self, lane: &Lane, chip: &Chip) -> Vec<&'static str> {
-        match chip.state {
+    /// Returns the word for a stored message's state, and its abbreviation.
+    fn state_words(&self, lane: &Lane, chip: &Chip) -> [&'static str; 2] {
+        let word = match chip.drawn_state() {
             // Until the broker revives the message, the projection extends its time by 1 ms.
             MessageState::Invisible { until_ms, .. } if until_ms <= self.scene.now_ms + 1 => {
-                vec![self.text.lock_expired()]
+                self.text.lock_expired()
             }
-            MessageState::Ready if self.was_processed(lane, chip) => vec![self.diagram.to_repeat()],
-            MessageState::Ready if lane.is_held_back => vec![self.text.queued()],
-            state => self.diagram.state(state),
-        }
+            MessageState::Ready | MessageState::Cached if self.was_processed(lane, chip) => {
+                self.diagram.to_repeat()
+            }
+            MessageState::Ready if lane.is_held_back => self.text.queued(),
+            state => return state.words(self.text.0),
+        };
+        [word; 2]
     }
 
     /// Whether the Processed column has a message that its queue will deliver.
@@ -184,6 +194,31 @@ impl Context<'_> {
         let rows = self.scene.rows.iter().filter(|row| Some(row.group) == lane.group);
         let mut processed = rows.flat_map(|row| &row.strip.chips).filter(|other| !other.is_gap());
         lane.has_offset && processed.any(|other| other.name.msg == chip.name.msg)
+    }
+}
+
+/// Draws a flag at the top of `room`, on the side of its pole that has more space.
+fn draw_flag(picture: &mut Picture, flag: &Flag, pole: Rect, room: Rect) {
+    let metrics = picture.metrics;
+    let x = pole.centre().0;
+    let padded =
+        |style, words: &Words| metrics.measure(style, &words.text) + 2.0 * FLAG_PADDING.0 + 1.0;
+
+    let has_note = room.h + 0.5 >= metrics.flag_height(2.0);
+    let note_w = if has_note { padded(Style::Note, &flag.note) } else { 0.0 };
+    let wanted_w = padded(Style::Strong, &flag.names[0]).max(note_w);
+    let points_right = wanted_w <= room.right() - x || x <= room.centre().0;
+
+    let w = wanted_w.min(if points_right { room.right() - x } else { x - room.x });
+    let h = metrics.flag_height(if has_note { 2.0 } else { 1.0 });
+    let cloth = Rect { x: if points_right { x } else { x - w }, y: room.y, w, h };
+    picture.add(Shape::Panel("flag", 3.0), cloth);
+    picture.add(Shape::Panel("flagpole", 0.0), Rect { h: cloth.bottom() - pole.y, ..pole });
+
+    let mut lines = cloth.inner(FLAG_PADDING.0, FLAG_PADDING.1);
+    picture.text(lines.take_top(metrics.line()), Style::Strong, Align::Start, &flag.names);
+    if has_note {
+        picture.optional_text(lines, Style::Note, Align::Start, std::slice::from_ref(&flag.note));
     }
 }
 

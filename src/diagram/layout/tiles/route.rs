@@ -26,7 +26,7 @@ impl Context<'_> {
         }
         picture.add(Shape::Panel("card", metrics.px * 0.6), rect);
         let side = metrics.title();
-        let letter = rect.take_left(side + metrics.pad()).centred(side, side);
+        let letter = rect.take_left(side + 8.0).centred(side, side);
         picture.add(Shape::Letter(route.series.clone(), route.hue), letter);
 
         let hash = self.hash(route).filter(|_| rect.h >= 3.0 * metrics.line());

@@ -13,12 +13,12 @@ impl Metrics {
 }
 
 impl Context<'_> {
-    pub(crate) fn shelf(&self, picture: &mut Picture, shelf: &Shelf, rect: Rect) {
+    pub(super) fn shelf(&self, picture: &mut Picture, shelf: &Shelf, rect: Rect) {
         let metrics = picture.metrics;
-        self.shelf_panel(picture, shelf, "card", rect);
-        let mut rest = rect.inner(0.0, 2.0);
-        let title = rest.take_top(metrics.title()).inner(metrics.inset(), 0.0);
-        rest.take_bottom(metrics.gap() / 2.0);
+        self.shelf_panel(picture, shelf, rect);
+        let title = metrics.title_line(rect);
+        let mut rest = metrics.token_band(rect);
+
         // The title has priority over any status but a slave's.
         let fits = |text: &str, status: &Status| {
             let status_w = picture.least_width(status) + metrics.px * 0.6;
@@ -26,18 +26,31 @@ impl Context<'_> {
         };
         let is_slave = matches!(shelf.kind, ShelfKind::Slave(_));
         let is_crowded = !is_slave && !fits(&shelf.titles[0], &shelf.status);
+
+        // A status that would be abbreviated moves to the places that stay free.
+        let whole =
+            Status { words: shelf.status.words.iter().take(1).cloned().collect(), ..shelf.status };
+        let mut free = rest.inner(metrics.pad(), 0.0);
+        free.take_left(metrics.strip_width(shelf.strip.final_len.max(1)));
+        let is_moved = shelf.wait.is_none()
+            && !fits(&shelf.titles[0], &whole)
+            && picture.least_width(&whole) <= free.w;
+
         // A countdown takes the room of further tokens, so the title counts them.
         let count = (shelf.strip.len > 1).then(|| self.text.messages(shelf.strip.len));
         let count = Status::new(Tone::Quiet, count);
         let status = match shelf.wait {
             Some(_) if fits(&shelf.titles[0], &count) => &count,
-            None if !is_crowded => &shelf.status,
+            None if !is_crowded && !is_moved => &shelf.status,
             _ => &self.no_status,
         };
         let text = shelf.titles.iter().find(|text| fits(text, status)).or(shelf.titles.last());
         Self::title(picture, title, text.map_or("", String::as_str), status);
         if shelf.wait.is_some() {
             rest = self.countdown(picture, shelf, rest);
+        }
+        if is_moved {
+            picture.status(free, Align::End, &whole);
         }
         self.shelved_messages(picture, shelf, rest);
     }

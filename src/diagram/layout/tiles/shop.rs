@@ -1,13 +1,13 @@
-//! The playground's only producer, with its send buttons and their routing cells.
+//! The playground's producers, with their send buttons and their routing cells.
 
 use lockstep_scenario::PlaygroundControl;
-use lockstep_sim::world::subject::Subject;
 
+use super::hosts::PROXY_GAP;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{
     Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Slot, Style,
 };
-use crate::diagram::scene::{Host, RoutingCell, RoutingStep, Tone, Words};
+use crate::diagram::scene::{Host, Producer, RoutingCell, RoutingStep, Tone, Words};
 use crate::i18n::live::LiveText;
 
 /// In a narrower diagram, a routing cell is one line below its button.
@@ -15,8 +15,10 @@ const WIDE_DIAGRAM_EM: f64 = 80.0;
 /// The width of the tile without cells, and those of its two columns with them.
 const NARROW_EM: f64 = 11.0;
 const BUTTONS_EM: f64 = 9.1;
-const CELLS_EM: f64 = 10.3;
+const CELLS_EM: f64 = 9.8;
 
+/// The space inside a card, and between its buttons.
+const PADDING: f64 = 8.0;
 const MAX_PITCH_EM: f64 = 6.0;
 /// A button needs this height for its two lines.
 const LEAST_BUTTON_EM: f64 = 2.5;
@@ -40,75 +42,139 @@ impl Context<'_> {
 
     /// Returns the proxy if it holds the routing cells, because it selects the queues.
     pub(super) fn routing_proxy(&self, metrics: Metrics) -> Option<&Host> {
-        let has_proxy = self.scene.producers.first()?.proxy.is_some();
+        let producers = &self.scene.producers;
+        let has_proxy = !producers.is_empty() && producers.iter().all(|one| one.proxy.is_some());
         self.scene.proxies.first().filter(|_| has_proxy && self.cells_width(metrics) > 0.0)
     }
 
-    pub(super) fn shop(&self, picture: &mut Picture, whole: Rect) {
-        let metrics = picture.metrics;
-        let gap = metrics.gap();
-        let Some(producer) = self.scene.producers.first() else { return };
+    /// Returns the height of the controls below the send buttons. In a wide card, two of them share a line.
+    fn shop_controls_height(&self, metrics: Metrics) -> f64 {
+        let is_wide = self.cells_width(metrics) > 0.0 && self.routing_proxy(metrics).is_none();
+        let has_both =
+            self.allows(PlaygroundControl::NewOrder) && self.allows(PlaygroundControl::Delay);
+        self.sending_height(metrics) - if is_wide && has_both { metrics.control() } else { 0.0 }
+    }
 
-        let mut buttons = whole;
-        let cells = buttons.take_right(self.cells_width(metrics));
-        let mut card = whole;
+    /// Returns the height of everything but the send buttons.
+    fn shop_frame_height(&self, metrics: Metrics) -> f64 {
+        let cards = self.scene.producers.len() as f64;
+        cards * (metrics.title() + 2.0 * PADDING) - PADDING / 2.0
+            + self.shop_controls_height(metrics)
+    }
+
+    /// Returns the height that several producers need. A single one makes do with any.
+    pub(super) fn least_shop_height(&self, metrics: Metrics) -> f64 {
+        let buttons_h =
+            self.scene.routing_cells.len() as f64 * (LEAST_BUTTON_EM * metrics.px + PADDING);
+        if self.scene.producers.len() > 1 {
+            self.shop_frame_height(metrics) + buttons_h
+        } else {
+            0.0
+        }
+    }
+
+    /// Stacks the producers. The last one also has the controls that they share.
+    pub(super) fn shop(&self, picture: &mut Picture, column: Rect) {
+        let metrics = picture.metrics;
+        let all = &self.scene.producers;
+        let buttons = self.scene.routing_cells.len() as f64;
+
+        let mut room = column.h - self.shop_frame_height(metrics);
+        let has_hint = all.len() == 1 && buttons > 0.0 && room >= HINT_FROM_EM * metrics.px;
+        let has_note = |producer: &Producer| has_hint || producer.status.tone == Tone::Alert;
+        let notes_h = all.iter().filter(|one| has_note(one)).count() as f64 * metrics.line();
+        room -= notes_h;
+        let pitch = (room / buttons.max(1.0)).min(MAX_PITCH_EM * metrics.px).floor();
+
+        let mut cards =
+            Rect { h: self.shop_frame_height(metrics) + notes_h + buttons * pitch, ..column };
         if let Some(proxy) = self.routing_proxy(metrics) {
-            self.proxy_tile(picture, proxy, cells);
-            card.w = buttons.w - super::PROXY_GAP;
+            self.proxy_tile(picture, proxy, cards.take_right(self.cells_width(metrics)));
+            cards.take_right(PROXY_GAP);
         }
 
-        self.panel(picture, "card", card, Some(Subject::Producer(producer.id)), producer.rank);
-        picture.anchor(Anchor::Producer(producer.id), card);
-        let mut rest = card.inner(gap, gap);
-        let mut title = rest.take_top(metrics.title());
+        for (index, producer) in all.iter().enumerate() {
+            let own =
+                self.scene.routing_cells.iter().filter(|cell| cell.sender == Some(producer.id));
+            let note_h = if has_note(producer) { metrics.line() } else { 0.0 };
+            let h = metrics.title() + PADDING + note_h + own.clone().count() as f64 * pitch;
+
+            let is_last = index + 1 == all.len();
+            let card = cards.take_top(if is_last { cards.h } else { h });
+            cards.take_top(PADDING);
+            let mut rest = self.shop_card(picture, producer, card, note_h);
+            for cell in own {
+                self.send_button(
+                    picture,
+                    producer,
+                    cell,
+                    Rect { w: column.w, ..rest.take_top(pitch) },
+                );
+            }
+
+            let controls_h = self.shop_controls_height(metrics);
+            if is_last && controls_h > 0.0 {
+                let controls = rest.grown(-PADDING).take_bottom(controls_h);
+                picture.anchor(Anchor::Control(Slot::Sending), controls);
+            }
+        }
+    }
+
+    /// Draws a producer's panel and name, and a line of `note_h` below that. Returns the rest.
+    fn shop_card(
+        &self,
+        picture: &mut Picture,
+        producer: &Producer,
+        mut card: Rect,
+        note_h: f64,
+    ) -> Rect {
+        let metrics = picture.metrics;
+        self.producer_panel(picture, producer, card);
+        card.take_top(PADDING / 2.0);
+
+        let mut title = card.take_top(metrics.title()).inner(PADDING, 0.0);
         let sign = title.take_left(metrics.title()).centred(metrics.px * 1.2, metrics.px * 1.2);
         picture.add(Shape::Glyph(Glyph::Producer, Tone::Quiet), sign);
         picture.label(title, Style::Title, Align::Start, &producer.name);
 
-        // In a wide card, New order and the delay share a line.
-        let mut sending_h = self.sending_height(metrics);
-        let has_both =
-            self.allows(PlaygroundControl::NewOrder) && self.allows(PlaygroundControl::Delay);
-        if has_both && card.w > buttons.w {
-            sending_h -= metrics.control();
-        }
-        if sending_h > 0.0 {
-            picture.anchor(Anchor::Control(Slot::Sending), rest.take_bottom(sending_h));
-        }
-
-        let all = &self.scene.routing_cells;
+        let note = card.take_top(note_h).inner(PADDING, 0.0);
         if producer.status.tone == Tone::Alert {
-            picture.status(rest.take_top(metrics.line()), Align::Start, &producer.status);
-        } else if rest.h >= HINT_FROM_EM * metrics.px && !all.is_empty() {
-            let hint = LiveText(self.text.0).click_to_send();
-            picture.label(rest.take_top(metrics.line()), Style::Note, Align::Start, hint);
+            picture.status(note, Align::Start, &producer.status);
+        } else if note_h > 0.0 {
+            picture.label(note, Style::Note, Align::Start, LiveText(self.text.0).click_to_send());
         }
+        card
+    }
 
-        let pitch = (rest.h / all.len().max(1) as f64).min(MAX_PITCH_EM * metrics.px);
-        for cell in all {
-            let mut button = rest.take_top(pitch).inner(0.0, gap / 2.0);
-            if cells.w > 0.0 {
-                button.w = buttons.w - 2.0 * gap;
-                routing_cell(
-                    picture,
-                    cell,
-                    Rect { x: cells.x, w: cells.w, ..button }.inner(gap / 2.0, 0.0),
-                );
-            } else if button.h - metrics.line() >= LEAST_BUTTON_EM * metrics.px {
-                summary(picture, cell, button.take_bottom(metrics.line()));
-            }
-            picture.anchor(Anchor::Control(Slot::Order(cell.series.clone(), producer.id)), button);
+    /// Places a send button in a band, with its routing beside or below it.
+    fn send_button(
+        &self,
+        picture: &mut Picture,
+        producer: &Producer,
+        cell: &RoutingCell,
+        band: Rect,
+    ) {
+        let metrics = picture.metrics;
+        let mut button = band.inner(0.0, PADDING / 2.0);
+        let routing = button.take_right(self.cells_width(metrics));
+        button = button.inner(PADDING, 0.0);
+
+        if routing.w > 0.0 {
+            routing_cell(picture, cell, routing.inner(PADDING / 2.0, 0.0));
+        } else if button.h - metrics.line() >= LEAST_BUTTON_EM * metrics.px {
+            summary(picture, cell, button.take_bottom(metrics.line()));
         }
+        picture.anchor(Anchor::Control(Slot::Order(cell.series.clone(), producer.id)), button);
     }
 
     /// Draws the proxy behind the routing cells, with its button level with the producer's controls.
     fn proxy_tile(&self, picture: &mut Picture, proxy: &Host, mut rect: Rect) {
         let metrics = picture.metrics;
         self.host_panel(picture, proxy, rect);
-        self.host_line(picture, proxy, rect.take_top(metrics.title() + 2.0 * metrics.gap()));
+        self.host_line(picture, proxy, rect.take_top(metrics.title() + PADDING));
 
         if self.has_host_buttons(metrics) {
-            let button = rect.grown(-metrics.gap()).take_bottom(metrics.control());
+            let button = rect.grown(-PADDING).take_bottom(metrics.control());
             picture.anchor(Anchor::Control(Slot::of_host(proxy)), button);
         }
     }
@@ -117,12 +183,12 @@ impl Context<'_> {
 fn routing_cell(picture: &mut Picture, cell: &RoutingCell, rect: Rect) {
     let metrics = picture.metrics;
     picture.start_decoration();
-    picture.add(Shape::Panel("routing-cell", metrics.gap()), rect);
+    picture.add(Shape::Panel("routing-cell", PADDING), rect);
     picture.anchor(Anchor::RoutingCell(cell.series.clone()), rect);
 
     let lines = ((rect.h / metrics.line()) as usize).clamp(1, CELL_LINES);
     let steps = &cell.steps[cell.steps.len().saturating_sub(lines)..];
-    let mut rest = rect.centred(rect.w - metrics.pad(), lines as f64 * metrics.line());
+    let mut rest = rect.centred(rect.w - PADDING, lines as f64 * metrics.line());
     for (index, RoutingStep { name, value }) in steps.iter().enumerate() {
         let is_result = index + 1 == steps.len() && !cell.summaries.is_empty();
         let style = if is_result { Style::Strong } else { Style::Note };

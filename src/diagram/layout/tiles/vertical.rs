@@ -3,11 +3,12 @@
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 
-use super::{hosts, hosts_height};
+use super::hosts;
+use super::plan::Need;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::boxes::{strongest, Area as _};
 use crate::diagram::layout::picture::{Align, Anchor, Picture, Shape, Style};
-use crate::diagram::layout::{ruler, Context};
+use crate::diagram::layout::{ruler, Context, Metrics};
 use crate::diagram::scene::{
     Consumer, Lane, Rank, Row, Scene, Shelf, ShelfKind, Words, IN_USE, TROUBLED,
 };
@@ -17,6 +18,8 @@ const COLUMNS: usize = 2;
 /// The number of rows of the Processed column in the playground.
 const PLAYGROUND_ROWS: usize = 3;
 const MARGIN: f64 = 8.0;
+/// The space between the broker's frame and its tiles.
+const FRAME: f64 = 4.0;
 /// Heights of the bands for the producers, for routes, for locks and for bare wires.
 const PRODUCER_H: f64 = 32.0;
 const ROUTING_H: f64 = 40.0;
@@ -26,6 +29,8 @@ const WIRE_H: f64 = 18.0;
 const CROSSING_H: f64 = 12.0;
 /// Width of a route with its key.
 const KEY_EM: f64 = 11.0;
+/// The least width of a task whose texts are below its slot.
+const TASK_EM: f64 = 6.0;
 
 /// Whether every node of the run has a column.
 pub(super) fn fits(context: &Context<'_>) -> bool {
@@ -38,7 +43,8 @@ pub(super) fn fits(context: &Context<'_>) -> bool {
     }
 
     let queues = extent.used_queues + extent.empty_queues;
-    context.cue.playground.is_some() && shelves == 0 && queues.max(extent.consumers) <= COLUMNS
+    let is_plain = context.cue.playground.is_some() && shelves == 0 && extent.producers <= 1;
+    is_plain && queues.max(extent.consumers) <= COLUMNS
 }
 
 /// Places everything. If the bands need more height than the area has, the picture grows.
@@ -57,14 +63,10 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     };
     let shows_shelves = shelves.iter().any(is_wanted);
     // The arrows from the routes end above the name of a host.
-    let arrows_h = when(hosts_height(context, metrics) > 0.0, WIRE_H);
+    let arrows_h = when(hosts::height(context, metrics) > 0.0, WIRE_H);
     let routing_h = if scene.routes.is_empty() { WIRE_H } else { ROUTING_H + arrows_h };
-    let shelf_h = when(!shelves.is_empty(), metrics.strip_height() + 3.0 * gap);
-    let lane_h = metrics.title()
-        + gap
-        + metrics.token.1
-        + 2.0 * metrics.rail()
-        + when(cue.reserved.offsets, context.lines_below_tokens(true) * line);
+    let shelf_h = when(!shelves.is_empty(), metrics.strip_height() + 2.0 * FRAME);
+    let least_below = context.below_tokens(metrics, Need::Least);
     let has_groups = scene.lanes.iter().any(|lane| lane.most_readers > 1);
     let lock_h = if cue.reserved.locks && scene.can_lock {
         LOCK_H + when(has_groups, CROSSING_H)
@@ -72,19 +74,17 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
         WIRE_H
     };
     let shown_consumers = shown_consumers(context, COLUMNS + 1);
-    let has_one_task = scene.consumers.iter().all(|c| c.final_tasks == 1)
-        && fits_beside(picture, shown_consumers.len());
-    let task_h =
-        if has_one_task { metrics.task_height() } else { metrics.token.1 + 2.0 * line + gap };
-    let progress =
-        scene.consumers.iter().map(|consumer| context.progress_height(metrics, consumer));
-    let consumer_h = metrics.title() + 2.0 * gap + task_h + progress.fold(0.0, f64::max);
-    let row_h = metrics.strip_height() + line;
-    let broker_h = hosts_height(context, metrics)
+    let has_one_task = scene.consumers.iter().all(|c| c.final_tasks <= 1);
+    let task_h = task_height(metrics, has_one_task && fits_beside(picture, shown_consumers.len()));
+    let consumer_h = consumer_height(context, metrics, task_h);
+    let verdict_h = when(context.has_verdict_lines(metrics), metrics.label_height());
+    let row_h = metrics.strip_height() + verdict_h;
+    let broker_h = hosts::height(context, metrics)
         + when(!are_shelves_last, shelf_h)
         + line
-        + lane_h
-        + 2.0 * gap;
+        + metrics.strip_height()
+        + least_below
+        + gap;
     let least = 2.0 * MARGIN
         + PRODUCER_H
         + routing_h
@@ -95,31 +95,39 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
         + line
         + row_h
         + when(are_shelves_last, shelf_h);
-    // Messages in transit and the table of delay levels get their room only if it is free.
+    // Messages in transit get their room only if it is free, and the delay levels if a part of it is.
     let wanted = when(scene.shows_transit, metrics.token.1 + 2.0 * gap - routing_h);
     let transit_h = wanted.min(metrics.height - least).max(0.0);
     let wanted = line + ruler::height(metrics, &scene.ruler, metrics.width - 2.0 * (MARGIN + gap));
     let has_ruler = scene.delaying_producer.is_some() && !scene.ruler.is_empty();
     let free = metrics.height - least - transit_h;
-    let ruler_h = when(has_ruler && free >= 3.0 * line + gap, wanted.min(free));
+    let ruler_h = when(has_ruler && free >= 3.0 * line + gap, wanted);
     let least = least + transit_h + ruler_h;
     let has_row_per_group = scene.rows.len() == shown_consumers.len() && scene.group_name.is_none();
     let per_line = if has_row_per_group { scene.rows.len().max(COLUMNS) } else { COLUMNS };
     let has_two_lines = scene.rows.len() > per_line && least + row_h + gap <= metrics.height;
-    let needed = least + when(has_two_lines, row_h + gap);
-    let extra = ((metrics.height - needed) / 6.0).clamp(0.0, 26.0);
+    let least = least + when(has_two_lines, row_h + gap);
+
+    // So do the flag of an offset and the words below the tokens.
+    let wanted = [context.below_tokens(metrics, Need::Whole), context.labels_height(metrics)];
+    let mut more = wanted.into_iter().map(|h| h - least_below);
+    let below_h = more.find(|h| least + h <= metrics.height).unwrap_or(0.0);
+    let needed = least + below_h;
+    let extra = ((metrics.height - needed) / 6.0).clamp(0.0, 24.0);
     picture.metrics.height = metrics.height.max(needed);
     let mut area = Rect { x: MARGIN, y: MARGIN, w: metrics.width - 2.0 * MARGIN, h: needed };
 
-    let band = area.take_top(PRODUCER_H + extra / 2.0);
+    let band = area.take_top(PRODUCER_H);
     for (index, rect) in cells(scene.producers.iter().map(|p| p.rank), band, gap) {
         context.producer(picture, &scene.producers[index], rect);
     }
     let routing = area.take_top(routing_h + transit_h + extra);
     picture.anchor(Anchor::Transit, routing);
-    let mut broker = area.take_top(broker_h + ruler_h + extra / 2.0);
+    let mut broker = area.take_top(broker_h + ruler_h + below_h);
     let entrance = broker;
-    broker = hosts(context, picture, broker).inner(gap, gap);
+    hosts::draw(context, picture, broker, 0.0);
+    broker.take_top(hosts::height(context, metrics));
+    broker = broker.inner(FRAME, gap / 2.0);
     let mut table = broker.take_top(ruler_h);
     if ruler_h > 0.0 && cue.parts.delay_levels {
         let title = table.take_top(line).inner(gap, 0.0);
@@ -134,12 +142,12 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let note = broker.take_top(line);
     let locks = area.take_top(lock_h + extra);
     lanes(context, picture, [note, broker, locks]);
-    if hosts_height(context, metrics) > 0.0 {
+    if hosts::height(context, metrics) > 0.0 {
         picture.anchor(Anchor::Entrance, entrance);
     }
     routes(context, picture, routing);
-    consumers(context, picture, &shown_consumers, area.take_top(consumer_h + extra / 2.0), task_h);
-    let below = area.take_top(WIRE_H + extra / 2.0);
+    consumers(context, picture, &shown_consumers, area.take_top(consumer_h), task_h);
+    let below = area.take_top(WIRE_H + extra);
     picture.anchor(Anchor::Note, below);
     let heading = area.take_top(line);
     let count = if has_two_lines { 2 * per_line } else { per_line };
@@ -158,7 +166,7 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let title = [ProcessedText(context.text.0).title().into()];
     band_heading(picture, heading, &title, hidden, shown.len());
     for indices in shown.chunks(per_line) {
-        let rects = area.take_top(row_h + extra / 2.0).columns(shown.len().min(per_line), gap);
+        let rects = area.take_top(row_h).columns(shown.len().min(per_line), gap);
         area.take_top(gap);
         for (index, rect) in indices.iter().zip(rects) {
             context.row(picture, *index, &scene.rows[*index], rect);
@@ -166,10 +174,10 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     }
 
     if are_shelves_last && shows_shelves {
-        let zone = area.take_top(shelf_h - gap);
+        let zone = area.take_top(shelf_h);
         picture.start_decoration();
         picture.add(Shape::Panel("zone", metrics.px), zone);
-        shelf_band(context, picture, &shelves, zone.inner(gap, gap));
+        shelf_band(context, picture, &shelves, zone.grown(-FRAME));
     }
 }
 
@@ -205,41 +213,32 @@ pub(crate) fn count_hidden_consumers(context: &Context<'_>, picture: &mut Pictur
 /// Places the playground's diagram. Its send buttons are below it, and its rows are compact.
 pub(crate) fn place_playground(context: &Context<'_>, picture: &mut Picture) {
     let (scene, metrics) = (context.scene, picture.metrics);
-    let (gap, line) = (metrics.gap(), metrics.line());
+    let gap = metrics.gap();
     let whole = Rect { x: 0.0, y: 0.0, w: metrics.width, h: metrics.height };
     let mut area = whole.inner(MARGIN, 2.0);
     context.steppers(picture, &mut area);
-    area.take_top(gap);
+    area.take_top(FRAME);
 
-    let routing_h = metrics.letter() + 3.0 * gap;
-    let lane_h = metrics.title() + gap + metrics.token.1 + 2.0 * metrics.rail();
-    let zone = area.take_top(hosts_height(context, metrics) + routing_h + lane_h + gap);
-    let mut zone = hosts(context, picture, zone).inner(gap, 0.0);
+    let routing_h = metrics.letter() + 2.0 * gap;
+    let lane_h = metrics.strip_height();
+    let mut zone = area.take_top(hosts::height(context, metrics) + routing_h + lane_h + FRAME);
+    hosts::draw(context, picture, zone, 0.0);
+    zone.take_top(hosts::height(context, metrics));
+    zone = zone.inner(FRAME, 0.0);
     let routing = zone.take_top(routing_h);
     picture.anchor(Anchor::Transit, routing);
     let band = zone.take_top(lane_h);
-    let locks = area.take_top(LOCK_H + 2.0 * gap);
+    let locks = area.take_top(LOCK_H + gap);
     lanes(context, picture, [Rect { w: 0.0, ..band }, band, locks]);
     routes(context, picture, Rect { h: metrics.letter(), ..routing });
 
     let shown_consumers = shown_consumers(context, COLUMNS);
-    let task_h = if fits_beside(picture, shown_consumers.len()) {
-        metrics.task_height()
-    } else {
-        metrics.token.1 + 2.0 * line + gap
-    };
-    consumers(
-        context,
-        picture,
-        &shown_consumers,
-        area.take_top(context.consumer_title_height(metrics) + 2.0 * gap + task_h),
-        task_h,
-    );
+    let task_h = task_height(metrics, fits_beside(picture, shown_consumers.len()));
+    let band = area.take_top(consumer_height(context, metrics, task_h));
+    consumers(context, picture, &shown_consumers, band, task_h);
 
-    area.take_top(gap);
     let heading = context.processed_heading(picture, &mut area);
-    let height =
-        |row: &Row| metrics.small_strip() * if row.earlier.is_some() { 2.0 } else { 1.0 } + gap;
+    let height = |row: &Row| metrics.small_strip() * if row.earlier.is_some() { 2.0 } else { 1.0 };
     let shown = strongest(scene.rows.iter().map(|row| row.rank), PLAYGROUND_ROWS);
     for index in &shown {
         context.compact_row(
@@ -248,7 +247,7 @@ pub(crate) fn place_playground(context: &Context<'_>, picture: &mut Picture) {
             &scene.rows[*index],
             area.take_top(height(&scene.rows[*index])),
         );
-        area.take_top(2.0);
+        area.take_top(1.0);
     }
     let hidden = scene.rows.len() - shown.len();
     picture.count(heading, hidden, context.more_rows(hidden));
@@ -265,7 +264,25 @@ pub(crate) fn place_playground(context: &Context<'_>, picture: &mut Picture) {
 fn fits_beside(picture: &Picture, columns: usize) -> bool {
     let (metrics, count) = (picture.metrics, columns.max(1));
     let card_w = (metrics.width - 2.0 * MARGIN + metrics.gap()) / count as f64 - metrics.gap();
-    card_w - 2.0 * metrics.gap() >= metrics.task_width()
+    card_w >= metrics.task_width()
+}
+
+/// Returns the height of a task whose texts are beside or below its slot.
+fn task_height(metrics: Metrics, is_wide: bool) -> f64 {
+    metrics.slot_height() + if is_wide { 0.0 } else { metrics.label_height() + metrics.line() }
+}
+
+/// Whether the consumers have a row for their caches. The playground needs that height for its controls.
+fn has_cache_rows(context: &Context<'_>) -> bool {
+    context.cue.playground.is_none() && context.scene.consumers.iter().any(|one| one.has_cache_row)
+}
+
+fn consumer_height(context: &Context<'_>, metrics: Metrics, task_h: f64) -> f64 {
+    let has_offset = |one: &Consumer| one.has_offset_line || one.local_offset.is_some();
+    let cache_h = if has_cache_rows(context) { metrics.cache_height() } else { 0.0 };
+    let offset_h =
+        if context.scene.consumers.iter().any(has_offset) { metrics.label_height() } else { 0.0 };
+    context.consumer_head(metrics) + task_h + cache_h + offset_h + metrics.pad()
 }
 
 /// Gives the strongest items a column each.
@@ -285,9 +302,9 @@ fn band_heading(
     columns: usize,
 ) {
     (picture.subject, picture.is_dim) = (None, false);
-    let line = line.inner(picture.metrics.gap(), 0.0);
-    let w = if columns == 1 { line.w / 2.0 - MARGIN } else { line.w / 4.0 - MARGIN / 2.0 };
-    picture.text(Rect { w, ..line }, Style::Strong, Align::Start, names);
+    let line = line.inner(FRAME, 0.0);
+    let w = if columns == 1 { line.w / 2.0 - MARGIN } else { line.w / 4.0 - MARGIN };
+    picture.text(Rect { w, ..line }, Style::Heading, Align::Start, names);
     let area = match columns {
         1 => Rect { x: line.centre().0 + MARGIN, w: line.w / 2.0 - MARGIN, ..line },
         _ => line.centred(line.w / 2.0 - MARGIN, line.h),
@@ -397,21 +414,28 @@ fn consumers(
     let (all, metrics) = (&context.scene.consumers, picture.metrics);
     for (index, rect) in shown.iter().zip(band.columns(shown.len(), metrics.gap())) {
         let consumer = &all[*index];
-        let gap = metrics.gap();
-        let is_low = tasks_h < metrics.token.1 + 2.0 * metrics.line();
-        let least_w =
-            if is_low { metrics.task_width() } else { metrics.token.0.max(metrics.px * 6.3) };
-        let count = (((rect.w - gap) / (least_w + gap)) as usize).max(1);
-        let Some((mut area, id)) =
-            context.consumer(picture, consumer, rect, count).zip(consumer.id)
-        else {
-            continue;
-        };
-        context.progress(picture, consumer, &mut area, tasks_h);
+        let mut area =
+            rect.inner(metrics.pad(), 0.0).below(rect.y + context.consumer_head(metrics));
+        let slots = area.take_top(tasks_h);
+
+        let is_wide = tasks_h <= metrics.slot_height();
+        let least_w = if is_wide { slots.w } else { metrics.token.0.max(TASK_EM * metrics.px) };
+        let count = (((slots.w + FRAME) / (least_w + FRAME)) as usize).max(1);
         let tasks = strongest(consumer.tasks.iter().map(|task| task.rank), count);
-        let rects = area.columns(tasks.len(), metrics.gap());
-        for (task, rect) in tasks.into_iter().zip(rects) {
-            context.task(picture, (id, task), &consumer.tasks[task], rect);
+
+        context.consumer(picture, consumer, rect, tasks.len(), has_cache_rows(context));
+        if tasks.is_empty() {
+            context.without_tasks(picture, consumer, slots);
         }
+
+        let Some(id) = consumer.id else { continue };
+        for (task, cell) in tasks.iter().zip(slots.columns(tasks.len(), metrics.gap())) {
+            context.task(picture, (id, *task), &consumer.tasks[*task], cell);
+        }
+        if has_cache_rows(context) {
+            let row = area.take_top(metrics.cache_height());
+            context.cache_row(picture, consumer, &Vec::from_iter(&consumer.caches), row);
+        }
+        context.local_offset(picture, consumer, rect);
     }
 }

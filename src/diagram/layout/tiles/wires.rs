@@ -7,12 +7,11 @@ use crate::diagram::layout::boxes::Area as _;
 use crate::diagram::layout::picture::{Anchor, Item, Picture, Shape};
 use crate::diagram::layout::wire::{class, span, HEAD};
 use crate::diagram::layout::Context;
-use crate::diagram::scene::{Chip, Consumer, Lane, Link, Reader, Shelf};
+use crate::diagram::scene::{Consumer, Lane, Link, Reader, Shelf};
 use crate::diagram::svg::Path;
-use crate::state::message::MessageState;
 
-/// The distance between the wires of two consumer groups at the end of their queue.
-const TRACK_GAP: f64 = 6.0;
+/// The space between the arrow of a send and the broker on a phone.
+const ENTRANCE_GAP: f64 = 4.0;
 
 /// Draws all wires between the items that are in the picture.
 pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
@@ -20,8 +19,8 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     let mut wires = Wires { context, picture };
     wires.sends();
     for lane in &context.scene.lanes {
-        for (index, reader) in lane.readers.iter().enumerate() {
-            wires.deliveries(lane, reader, lane.readers.len() - 1 - index);
+        for reader in &lane.readers {
+            wires.deliveries(lane, reader);
         }
     }
     if !(wires.is_vertical() && context.cue.playground.is_some()) {
@@ -32,7 +31,7 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
 /// Returns the ways from a token or its route to the queues of its topic that were not selected.
 pub(crate) fn branches(picture: &Picture, from: Rect, selected: MessageQueue) -> Vec<Item> {
     let mut all = Vec::new();
-    for (anchor, lane) in picture.anchors().filter(|_| picture.metrics.has_rails()) {
+    for (anchor, lane) in picture.anchors().filter(|_| picture.metrics.has_wide_tiles()) {
         let Anchor::Lane(queue) = *anchor else { continue };
         let slot = picture.find(|other| matches!(other, Anchor::Slot(own, _) if *own == queue));
         let Some(slot) = slot.filter(|_| queue.topic == selected.topic && queue != selected) else {
@@ -41,7 +40,7 @@ pub(crate) fn branches(picture: &Picture, from: Rect, selected: MessageQueue) ->
 
         let x = from.right().min(lane.x);
         let y = from.middle();
-        let path = Path::at(x, y).wire(x, y, lane.x, picture.metrics.rails(slot).0);
+        let path = Path::at(x, y).wire(x, y, lane.x, slot.middle());
         all.push(Item::new(Shape::Path("wire is-pending", path.done()), Rect::default()));
     }
     all
@@ -112,24 +111,15 @@ impl Wires<'_> {
         )
     }
 
-    /// Returns the point at which wires enter a queue. In a row, that is its write rail.
-    fn write_point(&self, lane: &Lane) -> Option<Point> {
+    /// Returns the points at which wires enter and leave a queue. In a wide diagram, they are level with its
+    /// tokens.
+    fn ports(&self, lane: &Lane) -> Option<[Point; 2]> {
         let rect = self.picture.at(&Anchor::Lane(lane.queue))?;
-        let slot = self.slot(lane, usize::MAX).filter(|_| !self.is_vertical());
-        Some(slot.map_or(self.entry(rect), |slot| (rect.x, self.picture.metrics.rails(slot).0)))
-    }
-
-    /// Whether a queue only has room for the messages that the user may send.
-    fn is_empty(&self, lane: &Lane) -> bool {
-        self.context.cue.playground.is_some() && lane.strip.len == 0
-    }
-
-    /// Whether no wire leads to an empty queue either.
-    fn is_unused(&self, lane: &Lane) -> bool {
-        let mut routes = self.context.scene.routes.iter();
-        self.is_empty(lane)
-            && lane.producers.is_empty()
-            && routes.all(|route| route.queue.is_some_and(|queue| queue != lane.queue))
+        if self.is_vertical() {
+            return Some([self.entry(rect), self.exit(rect)]);
+        }
+        let y = self.picture.queue_line(lane.queue)?;
+        Some([(rect.x, y), (rect.right(), y)])
     }
 
     /// Returns the tile from which a producer's wires start. That of a proxy may lie behind its own.
@@ -151,10 +141,9 @@ impl Wires<'_> {
         let top = self.picture.at(&Anchor::Entrance).or_else(shelf);
         let top = top.filter(|_| self.is_vertical() && self.context.cue.playground.is_none());
         let entry = |wires: &Self, lane: &Lane| {
-            let (x, y) = wires.write_point(lane)?;
-            Some((x, top.map_or(y, |shelf| shelf.y - wires.picture.metrics.gap())))
+            let [(x, y), _] = wires.ports(lane)?;
+            Some((x, top.map_or(y, |shelf| shelf.y - ENTRANCE_GAP)))
         };
-        let end = if self.is_vertical() { End::Arrow } else { End::Plain };
         let mut connections: Vec<([Anchor; 2], &'static str, Point, Point, End)> = Vec::new();
         let source = |wires: &Self, id, to: Point| {
             // The playground's send buttons on a phone are below the diagram.
@@ -177,13 +166,15 @@ impl Wires<'_> {
             let to = self.entry(rect);
             let sources =
                 route.producers.iter().filter_map(|id| Some((*id, source(self, *id, to)?)));
-            let button = self.picture.order(&route.series);
-            let start = |from: Point| (from.0, button.map_or(from.1, |button| button.middle()));
+            let start = |id, from: Point| {
+                let button = self.picture.button(&route.series, id);
+                (from.0, button.map_or(from.1, |button| button.middle()))
+            };
             connections.extend(sources.map(|(id, from)| {
                 (
                     [Anchor::Producer(id), anchor.clone()],
                     "wire",
-                    start(from),
+                    start(id, from),
                     to,
                     end_of(id, End::Plain),
                 )
@@ -199,7 +190,7 @@ impl Wires<'_> {
                     write_class(lane),
                     self.exit(rect),
                     entry(self, lane)?,
-                    end,
+                    End::Arrow,
                 ))
             }));
         }
@@ -213,7 +204,7 @@ impl Wires<'_> {
                     write_class(lane),
                     from,
                     to,
-                    end_of(id, end),
+                    end_of(id, End::Arrow),
                 )
             }));
         }
@@ -225,26 +216,7 @@ impl Wires<'_> {
         {
             return;
         }
-        if !self.is_vertical() {
-            scene.lanes.iter().for_each(|lane| self.write_rail(lane));
-        }
         self.delays();
-    }
-
-    /// Draws the rail above a queue's tokens, up to the newest one.
-    fn write_rail(&mut self, lane: &Lane) {
-        let newest =
-            self.slot(lane, lane.strip.len.saturating_sub(1)).filter(|_| !self.is_unused(lane));
-        if let Some(((x, y), slot)) = self.write_point(lane).zip(newest) {
-            // If the newest message is beyond the window, the rail ends at its edge.
-            let tail = Anchor::Slot(lane.queue, lane.strip.len.saturating_sub(1));
-            let is_drawn = self.picture.at(&tail).is_some();
-            let tip =
-                (if is_drawn { slot.centre().0 } else { slot.right() + HEAD / 2.0 }, slot.y - 1.0);
-            let x = if lane.is_only_delayed { tip.0 } else { x };
-            self.picture.path(write_class(lane), Path::at(x, y).h(tip.0).v(tip.1 - HEAD + 1.0));
-            self.picture.arrow(Link::Idle, tip, true);
-        }
     }
 
     /// Connects the producers with the delay levels, and a level with the queue of its next message.
@@ -279,8 +251,8 @@ impl Wires<'_> {
     /// apart from the wires of the producers.
     fn release(&mut self, shelf: &Shelf, tile: Rect, lane: &Lane) -> Option<()> {
         let ends = [Anchor::Shelf(shelf.kind), Anchor::Lane(lane.queue)];
-        let to = self.write_point(lane)?;
         if self.is_vertical() {
+            let [to, _] = self.ports(lane)?;
             self.curve(ends, "wire is-pending", self.exit(tile), to, End::Arrow);
             return Some(());
         }
@@ -289,17 +261,17 @@ impl Wires<'_> {
         let card = self.picture.at(&ends[1])?;
         let slot =
             self.slot(lane, lane.strip.len.saturating_sub(usize::from(shelf.wait.is_none())))?;
-        let tip = (slot.centre().0, slot.y - 1.0);
+        let tip = (slot.centre().0, card.y);
 
-        // It passes the queues in between, and the title of its own, at their ends.
-        let start = tile.x + metrics.inset() + metrics.token.0 / 2.0;
-        let mut path = Path::at(start, tile.bottom()).dv(1.5 * metrics.gap());
-        let descent = span((tip.0, tile.bottom()), tip).inner(-metrics.gap(), 0.0);
-        let is_in_way = |item: &Item| {
-            item.rect != card && item.subject.is_some() && item.rect.overlap(&descent) > 0.0
+        // It passes the queues in between at their ends.
+        let start = tile.x + metrics.pad() + metrics.token.0 / 2.0;
+        let mut path = Path::at(start, tile.bottom()).dv(HEAD);
+        let descent = span((tip.0, tile.bottom()), tip).inner(-1.0, 1.0);
+        let is_in_way = |(anchor, rect): &(Anchor, Rect)| {
+            matches!(anchor, Anchor::Lane(_)) && rect.overlap(&descent) > 0.0
         };
-        if self.picture.items.iter().any(is_in_way) {
-            path = path.h(card.right() + metrics.gap() / 2.0).v(to.1);
+        if self.picture.anchors().any(is_in_way) {
+            path = path.h(card.right() + metrics.pad() / 2.0).v(tip.1 - HEAD);
         }
 
         self.picture.connect(
@@ -330,13 +302,9 @@ impl Wires<'_> {
         self.picture.arrow(Link::Idle, tip, false);
     }
 
-    /// Connects a queue with the consumers of one group, through that group's lock. `track` counts the
-    /// groups below it.
-    fn deliveries(&mut self, lane: &Lane, reader: &Reader, track: usize) {
-        let Some(rect) = self.picture.at(&Anchor::Lane(lane.queue)).filter(|_| lane.is_used())
-        else {
-            return;
-        };
+    /// Connects a queue with the consumers of one group, through that group's lock.
+    fn deliveries(&mut self, lane: &Lane, reader: &Reader) {
+        let Some([_, mut from]) = self.ports(lane).filter(|_| lane.is_used()) else { return };
         let ends = self.ends(lane, reader);
         let lock = self.picture.at(&Anchor::Lock(lane.queue, reader.group));
 
@@ -349,25 +317,13 @@ impl Wires<'_> {
             Link::Idle
         };
 
-        let mut from = if self.is_vertical() {
-            (lock.unwrap_or(rect).centre().0, rect.bottom())
-        } else if self.is_empty(lane) {
-            (rect.right(), lock.unwrap_or(rect).middle())
-        } else {
-            let end = rect.right() - if lock.is_some() { track as f64 * TRACK_GAP } else { 0.0 };
-            self.read_rail(lane, reader, end, class(link)).unwrap_or(self.exit(rect))
-        };
-
         let mut start = Anchor::Lane(lane.queue);
         if let Some(lock) = lock {
-            let (x, y) = self.entry(lock);
+            if self.is_vertical() {
+                from.0 = lock.centre().0;
+            }
             let ring = Anchor::Lock(lane.queue, reader.group);
-            self.picture.connect(
-                [start, ring.clone()],
-                class(link),
-                Path::at(from.0, from.1).v(y).h(x),
-                None,
-            );
+            self.curve([start, ring.clone()], class(link), from, self.entry(lock), End::Plain);
             start = ring;
             from = self.exit(lock);
 
@@ -377,7 +333,7 @@ impl Wires<'_> {
                 let beyond = if self.is_vertical() {
                     (from.0, place.bottom())
                 } else {
-                    (from.0 + lock.x - rect.right(), from.1)
+                    (place.right().max(from.0), from.1)
                 };
                 self.picture.connect(
                     [start, text.clone()],
@@ -413,7 +369,9 @@ impl Wires<'_> {
             let is_owner = owner.is_some_and(|owner| consumer.ids.contains(&owner));
             if ends.len() == count && (is_owner || own.count() > 0) {
                 let link = if consumer.has_ended { Link::Stopped } else { Link::Idle };
-                ends.extend(self.picture.at(&Anchor::Consumer(id)).map(|rect| (rect, link, id)));
+                let slots = self.picture.at(&Anchor::Slots(id));
+                let place = slots.or_else(|| self.picture.at(&Anchor::Consumer(id)));
+                ends.extend(place.map(|rect| (rect, link, id)));
             }
         }
         ends
@@ -432,10 +390,12 @@ impl Wires<'_> {
         ends: Vec<(Rect, Link, ClientId)>,
     ) {
         for (rect, link, id) in ends {
-            let mut to = self.entry(rect);
-            if self.is_vertical() {
-                to.1 = self.picture.at(&Anchor::Consumer(id)).map_or(to.1, |top| top.y);
-            }
+            let tile = self.picture.at(&Anchor::Consumer(id)).unwrap_or(rect);
+            let to = if self.is_vertical() {
+                (rect.centre().0, tile.y)
+            } else {
+                (tile.x, rect.middle())
+            };
 
             let end = match link {
                 _ if self.is_cut(id, lane) => End::Cut,
@@ -444,42 +404,6 @@ impl Wires<'_> {
             };
             self.curve([start.clone(), Anchor::Consumer(id)], class(link), from, to, end);
         }
-    }
-
-    /// Draws a group's rail below a queue's tokens, from its position up to `end`. Returns its last point.
-    fn read_rail(
-        &mut self,
-        lane: &Lane,
-        reader: &Reader,
-        end: f64,
-        class: &'static str,
-    ) -> Option<Point> {
-        if let Some(line) = self.picture.at(&Anchor::Rail(lane.queue, reader.group)) {
-            self.picture.path(class, Path::at(line.x, line.bottom()).h(end));
-            return Some((end, line.bottom()));
-        }
-
-        let is_away = |chip: &&Chip| chip.state == MessageState::HandedOn;
-        let away = lane
-            .strip
-            .chips
-            .iter()
-            .find(is_away)
-            .and_then(|chip| lane.strip.position(chip.name.msg));
-        let position =
-            away.or(lane.brokers_view).unwrap_or(lane.next).min(lane.strip.len.saturating_sub(1));
-
-        let last = self.slot(lane, usize::MAX)?;
-        let (_, y) = self.picture.metrics.rails(last);
-        let start = match self.picture.at(&Anchor::Slot(lane.queue, position)) {
-            Some(slot) => Path::at(slot.centre().0, slot.bottom() + 2.0).v(y),
-            None if self.slot(lane, position).is_none() => {
-                Path::at(self.picture.at(&Anchor::Lane(lane.queue))?.x + HEAD, y)
-            }
-            None => Path::at(last.centre().0, y),
-        };
-        self.picture.path(class, start.h(end));
-        Some((end, y))
     }
 
     /// Connects each row of the Processed column with the consumer that last added to it.
@@ -525,20 +449,16 @@ impl Wires<'_> {
             let Some(card) = card.filter(|_| !self.is_vertical() || is_clear) else {
                 continue;
             };
-            let to = self.entry(rect);
             // Leave the card opposite the row where possible.
-            let from = match self.is_vertical() {
-                true => (to.0.clamp(card.x + 3.0 * HEAD, card.right() - 3.0 * HEAD), card.bottom()),
-                false => (
-                    card.right(),
-                    to.1.clamp(
-                        card.y + 3.0 * HEAD,
-                        (card.bottom() - 3.0 * HEAD).max(card.y + 3.0 * HEAD),
-                    ),
-                ),
+            let (from, to) = if self.is_vertical() {
+                let x = rect.centre().0;
+                let start = x.clamp(card.x + 3.0 * HEAD, card.right() - 3.0 * HEAD);
+                ((start, card.bottom()), (x, rect.y - self.picture.metrics.line()))
+            } else {
+                let y = self.picture.at(&Anchor::Entries(index)).unwrap_or(rect).middle();
+                let slots = self.picture.at(&Anchor::Slots(id)).unwrap_or(card);
+                ((card.right(), y.clamp(slots.y, slots.bottom())), (rect.x, y))
             };
-            let to =
-                if self.is_vertical() { (to.0, to.1 - self.picture.metrics.line()) } else { to };
             self.curve([Anchor::Consumer(id), Anchor::Row(index)], "wire", from, to, End::Arrow);
             self.picture.anchor(Anchor::Result, span(from, to).grown(1.0));
         }

@@ -138,8 +138,8 @@ fn cached(
         match source.stored_state(lane, cached[index].offset, msg) {
             _ if is_taken => MessageState::HandedOn,
             _ if cached[index].is_processed => MessageState::Acknowledged,
-            state if state.is_pending() => state,
-            _ => MessageState::Ready,
+            state @ (MessageState::Blocked | MessageState::WaitingForRetry(_)) => state,
+            _ => MessageState::Held,
         }
     })
 }

@@ -9,7 +9,7 @@ use lockstep_view::itinerary::{Leg, Station};
 use super::{Excerpt, Index, TableRow};
 use crate::diagram::scene::{Chip, Host, Lane, Scene, ShelfKind, Source, Words};
 use crate::i18n::{clock, span};
-use crate::state::message::MessageState;
+use crate::state::message::{Commits, MessageState};
 use crate::state::system::BrokerState;
 
 /// The time for which a delayed message is followed without being selected.
@@ -253,7 +253,7 @@ impl<'a> Reader<'a> {
             // A record that a consumer group has skipped is not deleted.
             let mut chip = self.chip(id, record);
             if chip.state == MessageState::Skipped {
-                chip.state = MessageState::Acknowledged;
+                chip.state = MessageState::Stored(Commits::default());
             }
 
             let text = self.source.inside_text();
@@ -349,8 +349,6 @@ impl<'a> Reader<'a> {
             }
         } else if let Some(lane) = self.scene.lanes.iter().find(|lane| lane.queue == queue) {
             match source.stored_state(lane, record.offset, record.msg) {
-                // A record stays in the log while a consumer has its message.
-                MessageState::HandedOn => MessageState::Held,
                 MessageState::Skipped if self.was_discarded_by_client(lane, record) => {
                     MessageState::HandedOn
                 }
@@ -359,7 +357,7 @@ impl<'a> Reader<'a> {
         } else if source.world.shared.names.dead_letters_of(record.topic).is_some() {
             MessageState::DeadLetter
         } else {
-            MessageState::Ready
+            MessageState::Stored(Commits::default())
         };
         Chip { is_offline: source.is_offline(self.broker.id), ..source.token(record.msg, state) }
     }

@@ -135,8 +135,8 @@ impl Source<'_> {
 
     /// Returns the state of a stored message for the consumer group of its lane.
     fn stored_state(&self, lane: &Lane, offset: i64, msg: MsgId) -> MessageState {
-        if let Some(committed) = lane.brokers_view {
-            return super::readers::stored_state(offset as usize, committed);
+        if lane.brokers_view.is_some() {
+            return super::readers::stored_state(offset as usize, &lane.readers);
         }
 
         let index = (offset as usize).checked_sub(lane.strip.first);

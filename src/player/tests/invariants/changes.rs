@@ -101,7 +101,11 @@ fn across_partitions(shot: &Shot<'_>) -> Vec<String> {
                 system.broker(broker).committed(consumer.group, lane.queue).unwrap_or(0);
             let mut uncommitted =
                 lane.strip.chips.iter().skip((committed as usize).saturating_sub(lane.strip.first));
-            if !has_other_owner && uncommitted.any(|chip| chip.state != MessageState::Ready) {
+            let is_only_stored = |state| match state {
+                MessageState::Stored(commits) => commits.iter().all(|is_committed| !is_committed),
+                _ => state == MessageState::Ready,
+            };
+            if !has_other_owner && !uncommitted.all(|chip| is_only_stored(chip.state)) {
                 found.push(format!("{} shows a state from beyond a partition", lane.title));
             }
 

@@ -26,7 +26,9 @@ fn line(film: &Film, playhead: &Playhead) -> Option<String> {
 
 pub(in crate::player::tests) fn short_lines(film: &Film, passage: &Rc<Passage>) -> Vec<Violation> {
     let mut lines: Vec<(Option<String>, f64)> = Vec::new();
-    for motion in &passage.motions {
+
+    // Until the first line, the heading of the previous stop stays.
+    for motion in passage.motions.iter().skip_while(|motion| motion.line == Line::Stays) {
         let line =
             line(film, &Playhead { passage: Rc::clone(passage), position_ms: motion.start_ms });
         match lines.last_mut() {
@@ -72,7 +74,7 @@ fn undrawn(film: &Film, text: &str, drawing: &Drawing) -> Vec<Violation> {
     let labels: Vec<&str> = items
         .filter_map(|item| match &item.shape {
             Shape::Token(chip) | Shape::Sending(chip) => Some(&*chip.name.label),
-            Shape::SmallToken(text, _) | Shape::Overflow(text) => Some(text),
+            Shape::Sample(text, ..) | Shape::Overflow(text) => Some(text),
             Shape::Text(.., words) => Some(&words.text),
             _ => None,
         })

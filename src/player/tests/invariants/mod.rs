@@ -183,7 +183,7 @@ impl Tally {
         format!("{}in {} passages: {:?}", String::from_iter(lines), self.passages, self.counts())
     }
 
-    /// Compares the runs that violate each invariant with a list of those that are known to.
+    /// Compares the number of violations of each invariant in each run with a list of the known ones.
     #[track_caller]
     fn assert_only(&self, known: &str) {
         let lines = known.lines().filter(|line| !line.starts_with('#'));
@@ -195,11 +195,13 @@ impl Tally {
             .collect();
 
         // A run is named by the first two parts of its id.
-        let run = |place: &str| place.split([' ', '-']).take(2).collect::<Vec<_>>().join("-");
-        let found = self
-            .found
-            .iter()
-            .map(|(place, (invariant, _))| format!("{invariant:?} {}", run(place)));
+        let mut counts = BTreeMap::<String, usize>::new();
+        for (place, (invariant, _)) in &self.found {
+            let run = place.split([' ', '-']).take(2).collect::<Vec<_>>().join("-");
+            *counts.entry(format!("{invariant:?} {run}")).or_default() += 1;
+        }
+
+        let found = counts.iter().map(|(run, count)| format!("{run}={count}"));
         assert_eq!(found.collect::<BTreeSet<_>>(), known, "{}", self.report());
     }
 

@@ -29,11 +29,10 @@ pub(super) fn stray_travellers(shot: &Shot<'_>) -> Vec<String> {
             for item in &changing.as_ref().unwrap_or(&shot.drawing.picture).items {
                 let label = item.rect.centred(item.rect.w / 2.0, item.rect.h / 2.0);
                 let is_visible = item.opacity.min(sprite.opacity) > 0.5;
-                if item.message().is_some_and(|other| other != msg)
-                    && is_visible
-                    && sprite.rect().overlap(&label) > 0.0
-                {
-                    found.push(format!("{name} covers another token"));
+                let Some(other) = item.message().filter(|other| *other != msg) else { continue };
+                if is_visible && sprite.rect().overlap(&label) > 0.0 {
+                    let other = shot.session.world().shared.label(other);
+                    found.push(format!("{name} covers {other}"));
                 }
             }
         }

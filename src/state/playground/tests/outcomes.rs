@@ -7,6 +7,7 @@ use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
 use super::super::{setting_values, Behaviour, Clients, Control, Question};
 use super::Player;
 use crate::state::lesson::catalogue::LessonPosition;
+use crate::state::message::MessageState;
 
 /// Asserts the sentence, and that "Why?" gives a cause and leads to the lesson.
 #[track_caller]
@@ -86,7 +87,8 @@ fn the_same_actions_lose_their_order_with_a_concurrent_listener() {
     assert_outcome(&mut player, disorder, "core-01-why-order-matters");
     let (heading, rows) = player.report().earlier.unwrap();
     assert_eq!(heading, "Before, with Orderly");
-    assert_eq!(rows[0].entries, [("A1".to_owned(), false), ("A2".to_owned(), false)]);
+    let in_order = ["A1", "A2"].map(|label| (label.to_owned(), MessageState::Acknowledged));
+    assert_eq!(rows[0].entries, in_order);
 
     player.set(SetupKey::Listener, "orderly");
     assert_eq!(player.report().kind, "avoided");

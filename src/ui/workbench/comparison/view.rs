@@ -53,6 +53,11 @@ pub fn ComparisonView(props: &Props) -> Html {
     let texts = CompareText(frame.locale);
     let titles = titles(frame, pair);
     let onscroll = use_callback((), |event: Event, ()| scroll_both(&event));
+    let first = use_fit();
+    let second = use_fit();
+    let fits = [first, second];
+    let needs_rows = fits.iter().any(|(fits_tiles, _)| !fits_tiles);
+
     let run = |side: Side, title: &str| {
         let (frame, throttled, on) = match side {
             Side::First => (frame, throttled, on),
@@ -66,7 +71,8 @@ pub fn ComparisonView(props: &Props) -> Html {
                     <h2 title={title.replace('`', "")}>{ prose(title) }</h2>
                     { checked(throttled, on) }
                 </header>
-                <Diagram key="stage" frame={frame.clone()} throttled={throttled.clone()} stop={Stop::Outcome} onscroll={onscroll.clone()} on={on.clone()} />
+                <Diagram key="stage" frame={frame.clone()} throttled={throttled.clone()} stop={Stop::Outcome}
+                    onscroll={onscroll.clone()} {needs_rows} onfit={fits[side.index()].1.clone()} on={on.clone()} />
             </section>
         }
     };
@@ -89,6 +95,14 @@ pub fn ComparisonView(props: &Props) -> Html {
             <p key="step" class="visually-hidden" role="status">{ step(throttled, pair) }</p>
         </div>
     }
+}
+
+/// Returns whether a run fits tiles, and the callback with which its diagram reports that.
+#[hook]
+fn use_fit() -> (bool, Callback<bool>) {
+    let fits_tiles = use_state_eq(|| true);
+    let report = use_callback(fits_tiles.setter(), |fits, setter| setter.set(fits));
+    (*fits_tiles, report)
 }
 
 /// Describes the latest event of either run for screen readers. `None` during playback.

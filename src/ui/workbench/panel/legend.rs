@@ -8,8 +8,9 @@ use yew::prelude::*;
 use crate::diagram::text::DiagramText;
 use crate::i18n::stage::StageText;
 use crate::state::frame::Frame;
+use crate::state::message::MessageState;
 use crate::state::run::RunHandle;
-use crate::ui::token::{size, Hue, Look, Token, TokenState};
+use crate::ui::token::sample;
 
 /// Properties of [`Legend`].
 #[derive(Clone, PartialEq, Properties)]
@@ -46,25 +47,25 @@ pub fn Legend(props: &Props) -> Html {
         use_memo(run.clone(), |(run, _, until_ms)| States::of_run(&run.read().session, *until_ms));
     let states = of_run.with(*shown);
     let items = [
-        (TokenState::Initialised, text.initialised(), States::INITIALIZED),
-        (TokenState::Ready, text.ready(), States::READY),
-        (TokenState::InFlight(None), text.in_flight(), States::IN_FLIGHT),
-        (TokenState::Away, text.its_slot(), States::IN_FLIGHT),
-        (TokenState::Invisible(None), text.invisible(), States::INVISIBLE),
-        (TokenState::Retry(0), text.waiting_for_retry(), States::RETRY),
-        (TokenState::Blocked, text.blocked(), States::BLOCKED),
-        (TokenState::Scheduled, text.scheduled(), States::SCHEDULED),
-        (TokenState::Acknowledged, text.acknowledged(), States::ACKNOWLEDGED),
-        (TokenState::Dead, text.dead_letter(), States::DEAD),
+        (MessageState::Initialized, States::INITIALIZED),
+        (MessageState::Ready, States::READY),
+        (MessageState::Processing { from_ms: 0, until_ms: 0, again: false }, States::IN_FLIGHT),
+        (MessageState::HandedOn, States::IN_FLIGHT),
+        (MessageState::Invisible { from_ms: 0, until_ms: 0 }, States::INVISIBLE),
+        (MessageState::WaitingForRetry(0), States::RETRY),
+        (MessageState::Blocked, States::BLOCKED),
+        (MessageState::Scheduled, States::SCHEDULED),
+        (MessageState::Acknowledged, States::ACKNOWLEDGED),
+        (MessageState::DeadLetter, States::DEAD),
     ];
-    let sign = |state: TokenState, name: &'static str| {
-        let look = Look { label: "A".into(), hue: Hue(0), state, size: size::LEGEND, again: false };
-        html! { <li key={name}><Token {look} />{ name }</li> }
+    let sign = |state: MessageState| {
+        let [name, _] = state.words(text.0);
+        html! { <li key={name}>{ sample(state) }{ name }</li> }
     };
     html! {
         <ul class="legend" key="legend" aria-label={text.legend()}>
-            { for items.into_iter().filter(|(_, _, of)| states.contains(*of)).map(|(state, name, _)| sign(state, name)) }
-            { passed.then(|| sign(TokenState::Passed, text.left_behind())) }
+            { for items.into_iter().filter(|(_, of)| states.contains(*of)).map(|(state, _)| sign(state)) }
+            { for [MessageState::Skipped, MessageState::Failed].into_iter().filter(|_| *passed).map(sign) }
             { marker("marker", "M4 0h3v18h-3z", text.next_to_read().to_owned()) }
             { marker("marker", "M4.5 0h2v13l4 5h-10l4 -5z", DiagramText(text.0).committed_offset().to_owned()) }
         </ul>

@@ -24,12 +24,13 @@ use crate::i18n::panel::PanelText;
 use crate::i18n::sentence::Speaker;
 use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
+use crate::state::message::MessageState;
 use crate::state::msg::{Msg, Tab};
 use crate::state::playground::context::use_playground;
 use crate::state::run::RunData;
-use crate::ui::diagram::{resting, token_state, LifecycleStrip};
+use crate::ui::diagram::LifecycleStrip;
 use crate::ui::icon::{icon, Icon};
-use crate::ui::token::{size, Hue, Look, Token, TokenState};
+use crate::ui::token::{size, Face, Hue};
 use crate::ui::workbench::verdicts::violations;
 use crate::ui::workbench::WorkbenchText;
 
@@ -230,32 +231,28 @@ fn head(frame: &Frame, speaker: &Speaker<'_>, explanation: &Explanation) -> Html
     };
     html! {
         <header key="head" class="subject with-token">
-            <Token look={look(frame, speaker, msg, reason.is_over())} />
+            { token(frame, speaker, msg, reason.is_over()) }
             <div><h2>{ title }</h2><p class="small muted">{ stored }</p></div>
         </header>
     }
 }
 
-/// Returns a message's current appearance from its stage token or queue slot. Without either, it
-/// only tells whether the message is finished.
-fn look(frame: &Frame, speaker: &Speaker<'_>, msg: MsgId, is_over: bool) -> Look {
+/// Renders a message in the state of its stage token or queue slot. Without either, it only tells
+/// whether the message is finished.
+fn token(frame: &Frame, speaker: &Speaker<'_>, msg: MsgId, is_over: bool) -> Html {
     let shared = &speaker.world.shared;
-    let fallback = if is_over { TokenState::Acknowledged } else { TokenState::Ready };
     let token = frame.stage.tokens.iter().find(|token| token.name.msg == msg);
-    let slot = || {
-        let slots = frame.stage.lanes.iter().flat_map(|lane| &lane.slots);
-        slots.into_iter().find(|slot| slot.name.msg == msg)
+    let mut slots = frame.stage.lanes.iter().flat_map(|lane| &lane.slots);
+    let slot = slots.find(|slot| slot.name.msg == msg);
+
+    let state = match (token, slot) {
+        (Some(token), _) => token.state.into(),
+        (_, Some(slot)) => slot.state.into(),
+        _ if is_over => MessageState::Acknowledged,
+        _ => MessageState::Ready,
     };
-    let slot = slot();
-    Look {
-        label: AttrValue::from(speaker.msg(msg)),
-        hue: Hue(hue(&shared.names, shared.message(msg).series)),
-        state: token
-            .map(|token| token_state(token.state))
-            .unwrap_or_else(|| slot.and_then(|slot| resting(slot.state)).unwrap_or(fallback)),
-        size: size::HEAD,
-        again: false,
-    }
+    let hue = Hue(hue(&shared.names, shared.message(msg).series));
+    Face::new(&speaker.msg(msg), hue, state).standalone(size::HEAD)
 }
 
 /// Renders the causes, newest first. Each links to its time and highlights its subjects.

@@ -17,7 +17,9 @@ use super::sizes::SECTION_GAP;
 use super::{brokers, processed, producers, wires};
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::host::BUTTON_EM;
-use crate::diagram::layout::{Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style};
+use crate::diagram::layout::{
+    Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Spacing, Style,
+};
 use crate::diagram::scene::inside::{Inside, InsideText, Timer};
 use crate::diagram::scene::Status;
 
@@ -62,12 +64,15 @@ pub(super) fn place(
     if context.cue.playground.is_none() {
         enlarge(&mut picture.metrics, inside);
     }
+    if matches!(inside, Inside::Broker(_)) && !is_short(inside) && !picture.metrics.is_tall() {
+        picture.metrics.spacing = Spacing::Tight;
+    }
+
     // The records of a broker and the sends of a producer have their texts beside their tokens.
     let has_room =
         matches!(inside, Inside::Consumer(_)) && (is_short(inside) || picture.metrics.is_tall());
     if let Some(token) = event_token.filter(|_| has_room) {
         picture.metrics.token = token;
-        picture.metrics.has_events = true;
     }
 
     picture.inner_path = Some(travel::path);

@@ -253,7 +253,7 @@ pub(super) fn rest_of_brokers(context: &Context<'_>, picture: &mut Picture, mut 
         picture.start_decoration();
         picture.add(Shape::Panel("zone", metrics.px), zone);
 
-        let heading = zone.take_top(metrics.title()).inner(metrics.inset(), 0.0);
+        let heading = zone.take_top(metrics.title()).inner(metrics.pad(), 0.0);
         picture.label(heading, Style::Note, Align::Start, context.inside_text().on_broker());
         for own in shelves {
             shelf::draw(context, picture, own, zone.take_top(row_h).inner(metrics.gap(), 0.0));

@@ -23,7 +23,7 @@ pub(super) fn path(
         |client, queue: MessageQueue| before.at(&Anchor::Cache(client, queue.broker)).is_some();
 
     // The way of a closed consumer's message would lead through the open consumer.
-    let is_of_neighbour = |station| matches!(station, Station::Consumer { client, .. } if is_beside_open_consumer(before, client));
+    let is_of_neighbour = |station| matches!(station, Station::Consumer { client, .. } | Station::Cache { client, .. } if is_beside_open_consumer(before, client));
     if is_of_neighbour(leg.from) || is_of_neighbour(leg.to) || is_only_counted(leg, before, after) {
         return Some(Vec::new());
     }

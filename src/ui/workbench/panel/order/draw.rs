@@ -156,10 +156,10 @@ fn draw_cell(
 ) {
     let state = match strip {
         Strip::Sent => TokenState::Initialised,
-        Strip::Stored | Strip::Handled => TokenState::Ready,
+        Strip::Stored => TokenState::Ready,
         Strip::Delivered if retries && cell.failures > 0 => TokenState::Retry(cell.failures),
-        // Draw the full band: it marks delivery here, not the progress of the listener call.
-        Strip::Delivered => TokenState::InFlight(Some((0, 0))),
+        Strip::Delivered => TokenState::Away,
+        Strip::Handled => TokenState::InFlight(None),
         Strip::Acknowledged if cell.dead => TokenState::Dead,
         Strip::Acknowledged => TokenState::Acknowledged,
     };

@@ -1,0 +1,397 @@
+//! The column of the broker in a wide diagram: the delay levels, the queues, and the dead letters and
+//! slaves below them.
+
+use super::columns::Columns;
+use super::hosts;
+use super::plan::Need;
+use crate::diagram::geometry::Rect;
+use crate::diagram::layout::boxes::{choose, strongest};
+use crate::diagram::layout::{ruler, Align, Area as _, Context, Metrics, Picture, Shape, Style};
+use crate::diagram::scene::{Lane, Shelf, ShelfKind, IN_USE, UNUSED};
+
+/// More queues than this that stay empty do not make the tokens smaller. A lesson counts them instead.
+const MAX_UNUSED: usize = 2;
+/// The space that the arrow of a due message needs below the delay levels.
+const RELEASE_GAP: f64 = 12.0;
+
+/// The places of the column's parts.
+pub(super) struct Stack {
+    /// The frames of the broker and its proxy.
+    pub zone: Rect,
+    /// Each queue that is drawn, by its index in the scene.
+    pub lanes: Vec<(usize, Rect)>,
+    ruler: Option<Rect>,
+    shelves: Option<Rect>,
+    count: Option<Rect>,
+    hint: Option<Rect>,
+    lower: Option<Rect>,
+}
+
+/// The sizes with which the queues line up with their consumers, if there is room for them.
+pub(super) struct Alignment {
+    /// The least and the greatest distance from the top of the column to the middle of the first tokens.
+    pub first_line: f64,
+    pub latest_line: f64,
+    /// The distance between the tops of two queues.
+    pub pitch: f64,
+    pub height: f64,
+}
+
+pub(super) fn has_ruler(context: &Context<'_>) -> bool {
+    !context.scene.ruler.is_empty() && context.scene.delaying_producer.is_some()
+}
+
+fn lower_shelves<'a>(context: &Context<'a>) -> Vec<&'a Shelf> {
+    context.scene.slaves.iter().chain(&context.scene.dead_letters).collect()
+}
+
+/// Returns the width that the queues need, so that the shelves fit side by side.
+pub(super) fn shelves_width(context: &Context<'_>, metrics: Metrics, lock_w: f64) -> f64 {
+    let width =
+        |count: usize| count as f64 * (metrics.shelf_width() + metrics.gap()) - metrics.gap();
+    (width(context.scene.extent.shelves) - lock_w).max(width(lower_shelves(context).len()))
+}
+
+pub(super) fn has_width(context: &Context<'_>, metrics: Metrics, columns: &Columns) -> bool {
+    let is_single = context.scene.extent.shelves.max(lower_shelves(context).len()) <= 1;
+    let lock_w = full_width(columns).w - columns.queues.w;
+    is_single || shelves_width(context, metrics, lock_w) <= columns.queues.w
+}
+
+/// Returns the extent of the queues together with their locks.
+fn full_width(columns: &Columns) -> Rect {
+    columns.broker.inner(columns.queues.x - columns.broker.x, 0.0)
+}
+
+fn frame_height(context: &Context<'_>, metrics: Metrics) -> f64 {
+    hosts::head(context, metrics) + metrics.pad()
+}
+
+fn shelves_height(metrics: Metrics) -> f64 {
+    metrics.strip_height() + RELEASE_GAP
+}
+
+/// Returns the height of the table of delay levels with some rows.
+fn ruler_height(metrics: Metrics, rows: usize) -> f64 {
+    metrics.text_pad() + metrics.line() + rows as f64 * ruler::row_height(metrics) + metrics.pad()
+}
+
+fn ruler_rows(context: &Context<'_>, metrics: Metrics, columns: &Columns) -> usize {
+    ruler::rows(metrics, &context.scene.ruler, full_width(columns).w - 2.0 * metrics.pad())
+}
+
+/// Returns the height that the whole run needs.
+pub(super) fn height(
+    context: &Context<'_>,
+    metrics: Metrics,
+    columns: &Columns,
+    need: Need,
+) -> f64 {
+    let scene = context.scene;
+    let extent = scene.extent;
+    let is_lesson = context.cue.is_lesson;
+
+    let lane_h = metrics.strip_height() + context.below_tokens(metrics, need);
+    let mut parts = vec![lane_h; extent.used_queues];
+    if !is_lesson || need == Need::Whole && extent.empty_queues <= MAX_UNUSED {
+        parts.extend(vec![metrics.slim_height(); extent.empty_queues]);
+    } else if extent.empty_queues > 0 {
+        parts.push(metrics.line());
+    }
+
+    if !scene.shelves.is_empty() {
+        parts.push(shelves_height(metrics));
+    }
+    if has_ruler(context) && is_lesson && need == Need::Whole {
+        parts.push(ruler_height(metrics, ruler_rows(context, metrics, columns)));
+    }
+    if !lower_shelves(context).is_empty() {
+        parts.push(metrics.strip_height());
+    }
+    frame_height(context, metrics) + parts.iter().map(|h| h + metrics.gap()).sum::<f64>()
+        - metrics.gap()
+}
+
+/// The height that is still free.
+struct Spare(f64);
+
+impl Spare {
+    /// Takes a height if all of it is free.
+    fn take(&mut self, h: f64) -> bool {
+        let is_free = h <= self.0;
+        if is_free {
+            self.0 -= h;
+        }
+        is_free
+    }
+
+    /// Takes as much of a height as is free for each of some parts.
+    fn share(&mut self, h: f64, parts: usize) -> f64 {
+        let each = h.min(self.0 / parts.max(1) as f64).max(0.0).floor();
+        self.0 -= each * parts as f64;
+        each
+    }
+}
+
+/// The parts of the column that have room, and their heights.
+struct Contents {
+    lanes: Vec<usize>,
+    has_shelves: bool,
+    has_lower: bool,
+    below_tokens: f64,
+    ruler_rows: usize,
+    spare: Spare,
+}
+
+fn lane_height(metrics: Metrics, lane: &Lane, below_tokens: f64) -> f64 {
+    if lane.is_used() {
+        metrics.strip_height() + below_tokens
+    } else {
+        metrics.slim_height()
+    }
+}
+
+impl Contents {
+    /// Gives the queues and the shelves their least heights, by rank. The queues that stay empty get only
+    /// what the others leave.
+    fn least(context: &Context<'_>, metrics: Metrics, columns: &Columns) -> Self {
+        let scene = context.scene;
+        let column_h = columns.broker.h;
+        let gap = metrics.gap();
+        let room = column_h - frame_height(context, metrics) + gap;
+        let below_tokens = context.below_tokens(metrics, Need::Least);
+
+        let empty_h = scene.extent.empty_queues as f64 * (metrics.slim_height() + gap);
+        let has_empty = !context.cue.is_lesson
+            || scene.extent.empty_queues <= MAX_UNUSED
+            || scene.extent.used_queues == 0
+            || height(context, metrics, columns, Need::Whole) - metrics.line() - gap + empty_h
+                <= column_h;
+        let lane = |lane: &Lane| {
+            let is_counted = !has_empty && lane.rank >= UNUSED;
+            (
+                lane.rank,
+                if is_counted {
+                    f64::INFINITY
+                } else {
+                    lane_height(metrics, lane, below_tokens) + gap
+                },
+            )
+        };
+        let mut items: Vec<_> = scene.lanes.iter().map(lane).collect();
+
+        // The most relevant queue comes before any shelf.
+        for index in strongest(scene.lanes.iter().map(|lane| lane.rank), 1) {
+            items[index].0 = 0;
+        }
+        let bands = [
+            (scene.shelves.iter().collect(), shelves_height(metrics)),
+            (lower_shelves(context), metrics.strip_height()),
+        ];
+        items.extend(bands.map(|(shelves, h): (Vec<&Shelf>, f64)| {
+            let rank = shelves.iter().map(|shelf| shelf.rank.clamp(1, IN_USE)).min();
+            rank.map_or((u32::MAX, 0.0), |rank| (rank, h + gap))
+        }));
+
+        let count_h = metrics.line() + gap;
+        let mut lanes = choose(&items, room, count_h);
+        let used: f64 = lanes.iter().map(|index| items[*index].1).sum();
+        let mut has_band =
+            |index: usize| lanes.pop_if(|last| *last == index).is_some() && items[index].1 > 0.0;
+        let has_lower = has_band(scene.lanes.len() + 1);
+        let has_shelves = has_band(scene.lanes.len());
+
+        let spare = room - used - if lanes.len() < scene.lanes.len() { count_h } else { 0.0 };
+        Self { lanes, has_shelves, has_lower, below_tokens, ruler_rows: 0, spare: Spare(spare) }
+    }
+
+    /// Adds the words below the tokens and the table of delay levels, as far as they have room.
+    fn grow(&mut self, context: &Context<'_>, metrics: Metrics, columns: &Columns) {
+        let scene = context.scene;
+        let most_rows = if self.has_shelves && has_ruler(context) {
+            ruler_rows(context, metrics, columns)
+        } else {
+            0
+        };
+        if context.cue.is_lesson {
+            self.add_ruler_rows(metrics, most_rows.min(1));
+        }
+
+        let used = self.lanes.iter().filter(|index| scene.lanes[**index].is_used()).count();
+        for below in [context.labels_height(metrics), context.below_tokens(metrics, Need::Whole)] {
+            if below > self.below_tokens
+                && self.spare.take(used as f64 * (below - self.below_tokens))
+            {
+                self.below_tokens = below;
+            }
+        }
+        self.add_ruler_rows(metrics, most_rows);
+    }
+
+    fn add_ruler_rows(&mut self, metrics: Metrics, most: usize) {
+        let first_h = ruler_height(metrics, 1) + metrics.gap();
+        while self.ruler_rows < most
+            && self.spare.take(if self.ruler_rows == 0 {
+                first_h
+            } else {
+                ruler::row_height(metrics)
+            })
+        {
+            self.ruler_rows += 1;
+        }
+    }
+}
+
+impl Stack {
+    pub(super) fn of(
+        context: &Context<'_>,
+        metrics: Metrics,
+        columns: &Columns,
+        alignment: &Alignment,
+    ) -> Self {
+        let scene = context.scene;
+        let gap = metrics.gap();
+        let wide = full_width(columns);
+        let mut contents = Contents::least(context, metrics, columns);
+        contents.grow(context, metrics, columns);
+        let Contents { lanes, has_shelves, has_lower, below_tokens, ruler_rows, mut spare } =
+            contents;
+
+        let head = hosts::head(context, metrics);
+        let own_line = head + metrics.head() + metrics.token.1 / 2.0;
+        let mut lead =
+            spare.share(if has_shelves { 0.0 } else { alignment.first_line - own_line }, 1);
+
+        let is_used = |index: &usize| scene.lanes[*index].is_used();
+        let stretches = lanes.array_windows().filter(|[a, b]| is_used(a) && is_used(b)).count();
+        let stretch =
+            spare.share(alignment.pitch - metrics.strip_height() - below_tokens - gap, stretches);
+
+        let has_hint = context.message_hints().next().is_some() && spare.take(metrics.line() + gap);
+        let margin = spare.share((alignment.height - (columns.broker.h - spare.0)) / 2.0, 2);
+        lead += margin;
+
+        // The playground's controls stay at the top.
+        let mut rest = columns.broker;
+        if context.cue.playground.is_none() {
+            let empty = lanes.iter().take_while(|index| !is_used(index)).count();
+            let latest =
+                alignment.latest_line - own_line - empty as f64 * (metrics.slim_height() + gap);
+            rest.take_top((spare.0 / 2.0).min(latest).max(0.0).floor());
+        }
+        let top = rest.y;
+        rest.take_top(head + lead);
+        let mut next =
+            |column: Rect, h: f64, space: f64| Rect { y: rest.take_top(h + space).y, h, ..column };
+
+        // Only a lesson needs the width above the locks, where the wire of a refusal can pass.
+        let above_locks = if context.cue.is_lesson { wide } else { columns.queues };
+        let ruler = (ruler_rows > 0).then(|| next(wide, ruler_height(metrics, ruler_rows), gap));
+        let shelves =
+            has_shelves.then(|| next(above_locks, metrics.strip_height(), gap + RELEASE_GAP));
+
+        let mut placed = Vec::new();
+        for (position, index) in lanes.iter().enumerate() {
+            let is_stretched = is_used(index) && lanes.get(position + 1).is_some_and(is_used);
+            let h = lane_height(metrics, &scene.lanes[*index], below_tokens);
+            placed.push((
+                *index,
+                next(columns.queues, h, if is_stretched { gap + stretch } else { gap }),
+            ));
+        }
+        let count =
+            (lanes.len() < scene.lanes.len()).then(|| next(columns.queues, metrics.line(), gap));
+
+        // A slave is a broker of its own, and so lies below its master's frame.
+        let has_slaves = has_lower && !scene.slaves.is_empty();
+        let mut lower =
+            (has_lower && !has_slaves).then(|| next(columns.queues, metrics.strip_height(), gap));
+        let hint = has_hint.then(|| next(columns.queues, metrics.line(), gap));
+        let bottom = next(wide, 0.0, margin + metrics.pad()).y - gap + margin + metrics.pad();
+        if has_slaves {
+            lower = Some(next(columns.queues, metrics.strip_height(), 0.0));
+        }
+
+        let zone = Rect { y: top, h: bottom - top, ..columns.broker };
+        Self { zone, lanes: placed, ruler, shelves, count, hint, lower }
+    }
+
+    /// Returns the height of the middle of a queue's tokens, unless it has none.
+    pub(super) fn line(
+        &self,
+        context: &Context<'_>,
+        metrics: Metrics,
+        index: usize,
+    ) -> Option<f64> {
+        let (_, rect) = self.lanes.iter().find(|(own, _)| *own == index)?;
+        context.scene.lanes[index].is_used().then(|| metrics.token_band(*rect).middle())
+    }
+
+    /// Draws everything but the locks.
+    pub(super) fn draw(&self, context: &Context<'_>, picture: &mut Picture, routing_w: f64) {
+        let Context { scene, cue, .. } = *context;
+        hosts::draw(context, picture, self.zone, routing_w);
+
+        if let Some(rect) = self.ruler.filter(|_| cue.parts.delay_levels) {
+            draw_ruler(context, picture, rect);
+        }
+        if let Some(band) = self.shelves.filter(|_| cue.parts.delay_levels) {
+            draw_shelves(context, picture, &Vec::from_iter(&scene.shelves), band);
+        }
+        for (index, rect) in &self.lanes {
+            context.lane(picture, &scene.lanes[*index], *rect);
+        }
+        if let Some(band) = self.lower {
+            draw_shelves(context, picture, &lower_shelves(context), band);
+        }
+
+        picture.start_decoration();
+        if let Some(line) = self.count {
+            let hidden = scene.lanes.len() - self.lanes.len();
+            let shown =
+                self.lanes.iter().filter(|(index, _)| scene.lanes[*index].is_used()).count();
+            let label = if shown < scene.lanes.iter().filter(|lane| lane.is_used()).count() {
+                context.text.more_queues(hidden)
+            } else {
+                context.text.empty_queues(hidden)
+            };
+            picture.count(line, hidden, label);
+        }
+        if let Some(line) = self.hint {
+            context.message_hint(picture, line);
+        }
+    }
+}
+
+/// Draws the most relevant shelves side by side.
+fn draw_shelves(context: &Context<'_>, picture: &mut Picture, all: &[&Shelf], band: Rect) {
+    let metrics = picture.metrics;
+    let count = ((band.w + metrics.gap()) / (metrics.shelf_width() + metrics.gap())) as usize;
+    let shown = strongest(all.iter().map(|shelf| shelf.rank), count);
+
+    let shows_dead_letters = context.cue.parts.dead_letters || !context.cue.is_lesson;
+    for (index, rect) in shown.iter().zip(band.columns(shown.len(), metrics.gap())) {
+        if all[*index].kind != ShelfKind::Dead || shows_dead_letters {
+            context.shelf(picture, all[*index], rect);
+        }
+    }
+}
+
+fn draw_ruler(context: &Context<'_>, picture: &mut Picture, card: Rect) {
+    let metrics = picture.metrics;
+    let stage = context.stage;
+    picture.start_decoration();
+    picture.add(Shape::Panel("zone is-table", metrics.pad()), card);
+
+    let title = metrics.title_line(card);
+    let names = [
+        stage.joined(stage.delay_levels(), "SCHEDULE_TOPIC_XXXX").into(),
+        stage.delay_levels().into(),
+    ];
+    picture.text(title, Style::Strong, Align::Start, &names);
+    ruler::draw(
+        picture,
+        &context.scene.ruler,
+        card.below(title.bottom() + 4.0).inner(metrics.pad(), 0.0),
+    );
+}

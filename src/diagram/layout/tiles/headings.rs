@@ -1,0 +1,150 @@
+//! The headings above the columns of a wide diagram, with the playground's tabs and switch.
+
+use super::columns::{Columns, ROOMY_WIDTH};
+use super::hosts;
+use crate::diagram::geometry::Rect;
+use crate::diagram::layout::{
+    Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Slot, Style,
+};
+use crate::diagram::scene::Words;
+use crate::i18n::processed::ProcessedText;
+
+/// The height that the playground's columns fill at most. They keep their top while they grow.
+const PLAYGROUND_HEIGHT: f64 = 600.0;
+/// A lower diagram has the least margins.
+const ROOMY_HEIGHT: f64 = 440.0;
+/// The space below a heading or a control.
+const GAP: f64 = 8.0;
+
+/// Returns the height of the headings, with the space below them.
+fn height(context: &Context<'_>, metrics: Metrics) -> f64 {
+    if context.cue.playground.is_some() {
+        metrics.control() + GAP
+    } else if metrics.height < ROOMY_HEIGHT {
+        metrics.line() + GAP / 2.0
+    } else {
+        metrics.line() + GAP / 2.0 + GAP
+    }
+}
+
+/// Returns the area of the columns.
+pub(super) fn area_below(context: &Context<'_>, metrics: Metrics) -> Rect {
+    let is_playground = context.cue.playground.is_some();
+    let side = if metrics.width < ROOMY_WIDTH {
+        8.0
+    } else if is_playground {
+        16.0
+    } else {
+        24.0
+    };
+    let edge = if metrics.height < ROOMY_HEIGHT || is_playground { 4.0 } else { 12.0 };
+
+    let mut area = metrics.whole().inner(side, edge);
+    if is_playground {
+        area.take_top(((area.h - PLAYGROUND_HEIGHT) / 2.0).max(0.0).floor());
+    }
+    area.take_top(height(context, metrics));
+    area
+}
+
+/// Returns the height of the tabs that choose a consumer group, above its consumers and its rows.
+pub(super) fn tabs_height(context: &Context<'_>, metrics: Metrics) -> f64 {
+    if context.scene.group_tabs.is_empty() {
+        0.0
+    } else {
+        metrics.control() + GAP
+    }
+}
+
+pub(super) fn switch_height(context: &Context<'_>, metrics: Metrics) -> f64 {
+    if context.cue.playground.as_ref().is_some_and(|playground| playground.has_listener) {
+        metrics.control() + GAP
+    } else {
+        0.0
+    }
+}
+
+/// Draws the headings of a lesson or a plain run, just above the highest tile.
+pub(super) fn draw(context: &Context<'_>, picture: &mut Picture, columns: &Columns, top: f64) {
+    let Context { scene, text, stage, .. } = *context;
+    let metrics = picture.metrics;
+    let one = |heading: &str| vec![Words::from(heading)];
+
+    let lock_headings = match scene.lanes.iter().find_map(|lane| lane.lock()) {
+        Some(lock) if lock.is_order_block => {
+            vec![text.invisible_time().into(), context.diagram.invisible().into()]
+        }
+        Some(_) => one(stage.lock()),
+        None => Vec::new(),
+    };
+    let is_unnamed = context.is_simple && hosts::height(context, metrics) == 0.0;
+    let queue_headings = if scene.extent.proxies > 0 && context.cue.is_lesson {
+        one(context.diagram.proxy_and_broker())
+    } else if scene.shelves.is_empty() && !is_unnamed {
+        scene.queue_headings.clone()
+    } else {
+        scene.broker_headings.clone()
+    };
+    let consumers = if scene.consumers.len() > 1 { stage.consumers() } else { text.consumer() };
+
+    let mut broker = columns.broker;
+    let locks = broker.take_right(if lock_headings.is_empty() { 0.0 } else { columns.locks.w });
+    broker.take_right(if locks.w > 0.0 { GAP } else { 0.0 });
+    let routing = if scene.routes.is_empty() { Vec::new() } else { one(stage.routing()) };
+    let all = [
+        (columns.producers, one(text.producer())),
+        (columns.routing.inner(GAP.min(columns.routing.w / 16.0) + 1.0, 0.0), routing),
+        (broker, queue_headings),
+        (locks, lock_headings),
+        (columns.consumers, one(consumers)),
+        (columns.rows, one(ProcessedText(text.0).title())),
+    ];
+
+    picture.start_decoration();
+    let y = top - height(context, metrics);
+    for (column, names) in all.into_iter().filter(|(_, names)| !names.is_empty()) {
+        let line = Rect { y, h: metrics.line(), ..column };
+        picture.text(line, Style::Heading, Align::Start, &names);
+        if metrics.height >= ROOMY_HEIGHT {
+            picture.add(Shape::Panel("rule", 0.0), Rect { y: line.bottom() + 3.0, h: 1.0, ..line });
+        }
+    }
+}
+
+/// Draws the playground's headings, and places the controls above its columns.
+pub(super) fn draw_with_controls(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
+    let Context { scene, text, stage, .. } = *context;
+    let metrics = picture.metrics;
+    let line_above = |column: Rect| Rect {
+        y: column.y - GAP - metrics.control(),
+        h: metrics.control(),
+        ..column
+    };
+    let heading = |column: Rect| line_above(Rect { y: columns.broker.y, ..column });
+
+    let queues = Rect { w: columns.locks.x - columns.broker.x, ..columns.broker };
+    context.heading(picture, heading(queues), Slot::Queues);
+    context.heading(picture, heading(columns.consumers), Slot::Consumers);
+    if scene.lanes.iter().any(|lane| lane.lock().is_some_and(|lock| !lock.is_order_block)) {
+        picture.label(heading(columns.locks), Style::Heading, Align::Middle, stage.lock());
+    }
+
+    let mut producers = heading(columns.producers);
+    let cells = producers.take_right(context.cells_width(metrics));
+    picture.label(producers, Style::Heading, Align::Start, text.producer());
+    picture.optional_text(cells, Style::Heading, Align::Start, &[stage.routing().into()]);
+    picture.label(
+        heading(columns.rows),
+        Style::Heading,
+        Align::Start,
+        ProcessedText(text.0).title(),
+    );
+
+    if !scene.group_tabs.is_empty() {
+        let both = Rect { y: columns.rows.y, ..columns.consumers.union(&columns.rows) };
+        picture.anchor(Anchor::Control(Slot::Groups(scene.group_tabs.clone())), line_above(both));
+    }
+    if switch_height(context, metrics) > 0.0 {
+        picture.anchor(Anchor::Control(Slot::Listener), line_above(columns.consumers));
+    }
+}

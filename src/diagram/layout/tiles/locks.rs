@@ -1,0 +1,145 @@
+//! The locks between the tiles of the queues and those of their consumers.
+
+use lockstep_sim::base::compact_sort::CompactSort as _;
+
+use super::consumer_form::Tile;
+use crate::diagram::geometry::Rect;
+use crate::diagram::layout::boxes::{align, Aligned};
+use crate::diagram::layout::{Align, Anchor, Area as _, Context, Picture, Spacing};
+use crate::diagram::scene::{Lane, Lock, Reader, Status, Tone};
+
+/// The side of a ring below its texts, in token heights, and of one beside them, in font sizes.
+const RING_TOKENS: f64 = 0.72;
+const SMALL_RING_EM: f64 = 2.1;
+/// Its side on a phone, alone and beside those of other groups.
+const PHONE_RING: f64 = 34.0;
+const SHARED_PHONE_RING: f64 = 26.0;
+/// The space between a text and a ring or a wire.
+const TEXT_GAP: f64 = 4.0;
+
+impl Context<'_> {
+    /// Draws the locks of a wide diagram in a column. Each is level with its queue or, among those of
+    /// several consumer groups, with its holder. `queues` has the height of each queue's tokens.
+    pub(super) fn locks_beside(
+        &self,
+        picture: &mut Picture,
+        queues: &[(&Lane, f64)],
+        tiles: &[Tile<'_>],
+        column: Rect,
+    ) {
+        let metrics = picture.metrics;
+        let has_groups = self.scene.extent.readers > 1;
+
+        let mut all = Vec::new();
+        for &(lane, y) in queues {
+            for reader in &lane.readers {
+                let Some(lock) = &reader.lock else { continue };
+                let wanted_y = holders_line(lane, lock, tiles).filter(|_| has_groups).unwrap_or(y);
+                all.push((lane, reader, lock, wanted_y));
+            }
+        }
+        all.order_by_key(|(.., y)| *y as usize);
+
+        let half = metrics.line() + TEXT_GAP;
+        let part = |&(.., wanted_y): &(_, _, _, f64)| Aligned {
+            above: half,
+            below: half,
+            wanted_y,
+            weight: 1.0,
+        };
+        let lines = if has_groups {
+            align(column, &Vec::from_iter(all.iter().map(part)))
+        } else {
+            all.iter().map(|(.., y)| *y).collect()
+        };
+
+        for ((lane, reader, lock, _), y) in all.into_iter().zip(lines) {
+            let line = Rect { y, h: 0.0, ..column };
+            if metrics.spacing == Spacing::Roomy && !has_groups {
+                self.lock_below_texts(picture, lane, lock, line);
+            } else {
+                self.lock_before_texts(picture, (lane, reader, lock), line);
+            }
+        }
+    }
+
+    fn lock_below_texts(&self, picture: &mut Picture, lane: &Lane, lock: &Lock, line: Rect) {
+        let metrics = picture.metrics;
+        let side = (metrics.token.1 * RING_TOKENS).round();
+        let ring = line.centred(side, side);
+        self.lock_ring(picture, lane.queue, lock, ring);
+
+        let h = 2.0 * metrics.line();
+        let mut texts = Rect { y: ring.y - TEXT_GAP - h, h, ..line.inner(2.0, 0.0) };
+        picture.anchor(Anchor::LockText(lane.queue, lock.group), texts);
+        for status in [&lock.note, &lock.left].into_iter().filter(|status| !status.words.is_empty())
+        {
+            picture.status(texts.take_bottom(metrics.line()), Align::Middle, status);
+        }
+    }
+
+    /// Draws a small ring. Its wire goes on between the time and the name.
+    fn lock_before_texts(
+        &self,
+        picture: &mut Picture,
+        (lane, reader, lock): (&Lane, &Reader, &Lock),
+        mut line: Rect,
+    ) {
+        let metrics = picture.metrics;
+        let side = (SMALL_RING_EM * metrics.px).round();
+
+        // The wires of several groups cross before their rings.
+        line.take_left(if self.scene.extent.readers > 1 { side } else { TEXT_GAP });
+        self.lock_ring(picture, lane.queue, lock, line.take_left(side).centred(side, side));
+
+        let mut texts = line.centred(line.w - TEXT_GAP, 2.0 * (metrics.line() + 2.0));
+        picture.anchor(Anchor::LockText(lane.queue, reader.group), texts);
+        picture.status(texts.take_top(metrics.line()), Align::Start, &lock.left);
+        picture.status(texts.take_bottom(metrics.line()), Align::Start, &lock.note);
+    }
+
+    /// Draws the locks of a queue on a phone: side by side, each before its texts.
+    pub(super) fn locks_below(&self, picture: &mut Picture, lane: &Lane, band: Rect) {
+        let metrics = picture.metrics;
+        let is_shared = lane.readers.len() > 1;
+        for (reader, cell) in lane.readers.iter().zip(band.columns(lane.readers.len(), TEXT_GAP)) {
+            let Some(lock) = &reader.lock else { continue };
+            let ring = if is_shared {
+                Rect { w: SHARED_PHONE_RING, ..cell }.centred(SHARED_PHONE_RING, SHARED_PHONE_RING)
+            } else {
+                cell.centred(PHONE_RING, PHONE_RING)
+            };
+            self.lock_ring(picture, lane.queue, lock, ring);
+
+            let x = ring.right() + TEXT_GAP;
+            let w = cell.right() + TEXT_GAP - x;
+            let mut texts = Rect { x, w, ..ring }.centred(w, 2.0 * metrics.line());
+            picture.anchor(Anchor::LockText(lane.queue, reader.group), texts);
+
+            // Among several, the group and the owner matter more than the time, which the ring shows too.
+            let owner = Status::new(Tone::Quiet, lock.names.last().cloned());
+            let names_both = lock
+                .names
+                .first()
+                .is_none_or(|both| metrics.measure(Tone::Quiet.into(), &both.text) <= w);
+            let statuses = if !is_shared {
+                [&lock.left, &lock.note]
+            } else if names_both {
+                [&lock.note, &lock.left]
+            } else {
+                [&lock.note, &owner]
+            };
+            for status in statuses {
+                picture.status(texts.take_top(metrics.line()), Align::Start, status);
+            }
+        }
+    }
+}
+
+/// Returns the height of the slot to which a lock leads: its owner's, or else one of its consumer group.
+fn holders_line(lane: &Lane, lock: &Lock, tiles: &[Tile<'_>]) -> Option<f64> {
+    let mut members = tiles.iter().filter(|tile| tile.consumer.group == lock.group);
+    let is_owner = |tile: &&Tile<'_>| lock.owner.is_some_and(|id| tile.consumer.ids.contains(&id));
+    let tile = members.clone().find(is_owner).or(members.next())?;
+    Some(tile.line_of(lane))
+}

@@ -1,0 +1,51 @@
+//! The offset that only a consumer knows, because it has not committed that yet.
+
+use lockstep_sim::base::ids::GroupId;
+
+use super::{Lane, Source, Status, Tone};
+use crate::state::system::ConsumerState;
+
+/// Returns a consumer's offset in its most relevant queue that shows only the broker's view.
+pub(super) fn local_offset(
+    source: &Source<'_>,
+    consumer: ConsumerState<'_>,
+    lanes: &[Lane],
+) -> Option<Status> {
+    if consumer.has_ended() || !commits_offsets(consumer) {
+        return None;
+    }
+
+    let own = lanes.iter().filter(|lane| lane.is_used() && consumer.has_queue(lane.queue));
+    let has_several = own.clone().count() > 1;
+    let (lane, offset) = own
+        .filter_map(|lane| Some((lane, private_offset(source, consumer, lane)?)))
+        .min_by_key(|(lane, _)| lane.rank)?;
+
+    let mut local = source.diagram_text().local_offset(offset);
+    if has_several {
+        local = source.text().about(&lane.title, &local);
+    }
+    Some(Status::new(Tone::Waiting, [local, source.text().offset(&offset.to_string())]))
+}
+
+/// Returns a consumer's local offset, if the broker does not have it and the step shows that.
+fn private_offset(source: &Source<'_>, consumer: ConsumerState<'_>, lane: &Lane) -> Option<i64> {
+    lane.brokers_view?;
+    let local = consumer.local_offset(lane.queue)?;
+    let differs = lane.reader(consumer.group)?.committed.unwrap_or(0) != local as usize;
+    (consumer.is_partitioned_from(lane.queue.broker) || differs && source.cue.parts.offsets)
+        .then_some(local)
+}
+
+/// Whether a lesson keeps a line free for the local offsets of a group's consumers.
+pub(super) fn is_reserved(source: &Source<'_>, group: GroupId) -> bool {
+    let (cue, outline) = (source.cue, source.outline);
+    let is_needed = outline.has_partition || cue.reserved.offsets && outline.has_offset_loss;
+    cue.is_lesson && is_needed && source.furthest().members(group).any(commits_offsets)
+}
+
+/// Whether a consumer has a local copy of the broker's offset. In broadcasting mode, its status has the
+/// only one.
+fn commits_offsets(consumer: ConsumerState<'_>) -> bool {
+    consumer.is_classic() && !consumer.broadcasts()
+}

@@ -1,0 +1,199 @@
+//! Message token: colour and letter show the message group, and shape shows the state.
+
+mod paint;
+
+use yew::prelude::*;
+
+use super::draw::Draw;
+use crate::diagram::geometry::Rect;
+use crate::state::message::MessageState;
+
+pub(crate) use paint::{tick, Face};
+
+/// Palette index from 0 to 7; any other value is the neutral colour.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Hue(pub u8);
+
+impl Hue {
+    /// No message group.
+    pub const NONE: Self = Self(u8::MAX);
+
+    /// The CSS class that sets `--fill`, `--edge` and `--on-fill`.
+    pub fn class(self) -> &'static str {
+        const CLASSES: [&str; 8] = ["g0", "g1", "g2", "g3", "g4", "g5", "g6", "g7"];
+        CLASSES.get(usize::from(self.0)).copied().unwrap_or("gn")
+    }
+
+    /// Returns the inline style that fills a shape with this colour's stripes.
+    fn stripes(self) -> &'static str {
+        const STRIPES: [&str; 8] = [
+            "fill:url(#stripes-g0)",
+            "fill:url(#stripes-g1)",
+            "fill:url(#stripes-g2)",
+            "fill:url(#stripes-g3)",
+            "fill:url(#stripes-g4)",
+            "fill:url(#stripes-g5)",
+            "fill:url(#stripes-g6)",
+            "fill:url(#stripes-g7)",
+        ];
+        STRIPES.get(usize::from(self.0)).copied().unwrap_or("fill:url(#stripes-gn)")
+    }
+}
+
+/// Message state, as shown by the token's shape.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum TokenState {
+    /// Created but not yet stored.
+    Initialised,
+    /// Ready for delivery.
+    Ready,
+    /// Delivered to a consumer. The bar fills over the given time span in ms; with `None`, a fixed
+    /// part is drawn.
+    InFlight(Option<(i64, i64)>),
+    /// Delivered but held by no consumer until its invisible time ends, which has the given time span
+    /// in ms.
+    Invisible(Option<(i64, i64)>),
+    /// The queue slot of a message that a consumer currently holds.
+    Away,
+    /// Waiting for retry after this many failures.
+    Retry(u32),
+    /// Blocked by another message.
+    Blocked,
+    /// Waiting in a delay level.
+    Scheduled,
+    /// Consumed.
+    Acknowledged,
+    /// A dead letter.
+    Dead,
+    /// Skipped by the consumer offset and never delivered.
+    Passed,
+    /// A slot reserved for a message in transit.
+    Arriving,
+}
+
+/// Appearance of a token.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Look {
+    /// Label, such as `A2`.
+    pub label: AttrValue,
+    /// Colour.
+    pub hue: Hue,
+    /// State.
+    pub state: TokenState,
+    /// Width and height.
+    pub size: (f64, f64),
+    /// Whether this is a redelivery after an earlier result was discarded.
+    pub again: bool,
+}
+
+impl From<TokenState> for MessageState {
+    fn from(state: TokenState) -> Self {
+        match state {
+            TokenState::Initialised => Self::Initialized,
+            TokenState::Ready => Self::Ready,
+            TokenState::InFlight(span) => {
+                let (from_ms, until_ms) = span.unwrap_or_default();
+                Self::Processing { from_ms, until_ms, again: false }
+            }
+            TokenState::Invisible(span) => {
+                let (from_ms, until_ms) = span.unwrap_or_default();
+                Self::Invisible { from_ms, until_ms }
+            }
+            TokenState::Away | TokenState::Arriving => Self::HandedOn,
+            TokenState::Retry(failures) => Self::WaitingForRetry(failures),
+            TokenState::Blocked => Self::Blocked,
+            TokenState::Scheduled => Self::Scheduled,
+            TokenState::Acknowledged => Self::Acknowledged,
+            TokenState::Dead => Self::DeadLetter,
+            TokenState::Passed => Self::Skipped,
+        }
+    }
+}
+
+impl Look {
+    fn face(&self) -> Face<'_> {
+        let mut state = self.state.into();
+        if let MessageState::Processing { again, .. } = &mut state {
+            *again = self.again;
+        }
+
+        let label = if self.state == TokenState::Arriving { "" } else { &self.label };
+        Face::new(label, self.hue, state)
+    }
+}
+
+/// Standard token sizes, as width and height.
+pub mod size {
+    /// In a full lane.
+    pub const STANDARD: (f64, f64) = (36.0, 30.0);
+    /// In a compact lane.
+    pub const COMPACT: (f64, f64) = (36.0, 24.0);
+    /// On the shelf of delayed messages.
+    pub const SHELF: (f64, f64) = (36.0, 26.0);
+    /// In a producer.
+    pub const SMALL: (f64, f64) = (28.0, 23.0);
+    /// In the legend and the trays.
+    pub const LEGEND: (f64, f64) = (22.0, 18.0);
+    /// In the panel's heading.
+    pub const HEAD: (f64, f64) = (46.0, 38.0);
+}
+
+/// Returns the corner radius for a token height.
+pub fn radius(height: f64) -> f64 {
+    (height * 0.24).min(7.0).max(height * 0.17)
+}
+
+/// Adds a token with its top-left corner at the origin.
+pub fn shape(draw: &mut Draw, look: &Look) {
+    shape_at(draw, look, (0.0, 0.0));
+}
+
+/// Adds a token with its top-left corner at `at`. The position is built into the shapes, because
+/// each `transform` costs time in every frame.
+pub fn shape_at(draw: &mut Draw, look: &Look, at: (f64, f64)) {
+    look.face().paint(draw, Rect { x: at.0, y: at.1, w: look.size.0, h: look.size.1 });
+}
+
+/// Properties of [`Token`].
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub struct Props {
+    /// Appearance.
+    pub look: Look,
+}
+
+/// A standalone token for use in prose, lists and headings.
+#[component]
+pub fn Token(props: &Props) -> Html {
+    props.look.face().standalone(props.look.size)
+}
+
+/// Renders the look of a state, for a legend.
+pub(crate) fn sample(state: MessageState) -> Html {
+    const SIZE: (f64, f64) = (30.0, 24.0);
+
+    Face::new("A", Hue(0), state).standalone(SIZE)
+}
+
+/// SVG patterns referenced by tokens and charts. Mount it once.
+#[component]
+pub fn Patterns() -> Html {
+    const HUES: [u8; 9] = [0, 1, 2, 3, 4, 5, 6, 7, u8::MAX];
+    html! {
+        <svg class="patterns" width="0" height="0" aria-hidden="true" focusable="false">
+            <defs>
+                { for HUES.into_iter().map(|hue| {
+                    let class = Hue(hue).class();
+                    html! {
+                        <pattern key={class} id={format!("stripes-{class}")} {class} width="9" height="9"
+                            patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+                            <rect class="stripe-ground" width="9" height="9" /><rect class="stripe" width="4" height="9" />
+                        </pattern>
+                    }
+                }) }
+                <pattern key="hatch-plot" id="hatch-plot" width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(-45)">
+                    <rect class="hatch-plot-line" width="1.4" height="5" />
+                </pattern>
+            </defs>
+        </svg>
+    }
+}
