@@ -26,7 +26,8 @@ const MOVED_QUESTIONS: [(&str, i64, i64); 5] = [
 
 /// Steps that have moved to the instant that they describe: the lesson, the released time and the
 /// current one. Each keeps its number, so links and notes still refer to it.
-const MOVED_STEPS: [(&str, i64, i64); 1] = [("03-2-demo-orderly", 33_000, 31_600)];
+const MOVED_STEPS: [(&str, i64, i64); 2] =
+    [("03-2-demo-orderly", 33_000, 31_600), ("core-06-queue-ownership", 18_000, 24_000)];
 
 fn released() -> impl Iterator<Item = [&'static str; 5]> {
     RELEASED.lines().map(|line| {

@@ -21,6 +21,7 @@ const INTRODUCTIONS: &[(usize, usize, &[&str])] = &[
     (2, 2, &["message-group", "selector"]),
     (2, END, &["sharding-key"]),
     (3, 2, &["ready"]),
+    (4, 1, &["pull"]),
     (4, END, &["partition-order"]),
     (5, 1, &["offset"]),
     (5, 2, &["consumer-offset", "lag"]),
