@@ -117,7 +117,7 @@ test('finishing a lesson records it as done', async ({ page }) => {
 
 test('a selected message shows its state, its reason and its actions', async ({ page }) => {
   await openAt(page, POISON, 'b=6');
-  await diagram(page).locator('.tok', { hasText: 'B2' }).click();
+  await diagram(page).locator('.tok[data-of^="q"]', { hasText: 'B2' }).click();
   const details = page.locator('.details');
   await expect(details.locator('[aria-current] b')).toHaveText('blocked');
   await expect(details.getByTestId('why')).toContainText('A2');
