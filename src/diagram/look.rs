@@ -146,7 +146,7 @@ pub(crate) struct Proportions {
 }
 
 /// A lower token has no mark and no circles.
-const LEAST_MARKED_H: f64 = 24.0;
+pub(crate) const LEAST_MARKED_H: f64 = 24.0;
 /// The part of a circle that lies below its token.
 const TICK_OVERHANG: f64 = 0.42;
 const TICK_GAP: f64 = 4.0;

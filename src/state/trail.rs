@@ -172,7 +172,8 @@ impl Trail {
             fact => is_movement(fact) || is_inner(fact),
         });
         let movements = movements.count();
-        if movements == 0 {
+        let has_pull = new.iter().any(|record| matches!(record.fact, Fact::MessagesPulled { .. }));
+        if movements == 0 && !has_pull {
             return;
         }
         let is_manual = std::mem::take(&mut self.expects_manual_send);

@@ -90,7 +90,7 @@ impl Context<'_> {
             );
         }
 
-        line = line.inner(gap, 0.0);
+        line = line.inner(gap / 2.0, 0.0);
         picture.lead(&mut line, Style::Title, title);
 
         // In rows, the broker that receives a send says how its queue was selected.

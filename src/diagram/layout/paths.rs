@@ -137,12 +137,16 @@ fn on_wires(
             Vec::from_iter(wire)
         }
         _ => {
+            let is_in_transit = matches!(leg.from, Station::Routing(_));
+            let way_back = before.way_back(leg.msg).filter(|_| is_in_transit);
+            let entry = way_back.map_or(ends[0], |[_, entry]| entry);
+
             let nodes = passed_nodes(leg, series, [start, end], [before, after]);
             let mut wires = wires_between(&nodes, ends[1], &[before, after]);
-            if let (Station::Routing(_), Some(first)) = (leg.from, wires.first_mut()) {
-                first.drain(..nearest(first, ends[0]).0);
+            if let Some(first) = wires.first_mut().filter(|_| is_in_transit) {
+                first.drain(..nearest(first, entry).0);
             }
-            wires
+            way_back.map(Vec::from).into_iter().chain(wires).collect()
         }
     };
 

@@ -7,19 +7,26 @@ use super::Metrics;
 use crate::diagram::geometry::Rect;
 use crate::diagram::scene::Level;
 
-/// The number of levels in RocketMQ's default table, and the width of one of them.
-const USUAL_LEVELS: usize = 18;
-const USUAL_CELL_EM: f64 = 2.33;
+/// The widths of RocketMQ's default table in one row, and in two.
+pub(super) const USUAL_WIDTHS_EM: [f64; 2] = [38.0, 22.0];
+const LEAST_CELL_EM: f64 = 1.6;
+const CELL_PAD_EM: f64 = 0.4;
+
+/// Returns the least width of each column of a table.
+fn column_widths(metrics: Metrics, levels: &[Level], columns: usize) -> Vec<f64> {
+    let mut widths = vec![LEAST_CELL_EM * metrics.px; columns];
+    for (index, level) in levels.iter().enumerate() {
+        let needed = width(&level.delay, metrics.px) + CELL_PAD_EM * metrics.px;
+        widths[index % columns] = widths[index % columns].max(needed);
+    }
+    widths
+}
 
 /// Returns the number of levels that fit a width.
 fn per_row(metrics: Metrics, levels: &[Level], w: f64) -> usize {
-    let widths = levels.iter().map(|level| width(&level.delay, metrics.px) + metrics.px * 0.15);
-    ((w / widths.fold(metrics.px * 1.6, f64::max)) as usize).max(1)
-}
-
-/// Returns the width in which the default table fits some rows. A run may change its own.
-pub(super) fn usual_width(metrics: Metrics, rows: usize) -> f64 {
-    USUAL_LEVELS.div_ceil(rows) as f64 * USUAL_CELL_EM * metrics.px
+    let fits = |columns: &usize| column_widths(metrics, levels, *columns).iter().sum::<f64>() <= w;
+    let most = (w / (LEAST_CELL_EM * metrics.px)) as usize;
+    (1..=levels.len().min(most)).rfind(fits).unwrap_or(1)
 }
 
 /// Returns the height of a row: the level numbers above their delays.
@@ -49,11 +56,15 @@ pub(crate) fn draw(picture: &mut Picture, levels: &[Level], mut band: Rect) {
     let count = levels.len().min(rows * per_row);
     let used = levels.iter().position(|level| level.is_used).unwrap_or(0);
     let first = used.saturating_sub(count / 2).min(levels.len() - count);
+    let shown = &levels[first..first + count];
+
     let columns = count.div_ceil(rows);
-    for row in levels[first..first + count].chunks(columns) {
-        let cells = band.take_top(row_height(metrics)).columns(columns, 0.0);
-        for (level, cell) in row.iter().zip(cells) {
-            let mut cell = Rect { h: 2.0 * metrics.line(), ..cell };
+    let widths = column_widths(metrics, shown, columns);
+    let extra = (band.w - widths.iter().sum::<f64>()) / columns as f64;
+    for row in shown.chunks(columns) {
+        let mut line = band.take_top(row_height(metrics));
+        for (level, least_w) in row.iter().zip(&widths) {
+            let mut cell = Rect { h: 2.0 * metrics.line(), ..line.take_left(least_w + extra) };
             let style = if level.is_used { Style::Strong } else { Style::Note };
             picture.add(
                 Shape::Panel(if level.is_used { "level is-used" } else { "level" }, 5.0),

@@ -1,6 +1,6 @@
 //! Messages between their producer and the broker.
 
-use lockstep_sim::base::ids::ProducerId;
+use lockstep_sim::base::ids::{MsgId, ProducerId};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 
@@ -8,7 +8,7 @@ use super::boxes::Area as _;
 use super::picture::{Anchor, Picture, Shape};
 use super::wire::{span, Wire};
 use super::{Context, Detail};
-use crate::diagram::geometry::Rect;
+use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::scene::{Chip, Sending};
 use crate::diagram::svg::Path;
 
@@ -69,12 +69,15 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
         taken.push(rect);
 
         if rect != place {
-            let (x, y) = place.centre();
-            picture.path("wire", Path::at(x, y).l(rect.x - place.x, rect.y - place.y));
+            let (x, y) = rect.centre();
+            let way_back = Path::at(x, y).l(place.x - rect.x, place.y - rect.y);
+            let ends = [Anchor::Sending(chip.name.msg), Anchor::Transit];
+            picture.connect(ends, "wire", way_back, None);
         }
-        picture.remove_below(rect.grown(3.0), |shape| {
-            matches!(shape, Shape::Letter(..) | Shape::Text(..))
-        });
+        picture.remove_below(rect.grown(3.0), |shape| matches!(shape, Shape::Text(..)));
+        for part in chip.drawn_state().look().parts(rect) {
+            picture.remove_below(part.grown(3.0), |shape| matches!(shape, Shape::Letter(..)));
+        }
         picture.subject = Some(Subject::Message(chip.name.msg));
         let event = if is_small { None } else { chip.event.clone() };
         picture.add(Shape::Sending(Chip { event, ..chip.clone() }), rect);
@@ -83,16 +86,32 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     }
 }
 
+impl Picture {
+    /// Returns the ends of the wire from a message in transit to its way, if it rests beside that and
+    /// no other message has taken its place.
+    pub(super) fn way_back(&self, msg: MsgId) -> Option<[Point; 2]> {
+        let wire = self.wires.iter().find(|wire| wire.ends[0] == Anchor::Sending(msg))?;
+        let [from, to] = wire.points()[..] else { return None };
+        (!self.has_sending_at(to)).then_some([from, to])
+    }
+
+    fn has_sending_at(&self, point: Point) -> bool {
+        let mut resting = self.anchors().filter(|(anchor, _)| matches!(anchor, Anchor::Sending(_)));
+        resting.any(|(_, token)| token.contains(point))
+    }
+
+    /// Keeps the way back of a message that sets out from its place in another picture.
+    pub(crate) fn keep_way_back(&mut self, before: &Self, msg: MsgId) {
+        if let Some([from, to]) = before.way_back(msg) {
+            self.path("wire", Path::at(from.0, from.1).l(to.0 - from.0, to.1 - from.1));
+        }
+    }
+}
+
 /// Moves a place across the flow until no message in transit rests there.
 pub(super) fn beside_others(picture: &Picture, mut place: Rect) -> Rect {
     let metrics = picture.metrics;
-    let is_taken = |place: Rect| {
-        let mut resting =
-            picture.anchors().filter(|(anchor, _)| matches!(anchor, Anchor::Sending(_)));
-        resting.any(|(_, token)| token.contains(place.centre()))
-    };
-
-    while is_taken(place) {
+    while picture.has_sending_at(place.centre()) {
         if metrics.is_vertical {
             place.x += metrics.token.0 + metrics.pad();
         } else {

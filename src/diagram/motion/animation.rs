@@ -220,8 +220,9 @@ impl Animation {
 
 impl Token {
     pub(super) fn starts_as(&self, item: &Item) -> bool {
-        item.message() == self.item.message()
-            && item.rect.overlap(&moved(self.item.rect, self.path[0])) > 0.0
+        let place = moved(self.item.rect, self.path[0]);
+        let start = place.centred(place.w * self.start_scale, place.h * self.start_scale);
+        item.message() == self.item.message() && item.rect.overlap(&start) > 0.0
     }
 
     /// Returns the part of its path that it has covered.

@@ -134,11 +134,21 @@ impl Drawing {
         let has_all_starts = drawing.scene.inside.is_none() && legs.iter().all(keeps_place);
         let before = (!has_all_starts)
             .then(|| Self::still(&Source { legs: &[], ..*source }, viewport).picture);
-        let before = before.as_ref().unwrap_or(&drawing.picture);
+        if let Some(before) = &before {
+            legs.iter().for_each(|leg| drawing.picture.keep_way_back(before, leg.msg));
+        }
 
         let after = Self::still(&source.at(after, source.now_ms), viewport).picture;
-        drawing.animations = travellers::animations(source, moving, before, &after);
-        drawing.make_room(after);
+        let tokens_from = |start: &Picture| travellers::animations(source, moving, start, &after);
+        drawing.animations = tokens_from(before.as_ref().unwrap_or(&drawing.picture));
+
+        // The tokens that make room are in the way at both of their places.
+        let moved = drawing.make_room(&after);
+        if !moved.is_empty() {
+            let mut start = before.unwrap_or_else(|| Self::still(source, viewport).picture);
+            start.items.extend(moved);
+            drawing.animations = tokens_from(&start);
+        }
 
         let wires = travellers::lit_wires(&drawing.animations, &drawing.picture);
         drawing.animations.splice(..0, wires);

@@ -105,6 +105,12 @@ fn token(
     let passed = passed_tokens(&path, before);
     let scale_at = |station, picture: &Picture, point| match station {
         Station::Producer(_) | Station::Routing(_) => before.transit_scale,
+        // A position outside the window of its queue has no room for a whole token.
+        Station::Queue { queue, offset }
+            if picture.at(&Anchor::Slot(queue, offset as usize)).is_none() =>
+        {
+            metrics.wire_scale()
+        }
         _ => picture.token_scale(point),
     };
     let mut token = Token {

@@ -42,6 +42,8 @@ pub(crate) struct Parts {
     pub hash: bool,
     pub locks: bool,
     pub offsets: bool,
+    /// Whether the step has offsets and a time chart, and so tells local offsets from committed ones.
+    pub charted_offsets: bool,
     pub delay_levels: bool,
     pub dead_letters: bool,
     /// The pull position of a queue, beside its consumer offset.
@@ -96,12 +98,15 @@ impl Parts {
         };
 
         let hash = shows(Part::Hash, false);
+        let offsets = shows(Part::Offsets, outline.has_offset_jump);
+        let chart = step.and_then(|(line, _)| scenario.presentation().time_chart(line));
         Self {
             keys: shows(Part::RoutingKeys, hash),
             hides_routes: declared(Part::RoutingKeys) == Some(false),
             hash,
             locks: shows(Part::Locks, outline.has_lock_conflict),
-            offsets: shows(Part::Offsets, outline.has_offset_jump),
+            offsets,
+            charted_offsets: offsets && chart.is_some(),
             delay_levels: shows(Part::DelayLevels, true),
             dead_letters: shows(Part::DeadLetters, outline.has_dead_letters),
             pulls: shows(Part::Pulls, false),
@@ -130,6 +135,7 @@ impl Parts {
             hash: self.hash || other.hash,
             locks: self.locks || other.locks,
             offsets: self.offsets || other.offsets,
+            charted_offsets: self.charted_offsets || other.charted_offsets,
             delay_levels: self.delay_levels || other.delay_levels,
             dead_letters: self.dead_letters || other.dead_letters,
             proxy: self.proxy || other.proxy,

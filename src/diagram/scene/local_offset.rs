@@ -40,7 +40,8 @@ fn private_offset(source: &Source<'_>, consumer: ConsumerState<'_>, lane: &Lane)
 /// Whether a lesson keeps a line free for the local offsets of a group's consumers.
 pub(super) fn is_reserved(source: &Source<'_>, group: GroupId) -> bool {
     let (cue, outline) = (source.cue, source.outline);
-    let is_needed = outline.has_partition || cue.reserved.offsets && outline.has_offset_loss;
+    let shows_commits = outline.has_offset_loss || cue.reserved.charted_offsets;
+    let is_needed = outline.has_partition || cue.reserved.offsets && shows_commits;
     cue.is_lesson && is_needed && source.furthest().members(group).any(commits_offsets)
 }
 

@@ -27,13 +27,12 @@ pub(super) fn add_tasks(source: &Source<'_>, consumer: &ConsumerView, tasks: &mu
 /// Returns the most tasks that any step adds to the calls of a consumer. A `SimpleConsumer` receives only
 /// while it has no call.
 pub(super) fn reserved_tasks(source: &Source<'_>, id: ClientId) -> usize {
-    let Some(client) = source.outline.world.clients.get(id.index()).and_then(|one| one.grpc())
-    else {
+    let Some(kind) = source.furthest().started(id).and_then(|one| one.grpc_kind()) else {
         return 0;
     };
 
     let reserved = source.cue.reserved;
-    usize::from(reserved.receives && client.kind == GrpcKind::Push) + usize::from(reserved.pauses)
+    usize::from(reserved.receives && kind == GrpcKind::Push) + usize::from(reserved.pauses)
 }
 
 /// Returns the receive call that is pending, or that has returned no messages.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use lockstep_analysis::explain::Run;
-use lockstep_view::itinerary::{waves_through_caches, Leg};
+use lockstep_view::itinerary::{waves_through_caches, Leg, Station};
 
 use super::Tab;
 use crate::player::Player;
@@ -60,7 +60,11 @@ fn every_leg_is_shown_with_every_step_size() {
             }
 
             assert!(shown.len() > 20, "{id}");
-            assert_eq!(shown, all_legs(&tab.player), "{id}, {size:?}");
+
+            // A step can end between a pull and its call, and the message then waits in the cache.
+            let all = all_legs(&tab.player);
+            shown.retain(|leg| all.contains(leg) || !matches!(leg.to, Station::Cache { .. }));
+            assert_eq!(shown, all, "{id}, {size:?}");
         }
     }
 }

@@ -11,6 +11,7 @@ use crate::diagram::layout::boxes::strongest;
 use crate::diagram::layout::{
     ruler, Align, Area as _, Context, Detail, Metrics, Picture, Shape, Style,
 };
+use crate::diagram::look::LEAST_MARKED_H;
 use crate::diagram::scene::{Host, Shelf};
 use crate::state::message::MessageState;
 
@@ -19,8 +20,9 @@ const MAX_PITCH: f64 = 72.0;
 const MAX_PHONE_PITCH: f64 = 56.0;
 /// Up to this many rows scroll instead of becoming strips.
 const ALWAYS_ROWS: usize = 4;
-/// Space in a strip above and below its tokens, together.
+/// Space in a strip above and below its tokens together, and the same for tokens with marks.
 const STRIP_PADDING: f64 = 6.0;
+const MARKED_STRIP_PADDING: f64 = 11.0;
 /// Width of the proxy's frame on each side of the brokers.
 const PROXY_FRAME_EM: f64 = 1.0;
 /// Space below a separate proxy, for its wire to the brokers.
@@ -203,7 +205,8 @@ fn choose_pitch(context: &Context<'_>, picture: &mut Picture, height: f64) -> f6
 
     metrics.detail = Detail::Strips;
     let pitch = pitch.max(metrics.strip_pitch());
-    metrics.token.1 = metrics.token.1.min(pitch - STRIP_PADDING);
+    let unmarked_h = (pitch - STRIP_PADDING).min(LEAST_MARKED_H - 1.0);
+    metrics.token.1 = metrics.token.1.min(unmarked_h.max(pitch - MARKED_STRIP_PADDING));
     pitch
 }
 

@@ -113,8 +113,8 @@ impl Widths {
             self.queues(usual);
             if broker_column::has_ruler(context) {
                 let frame_w = 2.0 * sizes.queues.pad() - lock_w;
-                for rows in [2, 1] {
-                    self.queues(ruler::usual_width(sizes.queues, rows) + frame_w);
+                for em in ruler::USUAL_WIDTHS_EM.into_iter().rev() {
+                    self.queues(em * px + frame_w);
                 }
             }
             self.consumers(sizes.consumers.task_width() + WIDE_TASK_EM * px);

@@ -206,18 +206,18 @@ fn routes(context: &Context<'_>, picture: &mut Picture, column: Rect, middle: f6
         // The last place counts the routes that have none, and has their wires.
         let left_out = siblings().count() - count;
         let is_counted = left_out > 0 && nth + 1 >= count.max(2);
-        let letter = rect.centred(metrics.letter(), metrics.letter());
         if is_counted {
-            picture.anchor(
-                Anchor::Route(route.series.clone(), route.queue),
-                if count > 1 { letter } else { rect },
-            );
+            picture.anchor(Anchor::Route(route.series.clone(), route.queue), rect);
         }
 
         if nth < count && taken.iter().all(|other| other.overlap(&rect) == 0.0) {
             taken.push(rect);
             if is_counted {
                 picture.start_decoration();
+                if is_wide {
+                    picture.add(Shape::Panel("card", metrics.px * 0.6), rect);
+                }
+                let letter = rect.centred(metrics.letter(), metrics.letter());
                 picture.add(Shape::Letter(format!("+{}", left_out + 1), NO_HUE), letter);
             } else {
                 context.route(picture, route, rect);

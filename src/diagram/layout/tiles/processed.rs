@@ -14,7 +14,7 @@ pub(super) const MAX_ROW_LINES: usize = 3;
 /// The space between two small tokens, and that for their marks above them.
 const SMALL_GAP: f64 = 8.0;
 /// The height of a line of small tokens on a phone.
-const PHONE_STRIP_H: f64 = 26.0;
+const PHONE_STRIP_H: f64 = 32.0;
 
 impl Metrics {
     /// Height of a row's tile with some lines of tokens.
@@ -201,7 +201,7 @@ fn small_tokens(
 ) -> Vec<Rect> {
     let metrics = picture.metrics;
     let (least_w, h) = metrics.cached_token();
-    let h = h.min(line.h - 2.0);
+    let h = h.min(line.h - SMALL_GAP);
     let widths = entries.iter().map(|(label, _)| width(label, metrics.px) + SMALL_GAP);
     let w = widths.fold(least_w, f64::max);
 

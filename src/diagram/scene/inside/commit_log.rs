@@ -250,9 +250,9 @@ impl<'a> Reader<'a> {
             let id = RecordId(number as u32);
             let Some(record) = self.broker.record(id) else { return arriving.clone() };
 
-            // A record that a consumer group has skipped is not deleted.
+            // The log knows no commits, and keeps a record that a consumer group has skipped.
             let mut chip = self.chip(id, record);
-            if chip.state == MessageState::Skipped {
+            if matches!(chip.state, MessageState::Skipped | MessageState::Stored(_)) {
                 chip.state = MessageState::Stored(Commits::default());
             }
 

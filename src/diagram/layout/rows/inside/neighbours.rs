@@ -143,12 +143,12 @@ pub(super) fn consumers_beside(
 ) -> f64 {
     let metrics = picture.metrics;
     for consumer in &context.scene.consumers {
-        let card = column.take_top(metrics.two_lines() + metrics.token.1 + 2.0 * metrics.pad());
+        let card = column.take_top(metrics.two_lines() + metrics.token.1 + 3.0 * metrics.pad());
         column.take_top(SECTION_GAP);
         context.consumer_panel(picture, consumer, card);
 
         let (task, status) = in_brief(context, consumer);
-        let mut rest = card.inner(metrics.gap(), metrics.gap());
+        let mut rest = card.inner(metrics.gap(), metrics.text_pad());
         picture.label(rest.take_top(metrics.line()), Style::Strong, Align::Middle, &consumer.name);
         picture.optional_text(
             rest.take_top(metrics.line()),
