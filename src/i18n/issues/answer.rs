@@ -11,7 +11,7 @@ use lockstep_sim::base::ids::{BrokerId, Party};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
 
-use super::remedy::needs_drain;
+use super::remedy::{is_temporary, needs_drain};
 use super::{IssueText, Length, RemedyText};
 use crate::explain::PageText;
 use crate::sentence::Speaker;
@@ -247,7 +247,7 @@ fn triggering_outage(session: &Session, issue: &Issue) -> Option<BrokerId> {
 }
 
 /// Returns the remedies of the worst issue to state before the plan, and those to state after it: its
-/// advice, one recovery and, unless the plan addresses it, one setting.
+/// advice, one recovery, a low retry limit and, unless the plan addresses it, one setting.
 fn around_plan<'a>(issue: &'a Issue, plan: &Plan) -> [Vec<&'a Remedy>; 2] {
     let remedies = &issue.remedies;
     let step = remedies.iter().position(|one| one.is_recommended);
@@ -263,14 +263,15 @@ fn around_plan<'a>(issue: &'a Issue, plan: &Plan) -> [Vec<&'a Remedy>; 2] {
 
     // Once a lasting step removes the issue, what follows it is only an alternative.
     let is_solved = step.map(|step| &remedies[step]).is_some_and(|step| {
-        let is_temporary = step.retry_limit.is_some_and(|limit| limit.is_temporary);
-        step.is_complete && step.kind != RemedyKind::Idempotence && !is_temporary
+        step.is_complete && step.kind != RemedyKind::Idempotence && !is_temporary(step)
     });
 
     let mut before = Vec::new();
     let mut after = Vec::new();
     for (position, remedy) in remedies.iter().enumerate() {
-        let is_chosen = remedy.change.is_none() || [recovery, setting].contains(&Some(position));
+        let is_chosen = remedy.change.is_none()
+            || is_recovery(remedy) && is_temporary(remedy)
+            || [recovery, setting].contains(&Some(position));
         if !is_chosen || remedy.is_recommended {
             continue;
         }

@@ -20,8 +20,8 @@ use lockstep_analysis::summary::Summary;
 use lockstep_sim::base::ids::{GroupId, Ms};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
-use remedy::Length;
 pub use remedy::RemedyText;
+use remedy::{is_temporary, Length};
 pub(crate) use text::IssueText;
 pub use titles::cause_titles;
 
@@ -294,6 +294,8 @@ impl Speaker<'_> {
 
         if all.is_empty() {
             IssueText(self.locale).gone().to_owned()
+        } else if plan.steps.iter().any(is_temporary) {
+            IssueText(self.locale).with_early_limit(&self.effects(&all))
         } else {
             self.effects(&all)
         }

@@ -58,6 +58,11 @@ pub(super) fn needs_drain(remedy: &Remedy) -> bool {
     }
 }
 
+/// Whether a remedy is a low retry limit that sets a failing message aside.
+pub(super) fn is_temporary(remedy: &Remedy) -> bool {
+    remedy.retry_limit.is_some_and(|limit| limit.is_temporary)
+}
+
 impl Speaker<'_> {
     /// Describes a remedy of an issue.
     pub fn remedy(&self, issue: &Issue, remedy: &Remedy) -> RemedyText {
@@ -111,9 +116,7 @@ impl Speaker<'_> {
         let has_shrunk = topic.is_some_and(|topic| i64::from(topic.write_queues) < remedy.value);
 
         Some(match remedy.kind {
-            _ if remedy.retry_limit.is_some_and(|limit| limit.is_temporary) => {
-                remedy_table::SET_ASIDE
-            }
+            _ if is_temporary(remedy) => remedy_table::SET_ASIDE,
             RemedyKind::ResetOffset if remedy.value > 0 => remedy_table::RESET_TO_SKIPPED,
             RemedyKind::ResetOffset if remedy_code::resets_to_start(remedy) => {
                 (remedy_table::RESET_TO_START, trade_off)
@@ -185,6 +188,9 @@ impl Speaker<'_> {
         Some(match remedy.resumes_at_ms {
             Some(_) if length == Length::Short => return None,
             Some(at_ms) => text.resumes(&clock(at_ms)),
+            None if is_temporary(remedy) && !remedy.effects.is_empty() => {
+                text.with_early_limit(&self.effects(&remedy.effects))
+            }
             None if !remedy.effects.is_empty() => self.effects(&remedy.effects),
             None if remedy.is_complete => text.gone().to_owned(),
             None => text.reduced().to_owned(),
@@ -198,6 +204,9 @@ impl Speaker<'_> {
 
         if let Some([before, after]) = &remedy.capacities {
             sentences.push(text.lower_capacity(&rate(before.capacity), &rate(after.capacity)));
+        }
+        if remedy.is_harmful && is_temporary(remedy) {
+            sentences.push(text.good_dead_letters().to_owned());
         }
         if is_full || remedy.is_harmful || !remedy_table::has_minor_cost(remedy) {
             sentences.push(self.fill(remedy, cost));

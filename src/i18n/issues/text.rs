@@ -29,6 +29,7 @@ crate::catalogue! {
         assumes_success = "The replay assumes that the repaired calls succeed.", "重放时假定修复后的调用都能成功。";
         unlock_delay = "This client version delays the unlock when a rebalance, such as after a join, moves a queue with cached messages. The pause ends by itself.", "重平衡（例如有消费者加入）移走仍有缓存消息的队列时，该版本会延迟解锁。停顿会自行结束。";
         limit_is_later = "Each delivery counts attempts of its own, so the limit is reached only after many more failures.", "每次投递都单独计算尝试次数，因此要再失败很多次才会达到上限。";
+        good_dead_letters = "Set now, it also dead-letters good messages, such as those redelivered in the same batch.", "此时调低上限，正常的消息（例如随同一批被重新投递的消息）也会进入死信队列。";
         not_renewed = "This proxy does not renew the invisible time, so retries beyond it repeat the whole batch, also after later messages.", "该版本的 Proxy 不会续期不可见时间，重试超过该时间后整批消息会重复投递，甚至晚于后续消息。";
         try_sizing = "If such waits matter, use Sizing (`lockstep sweep`) to find the queues or threads for this traffic.", "如果不能接受这样的等待，可用容量规划（`lockstep sweep`）确定这种流量需要的队列数或线程数。";
         after_cause = "Remove the cause first.", "须先消除导致跳过的原因，再执行此操作。";
@@ -98,6 +99,7 @@ crate::catalogue! {
         after_drain(change: &str) = "First stop sending and wait until the lag is 0, because keys will move. {change} Resume once every producer has the new route.", "分区键会映射到其他队列，因此须先停止发送并等待堆积降为 0。{change}所有生产者都获取新路由后再恢复发送。";
         after_outage(total: &str, broker: &str) = "{total}, triggered by the outage of {broker}", "{total}，由 {broker} 停机引发";
         with_limit(retries: u32) = "Also set the retry limit to {retries}.", "同时把重试上限设为 {retries}。";
+        with_early_limit(effects: &str) = "{effects} (with the limit set from the start)", "{effects}（假定一开始就设置了该上限）";
         outlasts(time: &str) = "This limit outlasts an outage of about {time}; a longer one dead-letters good messages.", "该上限可以撑过约 {time} 的故障；故障持续更久时，正常的消息也会进入死信队列。";
         outlasts_briefly(time: &str) = "An outage of more than about {time} then dead-letters good messages too, so raise the limit again after the repair.", "此后只要故障超过约 {time}，正常的消息也会进入死信队列，因此修复之后应重新调高上限。";
         lower_capacity(before: &str, after: &str) = "The capacity falls from about {before} to {after} messages a second.", "吞吐上限从每秒约 {before} 条降至 {after} 条。";

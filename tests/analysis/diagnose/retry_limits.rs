@@ -3,6 +3,8 @@
 use lockstep_analysis::counterfactual::source_with_change;
 use lockstep_analysis::diagnose::RemedyKind::*;
 
+use super::answers::answer;
+use super::incidents::incident;
 use super::reported_cases::{case, diagnosed, kinds};
 use crate::analysis::helpers::scenario;
 
@@ -79,4 +81,39 @@ fn a_poison_message_does_not_hide_the_victims_of_an_outage() {
     let text = case("limit-of-ten").replace("until 90s", "until 20m") + "at 1s A1 fails always\n";
     let (diagnosis, report) = diagnosed(&text);
     assert_eq!(diagnosis.after.expect(&report).total().dead_letters, 1, "{report}");
+}
+
+#[test]
+fn a_low_limit_is_measured_at_the_time_at_which_it_would_be_set() {
+    // The batch is delivered once a minute, so the harm depends on how long the incident has lasted.
+    for (end, dead_letters, harm) in [
+        ("300s", 32, "dead letters 0 → 32"),
+        ("200s", 32, "out of order 0 → 31"),
+        ("150s", 1, "duplicates 0 → 31"),
+    ] {
+        let text = incident("poison-in-a-batch").replace("300s", end);
+        let (diagnosis, report) = diagnosed(&text);
+        assert_eq!(diagnosis.plan.steps, [], "{report}");
+
+        let limit = diagnosis.issues[0].remedies.iter().find(|one| one.kind == RetryLimit);
+        let change = limit.and_then(|limit| limit.change.as_ref()).expect(&report);
+        let changed = source_with_change(&text, change, diagnosis.summary.until_ms).unwrap();
+        assert_eq!(diagnosed(&changed).0.summary.total().dead_letters, dead_letters, "{report}");
+
+        let answer = answer(&text);
+        assert!(answer.contains(harm) && !answer.contains("→ 6.2 s"), "{answer}");
+        for warning in ["not a recommendation: For now", "also dead-letters good messages"] {
+            assert_eq!(answer.contains(warning), dead_letters > 1, "{answer}");
+        }
+    }
+}
+
+#[test]
+fn a_low_limit_says_that_its_figures_are_those_from_the_start() {
+    let text = case("poison-in-long-run");
+    let (_, report) = diagnosed(&text);
+
+    let note = "(with the limit set from the start)";
+    assert_eq!(answer(&text).matches(note).count(), 1, "{report}");
+    assert_eq!(report.matches(note).count(), 2, "{report}");
 }

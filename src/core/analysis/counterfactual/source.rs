@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use lockstep_scenario::{load, normalize, parse, say_behind, write_time, LineKind, Statement};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::Blocking;
+use lockstep_sim::protocol::command::{Command, GroupSetting};
 
 use super::lines::Lines;
 use super::Change;
@@ -12,12 +13,24 @@ use super::Change;
 /// Time for which a run continues after the commands that a change adds at its end, in ms. It
 /// covers a lock's lease and the rebalance after it.
 pub(crate) const AFTERMATH_MS: Ms = 90_000;
+/// The same for a setting of a gRPC consumer group, which takes effect only after the proxy has
+/// refreshed its cache and the invisible times have expired.
+const PROXY_AFTERMATH_MS: Ms = 180_000;
 
 impl Change {
     /// Returns the end that a run needs if the change is made at its old end; `None` for a change
     /// that replays the run.
     pub fn end_after(&self, until_ms: Ms) -> Option<Ms> {
-        self.is_now().then_some(until_ms + 1 + AFTERMATH_MS)
+        Some(until_ms + 1 + self.aftermath_ms()?)
+    }
+
+    /// Returns the time for which a run continues after an immediate change.
+    pub(crate) fn aftermath_ms(&self) -> Option<Ms> {
+        let Self::Now(commands) = self else { return None };
+        let is_cached = |command: &Command| {
+            matches!(command, Command::SetGroup { setting: GroupSetting::Pop(_), .. })
+        };
+        Some(if commands.iter().any(is_cached) { PROXY_AFTERMATH_MS } else { AFTERMATH_MS })
     }
 }
 

@@ -272,7 +272,11 @@ impl Outcome {
     fn loses_more(&self, after: &Self) -> bool {
         self.delivers_more_than(after)
             || after.summary.total().lost > self.summary.total().lost
-            || after.good_dead_letters > self.good_dead_letters
+            || self.adds_good_dead_letters(after)
+    }
+
+    pub(super) fn adds_good_dead_letters(&self, after: &Self) -> bool {
+        after.good_dead_letters > self.good_dead_letters
     }
 
     /// Whether `after` has a backlog or a blocked queue that this run lacks.

@@ -1,14 +1,18 @@
-//! The immediate actions that end an ongoing incident. They are the verified fixes of the waiting
-//! message's explanation, as far as an operator can make them.
+//! The immediate actions that end an ongoing incident, each replayed at the time at which the operator
+//! acts. They are the verified fixes of the waiting message's explanation, as far as an operator can
+//! make them, and the low retry limit.
+
+use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 
-use super::{Scope, Verifier};
-use crate::counterfactual::{verified_fixes, Change};
+use super::{outcome, Scope, Verifier};
+use crate::counterfactual::{attempt, verified_fixes, Change, Counterfactual, Effect};
 use crate::diagnose::{Remedy, RemedyKind, SymptomKind};
 use crate::explain::{why, About, Run};
+use crate::measure::Occurrence;
 
 /// Maximum number of ways to end an incident, besides a repair.
 const MAX_RECOVERIES: usize = 2;
@@ -22,12 +26,7 @@ impl Verifier<'_> {
         let mut added = 0;
         for (kind, commands, resumes_at_ms) in self.actions(scope, has_poison_message) {
             // A master that returns with an empty disk, for example, destroys more than it releases.
-            let change = if scope.now_ms < scope.observer.until_ms {
-                Change::From { at_ms: scope.now_ms + 1, commands: commands.clone() }
-            } else {
-                Change::Now(commands.clone())
-            };
-            let after = self.replay(&[change]);
+            let after = self.replay_now(scope, commands.clone());
             let harms =
                 after.map(|after| self.before.side_effects(&after, true)).unwrap_or_default();
             let has = |kind| harms.iter().any(|harm| harm.kind == kind);
@@ -54,17 +53,60 @@ impl Verifier<'_> {
         }
     }
 
+    /// Replays a low retry limit, which has helped from the start, at the time at which it would be
+    /// set. If it costs more then, the result is an action with those figures. Returns `None` if it is
+    /// not worth offering, or was not replayed.
+    pub(super) fn late_limit(&mut self, scope: &Scope<'_>, limit: Remedy) -> Option<Remedy> {
+        let Some(failing) = scope.occurrences.iter().find(|one| scope.is_ongoing(one)) else {
+            return Some(limit);
+        };
+        let Some(Change::From { commands, .. }) = limit.change.clone() else { return None };
+
+        let after = self.replay_now(scope, commands.clone())?;
+        let side_effects = self.before.side_effects(&after, true);
+        let is_harmful = self.before.is_harmed(&after, true);
+        if !is_harmful && side_effects.iter().all(|one| one.kind != SymptomKind::Duplicated) {
+            return Some(limit);
+        }
+        // Those dead letters are worth a warning, because the limit is the usual way to free a queue.
+        if is_harmful && !self.before.adds_good_dead_letters(&after) {
+            return None;
+        }
+
+        let action = Counterfactual {
+            change: Change::Now(commands),
+            effect: Effect::Finished { msg: failing.msg, group: failing.group? },
+        };
+        let present = self.present.as_ref().unwrap_or(self.measurement.session);
+        let resumes_at_ms = attempt(present, &action).with_ms?;
+        Some(Remedy {
+            resumes_at_ms: Some(resumes_at_ms),
+            is_harmful,
+            side_effects,
+            ..scope.variant(limit.kind, limit.value, action.change)
+        })
+    }
+
+    fn replay_now(
+        &mut self,
+        scope: &Scope<'_>,
+        commands: Vec<Command>,
+    ) -> Option<Rc<outcome::Outcome>> {
+        let change = if scope.now_ms < scope.observer.until_ms {
+            Change::From { at_ms: scope.now_ms + 1, commands }
+        } else {
+            Change::Now(commands)
+        };
+        self.replay(&[change])
+    }
+
     /// Returns each action with its kind, and the time at which the example then goes on.
     fn actions(
         &self,
         scope: &Scope<'_>,
         can_repair: bool,
     ) -> Vec<(RemedyKind, Vec<Command>, Option<Ms>)> {
-        let ongoing = scope.example.filter(|one| {
-            (one.is_ongoing || one.until_ms > scope.now_ms)
-                && one.kind != SymptomKind::GrowingLag
-                && scope.run.world.shared.message(one.msg).built_ms <= scope.now_ms
-        });
+        let ongoing = scope.example.filter(|one| scope.is_ongoing(one));
         let Some(ongoing) = ongoing else { return Vec::new() };
 
         let present = self.present.as_ref().unwrap_or(self.measurement.session);
@@ -85,6 +127,15 @@ impl Verifier<'_> {
             }
         }
         actions
+    }
+}
+
+impl Scope<'_> {
+    /// Whether a message is held up when the operator acts.
+    fn is_ongoing(&self, one: &Occurrence) -> bool {
+        (one.is_ongoing || one.until_ms > self.now_ms)
+            && one.kind != SymptomKind::GrowingLag
+            && self.run.world.shared.message(one.msg).built_ms <= self.now_ms
     }
 }
 

@@ -296,10 +296,14 @@ impl<'a> Verifier<'a> {
 
             let kind = candidate.kind;
             let part = scope.strongest(&candidate);
-            let remedy = self.verify(scope, bucket.key, candidate);
-            // A low retry limit is not worth the dead letters of good messages.
-            if remedy.as_ref().is_some_and(|(one, _)| one.is_harmful && one.is_temporary_limit()) {
-                continue;
+            let mut remedy = self.verify(scope, bucket.key, candidate);
+            if let Some((limit, pair)) = remedy.take_if(|(one, _)| one.is_temporary_limit()) {
+                // It is no answer to a poison message if good messages fail as often.
+                if limit.is_harmful {
+                    continue;
+                }
+                let Some(limit) = self.late_limit(scope, limit) else { continue };
+                remedy = Some((limit, pair));
             }
             if remedy.is_none() && part.is_some() {
                 ineffective.push(kind);

@@ -11,7 +11,7 @@ use lockstep_sim::session::{RunLimit, Session, MAX_EVENTS};
 pub(super) use matcher::{Match, Matcher, SAME_PERCENT};
 pub use recurrence::{Harm, Recurrence};
 
-use crate::counterfactual::{with_change, Change, AFTERMATH_MS};
+use crate::counterfactual::{with_change, Change};
 use crate::index::FactIndex;
 use crate::measure::Measurement;
 
@@ -29,9 +29,7 @@ impl ChangedRun {
         let mut changed = None;
         for change in changes {
             changed = Some(with_change(changed.as_ref().unwrap_or(run.session), change, until_ms));
-            if change.is_now() {
-                until_ms += AFTERMATH_MS;
-            }
+            until_ms += change.aftermath_ms().unwrap_or(0);
         }
 
         let limit = run.session.limit(RunLimit::Events) as u32;
