@@ -1,8 +1,8 @@
 //! Skipped messages that are still stored are recovered before anything is prevented.
 
 use lockstep_analysis::counterfactual::source_with_change;
-use lockstep_analysis::diagnose::Issue;
 use lockstep_analysis::diagnose::RemedyKind::*;
+use lockstep_analysis::diagnose::{Issue, SymptomKind, Unaddressed};
 
 use super::answers::answer;
 use super::incidents::incident;
@@ -83,4 +83,15 @@ fn a_skipped_poison_message_is_not_brought_back_before_its_repair() {
         answer.contains("resetOffsetByTime") && answer.contains("Remove the cause first"),
         "{answer}"
     );
+}
+
+#[test]
+fn a_step_for_another_finding_is_not_credited_with_skipped_messages() {
+    let (diagnosis, report) = diagnosed(&incident("reset-in-overload"));
+    let plan = &diagnosis.plan;
+
+    let effects = Vec::from_iter(plan.effects.iter().map(|effect| effect.kind));
+    assert_eq!(effects, [SymptomKind::GrowingLag], "{report}");
+    assert_eq!(plan.steps[0].kind, MoreQueues, "{report}");
+    assert_eq!(plan.unaddressed, Some(Unaddressed::NotReplayed), "{report}");
 }

@@ -81,17 +81,27 @@ impl Verifier<'_> {
         for remedy in remedies {
             remedy.is_recommended = steps.iter().any(|step| step.change == remedy.change);
         }
-        let effects = SymptomKind::ALL.iter().map(|kind| self.before.effect(*kind, &after));
+
         let before = &self.before;
+        let mut effects = Vec::new();
+        for kind in SymptomKind::ALL {
+            let mut effect = before.effect(*kind, &after);
+            let skipped = left_to_reset(*kind, &diagnosis.issues, &options, &steps);
+            effect.after = effect.after.max(skipped);
+            if after.is_improved(&effect) {
+                effects.push(effect);
+            }
+        }
+
         let worst = &diagnosis.issues[0];
         let is_reduced =
-            worst.symptoms.iter().any(|one| after.is_improved(&before.effect(one.kind, &after)));
+            worst.symptoms.iter().any(|one| effects.iter().any(|effect| effect.kind == one.kind));
         let is_addressed = is_reduced && before.remaining(worst.key, &after, true).is_some()
             || worst.remedies.iter().any(|remedy| remedy.is_recommended);
         diagnosis.plan = Plan {
             unaddressed: why_unaddressed(worst).filter(|_| !is_addressed),
             steps: steps.into_iter().map(|step| Remedy { is_recommended: true, ..step }).collect(),
-            effects: effects.filter(|effect| after.is_improved(effect)).collect(),
+            effects,
             side_effects: self.before.side_effects(&after, false),
         };
         (diagnosis.recommended, diagnosis.after) = (changes, Some(after.summary.clone()));
@@ -355,6 +365,30 @@ fn steps_against_chance<'a>(issues: &'a [Issue], options: &'a [Options]) -> Vec<
     let waits = parts.filter(|part| part.kind == RemedyKind::AwaitTermination);
     needed.extend(waits.min_by_key(|part| part.value));
     needed
+}
+
+/// Counts the skipped messages with this symptom whose cause no step removes. A replay from the start
+/// can process them before they are skipped, but in production only the offset reset recovers them.
+fn left_to_reset(
+    kind: SymptomKind,
+    issues: &[Issue],
+    options: &[Options],
+    steps: &[Remedy],
+) -> i64 {
+    if !matches!(kind, SymptomKind::Lost | SymptomKind::NeverDelivered) {
+        return 0;
+    }
+
+    let mut count = 0;
+    for (issue, options) in issues.iter().zip(options) {
+        let has_reset = issue.remedies.iter().any(|one| one.kind == RemedyKind::ResetOffset);
+        let is_prevented = steps.iter().any(|step| step.consumer.is_none() && options.has(step));
+        if has_reset && !is_prevented {
+            let own = issue.symptoms.iter().filter(|one| one.kind == kind);
+            count += own.map(|one| i64::from(one.total)).sum::<i64>();
+        }
+    }
+    count
 }
 
 /// Returns the place of a step among the remedies of all issues. One that no issue lists comes last.
