@@ -298,7 +298,8 @@ fn of_lesser<'a>(issue: &'a Issue, plan: &Plan) -> Vec<&'a Remedy> {
         None => has_step || !is_reduced,
         Some(_) => !has_step && !is_reduced && !is_trade_off(one) && !issue.symptoms.is_empty(),
     });
-    let recovery = issue.remedies.iter().find(|one| is_recovery(one));
+    let recovers = |one: &&Remedy| is_recovery(one) || one.kind == RemedyKind::ResetOffset;
+    let recovery = issue.remedies.iter().find(recovers);
     first.into_iter().chain(recovery).collect()
 }
 

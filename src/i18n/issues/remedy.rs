@@ -42,6 +42,8 @@ pub(super) enum Length {
 struct Context<'a> {
     /// The steps of its plan.
     steps: &'a [Remedy],
+    /// The remedies of its issue.
+    remedies: &'a [Remedy],
     /// A pair that it leaves out of order.
     out_of_order: Option<[MsgId; 2]>,
     length: Length,
@@ -81,7 +83,10 @@ impl Speaker<'_> {
 
     pub(super) fn remedy_text(&self, issue: &Issue, remedy: &Remedy, length: Length) -> RemedyText {
         let out_of_order = issue.still_out_of_order;
-        self.describe_remedy(remedy, Context { steps: &[], out_of_order, length })
+        self.describe_remedy(
+            remedy,
+            Context { steps: &[], remedies: &issue.remedies, out_of_order, length },
+        )
     }
 
     pub(super) fn step_text(&self, steps: &[Remedy], step: &Remedy, length: Length) -> RemedyText {
@@ -92,7 +97,8 @@ impl Speaker<'_> {
         step.hindered_sends = None;
         step.overtaking_calls = None;
 
-        let text = self.describe_remedy(&step, Context { steps, out_of_order: None, length });
+        let context = Context { steps, remedies: &[], out_of_order: None, length };
+        let text = self.describe_remedy(&step, context);
         RemedyText { code: joint.or(text.code), measured: None, ..text }
     }
 
@@ -101,7 +107,7 @@ impl Speaker<'_> {
         let (code_label, code) = remedy_code::code(self.world, remedy).unzip();
 
         RemedyText {
-            setting: self.instructions(remedy, setting, code.as_deref()),
+            setting: self.instructions(remedy, setting, code.as_deref(), context),
             code,
             code_label: code_label.unwrap_or_default(),
             measured: self.measured_effect(remedy, context.length),
@@ -158,7 +164,13 @@ impl Speaker<'_> {
     }
 
     /// Returns the change with its prerequisites. Every report puts this text above the code.
-    fn instructions(&self, remedy: &Remedy, setting: Wording, code: Option<&str>) -> String {
+    fn instructions(
+        &self,
+        remedy: &Remedy,
+        setting: Wording,
+        code: Option<&str>,
+        context: Context<'_>,
+    ) -> String {
         let text = IssueText(self.locale);
         let mut change = self.fill(remedy, setting);
 
@@ -169,7 +181,9 @@ impl Speaker<'_> {
             change = text.after_drain(&change);
         }
         if remedy.kind == RemedyKind::ResetOffset && remedy.change.is_none() {
-            change = self.two(text.after_cause().to_owned(), change);
+            if let Some(first) = self.before_reset(context.remedies) {
+                change = self.two(first, change);
+            }
         }
         if code.is_some_and(|code| code.contains("updateSubGroup")) {
             change = self.two(change, text.other_options().to_owned());
@@ -179,6 +193,25 @@ impl Speaker<'_> {
             return PageText(self.locale).labelled(text.harmful(), &change);
         }
         change
+    }
+
+    /// Names those of an issue's remedies without which its offset reset would fail or be in vain.
+    fn before_reset(&self, remedies: &[Remedy]) -> Option<String> {
+        let text = IssueText(self.locale);
+        let mut actions = Vec::new();
+
+        for remedy in remedies.iter().take_while(|one| one.kind != RemedyKind::ResetOffset) {
+            actions.push(match (remedy.kind, remedy.consumer) {
+                (RemedyKind::StartServer, _) => text.start_broker().to_owned(),
+                (RemedyKind::FixListener, _) => text.repair_listener().to_owned(),
+                (RemedyKind::SameSubscription, _) => text.align_subscriptions().to_owned(),
+                (RemedyKind::RepairConsumer, Some(id)) => text.repair_consumer(self.client(id)),
+                _ => continue,
+            });
+        }
+
+        let actions = actions.into_iter().reduce(|all, next| text.both(&all, &next))?;
+        Some(text.first(&actions))
     }
 
     fn measured_effect(&self, remedy: &Remedy, length: Length) -> Option<String> {

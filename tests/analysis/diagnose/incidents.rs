@@ -125,7 +125,7 @@ fn an_answer_has_the_fact_that_decides_what_to_do() {
         ("resize-handover", "the queue count of shipments changed at 00:50.000"),
         ("poison-without-renewal", "only after many more failures"),
         ("other-tags", "48 messages were skipped"),
-        ("other-tags", "Remove the cause first"),
+        ("other-tags", "First make the subscriptions agree."),
         ("proxy-down", "Run more than one proxy"),
         ("proxy-still-down", "Start the broker or proxy that is still down"),
         ("close-restarts", "let a consumer run for longer than `unlockDelayTimeMills`"),

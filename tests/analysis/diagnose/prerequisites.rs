@@ -25,7 +25,7 @@ fn a_resize_follows_the_drain() {
 
 #[test]
 fn a_reset_follows_the_removal_of_its_cause() {
-    assert_precedes("other-tags", "Remove the cause first", "resetOffsetByTime");
+    assert_precedes("other-tags", "First make the subscriptions agree.", "resetOffsetByTime");
 }
 
 #[test]

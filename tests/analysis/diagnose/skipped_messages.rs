@@ -6,7 +6,7 @@ use lockstep_analysis::diagnose::{Issue, SymptomKind, Unaddressed};
 
 use super::answers::answer;
 use super::incidents::incident;
-use super::reported_cases::{diagnosed, kinds};
+use super::reported_cases::{case, diagnosed, kinds};
 
 #[test]
 fn the_reset_recovers_every_skipped_message_and_states_its_time() {
@@ -80,7 +80,7 @@ fn a_skipped_poison_message_is_not_brought_back_before_its_repair() {
 
     let answer = answer(&skipping("A1 A2"));
     assert!(
-        answer.contains("resetOffsetByTime") && answer.contains("Remove the cause first"),
+        answer.contains("resetOffsetByTime") && answer.contains("First repair the listener."),
         "{answer}"
     );
 }
@@ -94,4 +94,24 @@ fn a_step_for_another_finding_is_not_credited_with_skipped_messages() {
     assert_eq!(effects, [SymptomKind::GrowingLag], "{report}");
     assert_eq!(plan.steps[0].kind, MoreQueues, "{report}");
     assert_eq!(plan.unaddressed, Some(Unaddressed::NotReplayed), "{report}");
+}
+
+#[test]
+fn the_repair_of_a_consumer_is_not_credited_with_skipped_messages() {
+    let answer = answer(&case("failure-overlaps-success"));
+    assert!(!answer.contains("never delivered 49 →"), "{answer}");
+    assert!(answer.contains("First repair or replace c2. To get the skipped"), "{answer}");
+}
+
+#[test]
+fn a_reset_that_nothing_hinders_has_no_prerequisite() {
+    let answer = answer(&incident("reset-in-overload"));
+    assert!(answer.contains("What to do:\n  To get the skipped messages"), "{answer}");
+}
+
+#[test]
+fn the_reset_follows_the_start_of_a_broker_that_is_still_down() {
+    let answer = answer(&(incident("power-loss-skips") + "at 120s broker stops\n"));
+    assert!(answer.contains("First start the broker. To get the skipped messages"), "{answer}");
+    assert_eq!(answer.matches("that is still down").count(), 1, "{answer}");
 }

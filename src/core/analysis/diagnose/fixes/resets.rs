@@ -60,15 +60,48 @@ impl Scope<'_> {
         self.groups.iter().any(|group| config_history::differ_now(self.run, *group))
     }
 
-    /// Returns the reset that recovers the issue's skipped messages, and those of other issues too.
-    pub(super) fn recovering_reset(&self) -> Option<Candidate> {
+    /// Whether the broker that has stored a message is down at the end of the run.
+    fn is_on_stopped_broker(&self, one: &Occurrence) -> bool {
+        let copy = self.observer.history(one.msg, one.group).first_copy();
+        let broker =
+            copy.and_then(|(_, queue, _)| self.run.world.brokers.get(queue.broker.index()));
+        broker.is_some_and(|broker| !broker.up)
+    }
+
+    /// Returns the steps that recover the issue's skipped messages: whatever must be done first, and
+    /// the reset.
+    pub(super) fn recovery_of_skipped(&self) -> Vec<Candidate> {
         let skipped = self.occurrences.iter().filter(|one| self.is_skipped(one));
         let (failing, good): (Vec<&Occurrence>, Vec<&Occurrence>) =
             skipped.partition(|one| self.would_fail_again(one));
         if good.iter().all(|one| self.stored_offset(one).is_none()) {
-            return None;
+            return Vec::new();
+        }
+        let Some(reset) = self.recovering_reset() else { return Vec::new() };
+
+        let mut steps = Vec::new();
+        if good.iter().any(|one| self.is_on_stopped_broker(one)) {
+            steps.push(Kind::StartServer.as_advice());
+        }
+        if !failing.is_empty() {
+            steps.push(Kind::FixListener.as_advice());
+        }
+        if self.subscriptions_differ() {
+            steps.push(Kind::SameSubscription.as_advice());
         }
 
+        // A replay shows neither a reset after another change, nor more work than its aftermath holds.
+        let work_ms = self.usual_call_ms().saturating_mul(good.len() as Ms);
+        if steps.is_empty() && work_ms <= AFTERMATH_MS {
+            steps.push(reset);
+        } else {
+            steps.push(reset.without_replay());
+        }
+        steps
+    }
+
+    /// Returns the reset that recovers the skipped messages of all issues.
+    fn recovering_reset(&self) -> Option<Candidate> {
         let at_ms = self.reset_time_ms()?;
         let topic = self.topic_name()?;
         let reset = |group: &GroupId| Command::ResetOffset {
@@ -80,14 +113,7 @@ impl Scope<'_> {
             force: true,
         };
         let change = Change::Now(self.groups.iter().map(reset).collect());
-        let candidate = Kind::ResetOffset.with([(at_ms, Some(change))]);
-
-        // A replay shows neither a reset after another change, nor more work than its aftermath holds.
-        let work_ms = self.usual_call_ms().saturating_mul(good.len() as Ms);
-        if self.subscriptions_differ() || !failing.is_empty() || work_ms > AFTERMATH_MS {
-            return Some(candidate.without_replay());
-        }
-        Some(candidate)
+        Some(Kind::ResetOffset.with([(at_ms, Some(change))]))
     }
 
     pub(super) fn repeated_reset(&self) -> Option<Change> {

@@ -279,6 +279,8 @@ impl<'a> Verifier<'a> {
                         RemedyKind::DeadLetterHandling
                             | RemedyKind::DrainBeforeResize
                             | RemedyKind::ResetOffset
+                            | RemedyKind::SameSubscription
+                            | RemedyKind::StartServer
                     )
             });
             verified.push((repair, None));

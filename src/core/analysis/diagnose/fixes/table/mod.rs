@@ -119,7 +119,7 @@ impl Scope<'_> {
     pub(super) fn candidates(&self, examples: &[Attribution]) -> Vec<Candidate> {
         let mut all = Vec::from_iter(self.crash_loop.map(|_| Kind::InvestigateCrashes.as_advice()));
         if !self.subscriptions_differ() {
-            all.extend(self.recovering_reset());
+            all.extend(self.recovery_of_skipped());
         }
         if matches!(self.factor, Some(RootFactor::Resize { .. })) {
             all.push(self.drain_before_resize());
@@ -131,7 +131,7 @@ impl Scope<'_> {
         }
         // Otherwise the reset must follow the remedy for the subscriptions.
         if self.subscriptions_differ() {
-            all.extend(self.recovering_reset());
+            all.extend(self.recovery_of_skipped());
         }
         all.extend(self.idempotence());
 

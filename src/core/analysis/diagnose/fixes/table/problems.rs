@@ -171,12 +171,13 @@ impl Scope<'_> {
             }
             Problem::Held { by, .. } => self.for_stall(by),
             Problem::Subscriptions { .. } => {
-                let mut all = vec![Kind::SameSubscription.by([self.same_subscription()])];
+                let same = Kind::SameSubscription.by([self.same_subscription()]);
                 // Subscriptions that agree in the end differed only during a deployment.
                 if self.subscriptions_differ() {
-                    all.push(Kind::GroupPerListener.as_advice());
+                    vec![same.or_advice(), Kind::GroupPerListener.as_advice()]
+                } else {
+                    vec![same]
                 }
-                all
             }
             Problem::MixedStacks { .. } => vec![Kind::OneClientType.by(self.one_client_type())],
             Problem::BeginsBehind { group, .. } => {
