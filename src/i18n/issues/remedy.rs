@@ -52,12 +52,15 @@ struct Context<'a> {
 /// Whether a remedy moves sharding keys to other queues, which is safe only in a drained topic.
 pub(super) fn needs_drain(remedy: &Remedy) -> bool {
     match remedy.kind {
-        RemedyKind::MessageGroupSelector | RemedyKind::UnpinnedQueues | RemedyKind::MoreQueues => {
-            true
-        }
+        RemedyKind::UnpinnedQueues | RemedyKind::MoreQueues => true,
         RemedyKind::MoreConsumers => remedy_code::resizes(remedy),
-        _ => false,
+        _ => moves_keys_in_producers(remedy),
     }
+}
+
+/// Whether a remedy moves sharding keys by a change to the producers, rather than to their route.
+fn moves_keys_in_producers(remedy: &Remedy) -> bool {
+    matches!(remedy.kind, RemedyKind::MessageGroupSelector | RemedyKind::FinerMessageGroups)
 }
 
 /// Whether a remedy is a low retry limit that sets a failing message aside.
@@ -178,7 +181,12 @@ impl Speaker<'_> {
             change = self.two(change, text.with_limit(limit.retries));
         }
         if needs_drain(remedy) {
-            change = text.after_drain(&change);
+            let resume = if moves_keys_in_producers(remedy) {
+                text.after_update()
+            } else {
+                text.after_route()
+            };
+            change = self.two(text.after_drain(&change), resume.to_owned());
         }
         if remedy.kind == RemedyKind::ResetOffset && remedy.change.is_none() {
             if let Some(first) = self.before_reset(context.remedies) {

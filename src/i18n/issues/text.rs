@@ -32,6 +32,8 @@ crate::catalogue! {
         good_dead_letters = "Set now, it also dead-letters good messages, such as those redelivered in the same batch.", "此时调低上限，正常的消息（例如随同一批被重新投递的消息）也会进入死信队列。";
         not_renewed = "This proxy does not renew the invisible time, so retries beyond it repeat the whole batch, also after later messages.", "该版本的 Proxy 不会续期不可见时间，重试超过该时间后整批消息会重复投递，甚至晚于后续消息。";
         try_sizing = "If such waits matter, use Sizing (`lockstep sweep`) to find the queues or threads for this traffic.", "如果不能接受这样的等待，可用容量规划（`lockstep sweep`）确定这种流量需要的队列数或线程数。";
+        after_route = "Resume once every producer has the new route.", "所有生产者都获取新路由后再恢复发送。";
+        after_update = "Resume once every producer is updated.", "所有生产者都更新后再恢复发送。";
         start_broker = "start the broker", "启动 Broker";
         repair_listener = "repair the listener", "修复监听器";
         align_subscriptions = "make the subscriptions agree", "统一订阅关系";
@@ -98,7 +100,7 @@ crate::catalogue! {
         side_effects(effects: &str) = "In this run: {effects}.", "本次运行中：{effects}。";
         overtaking_calls(count: &str) = "In the replay, {count} more listener calls start before an earlier message of their message group has finished.", "重放中，在同组更早的消息处理完成之前就开始的监听器调用增加了 {count} 次。";
         hindered_sends(count: &str) = "In the replay, {count} more ‹send fails or waits|sends fail or wait› in the producer.", "重放中，失败或积压在生产者中的发送增加了 {count} 次。";
-        after_drain(change: &str) = "First stop sending and wait until the lag is 0, because keys will move. {change} Resume once every producer has the new route.", "分区键会映射到其他队列，因此须先停止发送并等待堆积降为 0。{change}所有生产者都获取新路由后再恢复发送。";
+        after_drain(change: &str) = "First stop sending and wait until the lag is 0, because keys will move. {change}", "分区键会映射到其他队列，因此须先停止发送并等待堆积降为 0。{change}";
         repair_consumer(name: &str) = "repair or replace {name}", "修复或替换 {name}";
         both(one: &str, other: &str) = "{one} and {other}", "{one}，并{other}";
         first(actions: &str) = "First {actions}.", "须先{actions}。";

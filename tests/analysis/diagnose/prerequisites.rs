@@ -24,6 +24,15 @@ fn a_resize_follows_the_drain() {
 }
 
 #[test]
+fn a_new_sharding_key_follows_the_drain() {
+    let answer = answer(&incident("skewed-keys"));
+    let line = answer.lines().find(|line| line.contains("finer sharding key")).expect(&answer);
+
+    assert!(line.contains("First stop sending and wait until the lag is 0"), "{answer}");
+    assert!(line.ends_with("Resume once every producer is updated."), "{answer}");
+}
+
+#[test]
 fn a_reset_follows_the_removal_of_its_cause() {
     assert_precedes("other-tags", "First make the subscriptions agree.", "resetOffsetByTime");
 }
