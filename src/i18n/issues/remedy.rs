@@ -244,7 +244,13 @@ impl Speaker<'_> {
         let mut sentences = Vec::new();
 
         if let Some([before, after]) = &remedy.capacities {
-            sentences.push(text.lower_capacity(&rate(before.capacity), &rate(after.capacity)));
+            let old = rate(before.capacity);
+            let new = rate(after.capacity);
+            if after.rate > after.capacity {
+                sentences.push(text.too_little_capacity(&old, &new, &rate(after.rate)));
+            } else {
+                sentences.push(text.lower_capacity(&old, &new));
+            }
         }
         if remedy.is_harmful && is_temporary(remedy) {
             sentences.push(text.good_dead_letters().to_owned());

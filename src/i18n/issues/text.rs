@@ -110,6 +110,7 @@ crate::catalogue! {
         outlasts(time: &str) = "This limit outlasts an outage of about {time}; a longer one dead-letters good messages.", "该上限可以撑过约 {time} 的故障；故障持续更久时，正常的消息也会进入死信队列。";
         outlasts_briefly(time: &str) = "An outage of more than about {time} then dead-letters good messages too, so raise the limit again after the repair.", "此后只要故障超过约 {time}，正常的消息也会进入死信队列，因此修复之后应重新调高上限。";
         lower_capacity(before: &str, after: &str) = "The capacity falls from about {before} to {after} messages a second.", "吞吐上限从每秒约 {before} 条降至 {after} 条。";
+        too_little_capacity(before: &str, after: &str, rate: &str) = "The capacity falls from about {before} to {after} messages a second, but {rate} arrive, so the backlog keeps growing while that traffic lasts.", "吞吐上限从每秒约 {before} 条降至 {after} 条，而每秒到达 {rate} 条，因此只要流量不减，堆积就会持续增长。";
         falls_behind(group: &str, topic: &str, count: &str, time: &str) = "{group} cannot keep up with {topic}: the backlog had {count} ‹message|messages›, with a wait of up to {time}.", "{group} 的消费速度跟不上 {topic} 的写入速度：积压了 {count} 条，最长等待 {time}。";
         slower_calls(time: &str, usual: &str) = "A call took {time} instead of the earlier {usual}, which was fast enough.", "每次调用耗时 {time}；此前只需 {usual}，足以跟上流量。";
         resumes(at: &str) = "The waiting message goes on at {at}.", "等待中的消息将在 {at} 继续处理。";

@@ -7,6 +7,8 @@ use lockstep_i18n::summary::Reporter;
 use lockstep_i18n::Locale;
 use lockstep_scenario::{load, play};
 
+use super::answers::answer;
+use super::incidents::incident;
 use super::reported_cases::{case, diagnosed, kinds};
 
 fn steps(diagnosis: &Diagnosis) -> Vec<RemedyKind> {
@@ -196,4 +198,25 @@ fn a_consumer_that_is_killed_in_a_call_gets_a_graceful_stop_with_its_wait() {
 
     let after = diagnosis.after.unwrap().total();
     assert_eq!((after.duplicates, after.is_stalled), (0, false), "{report}");
+}
+
+#[test]
+fn ordered_consumption_that_cannot_keep_up_says_so() {
+    let classic = incident("busy-concurrent-listener");
+    let grpc = classic.replace("orders 4", "orders FIFO 4").replace(" selects by hash", "");
+    let grpc = grpc.replace("in billing\n", "in billing grpc push\n");
+    let with_two_causes = classic.replace("by hash", "by round-robin");
+
+    for text in [&classic, &grpc, &with_two_causes] {
+        let answer = answer(text);
+        assert!(answer.contains("but 30 arrive, so the backlog keeps growing"), "{answer}");
+    }
+
+    // In a longer run, the plan adds the capacity.
+    let longer = classic.replace("600 messages", "1800 messages").replace("70s", "3m");
+    let lighter = classic.replace("600 messages", "150 messages").replace("30 a", "5 a");
+    for text in [longer, lighter] {
+        let answer = answer(&text);
+        assert!(answer.contains("Orderly") && !answer.contains("keeps growing"), "{answer}");
+    }
 }

@@ -46,6 +46,7 @@ pub struct Remedy {
     /// Always `None`: `side_effects` has the duplicates that a change adds.
     pub later_duplicates: Option<u32>,
     /// The consumer group's throughput without and with the change, if that costs much of its capacity.
+    /// In a step of a [`Plan`], the second is that with the whole plan.
     pub capacities: Option<[Throughput; 2]>,
 }
 

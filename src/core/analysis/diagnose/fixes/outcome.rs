@@ -168,6 +168,23 @@ impl Outcome {
         self.throughputs.get(&group).is_some_and(Throughput::lacks_headroom)
     }
 
+    /// Returns the throughput of a group in both runs, if `after` has lost half of its capacity, or
+    /// so much that it no longer keeps up.
+    pub(super) fn lost_capacity(
+        &self,
+        groups: &[GroupId],
+        after: &Self,
+    ) -> Option<[Throughput; 2]> {
+        groups.iter().find_map(|group| {
+            let old = self.throughputs.get(group)?;
+            let new = after.throughputs.get(group)?;
+
+            let is_halved = new.capacity > 0.0 && new.capacity < old.capacity / 2.0;
+            let falls_short = new.is_overloaded() && old.capacity >= new.rate;
+            (is_halved || falls_short).then(|| [old.clone(), new.clone()])
+        })
+    }
+
     pub(super) fn issue(&self, key: Key) -> Option<&[(SymptomKind, i64)]> {
         self.issues.iter().find(|(of, _)| *of == key).map(|(_, weights)| &weights[..])
     }

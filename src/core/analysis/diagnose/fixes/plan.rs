@@ -93,6 +93,15 @@ impl Verifier<'_> {
             }
         }
 
+        // Another step may add the capacity that one costs alone.
+        for step in &mut steps {
+            let orders =
+                matches!(step.kind, RemedyKind::OrderlyListener | RemedyKind::OrderedGroup);
+            if orders || step.capacities.is_some() {
+                step.capacities = before.lost_capacity(&step.groups, &after);
+            }
+        }
+
         let worst = &diagnosis.issues[0];
         let is_reduced =
             worst.symptoms.iter().any(|one| effects.iter().any(|effect| effect.kind == one.kind));

@@ -419,10 +419,7 @@ impl<'a> Verifier<'a> {
                 is_harmful,
                 hindered_sends,
                 overtaking_calls: self.before.added_overtakings(&after),
-                capacities: scope
-                    .groups
-                    .iter()
-                    .find_map(|id| lost_capacity(*id, &self.before, &after)),
+                capacities: self.before.lost_capacity(&scope.groups, &after),
                 ..scope.variant(kind, value, change)
             },
             pair,
@@ -477,13 +474,6 @@ fn put_in_order(remedies: &mut [Remedy]) {
             one.kind.is_recovery() && (one.kind != RemedyKind::ResetOffset || one.change.is_some());
         (one.consumer.is_none(), is_rejected, !is_urgent)
     });
-}
-
-/// Returns a group's throughput in both runs, if `after` has lost much of the capacity.
-fn lost_capacity(group: GroupId, before: &Outcome, after: &Outcome) -> Option<[Throughput; 2]> {
-    let old = before.throughputs.get(&group)?;
-    let new = after.throughputs.get(&group)?;
-    (new.capacity > 0.0 && new.capacity < old.capacity / 2.0).then(|| [old.clone(), new.clone()])
 }
 
 impl Scope<'_> {
