@@ -17,6 +17,17 @@ use crate::explain::PageText;
 use crate::sentence::Speaker;
 use crate::summary::verdict;
 
+/// The remedies that the plan lacks, by their place in the advice.
+#[derive(Default)]
+struct Unplanned {
+    /// Those before the plan.
+    first: Vec<RemedyText>,
+    /// Those after its figures.
+    later: Vec<RemedyText>,
+    /// Those that put the order at risk, which follow all others.
+    risky: Vec<RemedyText>,
+}
+
 impl Speaker<'_> {
     /// Formats a diagnosis as lines, without its evidence, replays and alternative changes.
     pub fn diagnosis_answer(&self, session: &Session, diagnosis: &Diagnosis) -> Vec<String> {
@@ -50,20 +61,21 @@ impl Speaker<'_> {
 
     fn short_advice(&self, session: &Session, diagnosis: &Diagnosis) -> Vec<String> {
         let steps = &diagnosis.plan.steps;
-        let (first, last) = self.unplanned_remedies(diagnosis);
+        let unplanned = self.unplanned_remedies(diagnosis);
 
-        let mut lines = Vec::from_iter(self.opening_advice(diagnosis, &first));
-        lines.extend(first.into_iter().flat_map(|remedy| self.advice_lines(remedy)));
+        let mut lines = Vec::from_iter(self.opening_advice(diagnosis, &unplanned));
+        lines.extend(unplanned.first.into_iter().flat_map(|remedy| self.advice_lines(remedy)));
         for step in steps {
             lines.extend(self.advice_lines(self.step_text(steps, step, Length::Short)));
         }
         lines.extend(self.plan_results(diagnosis));
 
-        let rest = self.alternative(diagnosis).into_iter().chain(last);
+        let rest = self.alternative(diagnosis).into_iter().chain(unplanned.later);
         lines.extend(rest.flat_map(|remedy| self.advice_lines(remedy)));
         if let Some(moved) = self.moved_keys(session, diagnosis) {
             lines.extend(moved.advice.into_iter().map(str::to_owned));
         }
+        lines.extend(unplanned.risky.into_iter().flat_map(|remedy| self.advice_lines(remedy)));
         lines
     }
 
@@ -104,9 +116,12 @@ impl Speaker<'_> {
             .first()
             .map(|worst| page.labelled(text.why(), &self.first_cause(worst)));
 
-        let (first, _) = self.unplanned_remedies(diagnosis);
-        let advice = self.opening_advice(diagnosis, &first).or_else(|| {
-            let remedy = first.into_iter().next()?;
+        let mut unplanned = self.unplanned_remedies(diagnosis);
+        let advice = self.opening_advice(diagnosis, &unplanned).or_else(|| {
+            if diagnosis.plan.steps.is_empty() {
+                unplanned.first.append(&mut unplanned.risky);
+            }
+            let remedy = unplanned.first.into_iter().next()?;
             Some(self.two(remedy.setting, remedy.trade_off.unwrap_or_default()))
         });
         let advice = advice.map(|advice| page.labelled(text.what_to_do(), advice.trim_end()));
@@ -155,21 +170,24 @@ impl Speaker<'_> {
         page.sourced(title, &total)
     }
 
-    /// Returns the advice for the worst issue's symptom, if no remedy stands `first`.
-    fn opening_advice(&self, diagnosis: &Diagnosis, first: &[RemedyText]) -> Option<String> {
+    /// Returns the advice for the worst issue's symptom, if no remedy answers it.
+    fn opening_advice(&self, diagnosis: &Diagnosis, unplanned: &Unplanned) -> Option<String> {
+        if !unplanned.first.is_empty() || !unplanned.risky.is_empty() {
+            return None;
+        }
+
         let worst = diagnosis.issues.first()?;
-        let reason = self.unaddressed(&diagnosis.plan).filter(|_| first.is_empty())?.to_owned();
+        let reason = self.unaddressed(&diagnosis.plan)?.to_owned();
         Some(match self.general_advice(worst) {
             Some(advice) => self.two(reason, advice.to_owned()),
             None => reason,
         })
     }
 
-    /// Returns the remedies that the plan lacks: those to state before it, and those after its figures.
-    fn unplanned_remedies(&self, diagnosis: &Diagnosis) -> (Vec<RemedyText>, Vec<RemedyText>) {
+    fn unplanned_remedies(&self, diagnosis: &Diagnosis) -> Unplanned {
         let plan = &diagnosis.plan;
-        let mut first: Vec<RemedyText> = Vec::new();
-        let mut last = Vec::new();
+        let mut unplanned = Unplanned::default();
+        let mut stated = BTreeSet::new();
 
         for (index, issue) in diagnosis.issues.iter().enumerate() {
             let [before, after] = if index == 0 {
@@ -181,18 +199,20 @@ impl Speaker<'_> {
             let leading = before.len();
             for (position, remedy) in before.into_iter().chain(after).enumerate() {
                 let text = self.remedy_text(issue, remedy, Length::Short);
-                if first.iter().chain(&last).any(|known| known.setting == text.setting) {
+                if !stated.insert(text.setting.clone()) {
                     continue;
                 }
 
-                if position < leading {
-                    first.push(text);
+                if risks_two_owners(remedy) {
+                    unplanned.risky.push(text);
+                } else if position < leading {
+                    unplanned.first.push(text);
                 } else {
-                    last.push(text);
+                    unplanned.later.push(text);
                 }
             }
         }
-        (first, last)
+        unplanned
     }
 
     /// Formats a change with its effect and its trade-off. The code comes last, so that nobody pastes it
@@ -305,6 +325,11 @@ fn of_lesser<'a>(issue: &'a Issue, plan: &Plan) -> Vec<&'a Remedy> {
 
 fn is_recovery(remedy: &Remedy) -> bool {
     remedy.change.as_ref().is_some_and(Change::is_now)
+}
+
+/// Whether a remedy shortens a wait by weakening the queue lock.
+fn risks_two_owners(remedy: &Remedy) -> bool {
+    matches!(remedy.kind, RemedyKind::HandoverDelays | RemedyKind::ShorterLease)
 }
 
 fn is_trade_off(remedy: &Remedy) -> bool {

@@ -159,3 +159,13 @@ fn a_remedy_that_needs_a_drain_or_faster_code_has_an_alternative() {
     assert!(long_call.contains("What to do:\n  Find what the slow calls"), "{long_call}");
     assert!(long_call.contains("Alternative: Upgrade to RocketMQ 5.5.0"), "{long_call}");
 }
+
+#[test]
+fn a_risk_of_two_owners_follows_the_safe_remedies() {
+    let answer = answer(&incident("slow-handover"));
+    let (above, below) = answer.split_once("A trade-off, not a recommendation").expect(&answer);
+
+    assert!(above.contains("setAwaitTerminationMillisWhenShutdown"), "{answer}");
+    assert!(below.contains("unlockDelayTimeMills=0"), "{answer}");
+    assert!(!answer.contains("must tolerate"), "{answer}");
+}
