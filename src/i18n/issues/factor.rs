@@ -4,7 +4,7 @@ use lockstep_analysis::diagnose::{BadConsumer, Cause, Held, RootFactor, SecondCa
 use lockstep_analysis::diagnose::{Issue, Problem};
 use lockstep_analysis::explain::Reason;
 use lockstep_analysis::sweep::{Bottleneck, Throughput};
-use lockstep_sim::base::ids::Party;
+use lockstep_sim::base::ids::{GroupId, Party};
 use lockstep_sim::model::Version;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::pop::{GrpcKind, SimpleMode};
@@ -19,26 +19,10 @@ impl Speaker<'_> {
     /// Returns the figure that an example of one message does not show.
     pub(super) fn trigger(&self, issue: &Issue) -> Option<String> {
         let text = IssueText(self.locale);
-        let is_push = |one: &Process| one.grpc().is_some_and(|one| one.kind == GrpcKind::Push);
-        let is_not_renewed = |group| {
-            !self.world.shared.model.proxy_renews()
-                && self.world.clients.iter().any(|one| one.group() == group && is_push(one))
-        };
-
         let exceeds_limit = |group, attempts: u32| {
-            is_not_renewed(group)
+            self.is_not_renewed(group)
                 && i64::from(attempts)
                     > i64::from(self.world.shared.group(group).pop.retry_max_times) + 1
-        };
-
-        let outlasts_invisible_time = |group, attempts: u32| {
-            let shared = &self.world.shared;
-            let policy = shared.group(group).pop.backoff.policy();
-            let mut total_ms = 0;
-            (1..attempts).any(|attempt| {
-                total_ms += policy.next_attempt_delay_ms(attempt);
-                total_ms > shared.model.default_invisible_time_ms
-            })
         };
 
         let problem = match issue.cause {
@@ -64,11 +48,7 @@ impl Speaker<'_> {
             _ => return None,
         };
         match problem {
-            Problem::Poison { group, limit: Some(limit), .. }
-                if is_not_renewed(group)
-                    && outlasts_invisible_time(group, limit)
-                    && !issue.has_recovered() =>
-            {
+            Problem::Poison { .. } if self.retries_outlast_delivery(issue) => {
                 Some(self.two(text.not_renewed().to_owned(), text.limit_is_later().to_owned()))
             }
             Problem::Poison { .. } | Problem::GivenUp { with: 0, .. } => self.several_failed(issue),
@@ -85,6 +65,30 @@ impl Speaker<'_> {
             }
             _ => None,
         }
+    }
+
+    /// Whether a group has push consumers whose invisible times the proxy does not renew.
+    fn is_not_renewed(&self, group: GroupId) -> bool {
+        let is_push = |one: &Process| one.grpc().is_some_and(|one| one.kind == GrpcKind::Push);
+        !self.world.shared.model.proxy_renews()
+            && self.world.clients.iter().any(|one| one.group() == group && is_push(one))
+    }
+
+    /// Whether a failing message is delivered again before its consumer has used up the retries.
+    pub(super) fn retries_outlast_delivery(&self, issue: &Issue) -> bool {
+        let Cause::Problem { problem, .. } = issue.cause else { return false };
+        let Problem::Poison { group, limit: Some(limit), .. } = problem else { return false };
+        if !self.is_not_renewed(group) || issue.has_recovered() {
+            return false;
+        }
+
+        let shared = &self.world.shared;
+        let policy = shared.group(group).pop.backoff.policy();
+        let mut total_ms = 0;
+        (1..limit).any(|attempt| {
+            total_ms += policy.next_attempt_delay_ms(attempt);
+            total_ms > shared.model.default_invisible_time_ms
+        })
     }
 
     fn several_failed(&self, issue: &Issue) -> Option<String> {

@@ -197,7 +197,9 @@ impl Speaker<'_> {
                 text.whole_batch()
             }
             (Problem::TwoOwners { .. }, Some(Missing::OrderlyListener(_))) => text.no_lock(),
-            (Problem::Poison { failures, limit: Some(limit), .. }, _) if failures > limit => {
+            (Problem::Poison { failures, limit: Some(limit), .. }, _)
+                if failures > limit && !self.retries_outlast_delivery(issue) =>
+            {
                 text.counted_anew()
             }
             _ if explains_part_of_stall(issue, problem) => text.part_of_stall(),

@@ -80,7 +80,7 @@ crate::catalogue! {
         failed_for_a_while(msg: &str, failures: u32) = "{msg} failed {failures} ‹time|times› before it succeeded, and later messages waited for it.", "{msg} 失败 {failures} 次后才消费成功，其间后续消息只能等待。";
         crashed(client: &str, count: u32) = "{client} crashed {count} ‹time|times›.", "{client} 崩溃了 {count} 次。";
         heartbeat_timeout(time: &str) = "The broker waits {time} for a heartbeat (`channelExpiredTimeout`).", "Broker 等待心跳的时限为 {time}（`channelExpiredTimeout`）。";
-        fixed_heartbeat_timeout(time: &str) = "The broker waits {time} for a heartbeat, which is no setting before 5.1.0.", "Broker 等待心跳的时限为 {time}，5.1.0 之前无法配置。";
+        fixed_heartbeat_timeout(time: &str) = "The broker waits {time} for a heartbeat. This timeout is fixed before RocketMQ 5.1.0.", "Broker 等待心跳的时限为 {time}，在 RocketMQ 5.1.0 之前无法配置。";
         retry_pause(time: &str, setting: &str) = "After the last failure, the queue waited another {time} for the next attempt, because of {setting}.", "最后一次失败之后，队列又等待了 {time} 才再次尝试，这段时间由{setting}决定。";
         call_took(client: &str, msg: &str, time: &str) = "The call on {client} for {msg} took {time}.", "{client} 处理 {msg} 的调用耗时 {time}。";
         call_runs(client: &str, msg: &str, time: &str) = "The call on {client} for {msg} has run for {time}.", "{client} 处理 {msg} 的调用已持续 {time}。";

@@ -10,11 +10,15 @@ use super::incidents::incident;
 use super::reported_cases::{case, diagnosed};
 
 pub(super) fn answer(source: &str) -> String {
+    answer_in(Locale::En, source)
+}
+
+fn answer_in(locale: Locale, source: &str) -> String {
     let program = load(source).unwrap();
     let session = play(&program);
     let diagnosis = Diagnosis::of(&session, &FactIndex::of(session.facts()), program.until_ms);
 
-    let speaker = Speaker { world: session.world(), locale: Locale::En };
+    let speaker = Speaker { world: session.world(), locale };
     speaker.diagnosis_answer(&session, &diagnosis).join("\n")
 }
 
@@ -125,4 +129,18 @@ fn the_assumptions_of_a_replay_are_only_in_the_report() {
 fn a_total_is_stated_once() {
     let answer = answer(&incident("tag-added-late"));
     assert_eq!(answer.matches("5 messages").count(), 1, "{answer}");
+}
+
+#[test]
+fn the_attempts_of_each_delivery_are_explained_once() {
+    for name in ["poison-in-a-batch", "poison-without-renewal", "grpc-poison"] {
+        let answer = answer(&incident(name));
+        assert_eq!(answer.matches("attempts of its own").count(), 1, "{answer}");
+    }
+}
+
+#[test]
+fn a_heartbeat_timeout_without_a_setting_is_called_fixed() {
+    let answer = answer(&incident("silent-host").replace("5.5", "4.9"));
+    assert!(answer.contains("This timeout is fixed before RocketMQ 5.1.0."), "{answer}");
 }
