@@ -10,7 +10,7 @@ use lockstep_view::compare::{
 };
 
 use crate::sentence::Speaker;
-use crate::{clock, left, Locale};
+use crate::{clock, Locale};
 
 crate::catalogue! {
     /// Texts of the comparison view.
@@ -157,9 +157,9 @@ impl Contrast<'_> {
         });
         match how {
             How::Later if record.at_ms >= first.at_ms => {
-                texts.later(&left(record.at_ms - first.at_ms), &fact)
+                texts.later(&self.locale.left(record.at_ms - first.at_ms), &fact)
             }
-            How::Later => texts.earlier(&left(first.at_ms - record.at_ms), &fact),
+            How::Later => texts.earlier(&self.locale.left(first.at_ms - record.at_ms), &fact),
             How::Next => texts.next(&clock(record.at_ms), &fact),
             How::Does | How::Nothing => fact,
         }

@@ -12,6 +12,7 @@ mod compat;
 pub mod course;
 mod deployment;
 pub mod diagnostics;
+mod durations;
 pub mod embed;
 pub mod expectations;
 pub mod explain;
@@ -195,40 +196,12 @@ pub fn clock(ms: i64) -> String {
 
 /// Formats a remaining time: `0.3 s`, from 60 s on `29 m 51 s`, from one hour on `1 h 59 m`.
 pub fn left(ms: i64) -> String {
-    let ms = ms.max(0);
-    if ms < 60_000 {
-        // Round up to the next tenth, so that 0.0 appears only once the time has elapsed.
-        let tenths = (ms + 99) / 100;
-        if tenths < 600 {
-            return format!("{}.{} s", tenths / 10, tenths % 10);
-        }
-    }
-    let seconds = (ms + 999) / 1_000;
-    if seconds < 3_600 {
-        format!("{} m {} s", seconds / 60, seconds % 60)
-    } else {
-        format!("{} h {} m", seconds / 3_600, seconds / 60 % 60)
-    }
+    Locale::En.left(ms)
 }
 
 /// Formats a duration: `0 s`, `0.4 s`, `2 s`, `1 m 30 s`, `1 h 5 m`.
 pub fn span(ms: i64) -> String {
-    let ms = ms.max(0);
-    let (hours, minutes, rest) = (ms / 3_600_000, ms / 60_000 % 60, ms % 60_000);
-    let mut parts = Vec::new();
-    if hours > 0 {
-        parts.push(format!("{hours} h"));
-    }
-    if minutes > 0 {
-        parts.push(format!("{minutes} m"));
-    }
-    if rest > 0 || parts.is_empty() {
-        let thousandths = format!("{:03}", rest % 1_000);
-        let behind = thousandths.trim_end_matches('0');
-        let dot = if behind.is_empty() { "" } else { "." };
-        parts.push(format!("{}{dot}{behind} s", rest / 1_000));
-    }
-    parts.join(" ")
+    Locale::En.span(ms)
 }
 
 /// Formats a remaining time in whole seconds, for leases: `49 s`.

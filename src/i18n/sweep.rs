@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::issues::IssueText;
 use crate::setup::SetupText;
-use crate::summary::{duration, FigureText, NO_VALUE};
+use crate::summary::{FigureText, NO_VALUE};
 use crate::{clock, number, Locale};
 
 crate::catalogue! {
@@ -103,7 +103,7 @@ pub struct SweepRow {
 }
 
 type Figure = fn(&Figures) -> Option<i64>;
-type Format = fn(i64) -> String;
+type Format<'a> = &'a dyn Fn(i64) -> String;
 
 const PEAK_LAG: Figure = |figures| Some(figures.peak_lag.into());
 
@@ -158,7 +158,7 @@ impl SweepText {
     /// Says what sets a limit.
     pub(crate) fn why(self, limit: &Throughput) -> String {
         let (share, time) =
-            (percent(limit.share), duration(limit.service_ms.round().max(1.0) as i64));
+            (percent(limit.share), self.0.duration(limit.service_ms.round().max(1.0) as i64));
         match &limit.bottleneck {
             Bottleneck::Queues => self.by_queues(&share, &time),
             Bottleneck::MessageGroup(name) => {
@@ -204,7 +204,7 @@ impl SweepText {
             let stall_ms =
                 point.median(|f| Some(if f.is_stalled { f.longest_stall_ms } else { 0 }));
             let stall_ms = stall_ms.filter(|ms| *ms > 0)?;
-            Some(self.still_stalls(&self.setting(sweep, point), &duration(stall_ms)))
+            Some(self.still_stalls(&self.setting(sweep, point), &self.0.duration(stall_ms)))
         });
         let limit = limit.unwrap_or_else(|| self.no_throughput().to_owned());
         let misses = points.iter().find_map(|point| {
@@ -268,20 +268,22 @@ impl SweepReport {
         });
         add(text.capacity(), &|point| Some(rate(point.throughput()?.capacity)));
         add(text.limited_by(), &|point| Some(text.bottleneck(&point.throughput()?.bottleneck)));
-        let utilisation: Format = |value| format!("{value}%");
-        let figures: [(&str, Figure, Format); 12] = [
-            (names.processed(), |f| Some(f.processed.into()), number),
-            (names.waiting(), |f| Some(f.waiting.into()), number),
-            (names.failed_sends(), |f| Some(f.account.failed_to_send.into()), number),
-            (names.peak_lag(), PEAK_LAG, number),
+        let count: Format<'_> = &number;
+        let duration: Format<'_> = &|ms| locale.duration(ms);
+        let utilisation: Format<'_> = &|value| format!("{value}%");
+        let figures: [(&str, Figure, Format<'_>); 12] = [
+            (names.processed(), |f| Some(f.processed.into()), count),
+            (names.waiting(), |f| Some(f.waiting.into()), count),
+            (names.failed_sends(), |f| Some(f.account.failed_to_send.into()), count),
+            (names.peak_lag(), PEAK_LAG, count),
             (&names.latency("p99"), |f| Some(f.latency?.p99_ms), duration),
             (names.longest_stall(), |f| Some(f.longest_stall_ms), duration),
             (names.utilisation(), |f| f.utilisation_percent.map(Into::into), utilisation),
-            (names.out_of_order(), |f| Some(f.disorder.overtaken.into()), number),
-            (names.overlapped(), |f| Some(f.disorder.overlapped.into()), number),
-            (names.duplicates(), |f| Some(f.duplicates.into()), number),
-            (names.lost(), |f| Some(f.lost.into()), number),
-            (names.dead_letters(), |f| Some(f.dead_letters.into()), number),
+            (names.out_of_order(), |f| Some(f.disorder.overtaken.into()), count),
+            (names.overlapped(), |f| Some(f.disorder.overlapped.into()), count),
+            (names.duplicates(), |f| Some(f.duplicates.into()), count),
+            (names.lost(), |f| Some(f.lost.into()), count),
+            (names.dead_letters(), |f| Some(f.dead_letters.into()), count),
         ];
         for (name, figure, format) in figures {
             if points.iter().any(|point| point.median(figure).is_some_and(|value| value > 0)) {

@@ -12,7 +12,7 @@ use crate::issues::IssueText;
 use crate::limits::LimitsText;
 use crate::replication::ReplicationText;
 use crate::sentence::Speaker;
-use crate::{clock, number, span};
+use crate::{clock, number};
 
 crate::catalogue! {
     /// Measured symptoms.
@@ -133,9 +133,9 @@ impl Speaker<'_> {
         let duration_ms = one.duration_ms.unwrap_or(0);
         // As in the summary, milliseconds are noise in a long time.
         let time = &if duration_ms > 10_000 && duration_ms % 100 != 0 {
-            crate::left(duration_ms)
+            self.locale.left(duration_ms)
         } else {
-            span(duration_ms)
+            self.locale.span(duration_ms)
         };
         let at = &clock(one.at_ms);
         let later = &one.overtaken_by.map(|later| self.msg(later)).unwrap_or_default();
@@ -181,7 +181,7 @@ impl Speaker<'_> {
                 text.not_reported(self.client(client), &why)
             }
             Cause::ProducerBacklog { producer, waited_ms } => {
-                text.producer_backlog(self.producer(producer), &span(waited_ms))
+                text.producer_backlog(self.producer(producer), &self.locale.span(waited_ms))
             }
             Cause::RollbackAcknowledged { client } => {
                 text.rollback_acknowledged(self.client(client))
@@ -204,7 +204,7 @@ impl Speaker<'_> {
                 text.receive_on_other_broker(self.client(client))
             }
             Cause::ShutdownDidNotWait { client, await_ms } => {
-                text.shutdown_did_not_wait(self.client(client), &span(await_ms))
+                text.shutdown_did_not_wait(self.client(client), &self.locale.span(await_ms))
             }
             Cause::ConsumerCrashed { client } if self.world.shared.names.broadcasts(client) => {
                 deployment.cause_crashed(self.client(client))
@@ -234,24 +234,25 @@ impl Speaker<'_> {
             Cause::NotCommitted { group } => text.not_committed(self.group(group)),
             Cause::NotRenewed { client, invisible_ms } => text.not_renewed(
                 self.client(client),
-                &span(invisible_ms),
+                &self.locale.span(invisible_ms),
                 &model.version.to_string(),
             ),
             Cause::AckMissed { client } => text.ack_missed(self.client(client)),
             Cause::NoAttempts { group } => text.no_attempts(self.group(group)),
             Cause::SkippedByReset { group } => text.skipped_by_reset(self.group(group)),
             Cause::UnlockDelayed { client, delay_ms } => {
-                text.unlock_delayed(self.client(client), &span(delay_ms))
+                text.unlock_delayed(self.client(client), &self.locale.span(delay_ms))
             }
             Cause::UnlockAbandoned { client, delay_ms } => {
-                text.unlock_abandoned(self.client(client), &span(delay_ms))
+                text.unlock_abandoned(self.client(client), &self.locale.span(delay_ms))
             }
             Cause::LockExpired { from, to } => {
                 text.lock_expired(&self.earlier_client(from, to), self.client(to))
             }
-            Cause::UnlockLost { client } => {
-                text.unlock_lost(self.client(client), &span(model.rebalance_lock_max_live_time_ms))
-            }
+            Cause::UnlockLost { client } => text.unlock_lost(
+                self.client(client),
+                &self.locale.span(model.rebalance_lock_max_live_time_ms),
+            ),
             Cause::CallHoldsOffset { client } => text.call_holds_offset(self.client(client)),
             Cause::CallBlocksQueue { client } => text.call_blocks_queue(self.client(client)),
             Cause::RetriesBlockQueue { group } => text.retries_block_queue(self.group(group)),
@@ -261,13 +262,15 @@ impl Speaker<'_> {
             Cause::DelayRounded => text.delay_rounded().to_owned(),
             Cause::ClockSkew { party } => text.clock_skew(self.party(party)),
             Cause::DelayAboveLimit { by_proxy: true, limit_ms } => {
-                text.above_proxy_limit(&span(limit_ms))
+                text.above_proxy_limit(&self.locale.span(limit_ms))
             }
-            Cause::DelayAboveLimit { limit_ms, .. } => text.above_broker_limit(&span(limit_ms)),
+            Cause::DelayAboveLimit { limit_ms, .. } => {
+                text.above_broker_limit(&self.locale.span(limit_ms))
+            }
             Cause::Status { msg, at_ms, ref reason } => {
                 let status =
                     text.status(&self.msg(msg), &clock(at_ms), &self.reason(Some(msg), reason));
-                let period = span(self.world.shared.model.rebalance_wait_interval_ms);
+                let period = self.locale.span(self.world.shared.model.rebalance_wait_interval_ms);
                 match reason {
                     Reason::Rebalancing { .. } => {
                         self.two(status, IssueText(self.locale).rebalance_period(&period))
@@ -348,7 +351,10 @@ impl Speaker<'_> {
         if delay_ms == 0 || self.world.shared.model.version >= Version(5, 0, 0) {
             return String::new();
         }
-        self.two(String::new(), CauseText(self.locale).delay_not_applied(&span(delay_ms)))
+        self.two(
+            String::new(),
+            CauseText(self.locale).delay_not_applied(&self.locale.span(delay_ms)),
+        )
     }
 
     /// Describes the symptoms of the message behind an explanation whose causes are known.

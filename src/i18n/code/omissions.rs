@@ -11,7 +11,7 @@ use lockstep_sim::protocol::property::Property;
 use super::setting::Setting;
 use super::{admin, Source};
 use crate::sentence::Speaker;
-use crate::{span, Locale};
+use crate::Locale;
 
 crate::catalogue! {
     /// The words for what happens outside the code.
@@ -61,14 +61,15 @@ pub(super) fn of(source: Source<'_>, locale: Locale) -> Vec<(Omission, String)> 
         }
         if let Command::Send { messages, .. } = command {
             for message in messages.iter().filter(|one| one.travel_ms > 0) {
-                let words = text.travels(&message.label.to_string(), &span(message.travel_ms));
+                let words =
+                    text.travels(&message.label.to_string(), &locale.span(message.travel_ms));
                 all.push((Omission::Simulation, words));
             }
         }
 
         let Some(kind) = omission(command, source.version()) else { continue };
         let action = speaker.command(command);
-        all.push((kind, if *at_ms > 0 { text.at(&action, &span(*at_ms)) } else { action }));
+        all.push((kind, if *at_ms > 0 { text.at(&action, &locale.span(*at_ms)) } else { action }));
     }
     all
 }

@@ -10,8 +10,8 @@ use lockstep_sim::protocol::command::{Command, GroupSetting, HandlerRule};
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::rules::retry::suspend_ms;
 
+use crate::clock;
 use crate::sentence::Speaker;
-use crate::{clock, span};
 
 crate::catalogue! {
     /// Texts of changes and their effects.
@@ -128,7 +128,7 @@ impl Speaker<'_> {
                         text.succeeds(&label.to_string())
                     }
                     (None, Some(0)) => text.takes_no_time(&label.to_string()),
-                    (None, Some(ms)) => text.takes(&label.to_string(), &span(*ms)),
+                    (None, Some(ms)) => text.takes(&label.to_string(), &self.locale.span(*ms)),
                     _ => self.command(command),
                 }
             }
@@ -139,7 +139,7 @@ impl Speaker<'_> {
                 match (outcome, handle_ms) {
                     (Some(Outcome::Success | Outcome::Commit), _) => text.all_succeed(by),
                     (None, Some(0)) => text.all_take_no_time(by),
-                    (None, Some(ms)) => text.all_take(by, &span(*ms)),
+                    (None, Some(ms)) => text.all_take(by, &self.locale.span(*ms)),
                     _ => self.command(command),
                 }
             }
@@ -242,7 +242,7 @@ impl Speaker<'_> {
 
         let pause_ms =
             suspend_ms(&shared.model, group.suspend_ms, shared.model.suspend_current_queue_time_ms);
-        let outage = span(pause_ms.saturating_mul(limit.into()));
+        let outage = self.locale.span(pause_ms.saturating_mul(limit.into()));
         self.two(text.price_limit(name), text.limit_outlasts(&outage))
     }
 

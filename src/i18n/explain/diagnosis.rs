@@ -12,8 +12,8 @@ use lockstep_sim::session::Session;
 
 use super::page::{section, PageText};
 use super::Quoted;
+use crate::number;
 use crate::sentence::Speaker;
-use crate::{left, number};
 
 crate::catalogue! {
     /// Symptoms.
@@ -221,7 +221,7 @@ impl Speaker<'_> {
                 text.two_owners(self.client(by), &self.earlier_client(from, by))
             }
             Problem::AnswersEarly { client, work_ms } => {
-                text.answers_early(self.client(client), &left(work_ms))
+                text.answers_early(self.client(client), &self.locale.left(work_ms))
             }
             Problem::GivenUp { msg: m, group: g, attempts, with, above } => {
                 let said = match with {
@@ -276,10 +276,10 @@ impl Speaker<'_> {
                 text.negative_key(&producer(by), &msg(m))
             }
             Problem::DeadOwner { client, waited_ms, member: true } => {
-                text.dead_member(self.client(client), &left(waited_ms))
+                text.dead_member(self.client(client), &self.locale.left(waited_ms))
             }
             Problem::DeadOwner { client, waited_ms, member: false } => {
-                text.dead_owner(self.client(client), &left(waited_ms))
+                text.dead_owner(self.client(client), &self.locale.left(waited_ms))
             }
             Problem::SendsFailed { producer: by, failure, messages, full: Some(broker) }
                 if failure != SendFailure::DiskFull =>
@@ -305,10 +305,10 @@ impl Speaker<'_> {
                 }
             }
             Problem::Hung { client, msg: m, waited_ms } => {
-                text.hung(self.client(client), &msg(m), &left(waited_ms))
+                text.hung(self.client(client), &msg(m), &self.locale.left(waited_ms))
             }
             Problem::Slow { client, msg: m, took_ms, runs, waited, waited_ms } => {
-                let (took, long) = (left(took_ms), left(waited_ms));
+                let (took, long) = (self.locale.left(took_ms), self.locale.left(waited_ms));
                 let client = self.client(client);
                 match runs {
                     true => text.slow_still(client, &msg(m), &took, &msg(waited), &long),
@@ -316,7 +316,7 @@ impl Speaker<'_> {
                 }
             }
             Problem::Held { msg: m, group: g, by, waited_ms } => {
-                text.held(&msg(m), &group(g), &left(waited_ms), &self.held_by(by))
+                text.held(&msg(m), &group(g), &self.locale.left(waited_ms), &self.held_by(by))
             }
             Problem::AcksFail { client, msg: m, failures, code, again } => {
                 let (client, code) = (self.client(client), self.code(code));
@@ -337,7 +337,14 @@ impl Speaker<'_> {
                 let [came, handled, waiting] =
                     [came, handled, waiting].map(|count| number(i64::from(count)));
                 let topic = self.topic(topic);
-                text.falls_behind(&group(g), topic, &came, &handled, &waiting, &left(waited_ms))
+                text.falls_behind(
+                    &group(g),
+                    topic,
+                    &came,
+                    &handled,
+                    &waiting,
+                    &self.locale.left(waited_ms),
+                )
             }
             Problem::GoesRound { msg: m, group: g, times } => {
                 let release = self.world.shared.model.version.to_string();
@@ -350,15 +357,17 @@ impl Speaker<'_> {
             Problem::NotTakenBack { broker, group: g, msg: m, times } => {
                 text.not_taken_back(&msg(m), &group(g), self.party(Party::Broker(broker)), times)
             }
-            Problem::NotPutBack { broker, msg: m, waited_ms } => {
-                text.not_put_back(&msg(m), self.party(Party::Broker(broker)), &left(waited_ms))
-            }
+            Problem::NotPutBack { broker, msg: m, waited_ms } => text.not_put_back(
+                &msg(m),
+                self.party(Party::Broker(broker)),
+                &self.locale.left(waited_ms),
+            ),
             Problem::PassedAfterLoss { broker, group: g, messages } => {
                 text.after_loss(&group(g), self.party(Party::Broker(broker)), messages)
             }
             Problem::InvisibleTooShort { group: g, msg: m } => text.invisible(&group(g), &msg(m)),
             Problem::Uncommitted { client: by, group: g, msg: m, waited_ms, again } => {
-                let (by, time) = (self.client(by), left(waited_ms));
+                let (by, time) = (self.client(by), self.locale.left(waited_ms));
                 match again {
                     true => text.uncommitted_again(&msg(m), by, &time, &group(g)),
                     false => text.uncommitted_until(&msg(m), by, &time),
@@ -385,9 +394,12 @@ impl Speaker<'_> {
                 reason: ref reason @ Reason::Uncommitted { .. },
                 ..
             } => text.stands_uncommitted(&msg(m), &group(g), &self.reason(Some(m), reason)),
-            Problem::Stands { msg: m, group: g, ref reason, waited_ms } => {
-                text.stands(&msg(m), &group(g), &left(waited_ms), &self.reason(Some(m), reason))
-            }
+            Problem::Stands { msg: m, group: g, ref reason, waited_ms } => text.stands(
+                &msg(m),
+                &group(g),
+                &self.locale.left(waited_ms),
+                &self.reason(Some(m), reason),
+            ),
         }
     }
 
@@ -403,7 +415,7 @@ impl Speaker<'_> {
             Some(Undone::Forgotten { proxy }) => {
                 let kept_ms = self.world.shared.model.proxy_transaction_data_expire_ms;
                 let proxy = self.party(Party::Proxy(proxy));
-                text.undecided_late(msg, checks, proxy, &left(kept_ms))
+                text.undecided_late(msg, checks, proxy, &self.locale.left(kept_ms))
             }
             Some(Undone::NotWritten { broker } | Undone::Full { broker }) => {
                 text.undecided_full(msg, checks, self.party(Party::Broker(broker)))
@@ -433,7 +445,7 @@ impl Speaker<'_> {
             Held::HandOver { client, delayed_ms: 0 } => text.held_hand_over(self.client(client)),
             Held::HandOver { client, delayed_ms } => {
                 let client = self.client(client);
-                let later = text.held_unlock_delay(client, &left(delayed_ms));
+                let later = text.held_unlock_delay(client, &self.locale.left(delayed_ms));
                 self.two(text.held_hand_over(client), later)
             }
             Held::Returned { client } => text.held_returned(self.client(client)),

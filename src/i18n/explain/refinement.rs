@@ -4,9 +4,9 @@ use lockstep_analysis::explain::{refinements, Explanation, Reason, Refinement, R
 use lockstep_sim::base::ids::{MsgId, Party};
 use lockstep_sim::session::Session;
 
+use crate::clock;
 use crate::replication::ReplicationText;
 use crate::sentence::Speaker;
-use crate::{clock, span};
 
 crate::catalogue! {
     /// Sentences that qualify the state of a message.
@@ -133,7 +133,8 @@ impl Speaker<'_> {
                 replication.uses_slave(self.client(client), broker(slave))
             }
             Refinement::OutdatedRoute { client, uses, .. } => {
-                let interval = span(self.world.shared.model.poll_name_server_interval_ms);
+                let interval =
+                    self.locale.span(self.world.shared.model.poll_name_server_interval_ms);
                 replication.outdated_route(self.client(client), broker(uses), &interval)
             }
             _ => return None,

@@ -4,7 +4,7 @@ use lockstep_analysis::explain::{Amount, Constant, Rule, Value, ValueName};
 
 use crate::deployment::DeploymentText;
 use crate::sentence::Speaker;
-use crate::{clock, left, number};
+use crate::{clock, number};
 
 crate::catalogue! {
     /// One-sentence summaries of rules.
@@ -229,7 +229,7 @@ impl Speaker<'_> {
         match amount {
             Amount::Ms(ms) => format!("{} ms", number(ms)),
             Amount::Instant(ms) => clock(ms),
-            Amount::Left(ms) => left(ms),
+            Amount::Left(ms) => self.locale.left(ms),
             Amount::Count(n) | Amount::Offset(n) => number(n),
             Amount::Hours(n) => text.hours(n),
             Amount::Percent(n) => text.percent(n),

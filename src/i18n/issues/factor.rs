@@ -11,9 +11,8 @@ use lockstep_sim::protocol::pop::{GrpcKind, SimpleMode};
 
 use super::IssueText;
 use crate::sentence::Speaker;
-use crate::summary::duration;
 use crate::sweep::{rate, SweepText};
-use crate::{clock, left, number, span};
+use crate::{clock, number};
 
 impl Speaker<'_> {
     /// Returns the figure that an example of one message does not show.
@@ -58,7 +57,7 @@ impl Speaker<'_> {
                     GrpcKind::Simple(SimpleMode::Loops { invisible_ms, .. }) => Some(invisible_ms),
                     _ => None,
                 });
-                Some(text.invisible_for(&span(durations.min()??)))
+                Some(text.invisible_for(&self.locale.span(durations.min()??)))
             }
             Problem::FallsBehind { .. } => {
                 issue.stopped_consumer.map(|client| text.consumer_is_gone(self.client(client)))
@@ -100,7 +99,7 @@ impl Speaker<'_> {
     fn heartbeat_timeout(&self) -> String {
         let text = IssueText(self.locale);
         let model = &self.world.shared.model;
-        let time = span(model.channel_expired_timeout_ms);
+        let time = self.locale.span(model.channel_expired_timeout_ms);
 
         if model.version < Version(5, 1, 0) {
             text.fixed_heartbeat_timeout(&time)
@@ -118,9 +117,11 @@ impl Speaker<'_> {
                 &number(failures.into()),
                 &number((failures + of_others).into()),
             ),
-            BadConsumer::Slow { call_ms, of_others_ms, .. } => {
-                text.slow_on(name, &duration(call_ms), &duration(of_others_ms))
-            }
+            BadConsumer::Slow { call_ms, of_others_ms, .. } => text.slow_on(
+                name,
+                &self.locale.duration(call_ms),
+                &self.locale.duration(of_others_ms),
+            ),
             BadConsumer::Crashing { crashes, .. } => text.crashed(name, crashes),
             _ => String::new(),
         }
@@ -149,7 +150,8 @@ impl Speaker<'_> {
             return SweepText(self.locale).why(limit);
         };
         let call_ms = (limit.service_ms - limit.pause_ms).round() as i64;
-        IssueText(self.locale).slower_calls(&duration(call_ms), &duration(usual_ms))
+        IssueText(self.locale)
+            .slower_calls(&self.locale.duration(call_ms), &self.locale.duration(usual_ms))
     }
 
     pub(super) fn root_factor(&self, factor: &RootFactor) -> String {
@@ -168,7 +170,7 @@ impl Speaker<'_> {
                 let most = limit.capacity * limit.service_ms / (limit.service_ms - limit.pause_ms);
                 self.two(
                     described,
-                    text.pauses(&duration(limit.pause_ms.round() as i64), &rate(most)),
+                    text.pauses(&self.locale.duration(limit.pause_ms.round() as i64), &rate(most)),
                 )
             }
             RootFactor::SendPath {
@@ -186,7 +188,7 @@ impl Speaker<'_> {
             }
             RootFactor::SendPath { by, .. } => self.held_by(by),
             RootFactor::SendTimeout { timeout_ms, wait_ms, .. } => {
-                text.send_timeout(&span(timeout_ms), &span(wait_ms))
+                text.send_timeout(&self.locale.span(timeout_ms), &self.locale.span(wait_ms))
             }
             RootFactor::Resize { topic, at_ms, .. } => {
                 text.resized(self.topic(topic), &clock(at_ms))
@@ -197,17 +199,18 @@ impl Speaker<'_> {
                     Some(GrpcKind::Push) => text.by_retry_policy(),
                     Some(GrpcKind::Simple(_)) => text.by_invisible_duration(),
                 };
-                text.retry_pause(&duration(pause_ms), setting)
+                text.retry_pause(&self.locale.duration(pause_ms), setting)
             }
             RootFactor::LongCall { client, msg, took_ms, is_running, invisible_ms, .. } => {
                 let describe = if is_running { IssueText::call_runs } else { IssueText::call_took };
-                let call = describe(text, self.client(client), &self.msg(msg), &left(took_ms));
+                let call =
+                    describe(text, self.client(client), &self.msg(msg), &self.locale.left(took_ms));
                 match invisible_ms {
-                    Some(ms) => self.two(call, text.beyond_invisible_time(&span(ms))),
+                    Some(ms) => self.two(call, text.beyond_invisible_time(&self.locale.span(ms))),
                     None => call,
                 }
             }
-            RootFactor::NoConsumer { for_ms, .. } => text.no_consumer(&left(for_ms)),
+            RootFactor::NoConsumer { for_ms, .. } => text.no_consumer(&self.locale.left(for_ms)),
             _ => String::new(),
         }
     }

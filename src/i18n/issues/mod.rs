@@ -30,7 +30,7 @@ use crate::explain::page::section;
 use crate::explain::{PageText, Quoted};
 use crate::sentence::Speaker;
 use crate::symptoms::ObservationText;
-use crate::{left, number, resolve_plurals};
+use crate::{number, resolve_plurals};
 
 /// Number of consumer groups that a remedy names.
 const NAMED_GROUPS: usize = 3;
@@ -153,7 +153,7 @@ impl Speaker<'_> {
         let (text, cause) = (IssueText(self.locale), self.cause(&issue.cause));
         if let (Cause::RetriesBlockQueue { .. }, Some(stall)) = (issue.cause, &issue.example) {
             if let Some(ms) = stall.duration_ms.filter(|_| issue.has_recovered()) {
-                return text.failed_and_blocked(&self.msg(stall.example), &left(ms));
+                return text.failed_and_blocked(&self.msg(stall.example), &self.locale.left(ms));
             }
         }
 
@@ -167,7 +167,7 @@ impl Speaker<'_> {
                 self.group(group),
                 self.topic(topic),
                 &waiting,
-                &left(waited_ms),
+                &self.locale.left(waited_ms),
             );
         }
 
@@ -322,7 +322,7 @@ impl Speaker<'_> {
         if after.longest_stall_ms < before.longest_stall_ms
             && latency_ms - after.longest_stall_ms >= UNEXPLAINED_MS
         {
-            lines.push(text.still_takes(&left(latency_ms)));
+            lines.push(text.still_takes(&self.locale.left(latency_ms)));
         }
         if after.lost > 0 || after.is_blocked || after.has_many_unfinished() {
             lines.push(crate::summary::planned_verdict(summary, plan.steps.len(), self.locale));
@@ -333,7 +333,13 @@ impl Speaker<'_> {
     fn effects(&self, effects: &[RemedyEffect]) -> String {
         let separator = self.locale.pick("; ", "；");
         let describe = |effect: &RemedyEffect| {
-            let amount = if effect.kind == SymptomKind::Stalled { left } else { number };
+            let amount = |value| {
+                if effect.kind == SymptomKind::Stalled {
+                    self.locale.left(value)
+                } else {
+                    number(value)
+                }
+            };
             let change = |[name, _]: AmountWords, before, after| {
                 format!("{} {} → {}", self.either(name), amount(before), amount(after))
             };

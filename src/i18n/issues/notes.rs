@@ -10,9 +10,9 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
 
 use super::{IssueText, Length};
+use crate::number;
 use crate::sentence::Speaker;
 use crate::sweep::rate;
-use crate::{left, number};
 
 /// The smallest part of the waiting that is worth stating.
 const MIN_PERCENT: u32 = 5;
@@ -46,7 +46,7 @@ impl Speaker<'_> {
             circumstances.filter_map(|(msg, note)| self.refinement(*msg, *note)).collect();
 
         if figures.is_stalled && !has(SymptomKind::Stalled) {
-            let stall = text.short_stall(&left(figures.longest_stall_ms));
+            let stall = text.short_stall(&self.locale.left(figures.longest_stall_ms));
             match &diagnosis.pause {
                 Some(cause) => notes.push(self.two(stall, self.cause(cause))),
                 None if !is_short => notes.push(stall),
@@ -107,7 +107,7 @@ impl Speaker<'_> {
         let (msg, waits) = waits_for(run, explanation)?;
         Some(IssueText(self.locale).has_waited(
             &self.msg(msg),
-            &left(waits.total_ms()),
+            &self.locale.left(waits.total_ms()),
             &self.parts(waits),
         ))
     }
@@ -133,7 +133,7 @@ impl Speaker<'_> {
         let note = IssueText(self.locale).backlog(
             &number(backlog.peak_lag.into()),
             self.group(backlog.group),
-            &left(backlog.longest_wait_ms),
+            &self.locale.left(backlog.longest_wait_ms),
             &self.parts(backlog.waits),
         );
 

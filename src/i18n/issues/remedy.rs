@@ -11,7 +11,7 @@ use crate::code::remedy as remedy_code;
 use crate::explain::PageText;
 use crate::sentence::Speaker;
 use crate::sweep::rate;
-use crate::{clock, number, resolve_plurals, span};
+use crate::{clock, number, resolve_plurals};
 
 /// The description of a [`Remedy`]. Backticks mark code in the prose.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -156,7 +156,7 @@ impl Speaker<'_> {
                     (1, "consumer") => {
                         remedy.consumer.map_or("", |client| self.client(client)).to_owned()
                     }
-                    (1, "time") => span(remedy.value),
+                    (1, "time") => self.locale.span(remedy.value),
                     (1, "clock") => clock(remedy.value),
                     (1, "added") => remedy_code::added_consumers(remedy).to_string(),
                     (1, _) => value(),
@@ -261,7 +261,7 @@ impl Speaker<'_> {
         if let Some(limit) = remedy.retry_limit {
             let describe =
                 if limit.is_temporary { IssueText::outlasts_briefly } else { IssueText::outlasts };
-            sentences.push(describe(text, &span(limit.outage_ms)));
+            sentences.push(describe(text, &self.locale.span(limit.outage_ms)));
         }
         sentences.extend(self.caveat(remedy, context.steps).map(str::to_owned));
         if is_full {

@@ -8,8 +8,8 @@ use lockstep_sim::protocol::property::Property;
 
 use super::Speaker;
 use crate::actions::DeedText;
+use crate::number;
 use crate::replication::ReplicationText;
-use crate::{number, span};
 
 impl Speaker<'_> {
     /// Returns the menu label of a manual action.
@@ -39,8 +39,8 @@ impl Speaker<'_> {
                 match (label, &rule.client, rule.outcome, rule.handle_ms) {
                     (Some(label), _, Some(outcome), _) if is_failure(outcome) => text.fails(&label),
                     (Some(label), _, Some(_), _) => text.succeeds(&label),
-                    (Some(label), _, _, Some(ms)) => text.takes(&label, &span(ms)),
-                    (_, Some(client), _, Some(ms)) => text.all_take(client, &span(ms)),
+                    (Some(label), _, _, Some(ms)) => text.takes(&label, &self.locale.span(ms)),
+                    (_, Some(client), _, Some(ms)) => text.all_take(client, &self.locale.span(ms)),
                     _ => self.command(command),
                 }
             }
@@ -72,7 +72,9 @@ impl Speaker<'_> {
                 _ => text.disk(&broker(name), *used_percent),
             },
             Command::SetClock { party, ahead_ms: 0 } => text.right(party),
-            Command::SetClock { party, ahead_ms } => text.ahead(party, &span(*ahead_ms)),
+            Command::SetClock { party, ahead_ms } => {
+                text.ahead(party, &self.locale.span(*ahead_ms))
+            }
             Command::SetGroup { group, setting } => match setting {
                 GroupSetting::Paused(true) => text.pause(group),
                 GroupSetting::Paused(false) => text.resume(group),
@@ -115,7 +117,7 @@ impl Speaker<'_> {
             }
             PopCommand::Ack { consumer, message: None } => text.ack_all(consumer),
             PopCommand::ChangeInvisible { consumer, message, invisible_ms } => {
-                text.hide(consumer, &message.to_string(), &span(*invisible_ms))
+                text.hide(consumer, &message.to_string(), &self.locale.span(*invisible_ms))
             }
             _ => self.pop_command(command),
         }

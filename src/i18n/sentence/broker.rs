@@ -7,7 +7,6 @@ use lockstep_sim::protocol::fact::{
 
 use super::Speaker;
 use crate::deployment::DeploymentText;
-use crate::left;
 use crate::log_broker::BrokerLog;
 
 impl Speaker<'_> {
@@ -45,10 +44,10 @@ impl Speaker<'_> {
             }
             Fact::ClockJumped { party, ahead_ms: 0 } => log.clock_right(self.party(party)),
             Fact::ClockJumped { party, ahead_ms } if ahead_ms < 0 => {
-                log.clock_behind(self.party(party), &left(-ahead_ms))
+                log.clock_behind(self.party(party), &self.locale.left(-ahead_ms))
             }
             Fact::ClockJumped { party, ahead_ms } => {
-                log.clock_ahead(self.party(party), &left(ahead_ms))
+                log.clock_ahead(self.party(party), &self.locale.left(ahead_ms))
             }
             Fact::SegmentDeleted { broker, messages, reason } => {
                 let why = match reason {

@@ -11,7 +11,7 @@ use super::commands_pop::pop_setting;
 use super::Speaker;
 use crate::limits::LimitsText;
 use crate::log::{Action, Reason};
-use crate::{clock, number, span};
+use crate::{clock, number};
 
 impl Speaker<'_> {
     /// Describes a command in a few words, without a full stop.
@@ -53,7 +53,7 @@ impl Speaker<'_> {
                     (Some(Outcome::Success | Outcome::Commit), _) => action.succeeds(&what),
                     (Some(_), _) => action.fails(&what),
                     (None, Some(0) | None) => action.takes_no_time(&what),
-                    (None, Some(ms)) => action.takes(&what, &span(ms)),
+                    (None, Some(ms)) => action.takes(&what, &self.locale.span(ms)),
                 }
             }
             Command::Cut { a, b } => action.cut(a, b),
@@ -138,10 +138,10 @@ impl Speaker<'_> {
             GroupSetting::Paused(true) => action.pauses(group),
             GroupSetting::Paused(false) => action.goes_on(group),
             GroupSetting::HandleMs(from, to) if from == to => {
-                action.handles_in(group, &span(*from))
+                action.handles_in(group, &self.locale.span(*from))
             }
             GroupSetting::HandleMs(from, to) => {
-                action.handles_between(group, &span(*from), &span(*to))
+                action.handles_between(group, &self.locale.span(*from), &self.locale.span(*to))
             }
             setting => {
                 let (name, value) = self.group_setting(setting);
@@ -179,7 +179,7 @@ impl Speaker<'_> {
             }
             GroupSetting::HandleMs(..) | GroupSetting::Paused(_) => ("", String::new()),
             GroupSetting::RetryQueueNums(n) => ("retryQueueNums", n.to_string()),
-            GroupSetting::Pop(setting) => pop_setting(setting),
+            GroupSetting::Pop(setting) => pop_setting(setting, self.locale),
         }
     }
 

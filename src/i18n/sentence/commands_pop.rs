@@ -7,7 +7,8 @@ use lockstep_sim::protocol::pop::{Backoff, PopCommand, PopSetting, ProducerSetti
 
 use super::Speaker;
 use crate::log::{Action, Reason};
-use crate::{clock, number, span};
+use crate::Locale;
+use crate::{clock, number};
 
 impl Speaker<'_> {
     /// Describes a command about brokers, routes, resets or the network.
@@ -78,15 +79,14 @@ impl Speaker<'_> {
         match command {
             PopCommand::Start { name, group, .. } => action.start(name, group),
             PopCommand::Receive { consumer, max, invisible_ms, .. } => {
-                action.receive(consumer, *max, &span(*invisible_ms))
+                action.receive(consumer, *max, &self.locale.span(*invisible_ms))
             }
             PopCommand::Ack { consumer, message: Some(label) } => {
                 action.ack(consumer, &label.to_string())
             }
             PopCommand::Ack { consumer, message: None } => action.ack_all(consumer),
-            PopCommand::ChangeInvisible { consumer, message, invisible_ms } => {
-                action.change_invisible(consumer, &message.to_string(), &span(*invisible_ms))
-            }
+            PopCommand::ChangeInvisible { consumer, message, invisible_ms } => action
+                .change_invisible(consumer, &message.to_string(), &self.locale.span(*invisible_ms)),
             PopCommand::AddProxy { name } => action.proxy_added(name),
             PopCommand::UseProxy { party, proxy } => action.use_proxy(party, proxy),
             PopCommand::RunProxy { proxy, up: true } => action.proxy_up(proxy),
@@ -121,16 +121,17 @@ fn topics(subscriptions: &[Subscription]) -> String {
 }
 
 /// Returns RocketMQ's name for a POP setting, and its value.
-pub(super) fn pop_setting(setting: &PopSetting) -> (&'static str, String) {
+pub(super) fn pop_setting(setting: &PopSetting, locale: Locale) -> (&'static str, String) {
     match setting {
         PopSetting::Orderly(on) => ("consumeMessageOrderly", on.to_string()),
         PopSetting::RetryMaxTimes(n) => ("retryMaxTimes", n.to_string()),
         PopSetting::Backoff(Backoff::Customized(waits_ms)) => {
-            let waits: Vec<String> = waits_ms.iter().map(|ms| span(*ms)).collect();
+            let waits: Vec<String> = waits_ms.iter().map(|ms| locale.span(*ms)).collect();
             ("groupRetryPolicy", waits.join(" "))
         }
         PopSetting::Backoff(Backoff::Exponential { initial_ms, max_ms, multiplier }) => {
-            let text = format!("{} × {multiplier} ≤ {}", span(*initial_ms), span(*max_ms));
+            let text =
+                format!("{} × {multiplier} ≤ {}", locale.span(*initial_ms), locale.span(*max_ms));
             ("groupRetryPolicy", text)
         }
         PopSetting::Accelerator(on) => ("enableFifoConsumeAccelerator", on.to_string()),

@@ -7,7 +7,7 @@ use lockstep_sim::base::ids::Ms;
 use serde::{Deserialize, Serialize};
 
 use super::SummaryText;
-use crate::{left, number, Locale};
+use crate::{number, Locale};
 
 crate::catalogue! {
     /// Names of the figures.
@@ -66,15 +66,6 @@ pub struct FigureRow {
     pub is_notable: bool,
 }
 
-/// Formats a measured duration: `20 ms`, `52.4 s` or `1 m 30 s`.
-pub(crate) fn duration(ms: Ms) -> String {
-    match ms {
-        0 => "0 s".to_owned(),
-        ms if ms < 1_000 => format!("{ms} ms"),
-        ms => left(ms),
-    }
-}
-
 /// Returns a table for each consumer group of any run, with a column for each run.
 pub(super) fn tables(runs: &[&Summary], locale: Locale) -> Vec<GroupReport> {
     let mut positions = BTreeMap::new();
@@ -97,6 +88,7 @@ fn table(named: &GroupSummary, runs: &[Option<&GroupSummary>], locale: Locale) -
         runs: runs.iter().map(|run| run.map(|group| &group.figures)).collect(),
         rows: Vec::new(),
         has_problems: false,
+        locale,
     };
     table.count(text.processed(), |figures| figures.processed, |_| false);
     table.symptom(text.out_of_order(), |figures| figures.disorder.overtaken);
@@ -123,7 +115,7 @@ fn table(named: &GroupSummary, runs: &[Option<&GroupSummary>], locale: Locale) -
     table.count(text.peak_lag(), |figures| figures.peak_lag, |figures| figures.is_lag_growing);
     let broker_lag = |figures: &Figures| Some(number(figures.peak_broker_lag?.into()));
     table.row(text.broker_lag(), &broker_lag, &|_| false);
-    let stall = |figures: &Figures| Some(duration(figures.longest_stall_ms));
+    let stall = |figures: &Figures| Some(locale.duration(figures.longest_stall_ms));
     table.row(text.longest_stall(), &stall, &|figures| figures.is_stalled);
     table.latency(&text.latency("p50"), |latency| latency.p50_ms);
     table.latency(&text.latency("p95"), |latency| latency.p95_ms);
@@ -147,6 +139,7 @@ struct Table<'a> {
     runs: Vec<Option<&'a Figures>>,
     rows: Vec<FigureRow>,
     has_problems: bool,
+    locale: Locale,
 }
 
 impl Table<'_> {
@@ -188,8 +181,9 @@ impl Table<'_> {
     }
 
     fn latency(&mut self, label: &str, percentile: fn(&Latency) -> Ms) {
-        self.row(label, &|figures| figures.latency.as_ref().map(percentile).map(duration), &|_| {
-            false
-        });
+        let locale = self.locale;
+        let value =
+            |figures: &Figures| Some(locale.duration(percentile(figures.latency.as_ref()?)));
+        self.row(label, &value, &|_| false);
     }
 }

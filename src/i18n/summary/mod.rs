@@ -9,8 +9,8 @@ mod report;
 mod tests;
 mod verdict;
 
-pub(crate) use figures::{duration, FigureText, NO_VALUE};
 pub use figures::{FigureRow, GroupReport};
+pub(crate) use figures::{FigureText, NO_VALUE};
 pub use findings::{FindingReport, Moment, PlanReport, RemedyReport};
 pub use report::{Reporter, RunReport};
 pub(crate) use verdict::planned_verdict;

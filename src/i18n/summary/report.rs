@@ -18,7 +18,7 @@ use super::verdict::{outlook, verdict};
 use super::{FindingReport, GroupReport, PlanReport, SummaryText};
 use crate::compare::CompareText;
 use crate::explain::PageText;
-use crate::{number, span, Locale};
+use crate::{number, Locale};
 
 /// Maximum number of changed statements that a comparison lists.
 const MAX_CHANGES: usize = 4;
@@ -160,7 +160,7 @@ impl<'a> Reporter<'a> {
 
     fn report(&self, summary: &Summary) -> RunReport {
         let (text, compare) = (SummaryText(self.locale), CompareText(self.locale));
-        let size = text.scope(&number(i64::from(summary.sent)), &span(self.until_ms));
+        let size = text.scope(&number(i64::from(summary.sent)), &self.locale.span(self.until_ms));
         let language = self.locale.pick(Lang::En, Lang::Zh);
         // A lesson's description is the answer to its questions.
         let about = self.program.beats.is_empty().then(|| self.program.about.get(language));

@@ -2,7 +2,6 @@
 
 use lockstep_analysis::summary::Summary;
 
-use super::figures::duration;
 use crate::{number, Locale};
 
 crate::catalogue! {
@@ -102,10 +101,10 @@ fn clause(summary: &Summary, text: VerdictText) -> String {
         (summary.held_sends > 0).then(|| {
             text.held_sends(
                 &number(summary.held_sends.into()),
-                &duration(summary.longest_send_wait_ms),
+                &text.0.duration(summary.longest_send_wait_ms),
             )
         }),
-        total.is_stalled.then(|| text.stalled(&duration(total.longest_stall_ms))),
+        total.is_stalled.then(|| text.stalled(&text.0.duration(total.longest_stall_ms))),
         duplicates,
         (total.is_lag_growing || total.has_backlog && !total.is_stalled)
             .then(|| text.lag_growing().to_owned()),

@@ -144,3 +144,12 @@ fn a_heartbeat_timeout_without_a_setting_is_called_fixed() {
     let answer = answer(&incident("silent-host").replace("5.5", "4.9"));
     assert!(answer.contains("This timeout is fixed before RocketMQ 5.1.0."), "{answer}");
 }
+
+#[test]
+fn minutes_do_not_read_as_metres_in_chinese() {
+    for name in ["outage-dead-letters", "silent-host", "backoff", "long-call", "stuck-kill"] {
+        let answer = answer_in(Locale::Zh, &incident(name));
+        let words = Vec::from_iter(answer.split(|c: char| !c.is_ascii_alphanumeric()));
+        assert!(words.contains(&"min") && !words.contains(&"m"), "{answer}");
+    }
+}
