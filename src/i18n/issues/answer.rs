@@ -271,7 +271,7 @@ fn triggering_outage(session: &Session, issue: &Issue) -> Option<BrokerId> {
 fn around_plan<'a>(issue: &'a Issue, plan: &Plan) -> [Vec<&'a Remedy>; 2] {
     let remedies = &issue.remedies;
     let step = remedies.iter().position(|one| one.is_recommended);
-    let recovery = remedies.iter().position(is_recovery);
+    let recovery = remedies.iter().position(|one| is_recovery(one) && !is_temporary(one));
 
     // A trade-off is stated only if nothing before it removes the cause.
     let is_planned = !plan.steps.is_empty() && plan.unaddressed.is_none();
@@ -319,7 +319,7 @@ fn of_lesser<'a>(issue: &'a Issue, plan: &Plan) -> Vec<&'a Remedy> {
         Some(_) => !has_step && !is_reduced && !is_trade_off(one) && !issue.symptoms.is_empty(),
     });
     let recovers = |one: &&Remedy| is_recovery(one) || one.kind == RemedyKind::ResetOffset;
-    let recovery = issue.remedies.iter().find(recovers);
+    let recovery = issue.remedies.iter().filter(|one| !is_temporary(one)).find(recovers);
     first.into_iter().chain(recovery).collect()
 }
 

@@ -142,7 +142,7 @@ impl Speaker<'_> {
     fn fill(&self, remedy: &Remedy, wording: Wording) -> String {
         let value = || match &remedy.change {
             Some(Change::Release(version)) => version.to_string(),
-            Some(Change::Now(commands)) => {
+            Some(Change::Now(commands)) if remedy.kind == RemedyKind::Recovery => {
                 commands.iter().map(|c| self.command(c)).collect::<Vec<_>>().join(self.comma())
             }
             _ => remedy.value.to_string(),
@@ -252,11 +252,11 @@ impl Speaker<'_> {
                 sentences.push(text.lower_capacity(&old, &new));
             }
         }
-        if remedy.is_harmful && is_temporary(remedy) {
-            sentences.push(text.good_dead_letters().to_owned());
-        }
         if is_full || remedy.is_harmful || !remedy_table::has_minor_cost(remedy) {
             sentences.push(self.fill(remedy, cost));
+        }
+        if remedy.is_harmful && is_temporary(remedy) {
+            sentences.push(text.good_dead_letters().to_owned());
         }
         if let Some(limit) = remedy.retry_limit {
             let describe =

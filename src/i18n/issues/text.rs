@@ -29,7 +29,7 @@ crate::catalogue! {
         assumes_success = "The replay assumes that the repaired calls succeed.", "重放时假定修复后的调用都能成功。";
         unlock_delay = "This client version delays the unlock when a rebalance, such as after a join, moves a queue with cached messages. The pause ends by itself.", "重平衡（例如有消费者加入）移走仍有缓存消息的队列时，该版本会延迟解锁。停顿会自行结束。";
         limit_is_later = "Each delivery counts attempts of its own, so the limit is reached only after many more failures.", "每次投递都单独计算尝试次数，因此要再失败很多次才会达到上限。";
-        good_dead_letters = "Set now, it also dead-letters good messages, such as those redelivered in the same batch.", "此时调低上限，正常的消息（例如随同一批被重新投递的消息）也会进入死信队列。";
+        good_dead_letters = "If set now, the limit also dead-letters good messages, such as those redelivered in the same batch.", "此时调低上限，正常的消息（例如随同一批被重新投递的消息）也会进入死信队列。";
         not_renewed = "This proxy does not renew the invisible time, so retries beyond it repeat the whole batch, also after later messages.", "该版本的 Proxy 不会续期不可见时间，重试超过该时间后整批消息会重复投递，甚至晚于后续消息。";
         try_sizing = "If such waits matter, use Sizing (`lockstep sweep`) to find the queues or threads for this traffic.", "如果不能接受这样的等待，可用容量规划（`lockstep sweep`）确定这种流量需要的队列数或线程数。";
         after_route = "Resume once every producer has the new route.", "所有生产者都获取新路由后再恢复发送。";

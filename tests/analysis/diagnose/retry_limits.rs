@@ -101,6 +101,7 @@ fn a_low_limit_is_measured_at_the_time_at_which_it_would_be_set() {
         assert_eq!(diagnosed(&changed).0.summary.total().dead_letters, dead_letters, "{report}");
 
         let answer = answer(&text);
+        assert!(answer.contains("lower the retry limit of billing to 2, so that"), "{answer}");
         assert!(answer.contains(harm) && !answer.contains("→ 6.2 s"), "{answer}");
         for warning in ["not a recommendation: For now", "also dead-letters good messages"] {
             assert_eq!(answer.contains(warning), dead_letters > 1, "{answer}");
@@ -116,4 +117,21 @@ fn a_low_limit_says_that_its_figures_are_those_from_the_start() {
     let note = "(with the limit set from the start)";
     assert_eq!(answer(&text).matches(note).count(), 1, "{report}");
     assert_eq!(report.matches(note).count(), 2, "{report}");
+}
+
+#[test]
+fn a_harmful_low_limit_follows_the_repair() {
+    for text in [incident("poison-in-a-batch"), case("slow-call-without-renewal")] {
+        let answer = answer(&text);
+        let (above, _) = answer.split_once("For now, lower").expect(&answer);
+        assert!(above.contains("Find out why the listener"), "{answer}");
+        assert!(above.contains("catch the errors"), "{answer}");
+    }
+}
+
+#[test]
+fn a_harmful_low_limit_does_not_replace_the_repair_of_a_lesser_finding() {
+    let answer = answer(&case("slow-consumer-and-proxy-partition"));
+    assert!(answer.contains("Find out why the listener"), "{answer}");
+    assert!(!answer.contains("For now, lower"), "{answer}");
 }

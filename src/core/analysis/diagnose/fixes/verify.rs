@@ -467,7 +467,7 @@ fn put_in_order(remedies: &mut [Remedy]) {
         .any(|one| one.change.is_some() && !one.is_harmful && !one.kind.is_recovery());
 
     remedies.order_by_key(|one| {
-        let yields = has_alternative || one.kind.is_recovery();
+        let yields = has_alternative || one.kind.is_recovery() || one.is_temporary_limit();
         let is_rejected = one.is_harmful && !one.kind.corrects_setup() && yields;
         // A reset that was not replayed may have to follow another remedy.
         let is_urgent =
