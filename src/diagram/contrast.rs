@@ -94,6 +94,10 @@ impl Outcomes {
         Self(rows)
     }
 
+    pub(crate) fn has_rows_of(&self, other: &Self) -> bool {
+        other.0.iter().all(|(name, _)| self.row(name).is_some())
+    }
+
     fn row(&self, name: &str) -> Option<&[Outcome]> {
         self.0.iter().find(|row| row.0 == name).map(|row| &row.1[..])
     }
@@ -146,6 +150,16 @@ impl Contrast {
         });
         let continues = [a.len() > from + before.len(), b.len() > from + after.len()];
         Some(Self { before, after, is_excerpt: from > 0, continues, times })
+    }
+
+    /// Returns the same part of the first run on both sides, for a change that has no effect.
+    pub(crate) fn unchanged(self) -> Self {
+        Self {
+            after: self.before.clone(),
+            continues: [self.continues[0]; 2],
+            times: self.times.map(|[before, _]| [before; 2]),
+            ..self
+        }
     }
 }
 

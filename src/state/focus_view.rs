@@ -8,6 +8,7 @@ use lockstep_view::actions::ActionTarget;
 use lockstep_view::compare::Side;
 use yew::prelude::*;
 
+use super::lesson::action::Action;
 use super::lesson::stops::Stop;
 use super::opened::Opened;
 use crate::state::lesson::scenario::Scenario;
@@ -56,6 +57,8 @@ pub(crate) enum Request {
     NextStep,
     /// Answers a question, by the indices of the question and the option, and plays the result.
     Answer(usize, usize),
+    /// Highlights a choice of the question, or none.
+    PointAt(Option<usize>),
     /// Runs the lesson with (`true`) or without the edit that solves its exercise.
     Solve(bool),
     /// Runs the lesson with the edit of its exercise's `option` line with this index.
@@ -101,6 +104,11 @@ pub(crate) struct FocusView {
     pub destination: Option<Stop>,
     /// Whether the clock runs or tokens travel.
     pub is_moving: bool,
+    /// What the learner is invited to do at this stop: cause an action, or answer a question.
+    pub action: Option<Action>,
+    pub open_question: Option<usize>,
+    /// The choice of that question that is under the pointer.
+    pub pointed_choice: Option<usize>,
     /// Whether a lesson or an item of a track follows the last stop.
     pub has_sequel: bool,
     /// The source of the lesson before any change, if it is known.

@@ -40,6 +40,7 @@ pub(super) struct FocusState {
     pub opened: Opened,
     /// The open card, and the id of its scenario.
     card: Option<(Card, Rc<str>)>,
+    pointed_choice: Option<usize>,
     /// The user's choice to open or fold the time charts, and the run that it belongs to.
     shows_charts: Option<(bool, u32)>,
     /// The title of the scenario whose code is shown. Another lesson starts with its diagram.
@@ -59,6 +60,7 @@ impl FocusState {
             is_chosen: false,
             opened: Opened::ByStep,
             card: None,
+            pointed_choice: None,
             shows_charts: None,
             code: None,
         }
@@ -92,6 +94,7 @@ impl Root {
             Request::Replay => self.replay(),
             Request::GoTo(stop) => self.go_to(stop),
             Request::Answer(ask, option) => self.answer(ask, option),
+            Request::PointAt(choice) => self.focus.pointed_choice = choice,
             Request::LookInside(None) => self.focus.opened = Opened::Closed,
             Request::LookInside(Some(node)) => {
                 let name =
@@ -160,13 +163,26 @@ impl Root {
         self.focus.card.take_if(|(_, id)| has_moved_on || *id != self.play.scenario().id);
 
         let follows = self.play.scenario().lesson_id().and_then(next_of).is_some();
+        let is_moving = is_travelling || self.play.is_playing();
+        let invites = !is_moving && self.invites_at(stop);
+        let open_question = match stop {
+            Stop::Question(ask) if invites && self.play.answers().answer(ask).is_none() => {
+                Some(ask)
+            }
+            _ => None,
+        };
+        self.focus.pointed_choice.take_if(|_| open_question.is_none());
+
         let shared = FocusView {
             is_workbench: self.shows_workbench(),
             is_playground: self.shows_playground(),
             stops: self.stops().into(),
             stop,
             destination,
-            is_moving: is_travelling || self.play.is_playing(),
+            is_moving,
+            action: invites.then(|| self.action_after(stop)).flatten(),
+            open_question,
+            pointed_choice: self.focus.pointed_choice,
             has_sequel: follows || self.is_in_track(),
             original: self.original(),
             opened: self.focus.opened.clone(),

@@ -163,7 +163,7 @@ fn forms(text: &str) -> impl Iterator<Item = Vec<&str>> {
 }
 
 /// Whether a shape must stay visible.
-fn is_content(shape: &Shape) -> bool {
+pub(super) fn is_content(shape: &Shape) -> bool {
     matches!(shape, Shape::Panel("number" | "flag" | "flagpole", _))
         || !matches!(shape, Shape::Panel(..) | Shape::Host(..) | Shape::Path(..) | Shape::Sliver(_))
 }

@@ -38,6 +38,11 @@ pub(crate) enum Slot {
     },
     /// The button that opens a node, with its name.
     Open(ActionTarget, String),
+    /// The button of a lesson's next action.
+    Action,
+    /// An entity that answers a question, and its label, by the index of the choice.
+    Candidate(usize),
+    Pick(usize),
     Topics(Vec<Tab>),
     Groups(Vec<Tab>),
     /// The transparent button on a count of hidden items.

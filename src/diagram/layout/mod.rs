@@ -6,6 +6,7 @@ mod contents;
 mod controls;
 mod detour;
 mod host;
+mod invitations;
 mod metrics;
 mod offsets;
 mod panel;
@@ -105,6 +106,7 @@ impl Picture {
         }
 
         transit::draw(&context, &mut picture);
+        invitations::place(&context, &mut picture);
         callout::draw(&context, &mut picture);
         picture
     }

@@ -450,6 +450,15 @@ impl Picture {
         self.at(&Anchor::Control(Slot::Order(series.to_owned(), producer)))
     }
 
+    /// Returns the place of an entity or a host.
+    pub(crate) fn locate_object(&self, object: ActionTarget) -> Option<Rect> {
+        match object {
+            ActionTarget::Subject(subject) => self.locate(Target::Entity(subject)),
+            // A lesson's broker may have no title line.
+            host => self.at(&Anchor::Host(host)).or_else(|| self.at(&Anchor::Zone(host))),
+        }
+    }
+
     /// Returns where a target is drawn. A message is where it is most active.
     pub(crate) fn locate(&self, target: Target) -> Option<Rect> {
         let processed = |msg| {

@@ -7,6 +7,7 @@ use lockstep_sim::base::ids::{BrokerId, MessageQueue, Ms, MsgId, Party, Producer
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 
+use super::Invitation;
 use crate::diagram::outline::Outline;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::Locale;
@@ -188,6 +189,7 @@ pub(crate) struct Cue {
     /// The name of the node whose inside is drawn.
     pub open: Option<Rc<str>>,
     pub chart: Option<ChartCue>,
+    pub invitation: Invitation,
     /// `None` outside the playground.
     pub playground: Option<PlaygroundCue>,
 }
@@ -491,7 +493,7 @@ pub(crate) fn named_subject(text: &str, world: &World, topic: Option<TopicId>) -
     named.min_by_key(|subject| !matches!(subject, Subject::Message(_)))
 }
 
-fn words(text: &str) -> impl Iterator<Item = &str> {
+pub(super) fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| !(c.is_alphanumeric() || c == '-' || c == '_'))
 }
 
@@ -509,7 +511,7 @@ fn resolve(declared: &Declared, world: &World, topic: Option<TopicId>) -> Option
 }
 
 /// Returns the message, queue, consumer or producer that a word names.
-fn entity(word: &str, world: &World, topic: Option<TopicId>) -> Option<Subject> {
+pub(super) fn entity(word: &str, world: &World, topic: Option<TopicId>) -> Option<Subject> {
     let names = &world.shared.names;
     let of_queue = || queue(word.strip_prefix('q')?.parse().ok()?, topic).map(Subject::Queue);
     (message(word, world).map(Subject::Message))

@@ -1,5 +1,7 @@
 //! Lessons: the catalogue, the running scenario, and the learner's answers and progress.
 
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod action;
 pub mod answers;
 pub mod catalogue;
 #[cfg(any(target_arch = "wasm32", test))]

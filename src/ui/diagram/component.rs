@@ -2,14 +2,15 @@
 
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::{MessageQueue, Party};
+use lockstep_sim::base::ids::{MessageQueue, Party, TopicId};
 use lockstep_sim::world::subject::Subject;
+use lockstep_sim::world::World;
 use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
 use super::clicks::{is_enter_on_diagram, select, select_by_arrow, use_clicks, WorkbenchHandlers};
 use super::drawing::{draw, topic, viewport};
-use super::overlay::{locate, Overlay};
+use super::overlay::Overlay;
 use super::scrolling::{use_scroll_to, use_size, use_visible};
 use super::sections::Sections;
 use super::sprites::Sprites;
@@ -17,13 +18,13 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{Anchor, Detail, Picture, Spacing};
 use crate::diagram::motion::{Choice, Drawing, ViewConditions};
 use crate::diagram::outline::Outline;
-use crate::diagram::scene::{inside, Cue, PlaygroundCue, Target};
+use crate::diagram::scene::{inside, Cue, Invitation, PlaygroundCue, Target};
 use crate::diagram::svg::num;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::stage::StageText;
 use crate::platform::media::prefers_reduced_motion;
 use crate::platform::paint::use_painter;
-use crate::state::focus_view::{use_focus_view, Request};
+use crate::state::focus_view::{use_focus_view, FocusView, Request};
 use crate::state::frame::Frame;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::{Msg, Tab};
@@ -119,8 +120,12 @@ pub(crate) fn Diagram(props: &Props) -> Html {
 
         Cue { selected, expansions: *expansions, needs_rows: props.needs_rows, ..cue }
     };
+    let invitation = invitation(frame, &view, &outline.world, topic);
     let key = (key, selected, *expansions, view.opened.clone(), Rc::clone(&frame.parting));
-    let cue = use_memo(key, |_| cue_at(cue_stop, is_settled));
+    let cue = use_memo((key, invitation), |(_, invitation)| Cue {
+        invitation: invitation.clone(),
+        ..cue_at(cue_stop, is_settled)
+    });
 
     let open = cue.open_node(run.shown_world());
     use_inner_legs(frame, open);
@@ -171,7 +176,7 @@ pub(crate) fn Diagram(props: &Props) -> Html {
     // Following the motion would scroll the playground's controls away from the pointer.
     let followed = drawing.subject().filter(|_| playground.is_none());
     let subject = selection
-        .and_then(|selection| locate(shown, selection))
+        .and_then(|selection| shown.locate_object(selection))
         .or(followed)
         .or(opened)
         .or_else(|| subject(shown, &cue, queue));
@@ -322,6 +327,24 @@ pub(crate) fn Diagram(props: &Props) -> Html {
             <div key="list">{ lazy(Part::DiagramList(scene), throttled, on) }</div>
         </div>
     }
+}
+
+fn invitation(
+    frame: &Frame,
+    view: &FocusView,
+    world: &World,
+    topic: Option<TopicId>,
+) -> Invitation {
+    if let Some(action) = &view.action {
+        return Invitation::to_act(
+            &action.node,
+            action.label(&frame.scenario, frame.locale),
+            world,
+        );
+    }
+
+    let ask = view.open_question.and_then(|index| frame.scenario.program.asks.get(index));
+    ask.map_or(Invitation::None, |ask| Invitation::to_answer(ask, world, topic))
 }
 
 /// Paints the countdowns and rings that appear without a new frame, whenever `key` changes.

@@ -17,7 +17,7 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{Anchor, Picture};
 use crate::diagram::outline::Outline;
 use crate::diagram::scene::inside::InsideText;
-use crate::diagram::scene::{Cue, Node, Scene, Target};
+use crate::diagram::scene::{Cue, Node, Scene};
 use crate::diagram::svg::num;
 use crate::diagram::text::DiagramText;
 use crate::i18n::focus_view::SceneText;
@@ -143,7 +143,7 @@ impl Overlay<'_> {
     pub(crate) fn card(&self, frame: &Rc<Frame>, on: &Callback<Msg>) -> Option<Html> {
         let selection = self.selection?;
         let top_centre = Rect { x: self.picture.metrics.width / 2.0, ..Rect::default() };
-        let rect = locate(self.picture, selection).unwrap_or(top_centre);
+        let rect = self.picture.locate_object(selection).unwrap_or(top_centre);
         let y = |y: f64| {
             (y * self.scale).clamp(self.visible.start, self.visible.end) - self.visible.start
         };
@@ -189,13 +189,5 @@ impl Overlay<'_> {
             html! { <li><button {onclick}>{ SceneText(text.0).about(&node.name, &node.status) }</button></li> }
         };
         html! { <ul class="node-list" aria-label={text.nodes()}>{ for nodes.iter().map(entry) }</ul> }
-    }
-}
-
-pub(super) fn locate(picture: &Picture, selection: ActionTarget) -> Option<Rect> {
-    match selection {
-        ActionTarget::Subject(subject) => picture.locate(Target::Entity(subject)),
-        // A lesson's broker may have no title line.
-        host => picture.at(&Anchor::Host(host)).or_else(|| picture.at(&Anchor::Zone(host))),
     }
 }

@@ -7,18 +7,18 @@ use lockstep_scenario::{Ask, Choice};
 use yew::prelude::*;
 
 use super::answering::marks;
+use super::invitations::Handlers;
 use super::navigation::Navigation;
+use super::takeaway::rule;
 use crate::i18n::focus_view::FocusText;
-use crate::state::focus_view::{use_focus_view, FocusView, Request};
+use crate::state::focus_view::{use_focus_view, FocusView};
 use crate::state::frame::Frame;
-use crate::state::lesson::catalogue::{next_of, LessonPosition};
+use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::choices::{reason, shown_choices};
 use crate::state::lesson::question::told_by;
 use crate::state::lesson::scenario::lang;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
-use crate::state::teaching::context::use_teaching;
-use crate::ui::focus;
 use crate::ui::glossary::Reader;
 use crate::ui::icon::{sized, Icon};
 use crate::ui::last_event::drawn_sentence;
@@ -40,7 +40,7 @@ pub(crate) struct Props {
 
 #[component]
 pub(crate) fn Caption(Props { frame, line, on }: &Props) -> Html {
-    let (view, is_in_track) = (use_focus_view(), use_teaching().course.is_some());
+    let view = use_focus_view();
     let (program, language) = (&frame.scenario.program, lang(frame.locale));
     let place = LessonPosition::of_scenario(&frame.scenario);
     let lesson = place.map(|place| (place.chapter_number, place.number));
@@ -67,22 +67,8 @@ pub(crate) fn Caption(Props { frame, line, on }: &Props) -> Html {
             ("question", ask(frame, &view, index, &program.asks[index]))
         }
         Stop::Exercise => ("exercise", lazy(Part::Exercise, frame, on)),
-        Stop::Takeaway => {
-            let text = FocusText(frame.locale);
-            let next = frame.scenario.lesson_id().and_then(next_of).filter(|_| !is_in_track);
-            let next = next.map(|next| {
-                // `C2` would read like the name of a message.
-                let number = if next.is_core() { String::new() } else { next.number_text() };
-                text.following(&number, next.lesson.title(frame.locale))
-            });
-            // The takeaway itself covers the diagram, and is announced from here.
-            let announced =
-                html! { <span class="visually-hidden">{ program.about.get(language) }</span> };
-            (
-                "takeaway",
-                html! { <>{ announced }<h2 class="caption-heading">{ text.end() }</h2><p class="caption-text">{ next }</p></> },
-            )
-        }
+        Stop::Takeaway if frame.presenting => ("takeaway", Html::default()),
+        Stop::Takeaway => ("takeaway", lazy(Part::Takeaway, frame, on)),
         Stop::Intro if !question.is_empty() => {
             ("intro", say(heading(question), Html::default(), ""))
         }
@@ -138,10 +124,13 @@ fn room(frame: &Frame, view: &FocusView) -> Html {
     let exercise = exercise.filter(|_| !view.is_workbench);
     let exercise = exercise.map(|text| (Some("has-options has-orders"), text.get(language), ""));
 
+    let rule = rule(frame).filter(|_| !view.is_workbench);
+    let takeaway = rule.as_ref().map(|rule| (Some("has-ending"), rule.heading(language), ""));
+
     let spacer = |(class, heading, text): (Option<&'static str>, &str, &str)| {
         html! { <i class={classes!("caption-room", class)} aria-hidden="true" data-heading={heading.to_owned()} data-text={text.to_owned()} /> }
     };
-    steps.chain(questions).chain(exercise).map(spacer).collect()
+    steps.chain(questions).chain(exercise).chain(takeaway).map(spacer).collect()
 }
 
 /// Renders the verdict on the question that a step answers.
@@ -181,14 +170,11 @@ pub(crate) fn ask(frame: &Frame, view: &FocusView, index: usize, ask: &Ask) -> H
             (true, false) if is_chosen => sized(Icon::Cross, 16),
             _ => html! { { mark } },
         };
-        let class = classes!("option", is_chosen.then_some("is-chosen"), (is_revealed && choice.right).then_some("is-right"));
-        let onclick = view.send.reform(move |_: MouseEvent| {
-            // Answering disables these buttons.
-            focus::first_seen(&[".caption-next"]);
-            Request::Answer(index, option)
-        });
+        let is_pointed = view.pointed_choice == Some(option);
+        let class = classes!("option", is_chosen.then_some("is-chosen"), is_pointed.then_some("is-pointed"), (is_revealed && choice.right).then_some("is-right"));
+        let Handlers { onclick, onpointerenter, onpointerleave } = Handlers::of(view, index, option);
         html! {
-            <button {class} aria-pressed={is_chosen.to_string()} disabled={chosen.is_some()} {onclick}
+            <button {class} aria-pressed={is_chosen.to_string()} disabled={chosen.is_some()} {onclick} {onpointerenter} {onpointerleave}
                 data-option={(option + 1).to_string()} data-keys={keys}>
                 <span class="disc">{ disc }</span>
                 <span>{ chips(frame, choice.text.get(language), false) }</span>

@@ -3,25 +3,18 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{load, solution, solution_with, Lang, Part, Text};
-use lockstep_sim::base::ids::Ms;
+use lockstep_scenario::{solution, solution_with, Text};
 use yew::prelude::*;
 
-use crate::diagram::contrast::{Contrast, Outcome, Outcomes};
+use super::before_after::BeforeAfter;
 use crate::i18n::focus_view::FocusText;
-use crate::i18n::span;
 use crate::state::focus_view::{use_focus_view, FocusView, Request};
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
-use crate::state::message::MessageState;
 use crate::ui::icon::{sized, Icon};
-use crate::ui::labels;
-use crate::ui::prose::{label_hue, with_code};
+use crate::ui::prose::with_code;
 use crate::ui::storage::use_record_solved;
-use crate::ui::token::{Face, Hue};
 use crate::ui::workbench::panel::goals_reached;
-
-const TOKEN_SIZE: (f64, f64) = (44.0, 32.0);
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -41,21 +34,7 @@ pub(crate) fn Exercise(Props { frame }: &Props) -> Html {
     let is_open = |source: &Option<String>| source.as_deref() == Some(&**frame.text());
     let tried = option_sources.iter().position(is_open);
     let is_changed = lesson.as_ref() != Some(frame.text());
-    // Until the learner changes something, the solution decides which part is worth showing.
-    let other: Option<Rc<str>> =
-        if is_changed { Some(frame.text().clone()) } else { solved.as_deref().map(Rc::from) };
     let goal = frame.scenario.program.goals.first();
-    let contrast = use_memo((lesson, other), |(lesson, other)| {
-        let mut steps = frame.scenario.program.beats.iter();
-        let is_merged = steps.any(|step| presentation.part(step.line, Part::Repeats) == Some(true));
-        let outcomes = |source: &Option<Rc<str>>| {
-            let outcomes = Outcomes::of(&load(source.as_ref()?).ok()?);
-            Some(if is_merged { outcomes.merged() } else { outcomes })
-        };
-        let mut words = labels::pieces(goal?.text.get(Lang::En));
-        let series = words.find_map(|(word, _)| Some(labels::split(word)?.0));
-        Contrast::of(&outcomes(lesson)?, &outcomes(other)?, series)
-    });
     let is_at_rest = is_changed && !view.is_moving;
     let is_reached = is_at_rest && goals_reached(frame);
     use_record_solved(frame, is_reached);
@@ -81,19 +60,12 @@ pub(crate) fn Exercise(Props { frame }: &Props) -> Html {
         None if is_changed => is_open(&solved).then_some(Request::Solve(true)),
         None => Some(Request::Solve(false)),
     };
-    // An option may differ from the solution only later, which its caption says.
-    let rows = contrast.as_ref().as_ref().filter(|_| tried.is_none()).map(|contrast| {
-        let time = |index: usize| contrast.times.map(|times| times[index]);
-        html! {<>
-            { row(frame, text.before(), [contrast.is_excerpt, contrast.continues[0]], Some((&contrast.before, time(0)))) }
-            { row(frame, text.after(), [contrast.is_excerpt, contrast.continues[1]], has_ended.then(|| (&contrast.after[..], time(1)))) }
-        </>}
-    });
+    let changed = is_changed.then(|| frame.text().clone());
     html! {<>
         <h2 class="caption-heading">{ heading }</h2>
         <div class="exercise">
             { solved.is_some().then(|| switch(frame, &view, &option_sources, pressed)) }
-            <dl class="exercise-orders">{ rows }</dl>
+            <BeforeAfter frame={frame.clone()} {changed} shows_after={has_ended} />
         </div>
     </>}
 }
@@ -146,33 +118,4 @@ fn switch(
             <span class="segment">{ for buttons }</span>
         </div>
     }
-}
-
-/// Renders the outcomes of one run, or a placeholder while they are unknown. `is_cut` says whether
-/// there are more before and after them.
-fn row(
-    frame: &Frame,
-    name: &'static str,
-    is_cut: [bool; 2],
-    known: Option<(&[Outcome], Option<Ms>)>,
-) -> Html {
-    let outcome = |outcome: &Outcome| {
-        let state = MessageState::from(outcome.mark);
-        let hue = label_hue(frame, &outcome.label).unwrap_or(Hue::NONE);
-        let name = format!("{} {}", outcome.label, state.words(frame.locale)[0]);
-        html! {
-            <span role="img" aria-label={name.clone()} title={name}>{ Face::new(&outcome.label, hue, state).standalone(TOKEN_SIZE) }</span>
-        }
-    };
-    let content = match known {
-        None => html! { <span class="exercise-unknown">{ "?" }</span> },
-        Some(([], _)) => html! { <i>{ FocusText(frame.locale).nothing_processed() }</i> },
-        Some((outcomes, at_ms)) => html! {<>
-            { is_cut[0].then(|| html! { <i>{ "…" }</i> }) }
-            { for outcomes.iter().map(outcome) }
-            { (is_cut[1] && at_ms.is_none()).then(|| html! { <i>{ "…" }</i> }) }
-            { at_ms.map(|at_ms| html! { <i>{ span(at_ms) }</i> }) }
-        </>},
-    };
-    html! { <><dt>{ name }</dt><dd>{ content }</dd></> }
 }

@@ -2,9 +2,11 @@
 
 pub(crate) mod answering;
 mod background;
+mod before_after;
 mod caption;
 mod exercise;
 mod header;
+mod invitations;
 mod navigation;
 mod notes;
 mod takeaway;
@@ -13,6 +15,7 @@ mod timeline;
 pub(crate) use caption::{ask, Caption};
 pub(crate) use exercise::Exercise;
 pub(crate) use header::Header;
+pub(crate) use invitations::{action_button, candidate};
 pub(crate) use navigation::{replay_icon, Navigation};
 pub(crate) use notes::Notes;
 pub(crate) use takeaway::Takeaway;
@@ -20,7 +23,6 @@ pub(crate) use timeline::Timeline;
 use yew::prelude::*;
 
 use crate::state::focus_view::FocusView;
-use crate::state::lesson::stops::Stop;
 use crate::ui::lazy::{lazy, Part};
 use crate::ui::run_page::{Parts, Props};
 use crate::ui::welcome::welcome;
@@ -34,7 +36,6 @@ pub(crate) fn parts(Props { frame, throttled, on, on_second }: &Props, view: &Fo
         { welcome(throttled, on) }
     </>};
     let overlay = html! {<>
-        <key="advice">if view.stop == Stop::Takeaway { { lazy(Part::Takeaway, throttled, on) } }</>
         <key="done">{ lazy(Part::LastAction(on_second), throttled, on) }</>
         <key="presenter">if throttled.presenting { { lazy(Part::Presenter, frame, on) } }</>
     </>};

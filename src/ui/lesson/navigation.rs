@@ -5,6 +5,8 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::invitations::action_label;
+use super::takeaway::experiment;
 use crate::diagram::time_chart::ChartText;
 use crate::i18n::course::CourseText;
 use crate::i18n::focus_view::FocusText;
@@ -59,7 +61,11 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
             } else {
                 onward(frame, &view)
             };
-            let primary = (sized(Icon::Right, 18), label, view.on(Request::Next));
+            let content = match &view.action {
+                Some(action) => action_label(frame, action),
+                None => labelled(label, Icon::Right),
+            };
+            let primary = (content, view.on(Request::Next));
             ((shell.previous_beat(), view.on(Request::Back)), second, primary)
         }
         false => (
@@ -69,7 +75,7 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
                 transport.forward_decision(),
                 emit(Msg::StepForward(StepSize::Decision)),
             ),
-            (sized(play_icon, 18), play, emit(Msg::Toggle)),
+            (labelled(play, play_icon), emit(Msg::Toggle)),
         ),
     };
     // A track's fix slide uses the exercise's stop.
@@ -77,13 +83,14 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
     let slide = is_fix.then(|| PresenterText(frame.locale).fix().to_owned());
     let is_first =
         frame.now_ms == 0 && view.index() == Some(0) && !view.is_moving && !frame.presenting;
+    let is_primary = view.stop != Stop::Takeaway || frame.presenting || experiment(frame).is_none();
     html! {<>
         <nav class="caption-nav" aria-label={shell.beats()}>
             <button class="button caption-back" aria-label={back.0} title={back.0} aria-disabled={is_first.to_string()} onclick={back.1}>{ sized(Icon::Left, 18) }</button>
             <button class="button caption-replay" aria-label={second.1} title={second.1} onclick={second.2}>
                 { second.0 }
             </button>
-            <button class="button primary caption-next" onclick={primary.2} data-testid="next"><span>{ primary.1 }</span>{ primary.0 }</button>
+            <button class={classes!("button", "caption-next", is_primary.then_some("primary"))} onclick={primary.1} data-testid="next">{ primary.0 }</button>
         </nav>
         <div class="caption-place">
             if has_steps {
@@ -98,6 +105,10 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
             <>if view.is_workbench && is_lesson && !frame.presenting { { lazy(Part::LessonNotes, frame, on) } }</>
         </div>
     </>}
+}
+
+fn labelled(label: &'static str, icon: Icon) -> Html {
+    html! { <><span>{ label }</span>{ sized(icon, 18) }</> }
 }
 
 /// Renders the disclosure of the time chart. It keeps its place during a step that has none.

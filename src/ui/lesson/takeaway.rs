@@ -2,9 +2,11 @@
 
 use std::rc::Rc;
 
+use lockstep_scenario::Beat;
 use yew::prelude::*;
 
 use super::background::practice;
+use super::before_after::BeforeAfter;
 use crate::i18n::live::ChallengeText;
 use crate::i18n::panel::PanelText;
 use crate::state::focus_view::{use_focus_view, FocusView, Request};
@@ -15,6 +17,7 @@ use crate::state::lesson::scenario::lang;
 use crate::state::lesson::stops::Stop;
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
+use crate::ui::keys::on_escape;
 use crate::ui::presenter::WorkshopText;
 use crate::ui::prose::{prose, with_code};
 
@@ -23,33 +26,87 @@ pub(crate) struct Props {
     pub frame: Rc<Frame>,
 }
 
-/// The lesson's conclusion, its advice and its experiment, which cover the diagram.
+/// Returns the lesson's conclusion as a step, whose heading is its rule.
+pub(super) fn rule(frame: &Frame) -> Option<Beat> {
+    let program = &frame.scenario.program;
+    Some(Beat { text: program.about.clone(), ..program.beats.last()?.clone() })
+}
+
+/// Returns the question of the lesson's experiment. Those of the library are edits of the source.
+pub(super) fn experiment(frame: &Frame) -> Option<&str> {
+    let is_core = LessonPosition::of_scenario(&frame.scenario).is_some_and(|place| place.is_core());
+    let twist = frame.scenario.program.framing.twists.first().filter(|_| is_core)?;
+    Some(twist.answered(lang(frame.locale)).0)
+}
+
+/// The caption of the ending: the rule, Before and After, and the experiment. The advice opens over
+/// the diagram.
 #[component]
 pub(crate) fn Takeaway(Props { frame }: &Props) -> Html {
-    let (text, program, language) =
-        (PanelText(frame.locale), &frame.scenario.program, lang(frame.locale));
     let view = use_focus_view();
+    let language = lang(frame.locale);
+    let Some(rule) = rule(frame) else { return Html::default() };
+
     let open = focus::after_sending("#task", &view.send, Request::Experiment);
-    // The library's experiments are edits of the source.
-    let is_core = LessonPosition::of_scenario(&frame.scenario).is_some_and(|place| place.is_core());
-    let experiment = program.framing.twists.first().filter(|_| is_core).map(|twist| {
-        let text = ChallengeText(frame.locale);
+    let experiment = experiment(frame).map(|question| {
         html! {
-            <section key="experiment" class="lesson-part advice-experiment">
-                <p class="read"><b>{ text.experiment() }</b>{ " " }{ with_code(frame, twist.answered(language).0, false) }</p>
-                <button class="button" onclick={open} data-testid="experiment">{ icon(Icon::Branch) }{ text.try_it() }</button>
-            </section>
+            <div class="ending-experiment">
+                <p>{ with_code(frame, question, false) }</p>
+                <button class="button primary" onclick={open} data-testid="experiment">
+                    { icon(Icon::Branch) }{ ChallengeText(frame.locale).try_it() }
+                </button>
+            </div>
         }
     });
+
+    html! {<>
+        <h2 class="caption-heading">{ with_code(frame, rule.heading(language), false) }</h2>
+        <Advice frame={frame.clone()} conclusion={rule.rest(language).to_owned()} />
+        <div class="ending">
+            <BeforeAfter frame={frame.clone()} changed={None} shows_after=true />
+            <>{ experiment }</>
+        </div>
+        <>{ skipped_question(frame, &view) }</>
+    </>}
+}
+
+#[derive(PartialEq, Properties)]
+struct AdviceProps {
+    frame: Rc<Frame>,
+    /// The sentences that follow the rule.
+    conclusion: String,
+}
+
+#[component]
+fn Advice(AdviceProps { frame, conclusion }: &AdviceProps) -> Html {
+    let text = PanelText(frame.locale);
+    let is_open = use_state(|| false);
+    let advice = frame.scenario.annotations();
+    if conclusion.is_empty() && advice.practice.is_empty() && advice.code.is_empty() {
+        return Html::default();
+    }
+
+    let toggle = {
+        let is_open = is_open.clone();
+        move |_: MouseEvent| is_open.set(!*is_open)
+    };
+    let close = is_open.then(|| {
+        let is_open = is_open.setter();
+        on_escape(Callback::from(move |()| {
+            focus::first_seen(&[".ending-advice > button"]);
+            is_open.set(false);
+        }))
+    });
+
     html! {
-        <div class="advice" tabindex="0">
-            <key="skipped">{ skipped_question(frame, &view) }</>
-            <section key="takeaway" class="lesson-part">
-                <h2 class="section-label">{ text.in_short() }</h2>
-                <p class="read">{ prose(program.about.get(language)) }</p>
-            </section>
-            { practice(frame, text, true) }
-            { experiment }
+        <div class="ending-advice" onkeydown={close}>
+            <button aria-expanded={is_open.to_string()} onclick={toggle}>{ text.practice() }{ icon(Icon::Chevron) }</button>
+            if *is_open {
+                <div class="advice" tabindex="0">
+                    <p key="conclusion" class="read" hidden={conclusion.is_empty()}>{ prose(conclusion) }</p>
+                    { practice(frame, text, true) }
+                </div>
+            }
         </div>
     }
 }

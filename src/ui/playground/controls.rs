@@ -18,12 +18,14 @@ use crate::i18n::focus_view::SceneText;
 use crate::i18n::live::LiveText;
 use crate::i18n::setup::SetupText;
 use crate::i18n::stage::StageText;
+use crate::state::focus_view::{use_focus_view, FocusView};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::playground::context::{use_playground, Playground, Request};
 use crate::state::playground::{Control, ControlText, MAX_CONSUMERS, MAX_QUEUES};
 use crate::ui::diagram::{tabs, OpenButton};
 use crate::ui::icon::{icon, Icon};
+use crate::ui::lesson::{action_button, candidate};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -39,6 +41,7 @@ pub(crate) struct Props {
 pub(crate) fn Controls(props: &Props) -> Html {
     let Props { frame, slots, metrics, .. } = props;
     let playground = use_playground().unwrap_or_default();
+    let view = use_focus_view();
     let scale = f64::from(frame.size.0) / metrics.width;
     let style = format!(
         "font-size:{}px;--control:{}px;scale:{scale}",
@@ -47,7 +50,7 @@ pub(crate) fn Controls(props: &Props) -> Html {
     );
     let placed = |(index, (slot, rect)): (usize, &(Slot, Rect))| {
         let [x, y, w, h] = [rect.x, rect.y, rect.w, rect.h].map(num);
-        let (key, control) = control(props, &playground, slot, index);
+        let (key, control) = control(props, &playground, &view, slot, index);
         let class = (rect.w <= metrics.control()).then_some("is-icon");
         html! { <div {key} {class} style={format!("left:{x}px;top:{y}px;width:{w}px;height:{h}px")}>{ control }</div> }
     };
@@ -61,7 +64,13 @@ pub(crate) fn Controls(props: &Props) -> Html {
 }
 
 /// Returns a control and its key, which keeps the focus on it when its function changes.
-fn control(props: &Props, playground: &Playground, slot: &Slot, index: usize) -> (String, Html) {
+fn control(
+    props: &Props,
+    playground: &Playground,
+    view: &FocusView,
+    slot: &Slot,
+    index: usize,
+) -> (String, Html) {
     let frame = &props.frame;
     let diagram = DiagramText(frame.locale);
     let (board, text) = (&playground.report.board, LiveText(frame.locale));
@@ -106,6 +115,11 @@ fn control(props: &Props, playground: &Playground, slot: &Slot, index: usize) ->
             ("consumers".into(), stepper.view(playground))
         }
         Slot::Listener => ("listener".into(), listener_switch(frame, playground)),
+        Slot::Action => ("action".into(), action_button(frame, view)),
+        Slot::Candidate(choice) => (format!("candidate {choice}"), candidate(view, *choice, None)),
+        Slot::Pick(choice) => {
+            (format!("pick {choice}"), candidate(view, *choice, Some(frame.locale)))
+        }
         Slot::Topics(all) => ("topics".into(), tabs(all, diagram.topics(), diagram, &props.on)),
         Slot::Groups(all) => ("groups".into(), tabs(all, diagram.groups(), diagram, &props.on)),
         Slot::More { label, .. } => {

@@ -1,0 +1,68 @@
+//! What a lesson invites the learner to press on the diagram: the next action, or an answer.
+
+use lockstep_scenario::{Ask, Lang};
+use lockstep_sim::base::ids::{BrokerId, ClientId, MessageQueue, Party, TopicId};
+use lockstep_sim::world::subject::Subject;
+use lockstep_sim::world::World;
+use lockstep_view::actions::ActionTarget;
+
+use super::cue::{entity, words};
+use crate::state::lesson::action::Node;
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) enum Invitation {
+    #[default]
+    None,
+    /// A button on a node, with its label.
+    Action(ActionTarget, String),
+    /// The entities that answer a question, each with the index of its choice.
+    Answers(Vec<(usize, Subject)>),
+}
+
+impl Invitation {
+    pub(crate) fn to_act(node: &Node, label: String, world: &World) -> Self {
+        target(node, world).map_or(Self::None, |node| Self::Action(node, label))
+    }
+
+    /// Offers the choices that start with the name of a message, a queue or a consumer, and name
+    /// nothing else. Queue names refer to `topic`.
+    pub(crate) fn to_answer(ask: &Ask, world: &World, topic: Option<TopicId>) -> Self {
+        let mut answers = Vec::new();
+        for (index, choice) in ask.choices.iter().enumerate() {
+            let mut named = words(choice.text.get(Lang::En)).map(|word| entity(word, world, topic));
+            let first = named.next().flatten();
+            if let Some(subject) = first.filter(|_| named.all(|other| other.is_none())) {
+                answers.push((index, subject));
+            }
+        }
+
+        let is_unique = |(index, subject): &(usize, Subject)| {
+            answers.iter().all(|(other, own)| other == index || own != subject)
+        };
+        if answers.len() > 1 && answers.iter().all(is_unique) {
+            Self::Answers(answers)
+        } else {
+            Self::None
+        }
+    }
+}
+
+fn target(node: &Node, world: &World) -> Option<ActionTarget> {
+    let names = &world.shared.names;
+    let subject = match node {
+        Node::Producer(name) => Subject::Producer(names.producer(name)?),
+        Node::Consumer(Some(name)) => Subject::Client(names.client(name)?),
+        Node::Consumer(None) => Subject::Client(ClientId(0)),
+        Node::Queue { topic, id } => Subject::Queue(MessageQueue {
+            topic: names.topic(topic)?,
+            broker: BrokerId(0),
+            id: *id,
+        }),
+        Node::Broker(None) => return Some(ActionTarget::Broker(BrokerId(0))),
+        Node::Broker(Some(name)) => {
+            let Party::Broker(id) = names.party(name)? else { return None };
+            return Some(ActionTarget::Broker(id));
+        }
+    };
+    Some(ActionTarget::Subject(subject))
+}
