@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use lockstep_i18n::glossary::{pieces, Piece};
 use lockstep_i18n::Locale;
-use lockstep_scenario::{load, play};
+use lockstep_scenario::{load, parse, play, presentation, solution, solution_with};
 
 use crate::support;
 
@@ -78,6 +78,7 @@ fn passages(source: &str) -> Vec<Passage<'_>> {
             // It is shown with the next step.
             "reason" => (steps + 1, text.split_once(':').unwrap().1),
             "goal" => (END, text.rsplit_once(" when ").unwrap().0),
+            "option" => (END, text.split_once("\":").unwrap().1),
             // A title may announce the terms that its lesson introduces.
             "title" | "about" | "hint" | "control" | "solved" | "twist" | "practice" => (END, text),
             _ => continue,
@@ -142,6 +143,41 @@ fn each_of_the_twelve_lessons_has_a_few_named_messages_and_a_switch() {
         assert!(messages <= 6 && named == messages, "{name}: {named} of {messages} are named");
         assert_eq!(count("callout"), count("beat"), "{name}: a step marks nothing");
         assert_eq!([count("control"), count("solved")], [1, 1], "{name}");
+    }
+}
+
+#[test]
+fn every_exercise_has_three_choices_that_load_and_have_a_caption_in_both_languages() {
+    for (name, source) in course() {
+        let shown = presentation(&parse(&source).scenario);
+        let mut choices = vec![(solution(&source), shown.solved().unwrap())];
+        for option in shown.options() {
+            choices.push((solution_with(&source, &option.replacement), &option.caption));
+        }
+        assert!(choices.len() >= 3, "{name} has {} of three choices", choices.len());
+
+        let mut sources = BTreeSet::from([source.clone()]);
+        for (edited, caption) in choices {
+            let edited = edited.unwrap_or_else(|| panic!("{name} does not load: {}", caption.en));
+            assert!(sources.insert(edited), "{name} repeats an edit: {}", caption.en);
+            assert!(caption.zh.is_some(), "{name} has no translation: {}", caption.en);
+        }
+    }
+}
+
+#[test]
+fn labels_of_an_exercise_are_short() {
+    const LABEL_MAX: usize = 18;
+    const TOTAL_MAX: usize = 60;
+
+    for (name, source) in course() {
+        let shown = presentation(&parse(&source).scenario);
+        let control = shown.control().unwrap();
+        let options = shown.options().iter().map(|option| &option.label);
+        let labels = options.chain([&control.before, &control.after]);
+        let lengths: Vec<usize> = labels.map(|label| label.en.chars().count()).collect();
+        assert!(lengths.iter().all(|length| *length <= LABEL_MAX), "{name}: {lengths:?}");
+        assert!(lengths.iter().sum::<usize>() <= TOTAL_MAX, "{name}: {lengths:?}");
     }
 }
 

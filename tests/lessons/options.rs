@@ -1,4 +1,4 @@
-//! The further positions of the exercises that offer a range.
+//! The choices of an exercise besides the lesson as written and its solution.
 
 use lockstep_scenario::{parse, presentation, solution_with};
 
@@ -6,10 +6,61 @@ use crate::support;
 
 /// Each option, whether it reaches the goal, and the facts behind its caption.
 const OPTIONS: &[(&str, &str, bool, &[&str])] = &[
+    (
+        "core-01",
+        "concurrent, threads 2",
+        false,
+        &["A3 delivered at 6.5s", "handled exactly A1 A3 A2"],
+    ),
+    ("core-01", "concurrent, threads 1", true, &["order kept"]),
+    ("core-02", "by round-robin, sync", false, &["B1 stored in q1", "B2 stored in q0"]),
+    ("core-02", "queue 0", true, &["B1 B2 stored in q0", "max-offset of q1 is 0"]),
+    ("core-03", "at 4.5s p1 sends A3, on thread 2", false, &["stored exactly A1 A3 A2"]),
+    (
+        "core-03",
+        "at 5.5s p1 sends A3, on thread 2",
+        true,
+        &["A2 stored at 5s", "A3 stored at 5.5s"],
+    ),
     ("core-04", "4 queues", true, &["B2 handled at 7s"]),
     ("core-04", "64 queues", true, &["B2 handled at 7s"]),
+    ("core-05", "65s", false, &["handled exactly A1 A2 A3 A5"]),
+    ("core-05", "50s", true, &["A4 handled at 52.5s", "A4 deleted at 60s"]),
+    (
+        "core-06",
+        "billing grpc push",
+        false,
+        &["A2 B2 handled twice", "A2 B2 handled by c3", "offset of q0 is 1 at 13.9s"],
+    ),
+    ("core-06", "billing push 64 threads", true, &["no message delivered by c3"]),
+    (
+        "core-07",
+        "at 25s rolling-restart of billing kill, down 2s",
+        false,
+        &["c1 joined at 27s", "A2 handled after 81s"],
+    ),
+    ("core-07", "at 25s cut c1 from broker", false, &["q0 not released", "A2 not delivered"]),
+    (
+        "core-08",
+        "at 10s c2 joins billing",
+        false,
+        &["q1 owned by c2 at 17s", "q0 owned by c1 at 17s", "A2 failed at 17s"],
+    ),
+    (
+        "core-08",
+        "at 10s billing max-reconsume-times 2",
+        false,
+        &["A2 dead-lettered", "A3 B1 handled"],
+    ),
     ("core-09", "max-reconsume-times 3", false, &["A2 dead-lettered"]),
     ("core-09", "max-reconsume-times 99", false, &["A2 handled", "A5 not delivered"]),
+    (
+        "core-10",
+        "at 0s billing max-reconsume-times 0",
+        false,
+        &["A2 not failed", "A2 handled twice"],
+    ),
+    ("core-10", "set persistConsumerOffsetInterval 1s", false, &["A2 delivered once"]),
     ("core-11", "invisible-duration 14s", false, &["A1 handled twice", "A2 handled once"]),
     ("core-11", "invisible-duration 5m", false, &["A1 handled once", "A3 not received by c2"]),
     ("core-12", "level 5", false, &["handled exactly A1 A2 A3", "A3 delivered before 70s"]),
