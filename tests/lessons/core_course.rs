@@ -182,25 +182,6 @@ fn labels_of_an_exercise_are_short() {
 }
 
 #[test]
-fn every_wrong_choice_has_a_reason_in_both_languages() {
-    let mut count = 0;
-    for (_, source) in course() {
-        let shown = lockstep_scenario::presentation(&lockstep_scenario::parse(&source).scenario);
-        for ask in load(&source).unwrap().asks {
-            for answer in (0..ask.choices.len()).filter(|answer| !ask.choices[*answer].right) {
-                assert!(
-                    shown.reason(ask.line, answer).is_some_and(|text| text.zh.is_some()),
-                    "{}",
-                    ask.question.en
-                );
-                count += 1;
-            }
-        }
-    }
-    assert!(count >= 12);
-}
-
-#[test]
 fn advice_covers_the_grpc_client_wherever_it_differs() {
     const SAME_FOR_BOTH_CLIENTS: [usize; 2] = [4, 5];
 

@@ -1,12 +1,12 @@
 //! Lesson prose, in both languages. An answer names the same message in each language and is more
-//! than a number, a variation's question has an answer, texts are short enough to read in one go, a
-//! glossary term is used by the lesson or chapter that teaches it, and every state on the stage has
-//! a glossary term.
+//! than a number, a wrong answer has a reason, a variation's question has an answer, texts are short
+//! enough to read in one go, a glossary term is used by the lesson or chapter that teaches it, and
+//! every state on the stage has a glossary term.
 
 use lockstep_i18n::glossary::{pieces, Piece, TERMS};
 use lockstep_i18n::picker::Chapter;
 use lockstep_i18n::Locale;
-use lockstep_scenario::{Ask, Lang, Program, Text};
+use lockstep_scenario::{parse, presentation, Ask, Lang, Program, Text};
 
 use crate::support;
 
@@ -53,6 +53,37 @@ fn answers_are_more_than_a_number() {
         let bare = ask.choices.iter().all(|choice| is_bare(choice.text.get(Lang::En)));
         bare.then(|| ask.question.get(Lang::En).to_owned()).into_iter().collect()
     });
+}
+
+#[test]
+fn every_wrong_choice_has_a_reason_in_both_languages() {
+    const REASON_WORDS_MAX: usize = 14;
+
+    let mut count = 0;
+    support::each("www/lessons", 30, |name, text| {
+        let program = match support::program(name, text) {
+            Ok(program) => program,
+            Err(problems) => return problems,
+        };
+        let shown = presentation(&parse(text).scenario);
+        let mut faults = Vec::new();
+        for ask in &program.asks {
+            for answer in (0..ask.choices.len()).filter(|answer| !ask.choices[*answer].right) {
+                count += 1;
+                let fault = match shown.reason(ask.line, answer) {
+                    None => "is missing",
+                    Some(reason) if reason.zh.is_none() => "has no translation",
+                    Some(reason) if reason.en.split_whitespace().count() > REASON_WORDS_MAX => {
+                        "is too long"
+                    }
+                    Some(_) => continue,
+                };
+                faults.push(format!("{name}:{}: reason {} {fault}", ask.line, answer + 1));
+            }
+        }
+        faults
+    });
+    assert!(count > 180, "{count} wrong choices");
 }
 
 /// Maximum length of a text, in English words and in Chinese characters.
