@@ -13,6 +13,7 @@ use crate::i18n::Locale;
 use crate::platform::paint::Painter;
 use crate::state::focus_view::{Card, FocusView, Request, Screen, TIMELINE_STEPS};
 use crate::state::frame::Frame;
+use crate::state::lesson::action::Action;
 use crate::state::lesson::catalogue::next_of;
 use crate::state::lesson::stops::Stop;
 use crate::state::opened::Opened;
@@ -180,7 +181,7 @@ impl Root {
             stop,
             destination,
             is_moving,
-            action: invites.then(|| self.action_after(stop)).flatten(),
+            action: invites.then(|| Action::after(&self.play.scenario().program, stop)).flatten(),
             open_question,
             pointed_choice: self.focus.pointed_choice,
             has_sequel: follows || self.is_in_track(),

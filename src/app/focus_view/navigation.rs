@@ -9,7 +9,6 @@ use crate::app::component::RootMsg;
 use crate::app::link::Entry;
 use crate::app::Root;
 use crate::platform::embed::is_embedded;
-use crate::state::lesson::action::Action;
 use crate::state::lesson::catalogue::{next_of, LessonPosition};
 use crate::state::lesson::resume::ResumePoint;
 use crate::state::lesson::stops::{locate, place, stops, Stop};
@@ -111,17 +110,6 @@ impl Root {
         let is_shared = self.state.presenting || self.comparison.is_some() || is_embedded();
         let is_lesson = !self.shows_playground() && !self.is_welcoming();
         is_lesson && !is_shared && self.stops().contains(&(stop, self.play.now()))
-    }
-
-    /// Returns the action with which the way from a stop to the next step or question starts.
-    pub(super) fn action_after(&self, stop: Stop) -> Option<Action> {
-        let all = self.stops();
-        let [(_, from_ms), (next, to_ms)] =
-            *all.array_windows().find(|[(own, _), _]| *own == stop)?;
-        if matches!(stop, Stop::Question(_)) || !matches!(next, Stop::Step(_) | Stop::Question(_)) {
-            return None;
-        }
-        Action::between(&self.play.scenario().program, from_ms, to_ms)
     }
 
     pub(super) fn next_stop(&mut self) {

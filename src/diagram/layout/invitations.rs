@@ -72,14 +72,17 @@ fn answers_on_entities(context: &Context<'_>, picture: &mut Picture, answers: &[
 fn on_node(picture: &mut Picture, node: Rect, w: f64, h: f64) -> Option<Rect> {
     let title = Rect { h: node.h.min(picture.metrics.head()), ..node };
     let in_title = Rect { x: node.right() - 2.0 * INSET - w, w, ..title }.centred(w, h);
-    let below = Rect { y: node.bottom() - INSET, h, ..node }.centred(w, h);
+    let x = node.centred(w, h).x.min(picture.metrics.width - INSET - w).max(INSET);
+    let below = Rect { x, y: node.bottom() - INSET, w, h };
     let above = Rect { y: node.y + INSET - h, ..below };
+    let on_status = Rect { y: node.bottom() - INSET - h, ..below };
 
-    let places: [(Rect, Replaces); 4] = [
+    let places: [(Rect, Replaces); 5] = [
         (in_title, |shape| matches!(shape, Shape::Text(Style::Note, Align::End, _))),
         (below, |_| false),
         (above, |_| false),
         (in_title, |shape| matches!(shape, Shape::Text(_, Align::End, _))),
+        (on_status, |shape| matches!(shape, Shape::Text(Style::Note, ..))),
     ];
     let is_wide_enough = |rect: Rect| rect != in_title || rect.x > node.x + picture.metrics.px;
     let places: Vec<_> = places.into_iter().filter(|(rect, _)| is_wide_enough(*rect)).collect();

@@ -77,12 +77,7 @@ pub(crate) fn label_px(label: &str, token: Rect, least_px: f64) -> f64 {
 
 impl Metrics {
     /// Chooses the font size for an area. The tokens are the smallest that it has room for in any case.
-    pub(super) fn new(
-        (w, h): (f64, f64),
-        is_slide: bool,
-        has_controls: bool,
-        events: &[String],
-    ) -> Self {
+    pub(super) fn new((w, h): (f64, f64), is_slide: bool, events: &[String]) -> Self {
         let is_vertical = is_vertical((w, h));
         let ratio = |(width, height): (f64, f64)| (w / width).min(h / height);
         let scale = match ratio(REFERENCE) {
@@ -95,7 +90,7 @@ impl Metrics {
         let (px, token, spacing) = match (w, h) {
             _ if is_vertical => (13.0, PHONE_TOKEN, Spacing::Dense),
             (1_200.0.., 300.0..) if is_slide => (18.0, USUAL_TOKEN, Spacing::Dense),
-            (1_400.0.., 560.0..) if !has_controls => (16.0, USUAL_TOKEN, Spacing::Dense),
+            (1_400.0.., 560.0..) => (16.0, USUAL_TOKEN, Spacing::Dense),
             (1_180.0.., 380.0..) => (USUAL_PX, USUAL_TOKEN, Spacing::Dense),
             (960.0.., 340.0..) | (1_300.0.., 260.0..) => {
                 (LEAST_USUAL_PX, USUAL_TOKEN, Spacing::Dense)

@@ -89,8 +89,7 @@ impl Picture {
             is_simple,
             no_status: Status::default(),
         };
-        let has_controls = cue.playground.is_some();
-        let usual = Metrics::new(viewport.size, viewport.is_slide, has_controls, &scene.events);
+        let usual = Metrics::new(viewport.size, viewport.is_slide, &scene.events);
         let plan = tiles::Plan::of(&context, usual);
         let needs_rows = scene.inside.is_some() || cue.expansions > 0 || cue.needs_rows;
 

@@ -16,6 +16,8 @@ mod geometry;
 #[cfg(not(target_arch = "wasm32"))]
 mod inside;
 #[cfg(not(target_arch = "wasm32"))]
+mod invitations;
+#[cfg(not(target_arch = "wasm32"))]
 mod looks;
 mod one_scene;
 mod passing;

@@ -9,6 +9,7 @@ use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
 use lockstep_sim::protocol::pop::PopCommand;
 
 use super::scenario::{lang, Scenario};
+use super::stops::{stops, Stop};
 use crate::i18n::{catalogue, Locale};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,6 +46,11 @@ catalogue! {
         reset = "Reset the offset", "重置位点";
         broker = "the broker", "Broker";
         pick = "Pick", "选它";
+        send_verb = "Send", "发送";
+        start_verb = "Start", "启动";
+        stop_verb = "Stop", "停止";
+        crash_verb = "Crash", "崩溃";
+        reset_verb = "Reset", "重置";
     }
     with {
         send(message: &Label) = "Send {message}", "发送 {message}";
@@ -59,9 +65,21 @@ catalogue! {
 }
 
 impl Action {
-    /// Returns the action that starts the way from one time to another. The opening of a lesson leads
-    /// to its first send, whatever is set up before that.
-    pub(crate) fn between(program: &Program, from_ms: Ms, to_ms: Ms) -> Option<Self> {
+    /// Returns the action with which the way from a stop to the next step or question starts. After a
+    /// question, the answer starts it.
+    pub(crate) fn after(program: &Program, stop: Stop) -> Option<Self> {
+        let all = stops(program, true);
+        match *all.array_windows().find(|[(own, _), _]| *own == stop)? {
+            [(Stop::Question(_), _), _] => None,
+            [(_, from_ms), (Stop::Step(_) | Stop::Question(_), to_ms)] => {
+                Self::between(program, from_ms, to_ms)
+            }
+            _ => None,
+        }
+    }
+
+    /// The opening of a lesson leads to its first send, whatever is set up before that.
+    fn between(program: &Program, from_ms: Ms, to_ms: Ms) -> Option<Self> {
         let planned =
             program.commands.iter().filter(|one| from_ms < one.at_ms && one.at_ms <= to_ms);
         let mut commands = planned.map(|one| &one.command).filter(|one| !is_preparation(one));
@@ -125,7 +143,21 @@ impl Action {
         Some(Self { kind, node })
     }
 
-    /// Returns the label of its buttons, with the name under which its node is drawn.
+    /// Returns the label of the button on its node, which need not name that.
+    pub(crate) fn short_label(&self, scenario: &Scenario, locale: Locale) -> String {
+        let text = ActionText(locale);
+        let verb = match self.kind {
+            Kind::SendSeveral(_) => text.send_verb(),
+            Kind::Start => text.start_verb(),
+            Kind::Stop => text.stop_verb(),
+            Kind::Crash => text.crash_verb(),
+            Kind::Reset => text.reset_verb(),
+            _ => return self.label(scenario, locale),
+        };
+        verb.to_owned()
+    }
+
+    /// Returns its whole label, with the name under which its node is drawn.
     pub(crate) fn label(&self, scenario: &Scenario, locale: Locale) -> String {
         let text = ActionText(locale);
         let name = match &self.node {

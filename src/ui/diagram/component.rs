@@ -338,7 +338,7 @@ fn invitation(
     if let Some(action) = &view.action {
         return Invitation::to_act(
             &action.node,
-            action.label(&frame.scenario, frame.locale),
+            action.short_label(&frame.scenario, frame.locale),
             world,
         );
     }

@@ -13,8 +13,8 @@ use crate::ui::icon::{sized, Icon};
 /// The primary button, which takes the focus from a control that is about to disappear.
 const PRIMARY: &str = ".caption-next";
 
-/// Renders the icon and the label of an action.
-pub(super) fn action_label(frame: &Frame, action: &Action) -> Html {
+/// Renders a label behind the icon of its action.
+pub(super) fn action_label(action: &Action, label: String) -> Html {
     let icon = match action.kind {
         Kind::Send(_) | Kind::SendSeveral(_) => Icon::Send,
         Kind::Start => Icon::Play,
@@ -22,7 +22,7 @@ pub(super) fn action_label(frame: &Frame, action: &Action) -> Html {
         Kind::Crash | Kind::Hang | Kind::Fail(_) => Icon::Bolt,
         Kind::Reset | Kind::Resize(_) => Icon::Pencil,
     };
-    html! { <>{ sized(icon, 16) }<span>{ action.label(&frame.scenario, frame.locale) }</span></> }
+    html! { <>{ sized(icon, 16) }<span>{ label }</span></> }
 }
 
 pub(crate) fn action_button(frame: &Frame, view: &FocusView) -> Html {
@@ -32,8 +32,10 @@ pub(crate) fn action_button(frame: &Frame, view: &FocusView) -> Html {
         Request::Next
     });
 
+    let name = action.label(&frame.scenario, frame.locale);
+    let label = action_label(action, action.short_label(&frame.scenario, frame.locale));
     html! {
-        <button class="lesson-action" data-testid="action" {onclick}><b>{ action_label(frame, action) }</b></button>
+        <button class="lesson-action" aria-label={name} data-testid="action" {onclick}><b>{ label }</b></button>
     }
 }
 

@@ -62,7 +62,7 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
                 onward(frame, &view)
             };
             let content = match &view.action {
-                Some(action) => action_label(frame, action),
+                Some(action) => action_label(action, action.label(&frame.scenario, frame.locale)),
                 None => labelled(label, Icon::Right),
             };
             let primary = (content, view.on(Request::Next));
@@ -90,7 +90,7 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
             <button class="button caption-replay" aria-label={second.1} title={second.1} onclick={second.2}>
                 { second.0 }
             </button>
-            <button class={classes!("button", "caption-next", is_primary.then_some("primary"))} onclick={primary.1} data-testid="next">{ primary.0 }</button>
+            <button class={classes!("button", "caption-next", is_primary.then_some("primary"), view.action.is_some().then_some("is-action"))} onclick={primary.1} data-testid="next">{ primary.0 }</button>
         </nav>
         <div class="caption-place">
             if has_steps {

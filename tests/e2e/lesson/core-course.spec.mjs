@@ -1,5 +1,5 @@
-// A learner's way from the first visit to the end of the core course, with the primary button and
-// the controls of the caption area alone.
+// A learner's way from the first visit to the end of the core course, with the diagram's buttons
+// wherever it has one, and otherwise with the controls of the caption area.
 import { readFileSync } from 'node:fs';
 
 import { caption, next, settled, skipToNext } from '../focus-view.mjs';
@@ -51,6 +51,7 @@ async function takeLesson(page, { id, steps, right }, number) {
   await until(page, (now) => now.scenario === id && !now.playing);
   await expect(page.locator('.focus-header')).toContainText(`Lesson ${number} of 12`);
   const seen = [];
+  let actions = 0;
   const reach = async (stop) => {
     seen.push(stop);
     if (BREAKS[number] === stop) await closeAndReturn(page);
@@ -61,12 +62,18 @@ async function takeLesson(page, { id, steps, right }, number) {
       await reach('question');
       await press(caption(page).locator(`[data-option="${right + 1}"]`));
       await arrive(page);
+    } else if (await page.getByTestId('action').isVisible()) {
+      actions += 1;
+      await expect(next(page)).toHaveText(await page.getByTestId('action').getAttribute('aria-label'));
+      await page.getByTestId('action').click();
+      await arrive(page);
     } else {
       await expect(next(page)).toBeInViewport({ ratio: 1 });
       await skipToNext(page);
     }
   }
   expect(seen.filter((stop) => stop !== 'question')).toEqual(Array.from({ length: steps }, (_, index) => `step ${index + 1}`));
+  expect(actions).toBeGreaterThan(0);
   await reach('exercise');
   await expect(page.getByTestId('reached')).toHaveCount(0);
   await press(caption(page).getByTestId('solve'));
@@ -75,17 +82,19 @@ async function takeLesson(page, { id, steps, right }, number) {
   await reach('solved');
   await press(next(page));
   await expect(caption(page)).toHaveAttribute('data-kind', 'takeaway');
+  await expect(page.getByTestId('experiment')).toBeInViewport({ ratio: 1 });
+  expect(await caption(page).locator('.caption-body').evaluate((body) => body.scrollHeight - body.clientHeight)).toBe(0);
   await expect(next(page)).toHaveText(number < 12 ? 'Next lesson' : 'Finish course');
   await press(next(page));
   if (number in BREAKS) expect(seen).toContain(BREAKS[number]);
 }
 
 const DEVICES = {
-  desktop: { viewport: { width: 1440, height: 900 } },
+  laptop: { viewport: { width: 1366, height: 650 } },
   phone: { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true },
 };
 
-for (const [device, options] of sample(Object.entries(DEVICES), ([name]) => name === 'phone')) {
+for (const [device, options] of sample(Object.entries(DEVICES), ([name]) => name === 'laptop')) {
   test.describe(device, () => {
     test.use(options);
 

@@ -48,7 +48,7 @@ test('an answer plays the result and then explains it', async ({ page }) => {
   await expect(next(page)).toHaveText('Skip');
   await settled(page);
   await page.keyboard.press(await page.locator('[data-option="2"]').getAttribute('data-keys'));
-  await expect(page.getByTestId('feedback')).toHaveText('“B2” is incorrect. The answer is “A2”.');
+  await expect(page.getByTestId('feedback')).toHaveText('“B2” is incorrect. A failure holds up all of q1, not just message group A.');
   await expect(caption(page)).toContainText('A2 is retried');
   expect((await state(page)).time).toBe(5_800);
   await page.keyboard.press('ArrowLeft');
@@ -70,11 +70,16 @@ test('the exercise is solved with its switch, and Next leads on to the next less
   await expect(page.getByTestId('reached')).toHaveCount(0);
   await expect(caption(page)).toHaveAttribute('data-kind', 'exercise');
   await next(page).click();
+  await expect(after).toHaveText('A0A1A2…');
+  await expect(page.locator('.advice')).toHaveCount(0);
+  await page.getByRole('button', { name: 'In practice' }).click();
   await expect(page.locator('.advice')).toContainText('MessageListenerOrderly');
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.advice')).toHaveCount(0);
   await expect(next(page)).toHaveText('Next lesson');
   await next(page).click();
   await until(page, (now) => now.scenario.startsWith('03-2') && now.time === 0 && !now.playing);
-  await expect(next(page)).toHaveText('Start');
+  await expect(next(page)).toHaveText('Send 100 messages');
 });
 
 test("the exercise of a user's own lesson can be solved and reset", { tag: '@slow' }, async ({ page }) => {
@@ -102,7 +107,7 @@ test('a skipped question keeps a lesson incomplete until it is answered', async 
   await page.locator('.option').first().click();
   await skipToTakeaway();
   expect(await progress()).toBe('06-2-invisible-time=done');
-  await expect(page.locator('.advice')).not.toContainText('You skipped');
+  await expect(caption(page)).not.toContainText('You skipped');
 });
 
 test('finishing a lesson records it as done', async ({ page }) => {
