@@ -76,6 +76,9 @@ fn entry(state: MessageState, locale: Locale) -> (Look, [&'static str; 2]) {
             ("is-initialised", Body::Outlined, reason(Sign::Send), stage.initialised())
         }
         State::Scheduled => ("is-scheduled", Body::Rounded, reason(Sign::Clock), stage.scheduled()),
+        State::Uncommitted => {
+            ("is-uncommitted", Body::Rounded, reason(Sign::Hourglass), text.half_message())
+        }
         State::Ready => ("is-ready", Body::Outlined, None, stage.ready()),
         State::Held => ("is-held", Body::Outlined, None, scene.queued()),
         State::Blocked => ("is-blocked", Body::Striped, reason(Sign::Pause), stage.blocked()),
@@ -111,7 +114,6 @@ fn entry(state: MessageState, locale: Locale) -> (Look, [&'static str; 2]) {
     };
 
     let abbreviation = match body {
-        Body::Ringed => text.retry(),
         Body::Tinted if mark.is_none() => text.acked(),
         Body::Struck => text.dlq(),
         _ => word,

@@ -31,6 +31,7 @@ catalogue! {
             "any consumer may receive from any queue",
             "任一消费者都可从任一队列接收消息";
         stored = "stored", "已存储";
+        half_message = "uncommitted", "等待提交";
         cached = "cached", "已缓存";
         cache_row = "Cached", "缓存";
         being_processed = "being processed", "正在处理";
@@ -73,7 +74,6 @@ catalogue! {
         only_acknowledged = "ack only", "仅确认";
         acked = "acked", "已确认";
         waits = "waits", "等待";
-        retry = "retry", "待重试";
         dlq = "DLQ", "死信";
     }
     with {
@@ -148,7 +148,7 @@ pub(crate) fn state_name(state: State, is_transactional: bool, locale: Locale) -
     let (stage, own) = (StageText(locale), LifecycleText(locale));
     match state {
         // No timer releases a half message.
-        State::Scheduled if is_transactional => locale.pick("uncommitted", "等待提交"),
+        State::Scheduled if is_transactional => DiagramText(locale).half_message(),
         State::Initialized => stage.initialised(),
         State::Scheduled => stage.scheduled(),
         State::Ready => stage.ready(),

@@ -10,6 +10,8 @@ pub(crate) enum MessageState {
     Initialized,
     /// A delayed message or a half message.
     Scheduled,
+    /// A half message, whose transaction has not ended.
+    Uncommitted,
     Ready,
     Blocked,
     /// Waiting in the cache of a 4.x consumer, as seen from its queue.

@@ -113,6 +113,9 @@ impl Context<'_> {
             for broker in &consumer.unreachable {
                 picture.anchor(Anchor::Cache(id, *broker), rect);
             }
+            for chip in consumer.caches.iter().flat_map(|cache| &cache.chips) {
+                picture.anchor(Anchor::Pulled(id, chip.name.msg), rect);
+            }
         }
     }
 

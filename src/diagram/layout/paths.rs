@@ -65,7 +65,8 @@ pub(crate) fn token_path(
     // A call starts from the cache, if the message has waited there or the wire is cut.
     let cache = |client, queue: MessageQueue, thread: Rect| {
         let cached = before.at(&Anchor::Cached(client, leg.msg)).map(|cached| cached.centre());
-        let card = before.at(&Anchor::Cache(client, queue.broker));
+        let pulled = before.at(&Anchor::Pulled(client, leg.msg));
+        let card = pulled.or_else(|| before.at(&Anchor::Cache(client, queue.broker)));
         cached.or(card.map(|card| (card.centre().0, thread.middle())))
     };
     match (leg.from, leg.to) {
@@ -359,7 +360,9 @@ pub(super) fn station(
         Station::Consumer { client, .. } => {
             picture.at(&Anchor::Held(client, msg)).or_else(|| picture.at(&Anchor::Consumer(client)))
         }
-        Station::Cache { client, .. } => picture.at(&Anchor::Cached(client, msg)),
+        Station::Cache { client, .. } => picture
+            .at(&Anchor::Cached(client, msg))
+            .or_else(|| picture.at(&Anchor::Pulled(client, msg))),
         other => shelf(shelf_kind(other)?),
     }
 }

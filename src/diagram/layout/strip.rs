@@ -4,7 +4,7 @@ use lockstep_sim::world::subject::Subject;
 
 use super::boxes::Area as _;
 use super::picture::{Picture, Shape};
-use super::{width, Align};
+use super::{width, Align, Detail};
 use crate::diagram::geometry::Rect;
 use crate::diagram::scene::{Chip, Cue, Strip, Target};
 
@@ -14,7 +14,7 @@ const SLIVER_W: f64 = 4.0;
 /// Height of the badge that counts hidden tokens.
 const BADGE_EM: f64 = 1.1;
 
-/// The least height of a token that has room for that badge.
+/// On a lower token, that badge hangs below the label.
 const COUNTED_TOKEN_H: f64 = 44.0;
 
 /// The lines of a window that does not wrap.
@@ -91,8 +91,8 @@ pub(crate) fn draw(picture: &mut Picture, cue: &Cue, strip: &Strip, cells: &[Cel
         }
     }
 
-    // A caption may count the messages. Smaller tokens, and those with an event, have no room.
-    let has_room = picture.metrics.token.1 >= COUNTED_TOKEN_H
+    // A caption may count the messages. Strips, and tokens with an event, have no room.
+    let has_room = picture.metrics.detail != Detail::Strips
         && (!picture.metrics.has_events() || strip.chips.iter().all(|chip| chip.event.is_none()));
     if cue.is_lesson && has_room && cells.len() > 1 {
         overflow(picture, first.position.saturating_sub(strip.deleted), first.rect, Align::Start);
@@ -113,7 +113,8 @@ fn overflow(picture: &mut Picture, count: usize, token: Rect, side: Align) {
 
     // The gap beside the token is for the markers of offsets.
     let x = if side == Align::Start { token.x } else { token.right() - w };
-    picture.add(Shape::Overflow(text), Rect { x, y: token.bottom() - h * 0.8, w, h });
+    let covered_h = if token.h >= COUNTED_TOKEN_H { 0.8 * h } else { 0.4 * h };
+    picture.add(Shape::Overflow(text), Rect { x, y: token.bottom() - covered_h, w, h });
 }
 
 /// Draws a token. One that the caption names is never dimmed.

@@ -107,6 +107,10 @@ impl Narrator<'_> {
             (Station::LocalOffset { client, queue, .. }, _) => {
                 text.commits(&consumer(client), &self.queue(queue))
             }
+            (Station::Half(_), Station::Queue { .. }) => {
+                let producer = self.world.shared.message(first.msg).producer;
+                text.commits_transaction(&self.node(Party::Producer(producer)), msg)
+            }
             (_, Station::Queue { queue, .. }) => {
                 text.stores(&self.queue(queue), &self.message(first.msg))
             }

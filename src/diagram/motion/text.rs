@@ -57,6 +57,7 @@ catalogue! {
         selects(node: &str, queue: &str, msg: &str) = "{node} selects {queue} for {msg}", "{node} 为 {msg} 选择 {queue}";
         stores(queue: &str, msg: &str) = "The broker stores {msg} in {queue}", "Broker 将 {msg} 存入 {queue}";
         delays(msg: &str) = "The broker holds {msg} back for a delay", "Broker 将 {msg} 延迟投递";
+        commits_transaction(producer: &str, msg: &str) = "{producer} commits {msg}", "{producer} 提交 {msg}";
         prepares(msg: &str) = "The broker holds {msg} until the transaction ends", "Broker 暂存 {msg}，等待事务结束";
         gets(consumer: &str, msg: &str) = "{consumer} gets {msg}", "{consumer} 拿到 {msg}";
         starts_call(consumer: &str, msg: &str) = "{consumer} starts to process {msg}", "{consumer} 开始处理 {msg}";

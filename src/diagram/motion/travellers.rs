@@ -100,17 +100,11 @@ fn token(
     small[0].shape = Shape::Token(Chip { event: None, ..chip });
 
     let is_new = others.is_empty() && is_new_in_queue(source.world, leg);
-    let is_cached = matches!(leg.to, Station::Consumer { client, .. } if before.at(&Anchor::Cached(client, leg.msg)).is_some());
+    let is_cached = matches!(leg.to, Station::Consumer { client, .. } if before.at(&Anchor::Pulled(client, leg.msg)).is_some());
     let rest = if is_new && !is_cached { QUEUE_REST } else { 0.0 };
     let passed = passed_tokens(&path, before);
     let scale_at = |station, picture: &Picture, point| match station {
         Station::Producer(_) | Station::Routing(_) => before.transit_scale,
-        // A position outside the window of its queue has no room for a whole token.
-        Station::Queue { queue, offset }
-            if picture.at(&Anchor::Slot(queue, offset as usize)).is_none() =>
-        {
-            metrics.wire_scale()
-        }
         _ => picture.token_scale(point),
     };
     let mut token = Token {

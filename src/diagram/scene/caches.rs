@@ -39,8 +39,15 @@ pub(super) fn caches(
     }
 
     let is_in_task = |msg| tasks.iter().filter_map(Task::chip).any(|chip| chip.name.msg == msg);
+    let is_leaving = |msg| {
+        source.is_leaving(
+            msg,
+            |from| matches!(from, Station::Consumer { client, .. } if client == consumer.id),
+        )
+    };
     let cache = |lane: &LaneView| {
-        let mut waiting = consumer.waiting(lane.queue).filter(|(_, msg)| !is_in_task(*msg));
+        let is_waiting = |(_, msg): &(i64, MsgId)| !is_in_task(*msg) && !is_leaving(*msg);
+        let mut waiting = consumer.waiting(lane.queue).filter(is_waiting);
         let first = waiting.by_ref().take(MAX_CHIPS);
         let chips: Vec<Chip> = first.map(|one| chip(source, consumer.id, lane, one)).collect();
         Cache { queue: lane.queue, len: chips.len() + waiting.count(), chips }

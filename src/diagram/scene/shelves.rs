@@ -48,13 +48,9 @@ pub(crate) fn shelves(source: &Source<'_>, views: &[StageView]) -> Vec<Shelf> {
         let view = views.iter().find(|view| view.halves > 0).unwrap_or(view);
         let is_half = |at| matches!(at, TokenLocation::Half { .. });
         let title = source.stage_text().half_messages().to_owned();
-        shelves.push(shelf(
-            source,
-            ShelfKind::Half,
-            vec![title],
-            view.halves,
-            chips(source, view, &is_half),
-        ));
+        let mut chips = chips(source, view, &is_half);
+        chips.iter_mut().for_each(|chip| chip.state = MessageState::Uncommitted);
+        shelves.push(shelf(source, ShelfKind::Half, vec![title], view.halves, chips));
     }
     shelves
 }

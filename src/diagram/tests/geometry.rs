@@ -1,5 +1,7 @@
 //! Positions: of every lesson at every step, and of the parts that have to stay clear of others.
 
+use lockstep_sim::base::ids::ClientId;
+
 use super::super::layout::{Anchor, Area as _, Item, Picture, Shape};
 use super::{assert_texts, one_queue, texts, Fixture, LESSONS, VIEWPORTS};
 use crate::diagram::geometry::Rect;
@@ -128,6 +130,22 @@ fn a_callout_breaks_between_words() {
         let lesson = Fixture::lesson("core-05-consumer-offsets").scenario.text.clone();
         assert!(!whole.is_empty() && lesson.contains(&whole), "{whole}");
     }
+}
+
+#[test]
+fn the_wire_to_a_row_leaves_the_slot_that_serves_its_queue() {
+    let mut fixture = Fixture::new(
+        "topic t FIFO 2 queues\nseries A message-group 1\nseries B message-group 0\n\
+         group g reads t orderly\nproducer p1 selects by modulo\nconsumer c1 in g\n\
+         at 3s p1 sends A1 B1\nbeat 9s A1 was in q1, and B1 in q0.\n",
+    );
+    let picture = fixture.step(0);
+    let heights =
+        |anchor| Vec::from_iter(picture.all_at(&anchor).map(|rect| rect.y..rect.bottom()));
+    let slots = [1, 0].map(|index| picture.at(&Anchor::Task(ClientId(0), index)).unwrap().middle());
+
+    let wires = heights(Anchor::Result);
+    assert!(wires[0].contains(&slots[0]) && wires[1].contains(&slots[1]), "{wires:?} {slots:?}");
 }
 
 #[test]

@@ -20,7 +20,8 @@ fn all_states() -> Vec<State> {
     let next = |state: &State| {
         Some(match *state {
             State::Initialized => State::Scheduled,
-            State::Scheduled => State::Ready,
+            State::Scheduled => State::Uncommitted,
+            State::Uncommitted => State::Ready,
             State::Ready => State::Blocked,
             State::Blocked => State::Cached,
             State::Cached => State::HandedOn,

@@ -59,9 +59,9 @@ pub(super) fn pictures(player: &mut Player) -> [Picture; 4] {
 
 /// Returns the controls that cover another control, a text or a token.
 pub(super) fn covering_controls(picture: &Picture) -> Vec<String> {
-    // The button of a count is transparent.
+    // The button of a count is transparent, and so is the area of an answer.
     let mut slots = picture.slots();
-    slots.retain(|(slot, _)| !matches!(slot, Slot::More { .. }));
+    slots.retain(|(slot, _)| !matches!(slot, Slot::More { .. } | Slot::Candidate(_)));
     let mut found = Vec::new();
     for (index, (slot, rect)) in slots.iter().enumerate() {
         let is_content = |shape: &Shape| matches!(shape, Shape::Text(..) | Shape::Token(_));

@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
 mod auto_pause;
+mod caches;
 mod film;
 mod frames;
 mod invariants;

@@ -47,6 +47,16 @@ fn a_retry_a_deletion_a_partition_and_a_resize_have_lines() {
 }
 
 #[test]
+fn the_producer_commits_a_half_message() {
+    let mut film = Film::lesson("11-6-check-and-commit");
+    let passage = film.start_to_step(3_000, 1);
+    let first = passage.motions.iter().find(|motion| !motion.legs().is_empty()).unwrap();
+
+    let playhead = Playhead { position_ms: first.start_ms, passage: Rc::clone(&passage) };
+    assert_eq!(film.narrator().line(&playhead).unwrap(), "p1 commits A1");
+}
+
+#[test]
 fn a_first_attempt_is_no_retry() {
     let all = lines(
         "at 0s A1 fails once\nat 3s p1 sends A1\nat 4.5s c1 stops\nat 6s c2 joins g\nbeat 12s End.",

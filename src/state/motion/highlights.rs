@@ -250,7 +250,7 @@ impl Highlight {
     /// Returns the message whose leg is worth a line: that of a commit, which an open consumer sends as a
     /// leg, or the one that the step is about.
     pub(super) fn subject(&self, of_step: Option<MsgId>) -> Option<MsgId> {
-        let commit = self.legs().iter().find(|leg| matches!(leg.from, Station::LocalOffset { .. }));
+        let commit = self.legs().iter().find(|leg| is_commit(leg));
         commit.map(|leg| leg.msg).or(of_step.filter(|_| self.moves(of_step)))
     }
 
@@ -297,4 +297,12 @@ impl Highlight {
         self.after = next.after;
         true
     }
+}
+
+/// Whether a leg commits an offset or a transaction. Its token alone does not say who does that.
+pub(super) fn is_commit(leg: &Leg) -> bool {
+    matches!(
+        (leg.from, leg.to),
+        (Station::LocalOffset { .. }, _) | (Station::Half(_), Station::Queue { .. })
+    )
 }

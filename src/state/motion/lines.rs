@@ -2,6 +2,7 @@
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 
+use super::highlights::is_commit;
 use super::{Action, Interest, Kind, Motion, Request};
 
 /// The least real time for which a line stays.
@@ -20,6 +21,7 @@ pub(crate) enum Line {
 enum Claim {
     Decision,
     Repetition,
+    Commit,
     Subject,
 }
 
@@ -88,6 +90,7 @@ fn claim(motions: &[Motion]) -> Option<Claim> {
         Action::Wait(_) if is_repeating(motion) && !earlier.last().is_some_and(is_repeating) => {
             Some(Claim::Repetition)
         }
+        Action::Travel { legs, .. } if legs.iter().any(is_commit) => Some(Claim::Commit),
         Action::Travel { subject: Some(_), .. } => Some(Claim::Subject),
         _ => None,
     }

@@ -293,11 +293,18 @@ impl<'a> ConsumerState<'a> {
         let cache = self.cache(queue).filter(|cache| !cache.dropped && !self.has_ended());
         let running: Vec<MsgId> = self.calls(queue).iter().map(|call| call.msg).collect();
 
-        // A concurrent listener's messages are all taken at once, and then wait for a thread.
-        let is_concurrent =
-            self.node.classic().is_some_and(|own| own.listener == ListenerKind::Concurrent);
-        let taken = cache.filter(|_| is_concurrent).map_or(&[][..], ProcessQueue::taken);
-        let queued = taken.iter().filter(move |own| !running.contains(&own.msg));
+        // A concurrent listener's messages are all taken at once, and then wait for a thread. An orderly
+        // listener takes a message just before its call begins.
+        let client = self.node.classic();
+        let is_concurrent = client.is_some_and(|own| own.listener == ListenerKind::Concurrent);
+        let beginning = client.into_iter().flat_map(|own| &own.calls).filter(|call| !call.running);
+        let beginning: Vec<MsgId> =
+            beginning.flat_map(|call| &call.batch).map(|own| own.msg).collect();
+
+        let taken = cache.map_or(&[][..], ProcessQueue::taken);
+        let queued = taken.iter().filter(move |own| {
+            !running.contains(&own.msg) && (is_concurrent || beginning.contains(&own.msg))
+        });
 
         let all = queued.chain(cache.into_iter().flat_map(ProcessQueue::waiting));
         all.map(|own| (own.offset, own.msg))

@@ -86,7 +86,7 @@ impl<'a> Face<'a> {
     }
 
     fn texts(&self, draw: &mut Draw, look: Look, whole: Rect) {
-        let px = label_px(self.label, whole, self.px.min(whole.h * 0.6).max(LEAST_PX));
+        let px = label_px(self.label, whole, self.px.min(whole.h * 0.7).max(LEAST_PX));
         let room = whole.w - 6.0;
         let label_w = width(self.label, px);
 

@@ -7,7 +7,7 @@ use crate::diagram::layout::boxes::Area as _;
 use crate::diagram::layout::picture::{Anchor, Item, Picture, Shape};
 use crate::diagram::layout::wire::{class, span, HEAD};
 use crate::diagram::layout::Context;
-use crate::diagram::scene::{Consumer, Lane, Link, Reader, Shelf};
+use crate::diagram::scene::{Consumer, Lane, Link, Reader, Shelf, Task};
 use crate::diagram::svg::Path;
 
 /// The space between the arrow of a send and the broker on a phone.
@@ -434,9 +434,8 @@ impl Wires<'_> {
             let newest = row.strip.chips.last().map(|chip| chip.name.msg);
             let lane = newest
                 .and_then(|msg| scene.lanes.iter().find(|lane| lane.strip.position(msg).is_some()));
-            let serves = |one: &Consumer| {
-                lane.is_some_and(|lane| one.tasks.iter().any(|task| task.sources == [lane.queue]))
-            };
+            let is_of_lane = |task: &Task| lane.is_some_and(|lane| task.sources == [lane.queue]);
+            let serves = |one: &Consumer| one.tasks.iter().any(is_of_lane);
             let has_left = members().any(serves) || lane.is_some_and(|lane| lane.is_removed);
             if has_left && !serves(consumer) {
                 continue;
@@ -449,14 +448,18 @@ impl Wires<'_> {
             let Some(card) = card.filter(|_| !self.is_vertical() || is_clear) else {
                 continue;
             };
-            // Leave the card opposite the row where possible.
+            // Leave the card at the slot of the row's queue, or else opposite the row.
             let (from, to) = if self.is_vertical() {
                 let x = rect.centre().0;
                 let start = x.clamp(card.x + 3.0 * HEAD, card.right() - 3.0 * HEAD);
                 ((start, card.bottom()), (x, rect.y - self.picture.metrics.line()))
             } else {
                 let y = self.picture.at(&Anchor::Entries(index)).unwrap_or(rect).middle();
-                let slots = self.picture.at(&Anchor::Slots(id)).unwrap_or(card);
+                let serving = consumer.tasks.iter().position(is_of_lane);
+                let slot = serving.and_then(|index| self.picture.at(&Anchor::Task(id, index)));
+                let slot =
+                    slot.filter(|_| consumer.has_queue_tasks).map(|slot| slot.centred(0.0, 0.0));
+                let slots = slot.or_else(|| self.picture.at(&Anchor::Slots(id))).unwrap_or(card);
                 ((card.right(), y.clamp(slots.y, slots.bottom())), (rect.x, y))
             };
             self.curve([Anchor::Consumer(id), Anchor::Row(index)], "wire", from, to, End::Arrow);

@@ -342,10 +342,12 @@ impl<'a> Reader<'a> {
             let is_leaving = source.is_leaving(record.msg, |from| {
                 matches!(from, Station::Delay(_) | Station::Half(_))
             });
-            if self.broker.is_waiting(id, record) && !is_leaving {
-                MessageState::Scheduled
-            } else {
+            if is_leaving || !self.broker.is_waiting(id, record) {
                 MessageState::Acknowledged
+            } else if record.topic == HALF_TOPIC {
+                MessageState::Uncommitted
+            } else {
+                MessageState::Scheduled
             }
         } else if let Some(lane) = self.scene.lanes.iter().find(|lane| lane.queue == queue) {
             match source.stored_state(lane, record.offset, record.msg) {

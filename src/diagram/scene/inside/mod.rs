@@ -98,7 +98,7 @@ impl Source<'_> {
     }
 
     /// Whether the token of a message is travelling away from a kind of station.
-    fn is_leaving(&self, msg: MsgId, is_origin: impl Fn(Station) -> bool) -> bool {
+    pub(super) fn is_leaving(&self, msg: MsgId, is_origin: impl Fn(Station) -> bool) -> bool {
         self.legs.iter().any(|leg| leg.msg == msg && is_origin(leg.from))
     }
 
