@@ -229,6 +229,8 @@ pub(crate) enum Anchor {
     /// The cache into which a classic consumer pulls from a queue, and a message in a cache.
     PullsInto(ClientId, MessageQueue),
     Cached(ClientId, MsgId),
+    /// The consumer in whose cache a message waits, whether or not that is drawn.
+    Pulled(ClientId, MsgId),
     /// A consumer's offset in memory, with its value.
     LocalOffset(ClientId, MessageQueue, i64),
 }
@@ -273,13 +275,21 @@ impl Picture {
         result
     }
 
-    /// Returns the size of the token whose place is at a point, as a part of the usual size.
+    /// Returns the size of the token whose place is at a point, as a part of the usual size. Where a
+    /// message is only counted, it stays as small as on a wire.
     pub(crate) fn token_scale(&self, centre: Point) -> f64 {
-        let place = self.anchors.iter().rfind(|(anchor, rect)| {
-            matches!(anchor, Anchor::Held(..) | Anchor::Cached(..) | Anchor::Processed(..))
-                && rect.centre() == centre
-        });
-        place.map_or(1.0, |(_, rect)| (rect.h / self.metrics.token.1).min(1.0))
+        let is_place = |anchor: &Anchor| {
+            use Anchor::{Cached, Held, Processed, Shelved, Slot};
+            matches!(anchor, Slot(..) | Shelved(_) | Held(..) | Cached(..) | Processed(..))
+        };
+        let place =
+            self.anchors.iter().rfind(|(anchor, rect)| is_place(anchor) && rect.centre() == centre);
+
+        match place {
+            Some((_, rect)) => (rect.h / self.metrics.token.1).min(1.0),
+            None if self.inner_path.is_some() => 1.0,
+            None => self.metrics.wire_scale(),
+        }
     }
 
     /// Sets [`Item::related`] of the last item.
@@ -381,6 +391,11 @@ impl Picture {
         let side = self.metrics.least_target();
         let mut button = line.centred(used.max(side), side);
         button.x = button.x.min(self.metrics.width - button.w);
+
+        // Below its height, a picture grows to hold its content.
+        if line.middle() < self.metrics.height {
+            button.y = button.y.min(self.metrics.height - button.h);
+        }
         self.anchor(Anchor::Control(Slot::More { hidden, label }), button);
     }
 

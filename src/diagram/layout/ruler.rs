@@ -8,7 +8,7 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::scene::Level;
 
 /// The widths of RocketMQ's default table in one row, and in two.
-pub(super) const USUAL_WIDTHS_EM: [f64; 2] = [38.0, 22.0];
+pub(super) const USUAL_WIDTHS_EM: [f64; 2] = [37.0, 22.0];
 const LEAST_CELL_EM: f64 = 1.6;
 const CELL_PAD_EM: f64 = 0.4;
 
@@ -36,6 +36,11 @@ pub(super) fn row_height(metrics: Metrics) -> f64 {
 
 pub(super) fn rows(metrics: Metrics, levels: &[Level], w: f64) -> usize {
     levels.len().div_ceil(per_row(metrics, levels, w))
+}
+
+/// Returns the rows of the default table. A run may change its own, which must not move the columns.
+pub(super) fn usual_rows(metrics: Metrics, w: f64) -> usize {
+    1 + USUAL_WIDTHS_EM.iter().filter(|em| w + 0.5 < *em * metrics.px).count()
 }
 
 /// Returns the height in which all levels fit a width.

@@ -262,13 +262,25 @@ impl Transition {
 }
 
 impl Track {
-    /// Whether it is a token that crosses the way of an item.
-    fn covers(&self, start: &Item, end: &Item) -> bool {
-        let Self::Stays { from, to, .. } = self else { return false };
+    /// Whether it is a text that would be unreadable on its way, because another shape crosses that.
+    fn is_covered_by(&self, other: &Self) -> bool {
+        let (Self::Stays { from, to, .. }, Self::Stays { from: start, to: end, .. }) =
+            (self, other)
+        else {
+            return false;
+        };
 
         // A text has its new font size at once, so it can reach beyond its rectangle.
-        let way = (start.rect.grown(OVERHANG), end.rect.grown(OVERHANG));
-        to.message().is_some() && cross((from.rect, to.rect), way)
+        let crosses = |margin| {
+            cross((start.rect, end.rect), (from.rect.grown(margin), to.rect.grown(margin)))
+        };
+        let is_opaque = !matches!(end.shape, Shape::Path(..) | Shape::Host(..));
+        matches!(to.shape, Shape::Text(..)) && is_opaque && (crosses(0.0) || crosses(OVERHANG))
+    }
+
+    /// Whether it is a label that has taken the place of an item at once.
+    fn replaces(&self, item: &Item) -> bool {
+        matches!(self, Self::Stays { to, .. } if to.is_label() && to.rect.overlap(&item.rect) > 0.0)
     }
 
     fn is_still(&self) -> bool {
@@ -378,11 +390,9 @@ fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
                     return true;
                 };
 
-                // A text that would be unreadable on its way fades instead.
+                // The texts of a node that crosses another fade instead.
                 let from = old[leaving.remove(found)].clone();
-                let is_covered =
-                    || tracks[first_track..].iter().any(|(_, other)| other.covers(&from, to));
-                if has_moved && is_text(to) && (is_crossing || is_covered()) {
+                if is_text(to) && is_crossing {
                     tracks.extend(
                         [Track::Leaves(from, by), Track::Enters(to.clone(), by)]
                             .map(|track| (index, track)),
@@ -393,6 +403,12 @@ fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
                 false
             });
         }
+
+        let paired = &tracks[first_track..];
+        leaving.retain(|index| {
+            let item = &old[*index];
+            has_moved || !item.is_label() || !paired.iter().any(|(_, track)| track.replaces(item))
+        });
 
         // A node that only makes room for another has its new status at once, as the caption does.
         if has_moved && keeps_layout && !is_crossing {
@@ -430,7 +446,29 @@ fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
     }
 
     tracks.order_by_key(|(depth, _)| *depth);
-    tracks.into_iter().map(|(_, track)| track).collect()
+    let tracks = tracks.into_iter().map(|(_, track)| track).collect();
+    if nodes.iter().any(Node::has_moved) {
+        with_covered_texts_fading(tracks)
+    } else {
+        tracks
+    }
+}
+
+fn with_covered_texts_fading(tracks: Vec<Track>) -> Vec<Track> {
+    let is_covered = |track: &Track| tracks.iter().any(|other| track.is_covered_by(other));
+    let covered: Vec<bool> = tracks.iter().map(is_covered).collect();
+
+    let mut all = Vec::new();
+    for (track, is_covered) in tracks.into_iter().zip(covered) {
+        match track {
+            Track::Stays { from, to, .. } if is_covered => {
+                let by = (to.rect.x - from.rect.x, to.rect.y - from.rect.y);
+                all.extend([Track::Leaves(from, by), Track::Enters(to, by)]);
+            }
+            _ => all.push(track),
+        }
+    }
+    all
 }
 
 /// Lets the messages that are blocked or released change one after another, each with the label below
@@ -470,10 +508,10 @@ fn refilled(from: &Item, to: &Item, share: f64) -> Shape {
     }
 }
 
-/// Whether two moving rectangles that end apart overlap halfway.
+/// Whether two moving rectangles that end apart overlap on the way.
 fn cross(one: (Rect, Rect), other: (Rect, Rect)) -> bool {
     let overlap = |share| between(one.0, one.1, share).overlap(&between(other.0, other.1, share));
-    overlap(0.5) > TOLERANCE && overlap(1.0) < TOLERANCE
+    overlap(1.0) < TOLERANCE && [0.1, 0.3, 0.5, 0.7].into_iter().any(|at| overlap(at) > TOLERANCE)
 }
 
 fn contains(outer: Rect, inner: Rect) -> bool {

@@ -17,6 +17,8 @@ const NAME_FRACTION: f64 = 0.44;
 const WITH_TEXT_EM: f64 = 17.0;
 /// Space between a card and its lines.
 const LINE_INSET: f64 = 3.0;
+/// Space on each side of the token in a line.
+const TOKEN_INSET: f64 = 4.0;
 
 pub(super) struct Card<'a> {
     pub consumer: &'a Consumer,
@@ -108,14 +110,14 @@ fn draw_line(
     context.panel(picture, "card is-task", rect, Some(Subject::Client(id)), rank);
     picture.relate(line.queue.or(task.and_then(Task::queue)).map(Subject::Queue));
 
-    rect.take_left(metrics.gap());
+    rect.take_left(TOKEN_INSET);
     let (w, h) = metrics.token;
     let place = rect.take_left(w).centred(w, h);
     if rect.h >= h {
         context.sign(picture, id, task.map_or(&Sign::Vacant, |task| &task.sign), place);
     }
 
-    rect.take_left(metrics.gap());
+    rect.take_left(TOKEN_INSET);
     let Some(task) = task.filter(|_| rect.w >= metrics.title()) else { return };
 
     let calls = line.tasks.iter().filter(|task| task.chip().is_some()).count();

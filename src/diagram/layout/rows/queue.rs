@@ -18,6 +18,8 @@ const SMALL_RING_EM: f64 = 1.8;
 /// Width of the lag, and of the longer status in a lesson.
 const LAG_EM: f64 = 3.0;
 const STATUS_EM: f64 = 8.0;
+/// Room for the foot of an offset's marker before the first token.
+const MARKER_ROOM: f64 = 3.0;
 /// The status moves below the name if fewer tokens than this would fit beside both.
 const MIN_TOKENS: usize = 4;
 /// More tokens would make the frames of many queues slow.
@@ -164,7 +166,7 @@ fn labels(
     let is_crowded =
         rest.w < widths.name + metrics.strip_width(MIN_TOKENS) + widths.status + metrics.pad();
     if is_crowded && rest.h >= metrics.two_lines() {
-        let cell = rest.take_left(widths.name.max(needed).min(room));
+        let cell = rest.take_left((widths.name.max(needed) + MARKER_ROOM).min(room));
         let mut lines = cell.centred(cell.w, 2.0 * metrics.line());
         picture.text(lines.take_top(metrics.line()), Style::Strong, Align::Start, &lane.names);
         picture.status(lines, Align::Start, status);

@@ -76,8 +76,8 @@ fn ruler_height(metrics: Metrics, rows: usize) -> f64 {
     metrics.text_pad() + metrics.line() + rows as f64 * ruler::row_height(metrics) + metrics.pad()
 }
 
-fn ruler_rows(context: &Context<'_>, metrics: Metrics, columns: &Columns) -> usize {
-    ruler::rows(metrics, &context.scene.ruler, full_width(columns).w - 2.0 * metrics.pad())
+fn ruler_width(metrics: Metrics, columns: &Columns) -> f64 {
+    full_width(columns).w - 2.0 * metrics.pad()
 }
 
 /// Returns the height that the whole run needs.
@@ -103,7 +103,8 @@ pub(super) fn height(
         parts.push(shelves_height(metrics));
     }
     if has_ruler(context) && is_lesson && need == Need::Whole {
-        parts.push(ruler_height(metrics, ruler_rows(context, metrics, columns)));
+        let rows = ruler::usual_rows(metrics, ruler_width(metrics, columns));
+        parts.push(ruler_height(metrics, rows));
     }
     if !lower_shelves(context).is_empty() {
         parts.push(metrics.strip_height());
@@ -209,7 +210,7 @@ impl Contents {
     fn grow(&mut self, context: &Context<'_>, metrics: Metrics, columns: &Columns) {
         let scene = context.scene;
         let most_rows = if self.has_shelves && has_ruler(context) {
-            ruler_rows(context, metrics, columns)
+            ruler::rows(metrics, &scene.ruler, ruler_width(metrics, columns))
         } else {
             0
         };

@@ -129,7 +129,8 @@ impl Widths {
         }
 
         let is_large = sizes.queues.token.1 > USUAL_TOKEN.1;
-        !has_least.contains(&false) && !(is_large && has_all.contains(&false))
+        let lacks_room = has_least.contains(&false) || is_large && has_all.contains(&false);
+        !lacks_room
     }
 }
 
@@ -233,7 +234,8 @@ fn routing_width(context: &Context<'_>, metrics: Metrics) -> f64 {
 fn lock_width(context: &Context<'_>, metrics: Metrics) -> f64 {
     let scene = context.scene;
     let is_playground = context.cue.playground.is_some();
-    let em = if !is_playground && !(context.cue.reserved.locks && scene.can_lock) {
+    let has_locks = is_playground || context.cue.reserved.locks && scene.can_lock;
+    let em = if !has_locks {
         0.0
     } else if metrics.width < ROOMY_WIDTH {
         5.0

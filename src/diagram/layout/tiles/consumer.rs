@@ -242,7 +242,7 @@ impl Context<'_> {
         self.panel(
             picture,
             "card is-task",
-            cell.grown(TASK_MARGIN),
+            cell.grown(TASK_MARGIN.min(metrics.gap() / 2.0)),
             Some(Subject::Client(id)),
             task.rank,
         );

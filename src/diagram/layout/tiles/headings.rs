@@ -64,19 +64,23 @@ pub(super) fn switch_height(context: &Context<'_>, metrics: Metrics) -> f64 {
     }
 }
 
+fn lock_headings(context: &Context<'_>) -> Vec<Words> {
+    match context.scene.lanes.iter().find_map(|lane| lane.lock()) {
+        Some(lock) if lock.is_order_block => {
+            vec![context.text.invisible_time().into(), context.diagram.invisible().into()]
+        }
+        Some(_) => vec![context.stage.lock().into()],
+        None => Vec::new(),
+    }
+}
+
 /// Draws the headings of a lesson or a plain run, just above the highest tile.
 pub(super) fn draw(context: &Context<'_>, picture: &mut Picture, columns: &Columns, top: f64) {
     let Context { scene, text, stage, .. } = *context;
     let metrics = picture.metrics;
     let one = |heading: &str| vec![Words::from(heading)];
 
-    let lock_headings = match scene.lanes.iter().find_map(|lane| lane.lock()) {
-        Some(lock) if lock.is_order_block => {
-            vec![text.invisible_time().into(), context.diagram.invisible().into()]
-        }
-        Some(_) => one(stage.lock()),
-        None => Vec::new(),
-    };
+    let lock_headings = lock_headings(context);
     let is_unnamed = context.is_simple && hosts::height(context, metrics) == 0.0;
     let queue_headings = if scene.extent.proxies > 0 && context.cue.is_lesson {
         one(context.diagram.proxy_and_broker())
@@ -90,10 +94,14 @@ pub(super) fn draw(context: &Context<'_>, picture: &mut Picture, columns: &Colum
     let mut broker = columns.broker;
     let locks = broker.take_right(if lock_headings.is_empty() { 0.0 } else { columns.locks.w });
     broker.take_right(if locks.w > 0.0 { GAP } else { 0.0 });
-    let routing = if scene.routes.is_empty() { Vec::new() } else { one(stage.routing()) };
+
+    let routing_column = columns.routing.inner(GAP.min(columns.routing.w / 16.0) + 1.0, 0.0);
+    let has_room = metrics.measure(Style::Heading, stage.routing()) <= routing_column.w;
+    let routing =
+        if has_room && !scene.routes.is_empty() { one(stage.routing()) } else { Vec::new() };
     let all = [
         (columns.producers, one(text.producer())),
-        (columns.routing.inner(GAP.min(columns.routing.w / 16.0) + 1.0, 0.0), routing),
+        (routing_column, routing),
         (broker, queue_headings),
         (locks, lock_headings),
         (columns.consumers, one(consumers)),
@@ -125,9 +133,7 @@ pub(super) fn draw_with_controls(context: &Context<'_>, picture: &mut Picture, c
     let queues = Rect { w: columns.locks.x - columns.broker.x, ..columns.broker };
     context.heading(picture, heading(queues), Slot::Queues);
     context.heading(picture, heading(columns.consumers), Slot::Consumers);
-    if scene.lanes.iter().any(|lane| lane.lock().is_some_and(|lock| !lock.is_order_block)) {
-        picture.label(heading(columns.locks), Style::Heading, Align::Middle, stage.lock());
-    }
+    picture.text(heading(columns.locks), Style::Heading, Align::Middle, &lock_headings(context));
 
     let mut producers = heading(columns.producers);
     let cells = producers.take_right(context.cells_width(metrics));

@@ -184,6 +184,8 @@ impl Context<'_> {
                 self.diagram.to_repeat()
             }
             MessageState::Ready if lane.is_held_back => self.text.queued(),
+            // What follows a failure can be the answer to a question.
+            MessageState::WaitingForRetry(_) => self.text.slot_retry(),
             state => return state.words(self.text.0),
         };
         [word; 2]

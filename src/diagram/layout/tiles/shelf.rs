@@ -66,12 +66,9 @@ impl Context<'_> {
             ringed(picture, band.take_left(side).centred(side, side), shelf.wait, Glyph::Clock);
 
             let mut text = band.inner(metrics.gap(), 0.0);
-            if let Some(due) = shelf
-                .strip
-                .chips
-                .get(shelf.strip.anchor)
-                .filter(|_| count > 1 && text.h >= 2.0 * metrics.line())
-            {
+            // The countdown is that of the first message, unless the step names another.
+            let is_named = shelf.strip.anchor > 0 && count > 1 && text.h >= 2.0 * metrics.line();
+            if let Some(due) = shelf.strip.chips.get(shelf.strip.anchor).filter(|_| is_named) {
                 text = text.centred(text.w, 2.0 * metrics.line());
                 picture.label(
                     text.take_top(metrics.line()),

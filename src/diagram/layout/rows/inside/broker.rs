@@ -10,6 +10,7 @@ use crate::diagram::scene::inside::{BrokerInside, LogRecord};
 /// Width of the commit log's name beside it, and of a record.
 const LOG_NAME_EM: f64 = 6.6;
 const RECORD_EM: f64 = 7.6;
+const RECORD_PAD: f64 = 4.0;
 /// Height of the space above and below the log, in which the path runs.
 const CHANNEL_EM: f64 = 1.8;
 const TALL_CHANNEL_EM: f64 = 4.0;
@@ -166,7 +167,7 @@ fn record(context: &Context<'_>, picture: &mut Picture, record: &LogRecord, rect
     let metrics = picture.metrics;
     picture.card(rect);
 
-    let mut rest = rect.inner(metrics.gap(), metrics.gap() - 2.0);
+    let mut rest = rect.inner(RECORD_PAD, metrics.gap() - 2.0);
     let mut first = rest.take_top(metrics.token.1);
     strip::token(picture, context.cue, &record.chip, first.take_left(metrics.token.0));
     first.take_left(metrics.gap());
