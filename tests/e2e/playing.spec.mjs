@@ -213,7 +213,7 @@ test('a ring is written when it is a pixel shorter, a figure into its own text, 
 test('a row that is scrolled into view during a pause shows its countdown', async ({ page }) => {
   await page.setViewportSize({ width: 1800, height: 720 });
   await openText(page, MANY_QUEUES, 2_000);
-  await expect(textsOf(page, 'k4.0.0')).toContainText(['59 s']);
+  await expect(textsOf(page, 'k4.0.1')).toContainText(['59 s']);
   await page.locator('.diagram-scroll').evaluate((scroller) => scroller.scrollTo(0, scroller.scrollHeight));
   await expect(textsOf(page, 'k4.0.63')).toContainText(['59 s']);
 });

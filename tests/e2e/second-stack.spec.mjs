@@ -25,7 +25,7 @@ test('a push consumer shows its failures and its back-off, and the queue its blo
   await expect(textsOf(page, Q0_BLOCK)).toHaveText([/^A2\b/, /^56\ss/]);
   await expect(page.locator(LOCK).first().locator('.dial-left')).toHaveAttribute('stroke-dasharray', /^[89]\d\.\d 200$/);
   await expect(scene(page).getByText(/^(Lock|Invisible( time)?)$/)).toHaveText([/^Invisible/]);
-  await expect(page.locator(`${QUEUE} > .card`).first()).toContainClass('is-stalled');
+  await expect(textsOf(page, Q0)).toContainText(['stalled']);
   await expect(scene(page).getByText('proxy', { exact: true })).toBeVisible();
   await expect(page.locator('.marks:not(:has(.is-broken))')).toHaveCount(1);
 });

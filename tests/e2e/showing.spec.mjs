@@ -80,7 +80,7 @@ test('a queue marks the records that do not fit, and its lag counts them', async
 
 test('a consumer offset far behind the minimum is given by its own number', async ({ page }) => {
   await openBeat(page, '08-5-old-messages-leave', 3);
-  await expect(textsOf(page, 'q')).toContainText([/offset 3 · lag 6/, 'deleted', /^3$/, /^6$/]);
+  await expect(textsOf(page, 'q')).toContainText([/offset 3 · lag 6/, 'deleted', 'offset 5', 'offset 6']);
   // No marker suggests that it is at one of the records that remain.
   const [marker] = await boxes(scene(page).locator('.marker'));
   const [gap] = await boxes(scene(page).locator('.deleted'));

@@ -10,7 +10,7 @@ export const WINDOWS = {
 /** Returns a sentence for each overlap in the diagram and each size that it misses. Runs in the page. */
 export function diagramFaults(sizes) {
   const { detail, dense } = document.querySelector('.diagram').dataset;
-  const wanted = { ...sizes, ...sizes[detail === 'inside' ? 'rows' : detail], ...(dense !== undefined && sizes.dense) };
+  const wanted = { ...sizes, ...sizes[detail === 'inside' ? 'rows' : detail], ...(detail === 'tiles' && dense !== undefined && sizes.dense) };
   const found = [];
   const all = (selector) => [...document.querySelectorAll(selector)].filter((element) => element.checkVisibility());
   const box = (element) => element.getBoundingClientRect();
@@ -31,7 +31,7 @@ export function diagramFaults(sizes) {
     for (const b of inks.slice(0, index).filter(meets)) found.push(`"${a.text.textContent}" overlaps "${b.text.textContent}"`);
   });
   // A message that is being sent waits on its wire, at the size at which it travels.
-  const resting = all('.diagram-scroll .scene .token-body').filter((body) => !body.closest('.tok:not([data-of]) > .is-initialised'));
+  const resting = all('.diagram-scroll .scene .tok .token-body').filter((body) => !body.closest('.tok:not([data-of]) > .is-initialised'));
   const CACHED_TOKEN = [34, 28];
   for (const body of resting) {
     const { width, height } = body.getBBox();

@@ -159,7 +159,7 @@ test('Esc takes back the zoom to a thing', async ({ page }) => {
 
 test('the time of a message that waits reaches to the present', async ({ page }) => {
   await openLesson(page, '05-1-poison-message', 9_000);
-  await page.locator('.tok', { hasText: 'B2' }).click();
+  await page.locator('.tok[data-of^="q"]', { hasText: 'B2' }).click();
   await page.keyboard.press('z');
   await expect(page.locator('.tl-zoom > span')).toHaveText('8 s');
   await expect(page.locator('.tl-head i')).toBeVisible();

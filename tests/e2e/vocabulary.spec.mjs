@@ -30,7 +30,7 @@ test('what is on its way is initialized, and a dead letter is one only in its ow
 
 test('the diagram names both consumer groups, and the choice of another one is announced', async ({ page }) => {
   await openLesson(page, LIFE, 3_600);
-  for (const group of ['billing', 'audit']) await expect(scene(page).getByText(`${group} · orderly`)).toBeVisible();
+  for (const group of ['billing', 'audit']) await expect(scene(page).locator('[data-of^="c"]', { hasText: `${group} · ` })).toBeVisible();
   await expect(page.getByText('b1 has been processing the message')).toBeVisible();
 
   await page.keyboard.press('g');

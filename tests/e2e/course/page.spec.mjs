@@ -39,7 +39,7 @@ test('the header leads to the course page, which has an address, and Back return
   await expect(title(page)).toHaveText('When a consumer dies');
   await card(page, CORE[2]).click();
   await opened(page, CORE[2]);
-  await expect(next(page)).toHaveText('Start');
+  await expect(next(page)).toHaveText('Send A1');
   await page.goBack();
   await expect(title(page)).toHaveText('Sending in order');
   await page.goBack();

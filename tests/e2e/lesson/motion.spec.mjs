@@ -83,17 +83,17 @@ test('a time chart takes its room once', async ({ page }) => {
 
 test('dragging shows the same frame from either side, and playing goes on from there', async ({ page }) => {
   await openAt(page, CRASH, 'b=3');
-  await dragTo(page, 4.62);
+  await dragTo(page, 4.58);
   const forwards = await picture(page);
   await expect(page.locator('.sign.is-solid')).toHaveText('lock');
   await expect(page.locator('.caption-body')).toBeHidden();
 
   await dragTo(page, 5);
-  await dragTo(page, 4.62);
+  await dragTo(page, 4.58);
   expect(await picture(page)).toEqual(forwards);
 
   await slider(page).press('ArrowLeft');
-  await expect.poll(() => place(page)).toBe(4.57);
+  await expect.poll(() => place(page)).toBe(4.53);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await settled(page);
   await expect(caption(page)).toContainText('c2 takes over at last');

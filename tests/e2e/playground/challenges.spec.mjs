@@ -93,11 +93,11 @@ test("a core lesson's experiment opens in the playground, and Back returns to th
   await page.locator('.lesson-stops > i').last().click();
   await page.getByTestId('experiment').click();
   await expect(page.locator('#task')).toContainText('Switch to Concurrent.');
-  await expect(page.locator('#task')).not.toContainText('the order ships');
+  await expect(page.locator('#task')).not.toContainText('order 1002 ships');
   await button(page, 'Concurrent').click();
   await expect(page.getByTestId('sentence')).toContainText('A3');
   await button(page, 'Answer').click();
-  await expect(card(page)).toContainText('the order ships');
+  await expect(card(page)).toContainText('order 1002 ships');
   await page.getByTestId('leave-playground').click();
   await expect(caption(page)).toHaveAttribute('data-kind', 'takeaway');
 });

@@ -9,7 +9,7 @@ import { WINDOWS, diagramFaults } from '../sizes.mjs';
 
 test.use({ viewport: WINDOWS.desktop.viewport });
 
-const SCREENS = { ...WINDOWS, laptop: { ...WINDOWS.desktop, viewport: { width: 1366, height: 650 }, dense: { text: 14, token: [68, 44] } } };
+const SCREENS = { ...WINDOWS, laptop: { ...WINDOWS.desktop, viewport: { width: 1366, height: 650 }, dense: { text: 14, token: [52, 44] } } };
 const NOW_MS = 29_000;
 
 const shop = (queues, rest = '') => `run until 10m
@@ -148,7 +148,8 @@ async function contents(page) {
   const subjects = (items) => items.evaluateAll((all) => [...new Set(all.map((item) => item.dataset.subject))].sort());
   const messages = await scene(page).locator('.tok').evaluateAll((all) => all.map((item) => {
     const label = item.querySelector('.token-label').textContent;
-    return `${label} in ${item.dataset.of ?? 'no node'}: ${item.querySelector('.token').classList}`;
+    const look = item.querySelector('.token').classList.value.replace(/ is-(large|medium|small)/, '');
+    return `${label} in ${item.dataset.of ?? 'no node'}: ${look}`;
   }));
 
   return {

@@ -50,9 +50,9 @@ test('the legend lists the states of the whole run and no others', async ({ page
   await page.setViewportSize({ width: 1440, height: 900 });
   const states = page.locator('.legend li').filter({ has: page.locator('.token') });
   await openLesson(page, '09-4-global-order', 1_000);
-  await expect(states).toHaveText([/initialized/, /ready/, /in flight/, /position/, /acknowledged/]);
+  await expect(states).toHaveText([/initialized/, /ready/, /being processed/, /in flight/, /acknowledged/]);
   await openLesson(page, '05-1-poison-message', 1_000);
-  await expect(states).toHaveText([/initialized/, /ready/, /in flight/, /position/, /retry/, /blocked/, /acknowledged/]);
+  await expect(states).toHaveText([/initialized/, /ready/, /being processed/, /in flight/, /retry/, /blocked/, /acknowledged/]);
   await openOverview(page);
   await expect(page.locator('.panel')).toHaveAttribute('data-tab', 'order');
   await expect(page.locator('.overview-card')).toHaveCount(0);
