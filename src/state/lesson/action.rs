@@ -54,7 +54,7 @@ catalogue! {
     }
     with {
         send(message: &Label) = "Send {message}", "发送 {message}";
-        send_several(count: usize) = "Send {count} messages", "发送 {count} 条消息";
+        send_several(count: usize) = "Send {count} ‹message|messages›", "发送 {count} 条消息";
         start(name: &str) = "Start {name}", "启动 {name}";
         stop(name: &str) = "Stop {name}", "停止 {name}";
         crash(name: &str) = "Crash {name}", "让 {name} 崩溃";

@@ -23,7 +23,7 @@ test('the keyboard crashes a consumer with its button, and the run is that of th
   expect(await state(page)).toMatchObject({ hash });
   await expect(next(page)).toBeFocused();
   await expect(next(page)).toHaveAccessibleName('Start c2');
-  await expect(caption(page).locator('[aria-live=polite]')).toContainText('c1 crashes');
+  await expect(caption(page).locator('.caption-body[aria-live=polite]')).toContainText('c1 crashes');
 
   await page.keyboard.press('ArrowRight');
   await expect(caption(page)).toHaveAttribute('data-kind', 'question');
