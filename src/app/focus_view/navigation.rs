@@ -249,7 +249,9 @@ impl Root {
 
     pub(super) fn answer(&mut self, ask: usize, option: usize) {
         self.dispatch(Msg::Answer(ask, option));
-        if !self.state.presenting {
+        if self.state.presenting {
+            self.show_slide(self.position().slide, true);
+        } else {
             self.visit(Stop::Question(ask));
             self.next_stop();
         }

@@ -192,7 +192,10 @@ impl Root {
         // Only the way from the slide before is animated, however fast the presenter clicks.
         self.play.end_animation();
         if is_animated && slide.at_ms > self.play.now() && !slide.kind.is_closing() {
-            self.play.play_to(position.kind().into(), (slide.kind.into(), slide.at_ms));
+            // An answer plays the way to the slide after it, which has the same time.
+            let is_answer = matches!(slide.kind, SlideKind::Answer(_));
+            let to = position.slides.get(index + usize::from(is_answer)).unwrap_or(&slide);
+            self.play.play_to(position.kind().into(), (to.kind.into(), slide.at_ms));
         } else {
             self.play.seek_time(slide.at_ms);
             if is_animated {

@@ -63,6 +63,7 @@ impl Stop {
 /// unless `asks` is set.
 pub(crate) fn stops(program: &Program, asks: bool) -> Vec<(Stop, Ms)> {
     let slides = slides(program, asks).into_iter();
+    let slides = slides.filter(|slide| !matches!(slide.kind, SlideKind::Answer(_)));
     let mut all: Vec<(Stop, Ms)> = slides.map(|slide| (slide.kind.into(), slide.at_ms)).collect();
     all.dedup();
     if !program.beats.is_empty() && !program.about.en.is_empty() {

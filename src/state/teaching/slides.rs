@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::track::{Item, NoteTarget};
 use crate::state::lesson::answers::Answers;
+use crate::state::lesson::question::decided_ms;
 
 /// What a slide shows. Numbers are indices into the lesson's steps, questions or goals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -15,7 +16,7 @@ pub enum SlideKind {
     Intro,
     Step(usize),
     Question(usize),
-    /// The question with its answer revealed.
+    /// The question with its answer, at the time at which the run has shown that.
     Answer(usize),
     /// The end of a run that has no steps.
     Outcome,
@@ -69,7 +70,9 @@ pub fn slides(program: &Program, asks: bool) -> Vec<Slide> {
 pub(crate) fn slides_with(program: &Program, asks: bool, ending: Ending) -> Vec<Slide> {
     let slide = |kind, at_ms: Ms| Slide { kind, at_ms: at_ms.min(program.until_ms) };
     let questions = program.asks.iter().enumerate().filter(|_| asks).flat_map(|(index, ask)| {
-        [SlideKind::Question(index), SlideKind::Answer(index)].map(|kind| slide(kind, ask.at_ms))
+        let next_ms = program.asks.get(index + 1).map_or(Ms::MAX, |next| next.at_ms);
+        let answer_ms = decided_ms(program, index).unwrap_or(ask.at_ms).min(next_ms);
+        [slide(SlideKind::Question(index), ask.at_ms), slide(SlideKind::Answer(index), answer_ms)]
     });
     let steps = program.beats.iter().enumerate();
     let steps = steps.map(|(index, beat)| slide(SlideKind::Step(index), beat.at_ms));
@@ -167,6 +170,18 @@ mod tests {
         assert_eq!(all[..2], [Intro, Step(0)]);
         assert_eq!(all[4..], [Step(3), Question(0), Answer(0), Step(4), Step(5), Step(6), Goals]);
         assert_eq!(kinds(FIRST_TEXT, false)[4..6], [Step(3), Step(4)]);
+    }
+
+    #[test]
+    fn an_answer_has_the_time_of_its_step_unless_another_question_comes_first() {
+        let source = "topic t FIFO 1 queue\nask 1s A?  y * | n\nask 2s B?  y * | n\nbeat 3s Yes.\n";
+        let all = slides(&lockstep_scenario::load(source).unwrap(), true);
+        let timed: Vec<_> =
+            all[1..].iter().map(|slide| (slide.kind, slide.at_ms / 1_000)).collect();
+        assert_eq!(
+            timed,
+            [(Question(0), 1), (Answer(0), 2), (Question(1), 2), (Answer(1), 3), (Step(0), 3)]
+        );
     }
 
     #[test]

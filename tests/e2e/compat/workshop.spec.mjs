@@ -10,8 +10,12 @@ test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 const { lessonDraft, ownLesson } = recorded('3ea264bd/storage').tabs;
 const { savedDraft } = recorded('8110b70b/storage').tabs;
 
-/** At 18 s, the step showed as unconsumed what billing-2 had processed but not yet committed. */
-const CORRECTED_STEPS = { 'core-06-queue-ownership step-3': { time: 24_000 } };
+const CORRECTED_STEPS = {
+  // At 18 s, the step showed as unconsumed what billing-2 had processed but not yet committed.
+  'core-06-queue-ownership step-3': { time: 24_000 },
+  // An answer slide shows the run at the step that answers its question.
+  'core-01-why-order-matters answer-1': { time: 6_000 },
+};
 
 test('a link to a slide opens the same slide', async ({ page }) => {
   await page.addInitScript(() => sessionStorage.setItem('lockstep.address', 'https://lockstep.example.com/'));

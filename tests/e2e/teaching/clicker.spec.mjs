@@ -35,6 +35,21 @@ for (const track of sample(['20-minutes', '90-minute-workshop'], (id) => id === 
   });
 }
 
+test('an answer slide plays the result before it ticks the answer', async ({ page }) => {
+  await openLesson(page, 'core-01-why-order-matters', 3_000);
+  await page.keyboard.press('p');
+  await page.keyboard.press('PageDown');
+  await finishPassage(page.getByTestId('next'));
+  await atSlide(page, 'question-1');
+  await until(page, (now) => !now.playing);
+
+  await page.keyboard.press('PageDown');
+  await page.waitForFunction(() => document.querySelector('.traveller') && !document.querySelector('.option.is-right'));
+  await expect(page.locator('.option.is-right')).toHaveText('No');
+  await atSlide(page, 'answer-1');
+  await until(page, (now) => now.time === 6_000 && !now.playing);
+});
+
 test('a vote replaces the reveal, Page Up reopens the question, and the last slide leads to the next lesson', async ({ page }) => {
   await openLesson(page, '05-1-poison-message', 4_900);
   await page.keyboard.press('p');
