@@ -70,7 +70,7 @@ export async function showHandout(page) {
 
 /** Presents the selected track. */
 export async function present(page) {
-  await page.locator('.track-details .primary').click();
+  await page.locator('.track-present').click();
   await expect(page.locator('#app > [data-slide]')).toHaveAttribute('data-slide', /^(intro|text)$/);
   await until(page, (now) => now.time === 0 && !now.playing);
   await giveAddress(page);

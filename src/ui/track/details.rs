@@ -29,6 +29,8 @@ const LONG_LINK: usize = 4_000;
 pub struct Props {
     pub track: Rc<Track>,
     pub is_built_in: bool,
+    /// Whether its address opened it, as a participant's does. It then lists only what they can do.
+    pub is_linked: bool,
     pub locale: Locale,
     pub onedit: Callback<()>,
 }
@@ -41,7 +43,7 @@ fn address(track: &Track) -> Option<String> {
 }
 
 #[component]
-pub fn Details(Props { track, is_built_in, locale, onedit }: &Props) -> Html {
+pub fn Details(Props { track, is_built_in, is_linked, locale, onedit }: &Props) -> Html {
     let (teaching, locale) = (use_teaching(), *locale);
     let (text, picker) = (TrackText(locale), PickerText(locale));
     let (results, shared) = (use_stored("", store::results), use_state(|| None::<String>));
@@ -85,6 +87,9 @@ pub fn Details(Props { track, is_built_in, locale, onedit }: &Props) -> Html {
             };
         }
         let Some(id) = item.content.result_id() else {
+            if *is_linked {
+                return Html::default();
+            }
             return html! {
                 <li><button class="picker-item track-break" title={text.present_from_here()} onclick={load(Purpose::Present(index))}>{ title }{ minutes }</button></li>
             };
@@ -112,29 +117,31 @@ pub fn Details(Props { track, is_built_in, locale, onedit }: &Props) -> Html {
         () => summary_line(results.summary(&ids), locale),
     };
     html! {
-        <section class="track-details">
+        <section class="track-details has-tools">
             <h3>{ track.title(locale) }</h3>
             <p class="small muted" role="status">{ status }</p>
-            <div class="teaching-actions">
-                <button class="button primary" disabled={is_empty} onclick={load(Purpose::Present(0))}>{ icon(Icon::Present) }{ text.present() }</button>
-                <button class="button" disabled={is_empty} onclick={load(Purpose::Handout)}>{ text.handout() }</button>
-                <button class="button" onclick={share}>{ text.share() }</button>
-                <button class="button" onclick={download}>{ text.save_file() }</button>
-                <button class="button" onclick={onedit.reform(|_| ())}>{ if *is_built_in { text.duplicate() } else { text.edit() } }</button>
-                if lacks_address(track) || web_address().is_none() { <AddressButton {locale} /> }
-                if current.is_some() {
-                    <button class="button" onclick={teaching.on(Request::LeaveTrack)}>{ text.leave() }</button>
+            <ol class="track-items">{ for track.items.iter().enumerate().map(row) }</ol>
+            <div class="track-tools">
+                <div class="teaching-actions">
+                    <button class={classes!("button", "track-present", (!is_linked).then_some("primary"))} disabled={is_empty} onclick={load(Purpose::Present(0))}>{ icon(Icon::Present) }{ text.present() }</button>
+                    <button class="button" disabled={is_empty} onclick={load(Purpose::Handout)}>{ text.handout() }</button>
+                    <button class="button" onclick={share}>{ text.share() }</button>
+                    <button class="button" onclick={download}>{ text.save_file() }</button>
+                    <button class="button" onclick={onedit.reform(|_| ())}>{ if *is_built_in { text.duplicate() } else { text.edit() } }</button>
+                    if lacks_address(track) || web_address().is_none() { <AddressButton {locale} /> }
+                    if current.is_some() {
+                        <button class="button" onclick={teaching.on(Request::LeaveTrack)}>{ text.leave() }</button>
+                    }
+                </div>
+                if let Some(address) = &*shared {
+                    <label class="track-link small">
+                        { text.link() }
+                        <input readonly=true value={address.clone()} onfocus={|event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select()} />
+                    </label>
+                    if web_address().is_none() { <p class="small muted">{ WorkshopText(locale).local_link() }</p> }
+                    if address.len() > LONG_LINK { <p class="small muted">{ text.long_link() }</p> }
                 }
             </div>
-            if let Some(address) = &*shared {
-                <label class="track-link small">
-                    { text.link() }
-                    <input readonly=true value={address.clone()} onfocus={|event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select()} />
-                </label>
-                if web_address().is_none() { <p class="small muted">{ WorkshopText(locale).local_link() }</p> }
-                if address.len() > LONG_LINK { <p class="small muted">{ text.long_link() }</p> }
-            }
-            <ol class="track-items">{ for track.items.iter().enumerate().map(row) }</ol>
         </section>
     }
 }

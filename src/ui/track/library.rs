@@ -88,6 +88,9 @@ pub fn Library(props: &Props) -> Html {
         Action::Create(track)
     };
     let is_built_in = selected.key.is_none();
+    let linked = props.linked.as_ref().and_then(|linked| linked.as_ref().ok());
+    let is_linked =
+        !state.is_editing && selected.track.as_deref().is_ok_and(|own| linked == Some(own));
     let onedit = |track: &Rc<Track>| {
         let track = Rc::clone(track);
         act.reform(move |()| {
@@ -116,7 +119,7 @@ pub fn Library(props: &Props) -> Html {
                 onerror={act.reform(Action::Fail)} ondone={act.reform(|()| Action::Edit(false))} {ondelete} />
         },
         Ok(track) => {
-            html! { <Details {key} track={track.clone()} {locale} {is_built_in} onedit={onedit(track)} /> }
+            html! { <Details {key} track={track.clone()} {locale} {is_built_in} {is_linked} onedit={onedit(track)} /> }
         }
         Err(error) => html! {
             <section {key} class="track-details">
@@ -127,7 +130,7 @@ pub fn Library(props: &Props) -> Html {
     };
     html! {<>
         <p class="teaching-error" role="alert">{ error }</p>
-        <div class={classes!("track-library", props.linked.is_some().then_some("is-linked"))}>
+        <div class={classes!("track-library", is_linked.then_some("is-linked"))}>
             <nav aria-label={text.tracks()}>
                 <h3 class="section-label">{ text.built_in() }</h3>
                 { list(true) }

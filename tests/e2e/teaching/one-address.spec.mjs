@@ -25,7 +25,7 @@ test("the workshop's slides fit, and show no address but its link", async ({ pag
 test('on a phone, that link lists the lessons and challenges, and opens each challenge', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const dialog = await openTrack(page, TRACK);
-  const rows = dialog.locator('.picker-item:not(.track-break) .picker-text');
+  const rows = dialog.locator('.picker-item .picker-text');
   const names = ['C1', 'C2', 'C3', 'C8', 'Challenge 1:', 'C9', 'Challenge 2:', 'C6', 'C7', 'C10', 'Challenge 3:', 'Challenge 4:', 'Challenge 5:'];
   await expect(rows).toHaveText(names.map((name) => new RegExp(`^${name} `)));
 
