@@ -11,6 +11,7 @@ use crate::state::teaching::context::{use_teaching, Request};
 use crate::state::teaching::order_conditions::CONDITIONS;
 use crate::ui::dialog::use_dialog;
 use crate::ui::focus;
+use crate::ui::icon::{icon, Icon};
 use crate::ui::presenter::{web_address, AddressButton};
 use crate::ui::workbench::panel::prose;
 
@@ -24,6 +25,7 @@ catalogue! {
         remoting = "4.x client", "4.x 客户端";
         grpc = "5.x client", "5.x 客户端";
         lessons = "Lessons", "相关课程";
+        to_challenges = "Try the challenges", "去做挑战";
     }
     with {
         online(page: &str) = "This page is at {page}#summary", "本页地址：{page}#summary";
@@ -32,6 +34,7 @@ catalogue! {
 
 /// The button that opens the summary, on the course page or on a slide.
 const OPENER: &str = ".course-summary, .present-card [aria-haspopup=dialog]";
+const FIRST_CHALLENGE: &str = ".course-challenges a";
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -40,7 +43,10 @@ pub(crate) struct Props {
 
 #[component]
 pub(crate) fn SummaryPage(Props { locale }: &Props) -> Html {
-    let close = focus::after_sending(OPENER, &use_teaching().send, Request::Show(None));
+    let teaching = use_teaching();
+    let close = focus::after_sending(OPENER, &teaching.send, Request::Show(None));
+    let to_challenges = focus::after_sending(FIRST_CHALLENGE, &teaching.send, Request::Show(None));
+    let is_presented = teaching.position.is_some();
     let address = web_address();
     let dialog = use_dialog(true);
     use_page(close.clone(), None);
@@ -50,7 +56,8 @@ pub(crate) fn SummaryPage(Props { locale }: &Props) -> Html {
             <div class="handout-tools">
                 <span></span>
                 if address.is_none() { <AddressButton locale={*locale} /> }
-                <button class="button primary" onclick={print}>{ HandoutText(*locale).print() }</button>
+                <button class={classes!("button", is_presented.then_some("primary"))} onclick={print}>{ HandoutText(*locale).print() }</button>
+                if !is_presented { <button class="button primary" onclick={to_challenges}>{ OrderSummaryText(*locale).to_challenges() }{ icon(Icon::Right) }</button> }
                 <button class="button" onclick={close.reform(drop)}>{ TrackText(*locale).close() }</button>
             </div>
             <article class="handout">{ summary(*locale, address.as_deref()) }</article>

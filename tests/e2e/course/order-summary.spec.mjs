@@ -33,6 +33,10 @@ for (const locale of ['en-US', 'zh-CN']) {
       await page.keyboard.press('Escape');
       await page.locator('.course-summary').click();
       await expect(page.locator('.order-summary')).toBeVisible();
+
+      await page.locator('.handout-tools .primary').click();
+      await expect(page.locator('.course-challenges a').first()).toBeFocused();
+      await expect(page.locator('.course-challenges a').first()).toBeInViewport();
     });
   });
 }
