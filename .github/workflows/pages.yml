@@ -22,6 +22,9 @@ jobs:
       image: rust:1.95-bookworm
       options: --init --shm-size=2g
     timeout-minutes: 120
+    permissions:
+      contents: read
+      pages: read
     steps:
       - uses: actions/checkout@v6
         with:
@@ -38,8 +41,12 @@ jobs:
         with:
           path: ~/.cache/lockstep
           key: tools-bookworm-${{ hashFiles('xtask/src/versions.rs', 'tests/e2e/package-lock.json') }}
+      - id: pages
+        uses: actions/configure-pages@v5
       - name: Run the checks and tests, which leave the tested page in dist/
         run: .ci/run
+        env:
+          LOCKSTEP_SITE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v4
         with:
           path: dist

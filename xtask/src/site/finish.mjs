@@ -8,6 +8,7 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 
 import { jsonElement, loaderSource, replace, withPolicy } from './html.mjs';
+import { PREVIEW, previewImage, withPreview } from './link-preview.mjs';
 import { findDomLibrary, openingScene } from './opening-scene.mjs';
 import { SERVICE_WORKER, serviceWorker } from './service-worker.mjs';
 import { SINGLE_FILE, singleFile } from './single-file.mjs';
@@ -67,7 +68,7 @@ async function withLoader(html, assets) {
 
 /** @param {string} folder */
 async function finish(folder) {
-  const write = (/** @type {string} */ name, /** @type {string} */ content) => writeFileSync(join(folder, name), content);
+  const write = (/** @type {string} */ name, /** @type {string | Buffer} */ content) => writeFileSync(join(folder, name), content);
   const original = readFileSync(join(folder, 'index.html'), 'utf8');
   const assets = readAssets(folder);
   const html = await withLoader(original, assets);
@@ -78,7 +79,9 @@ async function finish(folder) {
     return;
   }
   const marker = `<meta name="lockstep-service-worker" content="${SERVICE_WORKER}">`;
-  const hosted = withPolicy(replace(html, '<title>', (title) => marker + title), 'hosted');
+  const site = process.env.LOCKSTEP_SITE_URL;
+  const hosted = withPolicy(replace(site ? withPreview(html, site) : html, '<title>', (title) => marker + title), 'hosted');
+  if (site) write(PREVIEW, previewImage());
   write('index.html', hosted);
   write(SERVICE_WORKER, serviceWorker(new Map([['index.html', Buffer.from(hosted)], ...assets])));
   write(SINGLE_FILE, singleFile(html, assets, findModule(original, assets).script.content.toString()));
