@@ -46,6 +46,7 @@ pub(crate) enum Mark {
     Reason(Sign),
     Harm(Sign),
     Failures(u32),
+    Seconds(u32),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -107,9 +108,13 @@ fn entry(state: MessageState, locale: Locale) -> (Look, [&'static str; 2]) {
         }
         State::OutOfOrder => ("is-early", Body::Edged, harm(Sign::Swap), text.out_of_order()),
         State::Duplicate => ("is-duplicate", Body::Doubled, harm(Sign::Copy), scene.again()),
+        State::BadlyTimed(seconds) => {
+            ("is-badly-timed", Body::Edged, Some(Mark::Seconds(seconds)), text.badly_timed())
+        }
         State::Failed => ("is-failed", Body::Grey, harm(Sign::Exclamation), scene.slot_retry()),
         State::DeadLetter => ("is-dead", Body::Struck, harm(Sign::Cross), stage.dead_letter()),
         State::Lost => ("is-lost", Body::Dotted, harm(Sign::Send), text.dropped()),
+        State::Discarded => ("is-passed", Body::Dotted, harm(Sign::Cross), text.discarded()),
         State::Skipped => ("is-passed", Body::Dotted, harm(Sign::Exclamation), stage.passed_over()),
     };
 
@@ -176,6 +181,7 @@ impl Mark {
     pub(crate) fn text(self) -> Option<String> {
         match self {
             Self::Failures(count) => Some(format!("×{count}")),
+            Self::Seconds(seconds) => Some(format!("{seconds} s")),
             _ => None,
         }
     }

@@ -36,6 +36,8 @@ catalogue! {
         cache_row = "Cached", "缓存";
         being_processed = "being processed", "正在处理";
         out_of_order = "out of order", "乱序";
+        discarded = "discarded", "被丢弃";
+        badly_timed = "badly timed", "时机不对";
         committed_by = "Committed:", "已提交：";
         unassigned = "no consumer", "无消费者";
         offsets_in_consumers = "consumers keep the offsets", "位点由各消费者保存";

@@ -39,6 +39,8 @@ pub(crate) enum MessageState {
     /// Processed before an earlier message.
     OutOfOrder,
     Duplicate,
+    /// Processed too early or too late for a lesson's goal, this many seconds after it was sent.
+    BadlyTimed(u32),
     /// Delivered again, and recognised by an idempotent listener.
     Ignored,
     /// Processed, but too late for its result to count.
@@ -52,6 +54,8 @@ pub(crate) enum MessageState {
     Lost,
     /// Left behind without a delivery.
     Skipped,
+    /// Pulled, and left behind by the tag filter of its consumer.
+    Discarded,
     /// Left behind after a failure.
     Failed,
 }

@@ -181,6 +181,14 @@ impl Drawing {
 impl<'a> Source<'a> {
     /// Returns the same inputs for another state, at rest.
     fn at(&self, world: &'a World, now_ms: Ms) -> Self {
-        Self { world, now_ms, past: self.past.at(world.event()), legs: &[], nodes: &[], ..*self }
+        Self {
+            world,
+            now_ms,
+            past: self.past.at(world.event()),
+            legs: &[],
+            decisions: &[],
+            nodes: &[],
+            ..*self
+        }
     }
 }

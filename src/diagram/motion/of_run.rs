@@ -46,6 +46,7 @@ impl Drawing {
             group,
             topic,
             legs: travel.map_or(&[], |travel| &travel.wave.legs),
+            decisions: &[],
             nodes: &[],
             locale,
         };

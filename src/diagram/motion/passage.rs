@@ -100,8 +100,12 @@ impl Drawing {
             }
         }
 
-        let source =
-            Source { legs: motion.legs(), nodes: &nodes, ..source.at(world, motion.time.start) };
+        let source = Source {
+            legs: motion.legs(),
+            decisions: motion.decisions(),
+            nodes: &nodes,
+            ..source.at(world, motion.time.start)
+        };
         let drawing = match &motion.action {
             Action::Travel { legs, arrival_event, .. } => {
                 let after = source.session.world_at(*arrival_event, Some(world.clone()));

@@ -207,10 +207,16 @@ fn lane(source: &Source<'_>, views: &[StageView], queue: MessageQueue) -> Lane {
     let cached = group.zip(slots.last()).map_or_else(Vec::new, |(group, last)| {
         caches::cached_offsets(source, group, queue, last.offset)
     });
+    let is_discarded = |slot: &SlotView| {
+        group.is_some_and(|group| was_discarded_by_client(source, group, queue, slot))
+    };
     let chip = |slot: &SlotView| {
         let has_failed = |group| source.history.has_failed(group, queue, slot.offset, event);
         let state = match slot.state {
             SlotState::Passed if group.is_some_and(has_failed) => MessageState::Failed,
+            SlotState::Passed if is_discarded(slot) => MessageState::Discarded,
+            // Its invisible time has run out, but nothing has failed.
+            SlotState::Retry(_) if !source.past.has_failed(slot.name.msg) => MessageState::Ready,
             SlotState::Ready if cached.contains(&slot.offset) => MessageState::Cached,
             state => state.into(),
         };
@@ -344,6 +350,19 @@ fn has_offset(source: &Source<'_>, group: GroupId, lane: &LaneView) -> bool {
 }
 
 /// Whether a queue delivers nothing.
+/// Whether a message passed the broker's filter, and only that of its consumer discarded it.
+fn was_discarded_by_client(
+    source: &Source<'_>,
+    group: GroupId,
+    queue: MessageQueue,
+    slot: &SlotView,
+) -> bool {
+    let tag = source.world.shared.message(slot.name.msg).tag;
+    let tags = source.system().broker(queue.broker).subscribed_tags(group, queue);
+    tags.is_some_and(|tags| tags.contains(&tag))
+        && source.past.has_client_filtered(queue, slot.offset)
+}
+
 fn is_stopped(source: &Source<'_>, group: Option<GroupId>, lane: &LaneView) -> bool {
     let stall = source.stall(group, lane.queue);
     stall.is_some_and(|kind| source.blocks_queue() || kind == StallKind::Unserved)

@@ -504,7 +504,9 @@ impl Builder<'_> {
         let is_here = |station| matches!(station, Station::Consumer { client, .. } if client == id);
         let is_live = |held: &HeldView| {
             let mut own = source.legs.iter().filter(|leg| leg.msg == held.name.msg);
-            is_live(held) && !own.any(|leg| is_here(leg.from) || is_here(leg.to))
+            let has_left =
+                hold.state == HoldState::InHand && source.is_acknowledging(held.name.msg);
+            is_live(held) && !has_left && !own.any(|leg| is_here(leg.from) || is_here(leg.to))
         };
         // Show the message that the step names, or else the first.
         let named =
@@ -552,6 +554,10 @@ impl Builder<'_> {
             HoldState::InHand => {
                 let words = [text.expires_before(), text.expires_after()];
                 task.note = source.countdown(Tone::Quiet, words, held.until_ms);
+
+                // A bare time would not say what it counts.
+                task.note.words.truncate(1);
+                task.note.words.extend(source.time_left(Tone::Quiet, held.until_ms).words);
             }
             _ if nth > 0 => task.note = Status::new(Tone::Quiet, [text.queued()]),
             _ => {}

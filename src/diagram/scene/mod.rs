@@ -49,7 +49,7 @@ pub(crate) use cue::{Callout, ChartCue, Cue, Parts, PlaygroundCue, Target};
 pub(crate) use extent::Extent;
 pub(crate) use flag::Flag;
 pub(crate) use hosts::Host;
-pub(crate) use invitations::Invitation;
+pub(crate) use invitations::{Invitation, SceneControl};
 pub(crate) use model::*;
 pub(crate) use nodes::Node;
 pub(crate) use readers::Reader;
@@ -92,6 +92,8 @@ pub(crate) struct Source<'a> {
     pub topic: Option<TopicId>,
     /// The legs in progress, whose tokens have left their stations.
     pub legs: &'a [Leg],
+    /// The decisions that are being shown.
+    pub decisions: &'a [motion::Decision],
     /// The nodes that show another state of the same millisecond.
     pub nodes: &'a [(Vec<motion::Node>, World)],
     pub locale: Locale,
@@ -193,6 +195,12 @@ impl Source<'_> {
     /// Returns the nodes as they are when all travelling tokens have arrived.
     fn after_travel(&self) -> SystemState<'_> {
         SystemState::new(self.session.world(), self.now_ms)
+    }
+
+    /// Whether the ack of a message is travelling. Its token has then gone on to the Processed column.
+    fn is_acknowledging(&self, msg: MsgId) -> bool {
+        let ack = motion::Kind::Request(motion::Request::Ack);
+        self.decisions.iter().any(|decision| decision.kind == ack && decision.msg == Some(msg))
     }
 
     fn text(&self) -> SceneText {

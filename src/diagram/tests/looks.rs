@@ -35,14 +35,16 @@ fn all_states() -> Vec<State> {
             State::Stored(_) => State::Acknowledged,
             State::Acknowledged => State::OutOfOrder,
             State::OutOfOrder => State::Duplicate,
-            State::Duplicate => State::Ignored,
+            State::Duplicate => State::BadlyTimed(55),
+            State::BadlyTimed(_) => State::Ignored,
             State::Ignored => State::Unacknowledged,
             State::Unacknowledged => State::Unfinished { is_lost: false },
             State::Unfinished { is_lost: false } => State::Unfinished { is_lost: true },
             State::Unfinished { .. } => State::DeadLetter,
             State::DeadLetter => State::Lost,
             State::Lost => State::Skipped,
-            State::Skipped => State::Failed,
+            State::Skipped => State::Discarded,
+            State::Discarded => State::Failed,
             State::Failed => return None,
         })
     };

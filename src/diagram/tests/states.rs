@@ -212,3 +212,29 @@ fn a_skipped_message_that_is_processed_after_all_leaves_no_gap() {
     assert_eq!(Vec::from_iter(labels), ["A1", "A2", "A3"]);
     assert_eq!(recovered.status.words[0].text, "3 processed");
 }
+
+fn queue_states(fixture: &mut Fixture, now_ms: i64) -> Vec<MessageState> {
+    let (scene, _) = fixture.scene((Stop::Outcome, now_ms), Locale::En);
+    scene.lanes[0].strip.chips.iter().map(|chip| chip.state).collect()
+}
+
+#[test]
+fn a_message_whose_invisible_time_ran_out_has_not_failed() {
+    let mut fixture =
+        simple_consumer(&format!("at 0s p1 sends A1\nat 1s {RECEIVES}\nat 3s c1 crashes\n"));
+    assert_eq!(queue_states(&mut fixture, 12_000), [MessageState::Ready]);
+}
+
+#[test]
+fn a_message_that_its_consumer_filters_out_is_not_drawn_as_skipped_by_the_broker() {
+    use MessageState::{Discarded, Skipped};
+
+    let mut fixture = Fixture::lesson("03-7-two-tag-filters");
+    assert_eq!(queue_states(&mut fixture, 5_200), [Skipped, Skipped, Discarded, Discarded]);
+}
+
+#[test]
+fn an_empty_queue_that_several_consumer_groups_read_names_no_owner() {
+    let texts = texts(&Fixture::lesson("05-4-three-ways-out").step(2));
+    assert_texts(&texts, &["empty"], &["owned by"]);
+}

@@ -204,3 +204,22 @@ fn a_clean_handover_never_announces_a_repeat() {
         assert!(!texts.iter().any(|text| text == "repeats"), "{:?}", motion.action);
     }
 }
+
+#[test]
+fn a_processed_message_does_not_return_to_its_consumer_while_its_ack_travels() {
+    let mut film = Film::lesson("06-3-gap-in-the-acks-repaired");
+    let mut acks = 0;
+    for motion in &film.start_to_step(0, 0).motions {
+        let Some(ack) =
+            motion.decisions().iter().find(|one| one.kind == Kind::Request(Request::Ack))
+        else {
+            continue;
+        };
+        acks += 1;
+
+        let scene = film.drawing(motion.start_ms, VIEWPORTS[0]).scene;
+        let mut held = scene.consumers[0].tasks.iter().filter_map(|task| task.chip());
+        assert!(held.all(|chip| Some(chip.name.msg) != ack.msg), "{ack:?}");
+    }
+    assert!(acks > 0);
+}

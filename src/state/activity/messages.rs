@@ -6,6 +6,7 @@ use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::protocol::pop::PopFact;
 
 use super::{Key, Past};
+use crate::state::message::is_failure;
 
 /// A listener call for a message.
 #[derive(Clone, Copy)]
@@ -25,6 +26,13 @@ impl<'a> Past<'a> {
                 Some(Attempt { client, queue, offset: offset.into(), number: attempt })
             }
             _ => None,
+        })
+    }
+
+    /// Whether a listener has failed on a message.
+    pub(crate) fn has_failed(self, msg: MsgId) -> bool {
+        self.newest_of(msg).any(|record| {
+            matches!(record.fact, Fact::HandlingEnded { outcome, .. } if is_failure(outcome))
         })
     }
 

@@ -22,7 +22,7 @@ fn look(state: MessageState) -> TokenState {
         MessageState::WaitingForRetry(failures) => TokenState::Retry(failures),
         MessageState::Acknowledged => TokenState::Acknowledged,
         MessageState::DeadLetter => TokenState::Dead,
-        MessageState::Skipped => TokenState::Passed,
+        MessageState::Skipped | MessageState::Discarded => TokenState::Passed,
         _ => TokenState::Ready,
     }
 }

@@ -171,7 +171,7 @@ fn paint_mark(draw: &mut Draw, mark: Mark, place: Rect) {
             parts
                 .node(html! { <path key="sign" class="token-sign" {transform} d={lines(sign)} /> });
         }
-        Mark::Failures(_) => {
+        Mark::Failures(_) | Mark::Seconds(_) => {
             let text = mark.text().unwrap_or_default();
             let px = (MARK_FONT * place.h).max(LEAST_PX);
             parts.label("count", "badge-text", place.centre(), &text, Some(px), None);

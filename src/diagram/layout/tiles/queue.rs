@@ -151,11 +151,12 @@ impl Context<'_> {
         }
     }
 
-    /// A queue that stays empty has no wire, so its status says which of several consumers has it.
+    /// A queue that stays empty has no wire, so its status says which consumer of its only group has it.
     fn lane_status(&self, lane: &Lane) -> Status {
         let consumers = &self.scene.consumers;
         let mut status = lane.status.clone();
-        if lane.is_used() || status.tone != Tone::Quiet || consumers.len() < 2 {
+        let has_one_owner = consumers.len() > 1 && self.scene.extent.readers <= 1;
+        if lane.is_used() || status.tone != Tone::Quiet || !has_one_owner {
             return status;
         }
 

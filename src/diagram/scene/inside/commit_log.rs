@@ -7,7 +7,7 @@ use lockstep_view::actions::ActionTarget;
 use lockstep_view::itinerary::{Leg, Station};
 
 use super::{Excerpt, Index, TableRow};
-use crate::diagram::scene::{Chip, Host, Lane, Scene, ShelfKind, Source, Words};
+use crate::diagram::scene::{Chip, Host, Scene, ShelfKind, Source, Words};
 use crate::i18n::{clock, span};
 use crate::state::message::{Commits, MessageState};
 use crate::state::system::BrokerState;
@@ -351,9 +351,7 @@ impl<'a> Reader<'a> {
             }
         } else if let Some(lane) = self.scene.lanes.iter().find(|lane| lane.queue == queue) {
             match source.stored_state(lane, record.offset, record.msg) {
-                MessageState::Skipped if self.was_discarded_by_client(lane, record) => {
-                    MessageState::HandedOn
-                }
+                MessageState::Discarded => MessageState::HandedOn,
                 state => state,
             }
         } else if source.world.shared.names.dead_letters_of(record.topic).is_some() {
@@ -362,17 +360,5 @@ impl<'a> Reader<'a> {
             MessageState::Stored(Commits::default())
         };
         Chip { is_offline: source.is_offline(self.broker.id), ..source.token(record.msg, state) }
-    }
-
-    /// Whether a record passed the broker's filter, and only that of its consumer discarded it.
-    fn was_discarded_by_client(&self, lane: &Lane, record: &Record) -> bool {
-        let tag = self.source.world.shared.message(record.msg).tag;
-        let subscription =
-            lane.group.and_then(|group| self.broker.subscribed_tags(group, lane.queue));
-        if !subscription.is_some_and(|tags| tags.contains(&tag)) {
-            return false;
-        }
-
-        self.source.past.has_client_filtered(lane.queue, record.offset)
     }
 }

@@ -65,7 +65,7 @@ pub fn Legend(props: &Props) -> Html {
     html! {
         <ul class="legend" key="legend" aria-label={text.legend()}>
             { for items.into_iter().filter(|(_, of)| states.contains(*of)).map(|(state, _)| sign(state)) }
-            { for [MessageState::Skipped, MessageState::Failed].into_iter().filter(|_| *passed).map(sign) }
+            { for [MessageState::Skipped, MessageState::Discarded, MessageState::Failed].into_iter().filter(|_| *passed).map(sign) }
             { marker("marker", "M4 0h3v18h-3z", text.next_to_read().to_owned()) }
             { marker("marker", "M4.5 0h2v13l4 5h-10l4 -5z", DiagramText(text.0).committed_offset().to_owned()) }
         </ul>
