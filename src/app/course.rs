@@ -15,6 +15,7 @@ use crate::state::frame::Frame;
 use crate::state::lesson::answers::Answers;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::progress::{Mark, Progress};
+use crate::state::lesson::results::Results;
 use crate::state::lesson::resume::ResumePoint;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::{Msg, Tab};
@@ -65,6 +66,7 @@ impl Root {
             self.dispatch(Msg::Present(false));
         }
         self.play.pause();
+        self.play.end_tour();
         self.close_playground();
         self.request.forget();
         super::focus_view::follow_course();
@@ -112,7 +114,8 @@ impl Root {
         }
         self.play.set_answers(Rc::new(point.answers));
         self.play.seek_time(0);
-        self.go_to(point.stop);
+        let harm = Results::of(id).filter(|_| is_preview).map(|results| Stop::Step(results.step));
+        self.go_to(harm.unwrap_or(point.stop));
         self.course.is_open = is_preview;
         if !is_preview {
             Link::show(id);

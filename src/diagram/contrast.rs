@@ -1,11 +1,15 @@
 //! The processed order of a lesson before and after a change, around their first difference.
 
+use lockstep_analysis::explain::{reason, Reason, Run};
+use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::processed::{Entry, Mark, Processed};
 use lockstep_scenario::Program;
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
+use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 
 use crate::diagram::missing::place_missing;
+use crate::state::message::{is_failure, MessageState};
 
 /// Most events of a run that are compared.
 const MAX_EVENTS: u32 = 30_000;
@@ -15,18 +19,20 @@ const SHOWN: usize = 3;
 /// A smaller change in timing is a side effect, and is not shown.
 const MIN_SHIFT_MS: u64 = 100;
 
-/// One outcome of a message.
+/// One outcome of a message, or the failure for which it still waits at the end of the run.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Outcome {
+    pub msg: MsgId,
     pub label: String,
-    pub mark: Mark,
-    pub at_ms: Ms,
+    pub state: MessageState,
+    /// `None` while it waits.
+    pub at_ms: Option<Ms>,
 }
 
 impl Outcome {
-    /// Returns what is compared. The message ids in a mark differ between runs.
-    fn key(&self) -> (&str, std::mem::Discriminant<Mark>) {
-        (&self.label, std::mem::discriminant(&self.mark))
+    /// Returns what is compared. Message ids and the number of failures differ between runs.
+    fn key(&self) -> (&str, std::mem::Discriminant<MessageState>) {
+        (&self.label, std::mem::discriminant(&self.state))
     }
 }
 
@@ -43,26 +49,38 @@ impl Outcomes {
         session.run_until(program.until_ms);
         let mut processed = Processed::default();
         processed.feed(&session);
-        let (world, mut rows) = (session.world(), Vec::new());
+
+        let world = session.world();
         let names = &world.shared.names;
+        let outcome = |msg, state, at_ms| Outcome {
+            msg,
+            label: world.shared.label(msg).to_string(),
+            state,
+            at_ms,
+        };
+        let series_of = |msg| names.order_of(world.shared.message(msg).series);
         let mut has_sent = vec![false; names.series.len()];
         for msg in (0..world.shared.messages.len() as u32).map(MsgId) {
-            has_sent[names.order_of(world.shared.message(msg).series).index()] = true;
+            has_sent[series_of(msg).index()] = true;
         }
+
+        let mut rows = Vec::new();
         for (index, group) in names.groups.iter().enumerate() {
             let id = GroupId(index as u16);
+            let held_up = held_up(&session, id);
             let mut is_unstored = has_sent.clone();
             for row in processed.rows(world, id, 0) {
                 is_unstored[row.series_id.index()] = false;
                 let entries = processed.window(world, id, &row, 0, MAX_ENTRIES);
                 let is_missing = |entry: &Entry| entry.mark == Mark::Missing;
                 let entries = place_missing(world, entries, |entry| entry.msg, is_missing);
-                let outcomes = entries.into_iter().map(|entry| Outcome {
-                    label: world.shared.label(entry.msg).to_string(),
-                    mark: entry.mark,
-                    at_ms: entry.at_ms,
-                });
-                rows.push((format!("{} {}", group.name, row.series), outcomes.collect()));
+
+                let finished =
+                    entries.iter().map(|one| outcome(one.msg, one.mark.into(), Some(one.at_ms)));
+                let own = held_up.iter().filter(|(msg, _)| series_of(*msg) == row.series_id);
+                let waiting = own.map(|(msg, state)| outcome(*msg, *state, None));
+                let outcomes = finished.chain(waiting).collect();
+                rows.push((format!("{} {}", group.name, row.series), outcomes));
             }
             let unstored =
                 names.series.iter().zip(is_unstored).filter(|(_, is_unstored)| *is_unstored);
@@ -71,6 +89,11 @@ impl Outcomes {
             );
         }
         Self(rows)
+    }
+
+    #[cfg(test)]
+    pub(super) fn rows(&self) -> impl Iterator<Item = &[Outcome]> {
+        self.0.iter().map(|(_, outcomes)| &outcomes[..])
     }
 
     /// Joins the rows of all consumer groups by series. A message that an earlier group has
@@ -86,7 +109,7 @@ impl Outcomes {
             for outcome in outcomes {
                 let is_repeat = row.iter().any(|other| other.label == outcome.label);
                 row.push(Outcome {
-                    mark: if is_repeat { Mark::Repeated } else { outcome.mark },
+                    state: if is_repeat { MessageState::Duplicate } else { outcome.state },
                     ..outcome
                 });
             }
@@ -143,10 +166,10 @@ impl Contrast {
             [a, b].map(|row| row.iter().skip(from).take(SHOWN).cloned().collect::<Vec<_>>());
         let is_same = before.iter().map(Outcome::key).eq(after.iter().map(Outcome::key));
         let retimed = before.iter().zip(&after).rposition(|(a, b)| is_retimed(a, b));
-        let times = retimed.filter(|_| is_same).map(|last| {
+        let times = retimed.filter(|_| is_same).and_then(|last| {
             before.truncate(last + 1);
             after.truncate(last + 1);
-            [before[last].at_ms, after[last].at_ms]
+            Some([before[last].at_ms?, after[last].at_ms?])
         });
         let continues = [a.len() > from + before.len(), b.len() > from + after.len()];
         Some(Self { before, after, is_excerpt: from > 0, continues, times })
@@ -163,6 +186,34 @@ impl Contrast {
     }
 }
 
+/// Returns the messages that a consumer group is still retrying, and those that they block.
+fn held_up(session: &Session, group: GroupId) -> Vec<(MsgId, MessageState)> {
+    let world = session.world();
+    let mut failures = vec![0; world.shared.messages.len()];
+    for record in session.facts() {
+        let Fact::HandlingEnded { client, msg, outcome, .. } = record.fact else { continue };
+        if is_failure(outcome) && world.clients[client.index()].group() == group {
+            failures[msg.index()] += 1;
+        }
+    }
+
+    let index = FactIndex::of(session.facts());
+    let run = Run::of(session, &index);
+    let state = |msg: MsgId| match reason(&run, msg, Some(group)) {
+        reason if reason.is_over() => None,
+        _ if failures[msg.index()] > 0 => {
+            Some(MessageState::WaitingForRetry(failures[msg.index()]))
+        }
+        Reason::Behind { head, .. } | Reason::BehindInvisible { head, .. } => {
+            (failures[head.index()] > 0).then_some(MessageState::Blocked)
+        }
+        _ => None,
+    };
+    let all = (0..failures.len().min(MAX_ENTRIES) as u32).map(MsgId);
+    all.filter_map(|msg| Some((msg, state(msg)?))).collect()
+}
+
 fn is_retimed(before: &Outcome, after: &Outcome) -> bool {
-    before.at_ms.abs_diff(after.at_ms) >= MIN_SHIFT_MS
+    let times = before.at_ms.zip(after.at_ms);
+    times.is_some_and(|(before_ms, after_ms)| before_ms.abs_diff(after_ms) >= MIN_SHIFT_MS)
 }

@@ -1,9 +1,8 @@
 //! The exercise's rows before and after a change.
 
-use lockstep_analysis::processed::Mark;
-
 use super::super::contrast::{Contrast, Outcomes};
 use super::Fixture;
+use crate::state::message::MessageState as State;
 
 const ORDERS: &str = "topic t FIFO 1 queue\ngroup g reads t orderly\nproducer p1\nconsumer c1 in g\nat 3s p1 sends A1\n";
 
@@ -19,7 +18,7 @@ fn the_exercise_contrasts_the_first_difference() {
         between(&text, &lockstep_scenario::solution(&text).unwrap()).unwrap()
     };
     let order = contrast("03-1-demo-concurrent");
-    assert!(matches!(order.before[0].mark, Mark::OutOfOrder { .. }));
+    assert_eq!(order.before[0].state, State::OutOfOrder);
     assert_eq!(order.after.iter().map(|o| &*o.label).collect::<Vec<_>>(), ["A0", "A1", "A2"]);
     assert_eq!(order.times, None);
     assert_eq!(
@@ -49,6 +48,18 @@ fn merged_groups_show_the_second_processing_as_a_repeat() {
     let outcomes = |text: &str| Outcomes::of(&lockstep_scenario::load(text).unwrap()).merged();
     let second_group = format!("{ORDERS}group h reads t orderly\nconsumer c2 in h\n");
     let contrast = Contrast::of(&outcomes(&second_group), &outcomes(ORDERS), None).unwrap();
-    let marks: Vec<Mark> = contrast.before.iter().map(|outcome| outcome.mark).collect();
-    assert_eq!((marks, contrast.after.len()), (vec![Mark::InOrder, Mark::Repeated], 1));
+    let states: Vec<State> = contrast.before.iter().map(|outcome| outcome.state).collect();
+    assert_eq!((states, contrast.after.len()), (vec![State::Acknowledged, State::Duplicate], 1));
+}
+
+#[test]
+fn a_message_that_is_still_retried_is_shown_with_those_that_it_blocks() {
+    let healthy = format!("{ORDERS}at 4s p1 sends A2 A3\nrun until 9s\n");
+    let contrast = between(&format!("{healthy}at 0s A2 throws always\n"), &healthy).unwrap();
+
+    let states: Vec<State> = contrast.before.iter().map(|outcome| outcome.state).collect();
+    assert!(
+        matches!(states[..], [State::Acknowledged, State::WaitingForRetry(2..), State::Blocked]),
+        "{states:?}"
+    );
 }

@@ -10,9 +10,14 @@ use crate::i18n::picker::PickerText;
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::progress::{Mark, Progress};
+use crate::state::lesson::results::{Results, Token};
 use crate::state::lesson::resume::ResumePoint;
 use crate::state::lesson::solved::SolvedExercises;
 use crate::ui::icon::{sized, Icon};
+use crate::ui::token::{Face, Hue};
+
+const TOKEN_SIZE: (f64, f64) = (62.0, 52.0);
+const EVENT_PX: f64 = 12.0;
 
 /// The learner's stored progress.
 #[derive(PartialEq)]
@@ -58,13 +63,17 @@ impl Lessons {
     pub(super) fn card(&self, place: &LessonPosition) -> Html {
         let subtitle = CourseText(self.locale).subtitle(place.lesson.id).unwrap_or_default();
         let title = place.lesson.title(self.locale);
+        let results = Results::of(place.lesson.id).map_or(&[][..], |results| results.tokens);
+        let tokens = results.iter().map(|token| result(token, self.locale));
+        let tokens =
+            html! { <span class="course-results" aria-hidden="true">{ for tokens }</span> };
         self.link(
             place,
             "course-card",
             place.number.to_string(),
             title.into(),
             subtitle.into(),
-            None,
+            tokens,
         )
     }
 
@@ -76,7 +85,8 @@ impl Lessons {
 
     pub(super) fn row_with(&self, place: &LessonPosition, title: Html, note: Html) -> Html {
         let minutes = PickerText(self.locale).minutes(place.lesson.minutes);
-        self.link(place, "course-row", place.number_text(), title, note, Some(minutes))
+        let minutes = html! { <span class="course-minutes">{ minutes }</span> };
+        self.link(place, "course-row", place.number_text(), title, note, minutes)
     }
 
     fn link(
@@ -86,7 +96,7 @@ impl Lessons {
         number: String,
         title: Html,
         note: Html,
-        minutes: Option<String>,
+        extra: Html,
     ) -> Html {
         let (lesson, record) = (place.lesson, &self.record);
         let current = record.next.as_ref().filter(|next| next.place == *place);
@@ -115,9 +125,14 @@ impl Lessons {
                     <span class="course-number">{ number }</span>
                     <span class="course-text"><b>{ title }</b>{ " " }<span>{ note }</span></span>
                     <span class="course-status">{ status }{ solved }</span>
-                    { minutes.map(|minutes| html! { <span class="course-minutes">{ minutes }</span> }) }
+                    { extra }
                 </a>
             </li>
         }
     }
+}
+
+fn result(token: &Token, locale: Locale) -> Html {
+    let event = Some((locale.pick(token.event.0, token.event.1), EVENT_PX));
+    Face { event, ..Face::new(token.label, Hue(token.hue), token.state) }.standalone(TOKEN_SIZE)
 }

@@ -9,7 +9,7 @@ use crate::state::teaching::context::{self as teaching, use_teaching, Dialog};
 
 /// Returns the click handler of a link that the app follows itself. A click with a modifier key is
 /// left to the browser, which opens another tab or window.
-pub(super) fn follow(open: impl Fn() + 'static) -> Callback<MouseEvent> {
+pub(crate) fn follow(open: impl Fn() + 'static) -> Callback<MouseEvent> {
     Callback::from(move |event: MouseEvent| {
         if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
             event.prevent_default();

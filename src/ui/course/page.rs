@@ -28,6 +28,7 @@ use crate::ui::notice::notice;
 use crate::ui::page_header::{HeaderText, PageHeader};
 use crate::ui::storage::use_stored;
 use crate::ui::track::OrderSummaryText;
+use crate::ui::welcome::ScenesText;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -107,12 +108,13 @@ pub(crate) fn CoursePage(Props { frame, focuses_search, on }: &Props) -> Html {
                     <div class="course-heading">
                         <h2 id="core-course">{ text.core_course() }</h2>
                         <p>{ text.core_note() }</p>
+                        <a class="text-link" href="#welcome">{ ScenesText(locale).tour() }</a>
+                        <button class="text-link course-summary" aria-haspopup="dialog" onclick={summary}>{ OrderSummaryText(locale).name() }</button>
                         <button class="course-progress" title={ResultsText(locale).title()} aria-haspopup="dialog" onclick={results}>
                             { lessons.bar(&core) }<b>{ text.done_of(lessons.count_done(&core), core.len()) }</b>
                         </button>
                     </div>
                     <ol class="course-core">{ for core.iter().map(|place| lessons.card(place)) }</ol>
-                    <button class="button course-summary" aria-haspopup="dialog" onclick={summary}>{ OrderSummaryText(locale).name() }</button>
                 </section>
                 <div class="course-later">{ lazy(Part::Challenges, frame, on) }</div>
                 <Library {lessons} filter={(*filter).clone()} {onfilter} />

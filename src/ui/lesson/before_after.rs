@@ -12,7 +12,6 @@ use crate::i18n::span;
 use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::Scenario;
-use crate::state::message::MessageState;
 use crate::ui::labels;
 use crate::ui::prose::label_hue;
 use crate::ui::token::{Face, Hue};
@@ -76,7 +75,7 @@ fn row(
     known: Option<(&[Outcome], Option<Ms>)>,
 ) -> Html {
     let outcome = |outcome: &Outcome| {
-        let state = MessageState::from(outcome.mark);
+        let state = outcome.state;
         let hue = label_hue(frame, &outcome.label).unwrap_or(Hue::NONE);
         let name = format!("{} {}", outcome.label, state.words(frame.locale)[0]);
         html! {

@@ -47,7 +47,13 @@ test('the header leads to the course page, which has an address, and Back return
   expect(await state(page)).toMatchObject({ time: before.time, hash: before.hash });
 });
 
-test('it shows the progress, and Continue opens the step whose diagram it draws', async ({ page }) => {
+test('each card shows what goes wrong in its lesson, and the diagram shows the next one', async ({ page }) => {
+  await page.goto('./#course');
+  for (const id of CORE) await expect(card(page, id).locator('.token-mark.is-harm').first()).toBeVisible();
+  await expect(page.locator('.course-preview .token.is-early')).toContainText('A3');
+});
+
+test('it shows the progress, and Continue opens the step at which the learner stopped', async ({ page }) => {
   await openMidway(page);
   await expect(page.locator('.course-next')).toContainText(/^Lesson 7 of 12 · about \d min left.*step 2 of \d$/);
   await expect(page.locator('.course-core').getByRole('img', { name: 'done' })).toHaveCount(6);
@@ -55,13 +61,12 @@ test('it shows the progress, and Continue opens the step whose diagram it draws'
   await expect(page.locator('.course-core [aria-current]')).toContainText(/When a consumer dies.*2\/\d$/);
   await expect(page.getByRole('button', { name: /Failure and retry 1 of 8 done/ })).toBeVisible();
   await expect(page.locator('.course-preview .scene').first()).toContainText('A1');
-  const drawn = await state(page);
   await page.getByRole('button', { name: '6 of 12 done' }).click();
   await expect(page.getByRole('dialog', { name: 'My progress' })).toContainText('C1 Why order matters');
   await page.keyboard.press('Escape');
   await page.getByTestId('continue').click();
   await expect(caption(page)).toContainText('step 2 of');
-  expect(await state(page)).toMatchObject({ scenario: CRASH, time: drawn.time, hash: drawn.hash });
+  expect(await state(page)).toMatchObject({ scenario: CRASH, time: 25_000 });
 });
 
 test('progress of an earlier release is shown, and the course starts at its first lesson', async ({ page }) => {
