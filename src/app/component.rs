@@ -1,9 +1,9 @@
 //! The root Yew component, [`Root`].
 
-use super::welcome::{is_first_visit, start_welcome};
+use super::welcome::{is_first_visit, start_tour};
 use crate::state::lesson::scenario::{lang, Scenario, FIRST, FIRST_TEXT};
+use crate::state::lesson::scenes::SceneId;
 use crate::state::lesson::stops::Stop;
-use crate::state::lesson::welcome::WELCOME_TEXT;
 use std::cell::OnceCell;
 use std::rc::Rc;
 
@@ -78,7 +78,7 @@ pub(super) struct Root {
     throttled: Rc<Frame>,
     /// Whether `throttled` describes the session's current position.
     panels_current: bool,
-    pub(super) began_with_welcome: bool,
+    pub(super) is_first_visit: bool,
     pub(super) schedule: RenderSchedule,
     published: Published,
     pub(super) follower: Follower,
@@ -132,10 +132,14 @@ impl Component for Root {
         let state =
             ViewState { dark: settings.apply(false), size: DEFAULT_SIZE, ..ViewState::default() };
         splitter::restore();
-        let began_with_welcome = is_first_visit();
-        let is_home = Link::names_course();
-        let (id, text) = if is_home { ("", WELCOME_TEXT) } else { (FIRST, FIRST_TEXT) };
-        let scenario = Scenario::read(id, text).expect("tests read both scenarios");
+        let is_first_visit = is_first_visit();
+        let shows_welcome = is_first_visit || Link::names_welcome();
+        let shows_course = Link::names_course() && !shows_welcome;
+        let scenario = if shows_welcome || shows_course {
+            SceneId::default().scenario()
+        } else {
+            Scenario::read(FIRST, FIRST_TEXT).expect("a test reads every lesson")
+        };
         let mut play = Player::new(Rc::new(scenario));
         let link = ctx.link().clone();
         let send = Callback::from(move |msg: RootMsg| {
@@ -143,8 +147,8 @@ impl Component for Root {
             flush_render::soon();
         });
         let focus = FocusState::new(send.reform(RootMsg::Focus));
-        if began_with_welcome {
-            start_welcome(&mut play);
+        if shows_welcome {
+            start_tour(&mut play);
         } else {
             play.seek_time(0);
         }
@@ -165,7 +169,7 @@ impl Component for Root {
             focus,
             throttled: Rc::clone(&frame),
             panels_current: true,
-            began_with_welcome,
+            is_first_visit,
             frame,
             schedule: RenderSchedule::default(),
             published: Published::default(),
@@ -178,7 +182,7 @@ impl Component for Root {
             painter,
             frames,
             _listeners: listeners(&on),
-            course: CourseState::new(is_home && !began_with_welcome, send.clone()),
+            course: CourseState::new(shows_course, send.clone()),
             playground: None,
             setup: SetupState::new(send.reform(RootMsg::Setup)),
             teaching: TeachingState::new(send.reform(RootMsg::Teaching)),
@@ -325,13 +329,10 @@ impl Root {
         let changes = if advances { self.play.frame(real_ms, viewer) } else { Default::default() };
 
         let stops = playing != self.play.is_playing();
-        if stops {
-            self.repeat_welcome();
-        }
         let started = self.advance_startup();
         let is_reported = self.update_playground();
         let beat = self.play.scenario().beat_at(self.play.caption_ms());
-        let is_new_beat = advances && self.frame.beat != beat;
+        let is_new_beat = advances && self.frame.beat != beat || changes.has_new_scene;
         let turn = if stops || sliced || started || is_reported || is_new_beat {
             RenderScope::All
         } else if changes.has_new_picture {

@@ -11,6 +11,7 @@
 //! - `&inside=c1` names the node that is open.
 //! - `&view=playground` opens the run in the playground.
 //! - `#course` names the course page, and `#playground` the playground's own scenario.
+//! - `#welcome` names the first screen.
 //! - `#summary` names the summary page, which covers the course page.
 //! - `#challenge=3` names a built-in challenge, and `#what-if=round-robin` a ready question.
 //! - `#track=half-day&slide=21` names a slide; see `state::teaching::track::link`.
@@ -48,7 +49,7 @@ pub enum What {
     Damaged,
     /// A source stored in the history of another browser tab.
     Elsewhere,
-    /// No scenario; the page shows the welcome scene or the course page.
+    /// No scenario; the page shows the first screen or the course page.
     Nothing,
 }
 
@@ -70,6 +71,7 @@ const OWN_ENTRY: &str = "stood";
 
 const COURSE: &str = "course";
 const SUMMARY: &str = "summary";
+const WELCOME: &str = "welcome";
 pub(super) const PLAYGROUND: &str = "playground";
 pub(super) const PLAYGROUND_PARAMETER: &str = "&view=playground";
 pub(super) const WORKBENCH_PARAMETER: &str = "&view=workbench";
@@ -123,6 +125,11 @@ impl Link {
     /// Whether the page's URL names the course page or its summary, or has no fragment.
     pub(super) fn names_course() -> bool {
         !is_embedded() && matches!(Self::written().trim_start_matches('#'), "" | COURSE | SUMMARY)
+    }
+
+    /// Whether the page's URL names the first screen.
+    pub(super) fn names_welcome() -> bool {
+        !is_embedded() && Self::written().trim_start_matches('#') == WELCOME
     }
 
     /// Whether the page's URL names the summary page.

@@ -35,6 +35,7 @@ impl Root {
         match msg {
             Msg::Play => play.play(),
             Msg::Pause => play.pause(),
+            Msg::Toggle if play.welcome().is_some() => self.toggle_tour(),
             Msg::Toggle => play.toggle(),
             Msg::StepForward(size) => play.forward(size),
             Msg::StepBack(size) => play.back(size),
@@ -299,7 +300,7 @@ impl Root {
     }
 
     /// Resets the view state and opens a scenario at the given position.
-    fn open(&mut self, scenario: Scenario, at: Option<Start>) {
+    pub(super) fn open(&mut self, scenario: Scenario, at: Option<Start>) {
         self.request.forget();
         self.chunk.forget_waiting();
         self.close_step_view();

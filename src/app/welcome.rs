@@ -1,4 +1,4 @@
-//! The first visit: when the welcome scene is shown, and how it plays.
+//! The first screen: when it is shown, and how its scenes start.
 
 use super::link::Link;
 use super::Root;
@@ -7,55 +7,71 @@ use crate::platform::media::prefers_reduced_motion;
 use crate::platform::storage::{read, write};
 use crate::player::Player;
 use crate::state::lesson::progress::Progress;
-use crate::state::lesson::welcome::{is_welcome, start_ms, WELCOME_TEXT};
+use crate::state::lesson::scenes::SceneId;
+use crate::state::msg::Start;
 
-/// Storage key that is set once the user has gone on from the welcome scene.
+/// Storage key that is set once the user has gone on from the first screen.
 const WELCOMED: &str = "lockstep.welcomed";
 
 /// Whether the page was opened without a link, in a browser that has not used Lockstep before.
-/// An embedded player never shows the welcome scene.
+/// An embedded player never shows the first screen.
 pub(super) fn is_first_visit() -> bool {
     let is_bare = Link::of_page().is_some_and(|link| link.is_nothing());
     is_bare && !is_embedded() && read(WELCOMED).is_none() && Progress::load() == Progress::default()
 }
 
-/// Plays the welcome scene from its start. With reduced motion it waits for Play.
-pub(super) fn start_welcome(player: &mut Player) {
-    player.jump_to(start_ms(player.scenario()));
-    player.set_playing(!prefers_reduced_motion());
+/// Plays the scenes in turn, from the open one. With reduced motion, that shows its outcome and stays.
+pub(super) fn start_tour(player: &mut Player) {
+    if prefers_reduced_motion() {
+        player.skip_scene();
+    } else {
+        player.enter_scene();
+        player.start_tour();
+    }
 }
 
 impl Root {
-    /// Whether the welcome scene is shown as it was written.
     pub(super) fn is_welcoming(&self) -> bool {
-        is_welcome(self.play.scenario())
-            && self.play.edited().is_none()
-            && self.comparison.is_none()
+        self.play.welcome().is_some()
     }
 
-    /// Shows the welcome scene for an address without a link, if this visit began with it. Returns
-    /// whether it is shown.
+    /// Shows the first screen if the address names it, or has no link and this visit began with it.
+    /// Returns whether it is shown.
     pub(super) fn return_to_welcome(&mut self) -> bool {
-        let applies = self.began_with_welcome && Link::of_page().is_some_and(|l| l.is_nothing());
+        let is_bare = Link::of_page().is_some_and(|link| link.is_nothing());
+        let applies = Link::names_welcome() || self.is_first_visit && is_bare;
         let is_shown = self.is_welcoming() && !self.course.is_open;
-        if applies && !is_shown && self.run("", WELCOME_TEXT, None) {
+
+        if applies && !is_shown {
             self.close_playground();
             self.state.panel_open = false;
-            start_welcome(&mut self.play);
+            self.open(SceneId::default().scenario(), Some(Start::Instant(0)));
+            start_tour(&mut self.play);
         }
         applies
     }
 
-    /// Repeats the welcome scene when it has played to its end.
-    pub(super) fn repeat_welcome(&mut self) {
-        if self.is_welcoming() && self.play.now() >= self.play.until_ms() {
-            start_welcome(&mut self.play);
+    /// Opens a scene, and lets `start` begin it unless motion is reduced.
+    pub(super) fn show_scene(&mut self, scene: SceneId, start: fn(&mut Player)) {
+        self.close_card();
+        self.open(scene.scenario(), Some(Start::Instant(0)));
+        if prefers_reduced_motion() {
+            self.play.skip_scene();
+        } else {
+            start(&mut self.play);
         }
     }
 
-    /// Remembers that the user has left the welcome scene.
+    pub(super) fn toggle_tour(&mut self) {
+        if !prefers_reduced_motion() {
+            self.close_card();
+            self.play.toggle_tour();
+        }
+    }
+
+    /// Remembers that the user has left the first screen.
     pub(super) fn note_welcomed(&self) {
-        if self.frame.is_welcome() && !self.is_welcoming() {
+        if self.focus.shared.welcome.is_some() && !self.is_welcoming() {
             write(WELCOMED, "yes");
         }
     }

@@ -25,6 +25,8 @@ pub(crate) struct Changes {
     pub has_run_events: bool,
     /// Whether the diagram has to be rendered at once.
     pub has_new_picture: bool,
+    /// Whether the tour of the scenes has gone on, or has ended.
+    pub has_new_scene: bool,
 }
 
 /// The reason why no more events run in a frame.
@@ -42,6 +44,7 @@ enum Halt {
 impl Player {
     /// Plays one animation frame. No seek may be pending.
     pub(crate) fn frame(&mut self, real_ms: f64, viewer: Viewer) -> Changes {
+        let has_new_scene = self.advance_tour(real_ms);
         let before = self.passage_position();
         // Questions do not pause a comparison.
         let is_alone = self.second.is_none();
@@ -51,7 +54,7 @@ impl Player {
         if let Some(before) = before {
             self.pause_passage(&before, viewer.selection[0]);
         }
-        Changes { has_run_events, has_new_picture }
+        Changes { has_run_events, has_new_picture, has_new_scene }
     }
 
     /// Advances playback by one animation frame and returns whether any event ran. `asks` reports

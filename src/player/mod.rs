@@ -18,6 +18,7 @@ mod navigation;
 mod pacing;
 mod passage;
 mod questions;
+mod scenes;
 mod screen;
 mod seeking;
 #[cfg(test)]
@@ -83,6 +84,8 @@ pub struct Player {
     gap: live::Gap,
     passage: Option<passage::Playing>,
     pending: Option<PendingSeek>,
+    /// While the scenes play in turn, the real time for which the open one has rested.
+    tour_rest_ms: Option<f64>,
     real_time: RealTime,
 }
 
@@ -115,6 +118,7 @@ impl Player {
             gap: live::Gap::default(),
             passage: None,
             pending: None,
+            tour_rest_ms: None,
             real_time,
         };
         player.reset_pacing();
@@ -127,6 +131,7 @@ impl Player {
         self.second = None;
         self.written = None;
         self.pending = None;
+        self.tour_rest_ms = None;
         self.bookmarks.open(&scenario.id);
         self.clock.set_now(0.0);
 

@@ -5,7 +5,6 @@ use lockstep_sim::base::ids::Ms;
 
 use super::Player;
 use crate::state::guide::{reading_ms, GUIDED};
-use crate::state::lesson::welcome::is_welcome;
 use crate::state::storage::{self, Area};
 
 /// Session storage key of the user's choice between guided and fixed pacing.
@@ -125,8 +124,8 @@ impl Player {
         let is_new = std::mem::replace(&mut self.timing.read_beat, beat) != beat;
 
         self.timing.reading_ms = match beat {
-            // Whoever resumes has read the caption, and that of the welcome scene stays in view.
-            _ if !self.clock.playing() || is_welcome(&self.scenario) => 0.0,
+            // Whoever resumes has read the caption.
+            _ if !self.clock.playing() => 0.0,
             Some(beat) if is_new => reading_ms(self.scenario.program.beats[beat].text.get(lang)),
             _ => self.timing.reading_ms - passed_ms,
         };

@@ -5,13 +5,13 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::Ms;
 
 use super::live::Gap;
+use super::scenes::SCENE_MS;
 use super::Player;
 use crate::diagram::motion::interest;
 use crate::diagram::outline::Outline;
 use crate::diagram::scene::Cue;
 use crate::i18n::Locale;
 use crate::state::lesson::stops::{locate, stops, Stop};
-use crate::state::lesson::welcome::is_welcome;
 use crate::state::motion::{Lookahead, Motion, Passage, Playhead};
 use crate::state::msg::StopAt;
 use crate::state::slice::FIRST_SLICE_MS;
@@ -105,7 +105,7 @@ impl Player {
 
         // Built-in lessons are light, and have to play alike on every machine.
         let slice = self.slice(FIRST_SLICE_MS);
-        let is_built_in = self.scenario.lesson_id().is_some() || is_welcome(&self.scenario);
+        let is_built_in = self.scenario.lesson_id().is_some() || self.scenario.scene.is_some();
         let is_late = || !is_built_in && slice.is_over();
         let session = &self.core.read().session;
         let ahead = Lookahead::of(session, self.now(), to_ms, &is_late)?;
@@ -116,7 +116,12 @@ impl Player {
             cue.apply(&self.screen.opened);
             cue
         });
-        Some(Passage::plan(&ahead, from, to, &interest(cues.each_ref(), to, &outline)))
+
+        let mut passage = Passage::plan(&ahead, from, to, &interest(cues.each_ref(), to, &outline));
+        if self.scene().is_some() {
+            passage.shorten(SCENE_MS);
+        }
+        Some(passage)
     }
 
     /// Pauses at a part of the current passage, from 0 to 1.

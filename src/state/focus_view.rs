@@ -9,6 +9,7 @@ use lockstep_view::compare::Side;
 use yew::prelude::*;
 
 use super::lesson::action::Action;
+use super::lesson::scenes::{SceneId, Welcome};
 use super::lesson::stops::Stop;
 use super::opened::Opened;
 use crate::state::lesson::scenario::Scenario;
@@ -63,6 +64,12 @@ pub(crate) enum Request {
     Solve(bool),
     /// Runs the lesson with the edit of its exercise's `option` line with this index.
     TryOption(usize),
+    /// Opens a scene of the first screen, by its index.
+    ShowScene(usize),
+    /// Plays a scene, because its control was pressed.
+    PlayScene(SceneId),
+    /// Keeps the next scene from following.
+    EndTour,
     /// Opens the course page.
     Course,
     /// Opens the lesson that the course page suggests, where the learner stopped.
@@ -97,6 +104,8 @@ pub(crate) struct FocusView {
     pub is_workbench: bool,
     /// Whether it has the playground's controls.
     pub is_playground: bool,
+    /// Present on the first screen.
+    pub welcome: Option<Welcome>,
     pub stops: Rc<[(Stop, Ms)]>,
     /// The stop whose events are drawn.
     pub stop: Stop,

@@ -1,7 +1,6 @@
 //! The immutable snapshot that one render of the page reads. Frames are equal if their revisions
 //! are.
 
-use crate::state::lesson::welcome::is_welcome;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -132,12 +131,6 @@ impl PartialEq for Frame {
 const MARKED_MS: Ms = 3_000;
 
 impl Frame {
-    /// Whether the welcome scene is shown, unmodified and in the normal layout.
-    pub(crate) fn is_welcome(&self) -> bool {
-        let is_plain = self.written.is_none() && self.pair.is_none() && !self.presenting;
-        is_plain && is_welcome(&self.scenario)
-    }
-
     /// Whether no run was rewound between this frame and `later`. Only then may this frame stay on
     /// screen: components look up its ids in the live world, which lacks entities from its future.
     pub fn is_past_of(&self, later: &Self) -> bool {

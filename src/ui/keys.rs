@@ -14,6 +14,7 @@ use crate::i18n::keys::KeysText;
 use crate::i18n::presenter::PresenterText;
 use crate::state::focus_view::{use_focus_view, FocusView, Request};
 use crate::state::frame::Frame;
+use crate::state::lesson::scenes::{Welcome, SCENES};
 use crate::state::msg::{Msg, StepSize, Tab};
 use crate::state::setup::use_setup;
 use crate::state::teaching::context::use_teaching;
@@ -89,6 +90,18 @@ pub fn Keys(props: &Props) -> Html {
                 let asked = frame.asked.is_some() && !frame.help_open && plain;
                 if asked && !is_popover_open() && answer_by_key(&event.key()) {
                     return event.prevent_default();
+                }
+                if let Some(welcome) = view.welcome {
+                    if let Some(request) =
+                        scene_key(event, welcome).filter(|_| plain && !has_dialog(&frame))
+                    {
+                        event.prevent_default();
+                        return view.send.emit(request);
+                    }
+                    // The other shortcuts would leave a scene without its sentence.
+                    if !matches!(event.key().as_str(), " " | "/" | "?" | "Escape") {
+                        return;
+                    }
                 }
                 if let Some(target) = card_key(event, &frame).filter(|_| plain) {
                     event.prevent_default();
@@ -177,7 +190,17 @@ pub(crate) fn is_popover_open() -> bool {
 }
 
 fn has_steps(frame: &Frame) -> bool {
-    !frame.scenario.program.beats.is_empty() && !frame.is_welcome()
+    !frame.scenario.program.beats.is_empty()
+}
+
+/// Maps a key press to the scene before or after the open one.
+fn scene_key(event: &KeyboardEvent, welcome: Welcome) -> Option<Request> {
+    let steps = match event.key().as_str() {
+        "ArrowRight" | "PageDown" => 1,
+        "ArrowLeft" | "PageUp" => SCENES.len() - 1,
+        _ => return None,
+    };
+    Some(Request::ShowScene(welcome.scene.index + steps))
 }
 
 fn has_dialog(frame: &Frame) -> bool {

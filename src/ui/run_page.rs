@@ -1,5 +1,5 @@
-//! The page of a run: a header, the diagram, and a text with a play bar. A lesson or the playground
-//! supplies them, and the workbench adds a timeline and a panel.
+//! The page of a run: a header, the diagram, and a text with a play bar. A lesson, the playground
+//! or the first screen supplies them, and the workbench adds a timeline and a panel.
 
 use std::rc::Rc;
 
@@ -19,6 +19,7 @@ use crate::ui::lazy::{lazy, playground_parts, Part};
 use crate::ui::lesson;
 use crate::ui::notice::notice;
 use crate::ui::page_header::title;
+use crate::ui::welcome;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {
@@ -30,7 +31,7 @@ pub(crate) struct Props {
     pub on_second: Callback<Msg>,
 }
 
-/// The parts in which a lesson and the playground differ.
+/// The parts in which a lesson, the playground and the first screen differ.
 pub(crate) struct Parts {
     pub class: Classes,
     /// The header, and any bar below it.
@@ -52,7 +53,11 @@ pub(crate) fn RunPage(props: &Props) -> Html {
     let of_playground = use_playground().and_then(|playground| playground_parts(props, playground));
     let key = if of_playground.is_some() { "playground" } else { "lesson" };
     let Parts { mut class, top, stop, heading, playground, overlay, footer } =
-        of_playground.unwrap_or_else(|| lesson::parts(props, &view));
+        match (of_playground, view.welcome) {
+            (Some(parts), _) => parts,
+            (None, Some(state)) => welcome::parts(props, state),
+            (None, None) => lesson::parts(props, &view),
+        };
 
     let shows_code = use_has_code(throttled) && view.shows_code;
     class.push(classes!(
@@ -74,7 +79,7 @@ pub(crate) fn RunPage(props: &Props) -> Html {
                     if throttled.pair.is_some() {
                         { lazy(Part::Comparison { throttled: throttled.clone(), on_second: on_second.clone() }, frame, on) }
                     } else {
-                        <h1 key="title" class="visually-hidden" hidden={throttled.is_welcome()}>{ title(throttled) }</h1>
+                        <h1 key="title" class="visually-hidden" hidden={view.welcome.is_some()}>{ title(throttled) }</h1>
                         <Diagram {key} frame={frame.clone()} throttled={throttled.clone()} {stop} {heading} {playground} on={on.clone()} />
                     }
                 </div>

@@ -58,8 +58,7 @@ pub(crate) fn RunEnd(props: &Props) -> Html {
     let Props { frame, on } = props;
     let (text, send) = (SetupText(frame.locale), use_setup().send);
     use_redo_key(&send);
-    let is_plain =
-        !frame.presenting && !frame.is_welcome() && frame.notice.is_none() && frame.pair.is_none();
+    let is_plain = !frame.presenting && frame.notice.is_none() && frame.pair.is_none();
     let view = use_focus_view();
     let can_continue = view.is_playground || view.is_workbench && !view.stop.is_closing();
     let has_ended = is_plain && can_continue && !frame.playing && frame.now_ms >= frame.until_ms;

@@ -1,31 +1,24 @@
-// Records the README's animation, docs/pictures/playing.gif, in the playground. The
+// Records the README's animation, docs/pictures/playing.gif, on the first screen. The
 // browser's frames are thinned to a steady rate, and each is stored as its difference from the last.
 import { writeFileSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import gifenc from 'gifenc';
 import { PNG } from 'pngjs';
 import { baseURL, launchOptions } from './browser.mjs';
+import { outcome, SCENES } from './scenes.mjs';
 
 const { GIFEncoder, quantize, applyPalette } = gifenc;
 
 /** Frames a second, and the size in CSS pixels. */
-const rate = 20;
-const size = { width: 1280, height: 720 };
+const rate = 12.5;
+const size = { width: 1280, height: 640 };
 const file = new URL('../../docs/pictures/playing.gif', import.meta.url);
-
-/** Draws the pointer, which a screencast leaves out. Runs in the page. */
-function showPointer() {
-  const dot = document.body.appendChild(document.createElement('div'));
-  dot.style.cssText = 'position: fixed; z-index: 99; left: 160px; top: 300px; width: 22px; height: 22px; margin: -11px; border: 2px solid #fff; border-radius: 50%; background: #0008; pointer-events: none; transition: left 0.3s, top 0.3s';
-  document.addEventListener('mousemove', ({ x, y }) => Object.assign(dot.style, { left: `${x}px`, top: `${y}px` }));
-}
 
 async function record() {
   const browser = await chromium.launch(launchOptions);
   const page = await browser.newPage({ viewport: size, locale: 'en-US', colorScheme: 'light' });
-  await page.goto(`${baseURL}#playground`);
-  await page.locator('.playground-send').first().waitFor();
-  await page.evaluate(showPointer);
+  await page.goto(`${baseURL}#welcome`);
+  await outcome(page, SCENES[0].outcome).waitFor();
   // The first picture is the one that stands in a README before it plays: it has to be on the screen.
   await page.screenshot();
   const devtools = await page.context().newCDPSession(page);
@@ -35,16 +28,8 @@ async function record() {
     devtools.send('Page.screencastFrameAck', { sessionId });
   });
   await devtools.send('Page.startScreencast', { format: 'png', everyNthFrame: 1 });
-  // A consumer crashes, its queue waits for the lock, and the other consumer takes over.
-  const steps = [[400, /^Send A1/], [100, /^Send B1/], [100, /^Send A2/], [0, 'Crash c1'], [3000, 'Skip the wait']];
-  for (const [pause, name] of steps) {
-    await page.waitForTimeout(pause);
-    const button = page.getByRole('button', { name });
-    await button.hover();
-    await page.waitForTimeout(350);
-    await button.click();
-  }
-  await page.waitForTimeout(13_500);
+  await outcome(page, SCENES.at(-1).outcome).waitFor({ timeout: 60_000 });
+  await page.waitForTimeout(500);
   await devtools.send('Page.stopScreencast');
   await browser.close();
   return frames;

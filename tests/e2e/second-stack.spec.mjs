@@ -61,7 +61,7 @@ test('the other group is there, and a choice colours the lanes by it', async ({ 
 
 test('a SimpleConsumer holds what it has not acknowledged; what a crashed one had is invisible in its slot', async ({ page }) => {
   await openAt(page, SIMPLE, 8_000);
-  await expect(textsOf(page, C1)).toContainText(['c1', '4 messages', 'expires in 14 s']);
+  await expect(textsOf(page, C1)).toContainText(['c1', '4 messages', '14 s left']);
   await expect(textsOf(page, C2)).toHaveText(['c2', 'crashed']);
   await expect(scene(page).locator('.tok[data-of^=c]')).toHaveAttribute('data-of', C1);
   const hidden = page.locator('.tok .is-invisible');

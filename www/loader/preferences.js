@@ -18,8 +18,8 @@
   root.lang = /^zh/i.test(language) ? 'zh-CN' : 'en';
   const theme = isEmbedded ? query.get('theme') : stored('theme');
   if (theme === 'light' || theme === 'dark') root.dataset.theme = theme;
-  // An embedded player, a link or a later visit opens something other than the welcome scene.
-  const isFirstVisit = !isEmbedded && !location.hash && stored('welcomed') === null && !stored('progress');
-  root.toggleAttribute('data-plain-loading', !isFirstVisit);
+  // An embedded player, a link or a later visit opens something other than the first screen.
+  const isFirstVisit = !location.hash && stored('welcomed') === null && !stored('progress');
+  root.toggleAttribute('data-plain-loading', isEmbedded || !(isFirstVisit || location.hash === '#welcome'));
   root.toggleAttribute('data-embedded', isEmbedded);
 }

@@ -16,9 +16,10 @@ pub fn record_api() -> Result {
     cargo_with("LOCKSTEP_BLESS", &API_TEST)
 }
 
-/// Rewrites the lesson catalogue.
+/// Rewrites the lesson catalogue, and the results on the course page's cards.
 pub fn record_lessons() -> Result {
-    cargo_with("LOCKSTEP_BLESS", &["test", "--package", "lockstep-tests", "lessons::catalogue::"])
+    cargo_with("LOCKSTEP_BLESS", &["test", "--package", "lockstep-tests", "lessons::catalogue::"])?;
+    cargo_with("LOCKSTEP_BLESS", &["test", "--package", "lockstep", "--lib", "::course_results::"])
 }
 
 /// Records the current public API, lessons and version as released.

@@ -133,8 +133,8 @@ const LESSONS: &str = "\
 Usage: cargo xtask lessons
 
 Rewrites the catalogue in src/state/lesson/generated, from which the page lists and
-searches the lessons. Run it after adding or editing a file in www/lessons; a test
-fails while the catalogue is out of date.";
+searches the lessons, and draws the results on their cards. Run it after adding or
+editing a file in www/lessons; a test fails while the catalogue is out of date.";
 
 const LINT_JS: &str = "\
 Usage: cargo xtask lint-js
@@ -175,8 +175,8 @@ Saves evenly spaced frames of a passage from the existing dist/ as one PNG: the 
 step, as in `core-07-consumer-crash 4`, or a period of a scenario without steps, as in
 `crash.scn 20s..90s`.
 
---tour clicks through the welcome scene, lesson 1 and the playground as a new user. It
-saves the whole window, in one PNG for each step, such as target/filmstrip-01-welcome.png.
+--tour clicks through the five scenes, lesson 1 and the playground as a new user. It
+saves the whole window, in one PNG for each step, such as target/filmstrip-03-lesson-1.png.
 It does not take --inside or --bare.
 
   --out FILE     default: target/filmstrip.png
@@ -190,7 +190,7 @@ It does not take --inside or --bare.
 const ANIMATION: &str = "\
 Usage: cargo xtask animation
 
-Uses the playground of the existing dist/ in Chromium and records it to
+Plays the five scenes of the existing dist/ in Chromium and records them to
 docs/pictures/playing.gif. A busy machine drops frames, so check the file before
 committing it.";
 

@@ -11,10 +11,12 @@ use super::component::RootMsg;
 use super::Root;
 use crate::i18n::Locale;
 use crate::platform::paint::Painter;
+use crate::player::Player;
 use crate::state::focus_view::{Card, FocusView, Request, Screen, TIMELINE_STEPS};
 use crate::state::frame::Frame;
 use crate::state::lesson::action::Action;
 use crate::state::lesson::catalogue::next_of;
+use crate::state::lesson::scenes::SceneId;
 use crate::state::lesson::stops::Stop;
 use crate::state::opened::Opened;
 use crate::state::playground::context::{self as playground, Playground};
@@ -78,6 +80,9 @@ impl Root {
         let is_presenting = self.state.presenting;
         match request {
             Request::Show(screen) => self.choose_screen(screen),
+            Request::ShowScene(index) => self.show_scene(SceneId::new(index), Player::enter_scene),
+            Request::PlayScene(scene) => self.show_scene(scene, Player::play_scene),
+            Request::EndTour => self.play.end_tour(),
             Request::Next if is_presenting => {
                 self.send_to_chunk(RootMsg::Teaching(teaching::Request::Next));
             }
@@ -177,6 +182,7 @@ impl Root {
         let shared = FocusView {
             is_workbench: self.shows_workbench(),
             is_playground: self.shows_playground(),
+            welcome: self.play.welcome(),
             stops: self.stops().into(),
             stop,
             destination,

@@ -2,6 +2,7 @@
 
 use lockstep_scenario::PlaygroundControl;
 use lockstep_sim::base::ids::{ClientId, ProducerId};
+use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 
 use super::boxes::Area as _;
@@ -17,6 +18,9 @@ const QUEUE_STEPPER_FRACTION: f64 = 0.47;
 const CONTROL_GAP: f64 = 8.0;
 const POINTER_TARGET: f64 = 24.0;
 const PHONE_SWITCH_EM: f64 = 12.5;
+/// The width that a scene's control needs beside each of its labels.
+const BUTTON_EXTRA_EM: f64 = 2.8;
+const SWITCH_EXTRA_EM: f64 = 1.8;
 
 /// The place of a control.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,6 +44,8 @@ pub(crate) enum Slot {
     Open(ActionTarget, String),
     /// The button of a lesson's next action.
     Action,
+    /// The control of a scene on the first screen.
+    Scene,
     /// An entity that answers a question, and its label, by the index of the choice.
     Candidate(usize),
     Pick(usize),
@@ -86,6 +92,31 @@ impl Context<'_> {
     /// Whether this is the playground, and it offers a control.
     pub(super) fn allows(&self, control: PlaygroundControl) -> bool {
         self.cue.playground.as_ref().is_some_and(|playground| playground.allowed.has(control))
+    }
+
+    /// Returns the width of a scene's control, if it stands on a node that `is_it` accepts.
+    pub(super) fn scene_control_width(
+        &self,
+        metrics: Metrics,
+        is_it: impl Fn(Subject) -> bool,
+    ) -> Option<f64> {
+        let control = self.cue.control.as_ref().filter(|control| is_it(control.node))?;
+        let [first, second] =
+            control.labels.each_ref().map(|label| metrics.measure(Style::Strong, label));
+
+        Some(if control.is_button {
+            first.max(second) + BUTTON_EXTRA_EM * metrics.px
+        } else {
+            first + second + 2.0 * SWITCH_EXTRA_EM * metrics.px
+        })
+    }
+
+    pub(super) fn consumer_control_width(&self, metrics: Metrics) -> Option<f64> {
+        self.scene_control_width(metrics, |node| matches!(node, Subject::Client(_)))
+    }
+
+    pub(super) fn producer_control_width(&self, metrics: Metrics) -> Option<f64> {
+        self.scene_control_width(metrics, |node| matches!(node, Subject::Producer(_)))
     }
 
     /// Draws the heading of the queues or the consumers with its stepper, and returns the rest of

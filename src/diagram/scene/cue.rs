@@ -7,7 +7,7 @@ use lockstep_sim::base::ids::{BrokerId, MessageQueue, Ms, MsgId, Party, Producer
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 
-use super::Invitation;
+use super::{Invitation, SceneControl};
 use crate::diagram::outline::Outline;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::Locale;
@@ -190,6 +190,7 @@ pub(crate) struct Cue {
     pub open: Option<Rc<str>>,
     pub chart: Option<ChartCue>,
     pub invitation: Invitation,
+    pub control: Option<SceneControl>,
     /// `None` outside the playground.
     pub playground: Option<PlaygroundCue>,
 }
@@ -413,6 +414,7 @@ impl Cue {
             reserved,
             is_lesson,
             open,
+            control: SceneControl::of(scenario, world, locale),
             ..Self::default()
         }
     }

@@ -7,7 +7,9 @@ use lockstep_sim::world::World;
 use lockstep_view::actions::ActionTarget;
 
 use super::cue::{entity, words};
+use crate::i18n::Locale;
 use crate::state::lesson::action::Node;
+use crate::state::lesson::scenario::{lang, Scenario};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) enum Invitation {
@@ -17,6 +19,24 @@ pub(crate) enum Invitation {
     Action(ActionTarget, String),
     /// The entities that answer a question, each with the index of its choice.
     Answers(Vec<(usize, Subject)>),
+}
+
+/// The control of a scene on the first screen. Unlike an invitation, it has room of its own.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct SceneControl {
+    pub node: Subject,
+    pub labels: [String; 2],
+    /// Whether it shows one label at a time.
+    pub is_button: bool,
+}
+
+impl SceneControl {
+    pub(super) fn of(scenario: &Scenario, world: &World, locale: Locale) -> Option<Self> {
+        let file = scenario.scene?.file();
+        let control = scenario.presentation().control()?;
+        let labels = [&control.before, &control.after].map(|text| text.get(lang(locale)).into());
+        Some(Self { node: entity(file.node, world, None)?, labels, is_button: file.has_button })
+    }
 }
 
 impl Invitation {

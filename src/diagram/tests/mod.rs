@@ -8,6 +8,8 @@ mod causes;
 mod clearance;
 mod contrast;
 #[cfg(not(target_arch = "wasm32"))]
+mod course_results;
+#[cfg(not(target_arch = "wasm32"))]
 mod dump;
 mod facts;
 #[cfg(not(target_arch = "wasm32"))]
@@ -104,8 +106,12 @@ impl Fixture {
     }
 
     pub(crate) fn with_id(id: &str, text: &str) -> Self {
+        Self::of(Scenario::read(id, text).unwrap())
+    }
+
+    pub(crate) fn of(scenario: Scenario) -> Self {
         install_rows();
-        let scenario = Rc::new(Scenario::read(id, text).unwrap());
+        let scenario = Rc::new(scenario);
         let program = &scenario.program;
         let session = Session::new(program.seed, program.model.clone(), program.journal());
         Self { outline: Outline::of(&session, program.until_ms), scenario, session }
@@ -197,6 +203,7 @@ impl Fixture {
             group,
             topic,
             legs,
+            decisions: &[],
             nodes: &[],
             locale,
         };

@@ -51,6 +51,7 @@ pub(super) fn pictures(player: &mut Player) -> [Picture; 4] {
         group: 0,
         topic,
         legs: &[],
+        decisions: &[],
         nodes: &[],
         locale,
     });

@@ -10,6 +10,7 @@ mod invariants;
 mod live;
 mod narration;
 mod pacing;
+mod scenes;
 mod slow_machine;
 mod storyboards;
 mod trail;

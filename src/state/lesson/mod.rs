@@ -18,10 +18,15 @@ pub mod question;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod recorded;
 mod released;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod results;
 #[cfg(any(target_arch = "wasm32", test))]
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
 pub(crate) mod resume;
 pub mod scenario;
+#[cfg(any(target_arch = "wasm32", test))]
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
+pub(crate) mod scenes;
 pub(crate) mod search;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod solved;

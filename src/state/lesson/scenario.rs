@@ -40,6 +40,9 @@ pub struct Scenario {
     presentation: Presentation,
     /// The result of a divergence search that ran after parsing; overrides [`Changed::parts_ms`].
     found_divergence_ms: OnceLock<Option<Ms>>,
+    /// The scene of the first screen that this is.
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub(crate) scene: Option<super::scenes::SceneId>,
 }
 
 /// The original of an edited lesson.
@@ -86,6 +89,8 @@ impl Scenario {
             annotations: lockstep_scenario::annotations(&tree),
             presentation: lockstep_scenario::presentation(&tree),
             found_divergence_ms: OnceLock::new(),
+            #[cfg(any(target_arch = "wasm32", test))]
+            scene: None,
         })
     }
 

@@ -201,6 +201,23 @@ impl Passage {
         }
     }
 
+    /// Lets the first token set out at once, and the whole passage take at most `real_ms`.
+    pub(crate) fn shorten(&mut self, real_ms: f64) {
+        const DEPARTURE_MS: f64 = 1.0;
+
+        let Some(departure_ms) = self.motions.first().map(Motion::end_ms) else { return };
+        let scale = ((real_ms - DEPARTURE_MS) / (self.duration_ms() - departure_ms)).min(1.0);
+
+        let mut start_ms = 0.0;
+        for motion in &mut self.motions {
+            let is_departure = matches!(motion.action, Action::Depart(_));
+            motion.start_ms = start_ms;
+            motion.duration_ms =
+                if is_departure { DEPARTURE_MS } else { motion.duration_ms * scale };
+            start_ms = motion.end_ms();
+        }
+    }
+
     pub(crate) fn duration_ms(&self) -> f64 {
         match self.motions.last() {
             Some(last) => last.end_ms(),

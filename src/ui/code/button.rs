@@ -15,7 +15,8 @@ use crate::ui::icon::code_icon;
 pub(crate) fn use_has_code(frame: &Frame) -> bool {
     let is_interlude =
         use_teaching().position.is_some_and(|at| frame.presenting && at.interlude().is_some());
-    frame.event > 0 && !is_interlude && frame.pair.is_none() && !frame.is_welcome()
+    let is_welcome = use_focus_view().welcome.is_some();
+    frame.event > 0 && !is_interlude && frame.pair.is_none() && !is_welcome
 }
 
 #[derive(PartialEq, Properties)]

@@ -33,7 +33,7 @@ use crate::state::teaching::context::{use_teaching, Dialog};
 use crate::ui::keys::on_escape;
 use crate::ui::lazy::{lazy, Part};
 use crate::ui::playground::ControlsProps;
-use crate::ui::{actions, focus};
+use crate::ui::{actions, focus, welcome};
 
 /// A taller picture is drawn only where it is in view, with a margin that scrolling reaches first.
 const MAX_WHOLE_SCREENS: f64 = 2.0;
@@ -250,8 +250,13 @@ pub(crate) fn Diagram(props: &Props) -> Html {
     // Without controls, a render of the text leaves the picture alone.
     let inputs =
         (!shown.slots().is_empty()).then(|| (throttled.clone(), metrics, expand, on.clone()));
-    let controls = use_callback(inputs, |slots, inputs| {
+    let controls = use_callback((inputs, view.welcome), |slots: Vec<_>, (inputs, welcome)| {
         let Some((frame, metrics, expand, on)) = inputs else { return Html::default() };
+        // The control of the first screen must not wait for a chunk.
+        if let Some(welcome) = welcome {
+            return welcome::control(frame, *welcome, *metrics, &slots);
+        }
+
         let props = ControlsProps {
             frame: frame.clone(),
             slots,

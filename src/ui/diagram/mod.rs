@@ -3,6 +3,7 @@
 mod accessible_list;
 mod clicks;
 mod component;
+mod control_layer;
 mod details;
 mod drawing;
 mod lifecycle;
@@ -22,6 +23,7 @@ mod tokens;
 pub(crate) use accessible_list::AccessibleList;
 pub(crate) use clicks::{select, subject_at};
 pub(crate) use component::Diagram;
+pub(crate) use control_layer::control_layer;
 pub(crate) use details::CARD_BUTTON;
 pub(crate) use drawing::topic;
 pub(crate) use lifecycle::LifecycleStrip;

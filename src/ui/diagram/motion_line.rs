@@ -17,9 +17,9 @@ pub(crate) fn motion_text(frame: &Frame) -> Option<String> {
     let run = frame.core.read();
     let playhead = run.playhead()?;
 
-    // The controls of an exercise stay in reach, and the welcome scene has its own words for the motion.
+    // The controls of an exercise stay in reach.
     let (destination, _) = playhead.passage.to;
-    if destination.is_closing() || frame.is_welcome() {
+    if destination.is_closing() {
         return None;
     }
 

@@ -73,8 +73,7 @@ pub(crate) fn Caption(Props { frame, line, on }: &Props) -> Html {
             ("intro", say(heading(question), Html::default(), ""))
         }
         _ => {
-            let sentence =
-                drawn_sentence(frame).filter(|_| frame.now_ms > 0 && !frame.is_welcome());
+            let sentence = drawn_sentence(frame).filter(|_| frame.now_ms > 0);
             let body = sentence.as_deref().unwrap_or(program.about.get(language));
             let title = frame.scenario.title(frame.locale);
             ("outcome", say(title.into(), Html::default(), body))
@@ -82,7 +81,7 @@ pub(crate) fn Caption(Props { frame, line, on }: &Props) -> Html {
     };
     let is_long =
         matches!(view.stop, Stop::Question(index) if program.asks.get(index).is_some_and(is_long));
-    let is_fitted = !view.is_workbench && !frame.presenting && !frame.is_welcome();
+    let is_fitted = !view.is_workbench && !frame.presenting;
     let has_short_timeline = is_fitted && SHORT_TIMELINE_MARKS.contains(&view.stops.len());
     let class = classes!(
         "caption",
@@ -157,11 +156,11 @@ fn feedback(frame: &Frame, step: usize) -> Html {
     html! { <p class="caption-feedback" data-testid="feedback">{ sized(sign, 16) }{ words }</p> }
 }
 
-/// Renders a question with its options. A learner sees the result before the right one is marked.
+/// Renders a question with its options. The run shows the result before the right one is marked.
 pub(crate) fn ask(frame: &Frame, view: &FocusView, index: usize, ask: &Ask) -> Html {
     let language = lang(frame.locale);
     let chosen = frame.given.answer(index);
-    let is_revealed = chosen.is_some() && (frame.presenting || !view.is_moving);
+    let is_revealed = chosen.is_some() && !view.is_moving;
     let shown = shown_choices(&frame.scenario, index);
     let options = shown.iter().copied().zip(marks(&shown)).map(|((option, choice), (mark, keys))| {
         let is_chosen = chosen == Some(option);

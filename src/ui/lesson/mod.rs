@@ -23,33 +23,39 @@ pub(crate) use timeline::Timeline;
 use yew::prelude::*;
 
 use crate::state::focus_view::FocusView;
+use crate::state::frame::Frame;
+use crate::state::lesson::question::told_by;
+use crate::state::lesson::stops::Stop;
 use crate::ui::lazy::{lazy, Part};
 use crate::ui::run_page::{Parts, Props};
-use crate::ui::welcome::welcome;
 
 pub(crate) fn parts(Props { frame, throttled, on, on_second }: &Props, view: &FocusView) -> Parts {
     let is_alone = throttled.pair.is_none();
     let has_chart = is_alone && view.is_chart_open(&throttled.scenario) == Some(true);
 
-    let top = html! {<>
-        <Header key="header" frame={throttled.clone()} on={on.clone()} />
-        { welcome(throttled, on) }
-    </>};
+    let top = html! { <Header frame={throttled.clone()} on={on.clone()} /> };
     let overlay = html! {<>
         <key="done">{ lazy(Part::LastAction(on_second), throttled, on) }</>
         <key="presenter">if throttled.presenting { { lazy(Part::Presenter, frame, on) } }</>
     </>};
 
     Parts {
-        class: classes!(
-            has_chart.then_some("with-chart"),
-            throttled.is_welcome().then_some("with-welcome")
-        ),
+        class: classes!(has_chart.then_some("with-chart")),
         top,
-        stop: view.stop,
+        stop: drawn_stop(throttled, view.stop),
         heading: view.heading(),
         playground: None,
         overlay,
         footer: html! { <Caption frame={throttled.clone()} line={lazy(Part::MotionLine, frame, on)} on={on.clone()} /> },
     }
+}
+
+/// An answer slide keeps its question, below the picture of the step that answers it.
+fn drawn_stop(frame: &Frame, stop: Stop) -> Stop {
+    let program = &frame.scenario.program;
+    let Stop::Question(ask) = stop else { return stop };
+    let is_answered = frame.presenting && frame.given.answer(ask).is_some();
+
+    let step = told_by(program, ask).map(Stop::Step);
+    step.filter(|step| is_answered && step.describes(program, frame.now_ms)).unwrap_or(stop)
 }

@@ -39,7 +39,7 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
         (FocusText(frame.locale), Shell(frame.locale), TransportText(frame.locale));
     let emit = |msg: Msg| on.reform(move |_: MouseEvent| msg.clone());
     let is_lesson = view.stops.iter().any(|(stop, _)| !matches!(stop, Stop::Intro | Stop::Outcome));
-    let has_steps = is_lesson && !frame.is_welcome() || frame.presenting;
+    let has_steps = is_lesson || frame.presenting;
     let (play_icon, play) = if frame.playing {
         (Icon::Pause, transport.pause())
     } else {

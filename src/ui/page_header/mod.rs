@@ -30,7 +30,7 @@ pub(crate) struct Props {
     pub class: &'static str,
     pub frame: Rc<Frame>,
     pub on: Callback<Msg>,
-    /// The course page has no run, and no back button.
+    /// The course page and the first screen have no tools for a run, and no back button.
     #[prop_or(true)]
     pub has_run: bool,
     /// A slide's heading, in place of the scenario's title.
@@ -54,7 +54,7 @@ pub(crate) fn PageHeader(props: &Props) -> Html {
     let teaching = use_teaching();
 
     let is_slide = frame.presenting && setup.place.is_none();
-    let has_views = *has_run && !frame.presenting && !frame.is_welcome();
+    let has_views = *has_run && !frame.presenting;
     let content = if setup.shows_results { "#results" } else { "#stage" };
     let title =
         has_run.then(|| title::heading(frame, setup.place.as_ref(), props.heading.as_deref()));
@@ -68,7 +68,7 @@ pub(crate) fn PageHeader(props: &Props) -> Html {
                 if *has_run && (is_slide || view.is_workbench) {
                     <button class="scenario-button" onclick={on.reform(|_| Msg::TogglePicker)} aria-expanded={frame.picker_open.to_string()} aria-haspopup="dialog">{ title }if is_slide { { icon(Icon::Chevron) } }</button>
                 } else {
-                    <span class="header-title" hidden={!has_run || frame.is_welcome()}>{ title }</span>
+                    <span class="header-title" hidden={!has_run}>{ title }</span>
                 }
                 <>{ lazy(Part::Picker, frame, on) }</>
             </div>

@@ -12,7 +12,6 @@ use yew::prelude::*;
 use super::sending::{order_button, Sending};
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{Metrics, Slot};
-use crate::diagram::svg::num;
 use crate::diagram::text::DiagramText;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::live::LiveText;
@@ -23,7 +22,7 @@ use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::playground::context::{use_playground, Playground, Request};
 use crate::state::playground::{Control, ControlText, MAX_CONSUMERS, MAX_QUEUES};
-use crate::ui::diagram::{tabs, OpenButton};
+use crate::ui::diagram::{control_layer, tabs, OpenButton};
 use crate::ui::icon::{icon, Icon};
 use crate::ui::lesson::{action_button, candidate};
 
@@ -42,25 +41,12 @@ pub(crate) fn Controls(props: &Props) -> Html {
     let Props { frame, slots, metrics, .. } = props;
     let playground = use_playground().unwrap_or_default();
     let view = use_focus_view();
-    let scale = f64::from(frame.size.0) / metrics.width;
-    let style = format!(
-        "font-size:{}px;--control:{}px;scale:{scale}",
-        num(metrics.px),
-        num(metrics.control())
-    );
-    let placed = |(index, (slot, rect)): (usize, &(Slot, Rect))| {
-        let [x, y, w, h] = [rect.x, rect.y, rect.w, rect.h].map(num);
+
+    let controls = slots.iter().enumerate().map(|(index, (slot, rect))| {
         let (key, control) = control(props, &playground, &view, slot, index);
-        let class = (rect.w <= metrics.control()).then_some("is-icon");
-        html! { <div {key} {class} style={format!("left:{x}px;top:{y}px;width:{w}px;height:{h}px")}>{ control }</div> }
-    };
-    // The diagram would move its selection with the arrow keys.
-    let onkeydown = |event: KeyboardEvent| {
-        if event.key().starts_with("Arrow") {
-            event.stop_propagation();
-        }
-    };
-    html! { <div class="playground-controls" {style} {onkeydown}>{ for slots.iter().enumerate().map(placed) }</div> }
+        (key, *rect, control)
+    });
+    control_layer(frame, *metrics, controls)
 }
 
 /// Returns a control and its key, which keeps the focus on it when its function changes.
@@ -116,6 +102,8 @@ fn control(
         }
         Slot::Listener => ("listener".into(), listener_switch(frame, playground)),
         Slot::Action => ("action".into(), action_button(frame, view)),
+        // A scene that has left the first screen keeps only the room.
+        Slot::Scene => ("scene".into(), Html::default()),
         Slot::Candidate(choice) => (format!("candidate {choice}"), candidate(view, *choice, None)),
         Slot::Pick(choice) => {
             (format!("pick {choice}"), candidate(view, *choice, Some(frame.locale)))

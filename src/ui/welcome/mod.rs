@@ -1,38 +1,114 @@
-//! The welcome banner: what Lockstep is, and three ways to go on.
+//! The first screen's parts of the page: five scenes, each with a question, a control and a sentence.
 
+mod control;
+mod tabs;
+
+pub(crate) use control::control;
+use tabs::Tabs;
 use yew::prelude::*;
 
 use crate::i18n::welcome::WelcomeText;
+use crate::i18n::{catalogue, Locale};
 use crate::state::focus_view::{use_focus_view, Request};
 use crate::state::frame::Frame;
-use crate::state::lesson::catalogue::FIRST_CORE_LESSON;
+use crate::state::lesson::catalogue::{LessonPosition, FIRST_CORE_LESSON};
+use crate::state::lesson::progress::Progress;
+use crate::state::lesson::scenario::lang;
+use crate::state::lesson::scenes::Welcome;
+use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
-use crate::ui::course::TeachButton;
+use crate::ui::course::{follow, CourseLink, TeachButton};
+use crate::ui::icon::{icon, Icon};
+use crate::ui::page_header::PageHeader;
+use crate::ui::prose::with_code;
+use crate::ui::run_page::{Parts, Props};
 
-/// Renders the banner, or an empty placeholder outside the welcome scene.
-pub fn welcome(frame: &Frame, on: &Callback<Msg>) -> Html {
-    if !frame.is_welcome() {
-        return html! { <section key="welcome" hidden=true></section> };
+catalogue! {
+    ScenesText;
+    plain {
+        about = "Apache RocketMQ's ordered messages, simulated in your browser", "在浏览器中模拟 Apache RocketMQ 顺序消息";
+        scenes = "Scenes", "场景";
+        tour = "One-minute tour", "一分钟导览";
     }
-    let text = WelcomeText(frame.locale);
-    let learn = on.reform(|_: MouseEvent| Msg::OpenScenario(FIRST_CORE_LESSON.into()));
-    let label = |name: &'static str, note: &'static str| {
-        html! { <><b>{ name }</b>{ " " }<span>{ note }</span></> }
-    };
-    html! {
-        <section key="welcome" class="welcome" aria-label={text.label()}>
-            <h1>{ text.what() }</h1>
-            <div class="welcome-ways">
-                <button class="button welcome-way primary" onclick={learn}>{ label(text.learn(), text.learn_note()) }</button>
-                <PlaygroundButton>{ label(text.playground(), text.playground_note()) }</PlaygroundButton>
-                <TeachButton class="button welcome-way">{ label(text.teach(), text.teach_note()) }</TeachButton>
-            </div>
-        </section>
+    with {
+        lesson(number: usize, title: &str) = "Lesson {number}: {title}", "第 {number} 课：{title}";
     }
 }
 
+pub(crate) fn parts(Props { throttled: frame, on, .. }: &Props, welcome: Welcome) -> Parts {
+    let locale = frame.locale;
+    let about = html! { <p class="welcome-about">{ ScenesText(locale).about() }</p> };
+    let question = frame.scenario.program.framing.question.get(lang(locale));
+
+    let top = html! {<>
+        <PageHeader class="welcome-header" frame={frame.clone()} on={on.clone()} has_run=false beside_title={about.clone()}>
+            <Ways {locale} on={on.clone()} />
+        </PageHeader>
+        <section class="welcome" aria-label={WelcomeText(locale).label()}>
+            { about }
+            <Tabs {welcome} {locale} is_playing={frame.playing} on={on.clone()} />
+            <h1>{ question }</h1>
+        </section>
+    </>};
+
+    Parts {
+        class: classes!("with-welcome"),
+        top,
+        stop: welcome.stop(),
+        heading: None,
+        playground: None,
+        overlay: Html::default(),
+        footer: outcome(frame, welcome, on),
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct WaysProps {
+    locale: Locale,
+    on: Callback<Msg>,
+}
+
+/// The three ways to go on. Whoever has begun the course returns to its page.
 #[component]
-fn PlaygroundButton(props: &html::ChildrenProps) -> Html {
-    let onclick = use_focus_view().on(Request::OpenPlayground);
-    html! { <button class="button welcome-way" {onclick}>{ props.children.clone() }</button> }
+fn Ways(WaysProps { locale, on }: &WaysProps) -> Html {
+    let text = WelcomeText(*locale);
+    let is_new = *use_memo((), |()| Progress::load() == Progress::default());
+    let learn = on.reform(|_: MouseEvent| Msg::OpenScenario(FIRST_CORE_LESSON.into()));
+    let playground = use_focus_view().on::<MouseEvent>(Request::OpenPlayground);
+
+    html! {<>
+        if is_new {
+            <button class="button primary" title={text.learn_note()} onclick={learn}>{ text.learn() }</button>
+        } else {
+            <CourseLink class="button primary">{ text.learn() }</CourseLink>
+        }
+        <button class="button" title={text.playground_note()} onclick={playground}>{ text.playground() }</button>
+        <TeachButton class="button">{ text.teach() }</TeachButton>
+    </>}
+}
+
+/// Renders the sentence, and the link to the scene's lesson.
+fn outcome(frame: &Frame, welcome: Welcome, on: &Callback<Msg>) -> Html {
+    let sentence = match welcome.stop() {
+        Stop::Step(index) => frame.scenario.program.beats.get(index).map(|step| &step.text),
+        _ => frame.scenario.presentation().solved(),
+    };
+    let sentence = sentence.map_or("", |text| text.get(lang(frame.locale)));
+
+    let link = LessonPosition::of(welcome.scene.file().lesson).map(|place| {
+        let id = place.lesson.id;
+        let name = ScenesText(frame.locale).lesson(place.nth, place.lesson.title(frame.locale));
+        let on = on.clone();
+        let onclick = follow(move || on.emit(Msg::OpenScenario(id.into())));
+        html! { <a class="text-link" href={format!("#s={id}")} {onclick}>{ name }{ icon(Icon::Right) }</a> }
+    });
+
+    // The tour must not talk over whatever a screen reader's user is reading.
+    let live = if welcome.is_touring { "off" } else { "polite" };
+    html! {
+        <footer class="welcome-outcome">
+            <p aria-live={live} aria-atomic="true" data-testid="outcome">{ with_code(frame, sentence, true) }</p>
+            { link }
+        </footer>
+    }
 }

@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { token } from '../diagram.mjs';
 import { openAt, pauseAtRest, settled, skipToNext } from '../focus-view.mjs';
 import { expect, test } from '../page.mjs';
+import { outcome, SCENES, sceneTab } from '../scenes.mjs';
 import { readPicture } from '../tour/picture.mjs';
 
 const DOCS = new URL('../../../docs/', import.meta.url);
@@ -33,6 +34,12 @@ async function crashOwner(page) {
 }
 
 const TASKS = {
+  async scenes(page) {
+    await page.goto('./#welcome');
+    await sceneTab(page, SCENES[0].tab).click();
+    await expect(outcome(page, SCENES[0].outcome)).toBeVisible();
+  },
+
   async course(page) {
     await page.goto('./#course');
     await expect(page.getByRole('searchbox')).toBeVisible();

@@ -26,9 +26,9 @@ test('the HTML alone shows the scene that the page then starts with', async ({ p
   await page.route((url) => url.href !== baseURL, () => {});
   const font = new Promise((held) => page.route('**/*.woff2', held));
   await page.goto('./', { waitUntil: 'commit' });
-  await expect(page.getByRole('heading')).toContainText('Apache RocketMQ');
+  await expect(page.getByRole('heading')).toHaveText('How can an order ship before it is paid?');
   await expect(page.getByRole('progressbar', { name: 'Loading Lockstep…' })).toBeVisible();
-  await expect(scene(page).getByText(/^q\d$/)).toHaveText(['q0', 'q1']);
+  await expect(scene(page)).toContainText('Shipped before it was paid');
   await (await font).continue();
   await page.waitForFunction(() => [...document.fonts][0].status === 'loaded');
   const texts = await scene(page).locator('text').allTextContents();
@@ -48,7 +48,7 @@ test('the scene follows the stored language and theme, and the width of the wind
   await page.addInitScript(() => Object.assign(localStorage, { 'lockstep.locale': 'zh-CN', 'lockstep.theme': 'dark' }));
   await holdModule(page);
   await page.goto('./', { waitUntil: 'commit' });
-  await expect(page.getByRole('heading')).toContainText('顺序消息');
+  await expect(page.getByRole('heading')).toContainText('还没支付就发货');
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   for (const [width, layout] of [[1440, /is-wide/], [768, /is-narrow/], [360, /is-phone/]]) {
     await page.setViewportSize({ width, height: 800 });

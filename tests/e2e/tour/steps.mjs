@@ -1,6 +1,7 @@
 // A newcomer's first five minutes. Each name of a control is given in English and in Chinese.
 import { baseURL } from '../browser.mjs';
 import { token } from '../diagram.mjs';
+import { outcome, sceneControl, SCENES, sceneTab } from '../scenes.mjs';
 import { installClock } from './clock.mjs';
 import { readPicture } from './picture.mjs';
 import { User } from './user.mjs';
@@ -21,10 +22,18 @@ const watchArrival = (user, label, place) =>
   user.watchUntil(`${label} in ${place}`, async () => (await readPicture(user.page)).messages[place]?.includes(label));
 
 const STEPS = {
-  async Welcome(user, page) {
+  async 'Five scenes'(user, page) {
     await page.goto(baseURL, { waitUntil: 'networkidle' });
     await user.load(page.locator('body[data-playing=true] .diagram'));
-    await watchArrival(user, 'A1', 'Processed');
+    for (const scene of SCENES) await user.see(outcome(page, scene.outcome));
+  },
+
+  async 'Their controls'(user, page) {
+    for (const { tab, control, other } of SCENES) {
+      await user.click(sceneTab(page, tab));
+      await user.click(sceneControl(page, control));
+      await user.see(outcome(page, other));
+    }
   },
 
   async 'Lesson 1'(user, page) {

@@ -23,8 +23,14 @@ for (const [name, options] of Object.entries(CASES)) {
       test.slow();
       const faults = new Map();
       const claims = new ClaimChecker();
+      const scenes = { brokenMs: Infinity, endMs: 0 };
 
       async function check({ step, elapsedMs }) {
+        if (step === 'Five scenes') {
+          scenes.endMs = elapsedMs;
+          if (await page.locator('.token.is-early').count()) scenes.brokenMs = Math.min(scenes.brokenMs, elapsedMs);
+        }
+
         const found = await Promise.all([overlaps(page, { inMotion: true }), cutOffTexts(page), claims.check(page, step)]);
         for (const fault of found.flat()) {
           const key = `${step}: ${fault}`;
@@ -38,6 +44,8 @@ for (const [name, options] of Object.entries(CASES)) {
         const list = [...faults].map(([fault, times]) => `${fault} (${times[0]} to ${times.at(-1)} s)`);
         expect.soft(list).toEqual([]);
       }
+      expect(scenes.brokenMs).toBeLessThan(5_000);
+      expect(scenes.endMs).toBeLessThan(60_000);
       expect([...claims.confirmedKinds]).toEqual(expect.arrayContaining(EXPECTED_CLAIMS));
     });
   });

@@ -15,11 +15,12 @@ import { Worker } from 'node:worker_threads';
 
 const LANGUAGES = ['en', 'zh-CN'];
 
-/** Diagram sizes for the page's three layouts; `www/loader/screen.css` chooses one and scales it. */
+/** Diagram sizes for a phone, a tablet, a laptop and a desktop; `www/loader/screen.css` chooses one and scales it. */
 const LAYOUTS = [
   { name: 'phone', width: 390, height: 566 },
   { name: 'narrow', width: 768, height: 568 },
-  { name: 'wide', width: 1440, height: 600 },
+  { name: 'low', width: 1366, height: 418 },
+  { name: 'wide', width: 1440, height: 668 },
 ];
 
 /** Returns the path of Happy DOM, or `undefined` if set-up has not installed it. */

@@ -1,5 +1,5 @@
 // Worker thread that starts the page in a simulated DOM, as on a first visit, and posts the
-// welcome heading and diagram. The opening scene thus comes from the page's own drawing code.
+// first scene's question and diagram. The opening scene thus comes from the page's own drawing code.
 import { createRequire } from 'node:module';
 import { setImmediate } from 'node:timers/promises';
 import { parentPort, workerData } from 'node:worker_threads';
@@ -13,7 +13,7 @@ const FRAMES = 60;
 /** @type {typeof import('happy-dom')} */
 const { Window } = createRequire(import.meta.url)(domLibrary);
 
-// With reduced motion the scene waits at its first frame. No request is made to this URL.
+// With reduced motion the scene shows its outcome. No request is made to this URL.
 const window = new Window({ url: 'http://localhost/', width, height, settings: { device: { prefersReducedMotion: 'reduce' } } });
 const { document } = window;
 window.localStorage.setItem('lockstep.locale', language);
@@ -52,7 +52,7 @@ for (let frame = 0; frame < FRAMES; frame += 1) {
 
 const heading = document.querySelector('.welcome h1');
 const layers = [...document.querySelectorAll('.stage-canvas > svg')];
-if (!heading || layers.length === 0) throw new Error('the page did not show the welcome scene');
+if (!heading || layers.length === 0) throw new Error('the page did not show the first scene');
 
 // The picture is static: drop the hooks of the interactive diagram.
 for (const element of layers.flatMap((layer) => [...layer.querySelectorAll('*')])) {

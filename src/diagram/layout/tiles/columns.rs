@@ -23,6 +23,8 @@ const MAX_EXTRA_GAP: f64 = 40.0;
 /// The widths of a tile for its title with a short status, with a usual one, and with a long one.
 const TITLE_EM: [f64; 3] = [14.0, 17.0, 21.0];
 const WIDE_TASK_EM: f64 = 3.0;
+/// The width of a consumer's name beside a scene's control.
+const NAME_EM: f64 = 2.0;
 
 #[derive(Clone, Copy, Default)]
 pub(super) struct Columns {
@@ -147,7 +149,11 @@ impl Columns {
         let leg_w = hosts::leg_width(context, metrics);
         let frame_w = 2.0 * (metrics.pad() + leg_w) + lock_w;
 
-        let controls_w = if is_playground { TITLE_EM[0] * metrics.px } else { 0.0 };
+        let controls_w = match context.consumer_control_width(metrics) {
+            Some(control_w) => control_w + NAME_EM * metrics.px + 2.0 * metrics.pad(),
+            None if is_playground => TITLE_EM[0] * metrics.px,
+            None => 0.0,
+        };
         let mut widths = Widths {
             queues: metrics.strip_width(1),
             consumers: sizes.consumers.task_width().max(controls_w),
@@ -200,6 +206,9 @@ fn producers_width(context: &Context<'_>, metrics: Metrics) -> f64 {
     let px = metrics.px;
     if context.cue.playground.is_some() {
         return context.shop_width(metrics);
+    }
+    if let Some(control_w) = context.producer_control_width(metrics) {
+        return control_w + 2.0 * metrics.pad();
     }
     if metrics.width < ROOMY_WIDTH {
         return 4.8 * px;

@@ -49,11 +49,14 @@ impl Metrics {
 impl Context<'_> {
     /// Returns the space above a consumer's title line, and the height of that line.
     fn consumer_title(&self, metrics: Metrics) -> (f64, f64) {
-        match self.cue.playground {
-            None => (metrics.text_pad(), metrics.line()),
-            Some(_) if metrics.spacing == Spacing::Roomy => (8.0, metrics.control()),
-            Some(_) if metrics.is_vertical => (4.0, metrics.control()),
-            Some(_) => (4.0, LOW_BUTTON_H.min(metrics.control())),
+        if self.cue.playground.is_none() && self.consumer_control_width(metrics).is_none() {
+            (metrics.text_pad(), metrics.line())
+        } else if metrics.spacing == Spacing::Roomy {
+            (8.0, metrics.control())
+        } else if metrics.is_vertical {
+            (4.0, metrics.control())
+        } else {
+            (4.0, LOW_BUTTON_H.min(metrics.control()))
         }
     }
 
@@ -82,6 +85,12 @@ impl Context<'_> {
         self.consumer_panel(picture, consumer, rect);
         let (above, h) = self.consumer_title(metrics);
         let mut title = Rect { y: rect.y + above, h, ..rect.inner(metrics.pad(), 0.0) };
+
+        let is_own = |node| consumer.ids.iter().any(|id| node == Subject::Client(*id));
+        if let Some(w) = self.scene_control_width(metrics, is_own) {
+            picture.anchor(Anchor::Control(Slot::Scene), title.take_right(w));
+            return Self::title(picture, title, &consumer.name, &self.no_status);
+        }
 
         // The playground has a switch for the listener type.
         let playground = self.cue.playground.as_ref();
@@ -120,7 +129,7 @@ impl Context<'_> {
     }
 
     /// Fills the slot of a consumer that has no task.
-    pub(super) fn without_tasks(&self, picture: &mut Picture, consumer: &Consumer, band: Rect) {
+    pub(super) fn without_tasks(&self, picture: &mut Picture, consumer: &Consumer, mut band: Rect) {
         let (w, h) = picture.metrics.token;
         if consumer.has_no_queue {
             picture.label(band, Style::Note, Align::Middle, self.text.no_queue());
@@ -128,6 +137,12 @@ impl Context<'_> {
             let slot = Rect { w, ..band }.centred(w, h);
             picture.add(Shape::Panel("vacancy is-crashed", h * 0.17), slot);
             picture.add(Shape::Glyph(Glyph::Cross, Tone::Alert), slot.centred(h / 3.0, h / 3.0));
+
+            // A scene's control has taken the place of the status.
+            if self.cue.control.is_some() {
+                band.take_left(w + picture.metrics.gap());
+                picture.status(band, Align::Start, &consumer.status);
+            }
         }
     }
 

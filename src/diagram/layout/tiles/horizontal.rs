@@ -150,8 +150,10 @@ fn producers(context: &Context<'_>, picture: &mut Picture, column: Rect, middle:
     let hidden = all.len() - shown.len();
     let area = Rect { h: column.h - if hidden > 0 { metrics.line() } else { 0.0 }, ..column };
 
-    let share = Rect { h: (area.h + gap) / shown.len().max(1) as f64 - gap, ..area };
-    let heights = shown.iter().map(|index| metrics.producer_height(&all[*index], share));
+    let control_h = context.producer_control_height(metrics);
+    let share = Rect { h: (area.h + gap) / shown.len().max(1) as f64 - gap - control_h, ..area };
+    let heights =
+        shown.iter().map(|index| metrics.producer_height(&all[*index], share) + control_h);
     let rects = stack(area, &Vec::from_iter(heights.map(|h| (h, h / 2.0))), gap, middle);
     for (index, rect) in shown.iter().zip(&rects) {
         context.producer(picture, &all[*index], *rect);

@@ -1,7 +1,9 @@
 //! The tile of a producer.
 
 use crate::diagram::geometry::Rect;
-use crate::diagram::layout::{Align, Area as _, Context, Glyph, Metrics, Picture, Shape, Style};
+use crate::diagram::layout::{
+    Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Slot, Style,
+};
 use crate::diagram::scene::{Producer, SendLine, SendState, Tone};
 
 const ICON_EM: f64 = 1.6;
@@ -37,9 +39,30 @@ impl Metrics {
 }
 
 impl Context<'_> {
-    pub(crate) fn producer(&self, picture: &mut Picture, producer: &Producer, rect: Rect) {
+    /// Returns the height that a scene's control adds to a producer's tile. On a phone, it stands beside
+    /// the name.
+    pub(super) fn producer_control_height(&self, metrics: Metrics) -> f64 {
+        match self.producer_control_width(metrics) {
+            None => 0.0,
+            Some(_) if metrics.is_vertical => metrics.control() - metrics.title(),
+            Some(_) => metrics.control() + metrics.pad(),
+        }
+    }
+
+    pub(crate) fn producer(&self, picture: &mut Picture, producer: &Producer, mut rect: Rect) {
         let metrics = picture.metrics;
         self.producer_panel(picture, producer, rect);
+
+        if let Some(w) = self.producer_control_width(metrics) {
+            let place = if metrics.is_vertical {
+                rect.take_right(w + metrics.pad()).centred(w, metrics.control())
+            } else {
+                let band = rect.take_bottom(self.producer_control_height(metrics));
+                Rect { h: metrics.control(), ..band.inner(metrics.pad(), 0.0) }
+            };
+            picture.anchor(Anchor::Control(Slot::Scene), place);
+        }
+
         let title = self.with_role(metrics, self.text.producer(), &producer.name);
         if rect.h + 0.5 < metrics.least_producer_height() {
             return Self::title(picture, rect.inner(metrics.pad(), 0.0), &title, &producer.status);

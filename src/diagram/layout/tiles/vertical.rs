@@ -85,8 +85,9 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
         + metrics.strip_height()
         + least_below
         + gap;
+    let producer_h = PRODUCER_H + context.producer_control_height(metrics);
     let least = 2.0 * MARGIN
-        + PRODUCER_H
+        + producer_h
         + routing_h
         + broker_h
         + lock_h
@@ -117,7 +118,7 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     picture.metrics.height = metrics.height.max(needed);
     let mut area = Rect { x: MARGIN, y: MARGIN, w: metrics.width - 2.0 * MARGIN, h: needed };
 
-    let band = area.take_top(PRODUCER_H);
+    let band = area.take_top(producer_h);
     for (index, rect) in cells(scene.producers.iter().map(|p| p.rank), band, gap) {
         context.producer(picture, &scene.producers[index], rect);
     }

@@ -15,6 +15,7 @@ use lockstep_sim::session::Session;
 
 use super::film::Film;
 use super::live::{Live, QUESTION_MOTIONS};
+use super::scenes::all_scenes;
 use crate::diagram::layout::Viewport;
 use crate::diagram::motion::{Animation, Drawing, Sprite};
 use crate::diagram::tests::generated::{system, END_MS};
@@ -220,6 +221,27 @@ fn is_in_talk(id: &str) -> bool {
 #[test]
 fn the_invariants_hold_in_the_core_course() {
     Tally::of_lessons(|id| id.starts_with("core")).assert_none(100);
+}
+
+#[test]
+fn the_invariants_hold_in_the_scenes_of_the_first_screen() {
+    let mut tally = Tally::default();
+    for scene in all_scenes() {
+        let mut film = Film::of(Fixture::of(scene.scenario()));
+        film.player.set_presented(false);
+        film.player.play_scene();
+        let Passage { from, to, .. } = *film.player.playhead().unwrap().passage;
+
+        for viewport in LESSON_SIZES {
+            let passage = film.start(from, to);
+            let mut found = film.violations(&passage, viewport, &mut None);
+
+            // A scene shows no lines.
+            found.retain(|(invariant, _)| *invariant != Invariant::ReadableLine);
+            tally.add(&format!("{scene:?}"), viewport, found);
+        }
+    }
+    tally.assert_none(20);
 }
 
 #[test]
