@@ -80,7 +80,8 @@ impl Scope<'_> {
         let Some(reset) = self.recovering_reset() else { return Vec::new() };
 
         let mut steps = Vec::new();
-        if good.iter().any(|one| self.is_on_stopped_broker(one)) {
+        let is_any_stopped = self.run.world.brokers.iter().any(|broker| !broker.up);
+        if is_any_stopped && good.iter().any(|one| self.is_on_stopped_broker(one)) {
             steps.push(Kind::StartServer.as_advice());
         }
         if !failing.is_empty() {
