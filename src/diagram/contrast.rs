@@ -91,7 +91,7 @@ impl Outcomes {
         Self(rows)
     }
 
-    #[cfg(test)]
+    #[cfg(all(test, not(target_arch = "wasm32")))]
     pub(super) fn rows(&self) -> impl Iterator<Item = &[Outcome]> {
         self.0.iter().map(|(_, outcomes)| &outcomes[..])
     }

@@ -270,12 +270,17 @@ impl Track {
             return false;
         };
 
+        let is_opaque = !matches!(end.shape, Shape::Path(..) | Shape::Host(..));
+        if !matches!(to.shape, Shape::Text(..)) || !is_opaque {
+            return false;
+        }
+
         // A text has its new font size at once, so it can reach beyond its rectangle.
+        let is_resized = (from.rect.h - to.rect.h).abs() > TOLERANCE;
         let crosses = |margin| {
             cross((start.rect, end.rect), (from.rect.grown(margin), to.rect.grown(margin)))
         };
-        let is_opaque = !matches!(end.shape, Shape::Path(..) | Shape::Host(..));
-        matches!(to.shape, Shape::Text(..)) && is_opaque && (crosses(0.0) || crosses(OVERHANG))
+        crosses(0.0) || is_resized && crosses(OVERHANG)
     }
 
     /// Whether it is a label that has taken the place of an item at once.

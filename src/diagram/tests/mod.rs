@@ -73,7 +73,6 @@ pub(crate) const VIEWPORTS: [Viewport; 5] = [
 ];
 
 /// The diagram area of a lesson in a window of 1366x650.
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) const LAPTOP: Viewport = Viewport { size: (1_366.0, 450.0), is_slide: false };
 
 /// The playground's diagram areas in windows of 1440x900, 1366x650, 1280x720 and 390x844.

@@ -68,7 +68,7 @@ fn a_message_that_was_sent_back_is_not_processed() {
 #[test]
 fn a_message_that_a_filter_discarded_is_not_waiting() {
     let mut fixture = one_queue("consumer c1 in g reads t tagged a\nat 2s c2 joins g reads t tagged b\nat 5s p1 sends A1, tag b\n");
-    assert_texts(&fixture.texts(5_200), &["skipped"], &["waiting", "ready"]);
+    assert_texts(&fixture.texts(5_200), &["discarded"], &["waiting", "ready"]);
 }
 
 #[test]
