@@ -87,7 +87,10 @@ pub(crate) fn verdict(picture: &mut Picture, mut line: Rect, align: Align, statu
     };
 
     let mut sign = line.take_left(verdict_sign_width(metrics));
-    let used = picture.status(line, align, status);
+
+    // The sign alone says more than half a word.
+    let fits = picture.least_width(status) <= line.w + 0.5;
+    let used = if fits { picture.status(line, align, status) } else { 0.0 };
     if align == Align::End {
         sign.x += line.w - used;
     }

@@ -14,7 +14,7 @@ use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::{LessonPosition, FIRST_CORE_LESSON};
 use crate::state::lesson::progress::Progress;
 use crate::state::lesson::scenario::lang;
-use crate::state::lesson::scenes::Welcome;
+use crate::state::lesson::scenes::{Phase, Welcome};
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
 use crate::ui::course::{follow, CourseLink, TeachButton};
@@ -31,6 +31,7 @@ catalogue! {
         tour = "One-minute tour", "一分钟导览";
     }
     with {
+        paused_try(control: &str) = "Paused here. Try “{control}”.", "已暂停。试试“{control}”。";
         lesson(number: usize, title: &str) = "Lesson {number}: {title}", "第 {number} 课：{title}";
     }
 }
@@ -95,6 +96,12 @@ fn outcome(frame: &Frame, welcome: Welcome, on: &Callback<Msg>) -> Html {
     };
     let sentence = sentence.map_or("", |text| text.get(lang(frame.locale)));
 
+    // Without this, a scene that rests in mid-countdown looks stuck, and its control goes unnoticed.
+    let is_resting = welcome.phase == Phase::Ended && !welcome.scene.is_switched;
+    let control = frame.scenario.presentation().control().filter(|_| is_resting);
+    let invitation =
+        control.map(|one| ScenesText(frame.locale).paused_try(one.after.get(lang(frame.locale))));
+
     let link = LessonPosition::of(welcome.scene.file().lesson).map(|place| {
         let id = place.lesson.id;
         let name = ScenesText(frame.locale).lesson(place.nth, place.lesson.title(frame.locale));
@@ -107,7 +114,7 @@ fn outcome(frame: &Frame, welcome: Welcome, on: &Callback<Msg>) -> Html {
     let live = if welcome.is_touring { "off" } else { "polite" };
     html! {
         <footer class="welcome-outcome">
-            <p aria-live={live} aria-atomic="true" data-testid="outcome">{ with_code(frame, sentence, true) }</p>
+            <p aria-live={live} aria-atomic="true"><span data-testid="outcome">{ with_code(frame, sentence, true) }</span>{ " " }<small>{ invitation }</small></p>
             { link }
         </footer>
     }

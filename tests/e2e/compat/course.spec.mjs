@@ -9,7 +9,8 @@ test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 for (const [stop, tab] of Object.entries(recorded('c08e6805/storage').coursePages)) {
   test(`the course continues after a learner's ${stop}`, async ({ page }) => {
     const { words, chosenFilter, solved, continued } = tab.shows;
-    await restoreTab(page, tab.local, tab);
+    // The picture behind the course page shows what goes wrong in the lesson, wherever the learner is.
+    await restoreTab(page, tab.local, { ...tab, run: { scenario: tab.run.scenario } });
     await expect(page.getByRole('searchbox')).toHaveValue(words);
     await expect(page.locator('.course-library').locator('[aria-pressed=true], [aria-expanded=true]')).toContainText(chosenFilter);
     const solvedCards = page.locator('.course-core [data-lesson]', { has: page.getByRole('img', { name: 'exercise solved' }) });

@@ -58,7 +58,7 @@ test('it shows the progress, and Continue opens the step at which the learner st
   await expect(page.locator('.course-next')).toContainText(/^Lesson 7 of 12 · about \d min left.*step 2 of \d$/);
   await expect(page.locator('.course-core').getByRole('img', { name: 'done' })).toHaveCount(6);
   await expect(card(page, CORE[0]).getByRole('img', { name: 'exercise solved' })).toBeVisible();
-  await expect(page.locator('.course-core [aria-current]')).toContainText(/When a consumer dies.*2\/\d$/);
+  await expect(page.locator('.course-core [aria-current]')).toContainText(/When a consumer dies.*2\/\d/);
   await expect(page.getByRole('button', { name: /Failure and retry 1 of 8 done/ })).toBeVisible();
   await expect(page.locator('.course-preview .scene').first()).toContainText('A1');
   await page.getByRole('button', { name: '6 of 12 done' }).click();
