@@ -90,6 +90,9 @@ pub fn sentence(locale: Locale, problem: &Diagnostic) -> String {
         (DiagnosticKind::Expected { found: Some(word), .. }, Some(fix)) => {
             misspelling(InputText(locale), word, fix)
         }
+        (DiagnosticKind::UnclosedQuote, Some(fix)) => {
+            Some(InputText(locale).unknown_escape(fix.strip_prefix('\\')?))
+        }
         _ => None,
     };
     let what = crate::input::not_modelled(locale, problem).or_else(misspelt);
@@ -282,6 +285,7 @@ mod tests {
         ("consumer c2 in billing 2000 threads", "expected", "Unexpected `2000`: expected a thread count from 1 to 1000 (20).", "此处不能使用 `2000`，应为 1 至 1000 的线程数（20）。"),
         ("topic t FIFO 0 queues", "expected", "Unexpected `0`: expected a queue count from 1 to 1024 (4)", "此处不能使用 `0`，应为 1 至 1024 的队列数（4）"),
         ("at 3s p1 sends", "unfinished", "Unexpected end of line (`p1` is a producer): expected ", "语句不完整（`p1` 是生产者），应为"),
+        ("series \"a\\nb\"", "unclosed-quote", "Unknown escape `\\n`: a string has only `\\\"` and `\\\\`. Did you mean `\\\\n`?", "未知的转义 `\\n`"),
         ("series \"B", "unclosed-quote", "Unterminated string: add the closing `\"`.", "引号未闭合：请在末尾补上 `\"`。"),
         ("at 3s c11 crashes", "unknown-name", "Unknown consumer `c11`. Did you mean `c1`?", "未找到消费者 `c11`。是否应为 `c1`？"),
         ("at 3s billing crashes", "unknown-name", "`billing` is a consumer group, not a consumer.", "`billing` 是消费组，不是消费者。"),

@@ -2,7 +2,7 @@
 //! caller adds the position.
 
 use lockstep_scenario::{
-    write_time, Diagnostic, DiagnosticKind, InputError, NotModelled, Warning, WarningKind,
+    write_time, Diagnostic, DiagnosticKind, Fix, InputError, NotModelled, Warning, WarningKind,
 };
 use lockstep_sim::model::{Constant, Unit};
 
@@ -70,6 +70,7 @@ crate::catalogue! {
         only_orderly(option: &str) = "`{option}` has no effect: it applies to orderly listeners, and this consumer group has a concurrent one", "`{option}` 不起作用：它只适用于顺序监听器，而该消费组使用并发监听器";
         use_instead(what: &str, option: &str) = "{what}. Use `{option}` instead", "{what}。请改用 `{option}`";
         release_not_modelled(written: &str, simulated: &str) = "RocketMQ {written} is not modelled, so this run simulates {simulated}. The modelled releases are 4.4.0 to 5.3.3 and 5.5.0", "不支持模拟 RocketMQ {written}，本次运行按 {simulated} 模拟。支持的版本为 4.4.0 至 5.3.3，以及 5.5.0";
+        unknown_escape(escape: &str) = "Unknown escape `{escape}`: a string has only `\\\"` and `\\\\`", "未知的转义 `{escape}`：字符串中只能使用 `\\\"` 和 `\\\\`";
         in_seconds(name: &str, value: &str, number: i64) = "`{name}` is in seconds, as in RocketMQ, so this run uses {value}. Write `{value}` to confirm this, or `{number}ms` if you meant milliseconds", "与 RocketMQ 一致，`{name}` 的单位是秒，因此本次运行取值为 {value}。如确认无误，请写成 `{value}`；如本意是毫秒，请写成 `{number}ms`";
         in_minutes(name: &str, value: &str, number: i64) = "`{name}` is in minutes, as in RocketMQ, so this run uses {value}. Write `{value}` to confirm this, or `{number}ms` if you meant milliseconds", "与 RocketMQ 一致，`{name}` 的单位是分钟，因此本次运行取值为 {value}。如确认无误，请写成 `{value}`；如本意是毫秒，请写成 `{number}ms`";
         not_a_duration(name: &str, value: &str) = "`{name}` is not a time, so this duration is read as the number {value}. Write a number without a unit", "`{name}` 不是时间配置，因此该时长被解析为数字 {value}。请填写不带单位的数字";
@@ -192,7 +193,10 @@ pub fn warning(locale: Locale, warning: &Warning) -> String {
         WarningKind::UnfinishedLoad(sent, count) => text.unfinished_load(*sent, *count),
         _ => text.suspicious().to_owned(),
     };
-    match &warning.fix {
+
+    // Some warnings already say what to write.
+    let is_new = |fix: &&Fix| !what.contains(&format!("`{}`", fix.replacement));
+    match warning.fix.as_ref().filter(is_new) {
         Some(fix) => ProblemText(locale).did_you_mean(&what, &fix.replacement),
         None => ProblemText(locale).full_stop(&what),
     }

@@ -22,8 +22,7 @@ impl<'a> Cursor<'a> {
         end: usize,
     ) -> Result<Self, Box<Diagnostic>> {
         if let Some(token) = tokens.iter().find(|token| token.kind == TokenKind::Unclosed) {
-            let span = place.span(token.start, token.end);
-            return Err(Diagnostic::boxed(span, DiagnosticKind::UnclosedQuote));
+            return Err(super::syntax_error::invalid_string(place, token));
         }
         let rest = tokens.into_iter().skip(1).rev().filter(|token| token.kind != TokenKind::Comma);
         Ok(Self { place, rest: rest.collect(), end })

@@ -30,8 +30,7 @@ pub(crate) fn statement(
     let lexed = lex_statement(place.text);
     if let Some(open) = lexed.tokens.iter().find(|t| t.kind == TokenKind::Unclosed) {
         if !PROSE.contains(&first_word(place.text)) {
-            let span = place.span(open.start, open.end);
-            return Err(Diagnostic::boxed(span, DiagnosticKind::UnclosedQuote));
+            return Err(syntax_error::invalid_string(place, open));
         }
     }
     let mut line = LineReader::new(place, declared, &lexed);

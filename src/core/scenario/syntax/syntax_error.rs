@@ -8,6 +8,7 @@ use super::matcher::Matcher;
 use super::nearest::nearest;
 use super::not_modelled::{asks_for_feature, is_setting, NotModelled};
 use super::slot::{NameKind, Reader};
+use super::span::SourceLine;
 use super::{constant, value};
 use crate::diagnostic::{Diagnostic, DiagnosticKind, Expected};
 
@@ -177,4 +178,23 @@ pub(crate) fn words_of(expected: &Expected) -> Vec<&'static str> {
         Expected::Value(row) => row.words(),
         Expected::Comma | Expected::End => Vec::new(),
     }
+}
+
+/// Returns the error of a string that does not end. If an unknown escape interrupts it, the error is
+/// at that escape, and its fix doubles the backslash.
+pub(super) fn invalid_string(place: SourceLine<'_>, token: &Token<'_>) -> Box<Diagnostic> {
+    let mut characters = place.text[token.start..token.end].char_indices();
+    while let Some((offset, character)) = characters.next() {
+        if character != '\\' {
+            continue;
+        }
+
+        if let Some((_, escaped)) = characters.next().filter(|(_, c)| !matches!(c, '"' | '\\')) {
+            let start = token.start + offset;
+            let span = place.span(start, start + 1 + escaped.len_utf8());
+            let error = Diagnostic::new(span, DiagnosticKind::UnclosedQuote);
+            return Box::new(error.with_fix(Some(format!("\\\\{escaped}"))));
+        }
+    }
+    Diagnostic::boxed(place.span(token.start, token.end), DiagnosticKind::UnclosedQuote)
 }
