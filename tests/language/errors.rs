@@ -232,6 +232,15 @@ fn messages_have_to_be_sent_except_those_of_a_goal() {
 }
 
 #[test]
+fn a_rule_may_refer_to_an_unsent_message_that_an_event_names() {
+    let named = format!("{PRELUDE}series Z message-group order-1\nevent Z2: paid\n");
+    assert!(load(&format!("{named}at 0s Z2 takes 4s\n")).is_ok());
+
+    let problems = load(&format!("{named}at 0s Z22 takes 4s\n")).expect_err("a typing error");
+    assert_eq!(problems[0].code(), "never-sent");
+}
+
+#[test]
 fn queues_have_to_exist() {
     let none = DiagnosticKind::NoSuchQueue { topic: "orders".to_owned(), id: 2, queues: 2 };
     assert_eq!(error_after_prelude("expect A1 stored in q2").kind, none);

@@ -67,7 +67,31 @@ impl Scope {
                 scope.action(line, *at_ms, action, problems);
             }
         }
+        scope.expect_named_messages(scenario);
         scope
+    }
+
+    /// Lets a listener rule refer to a message of a declared series that an `event` statement names.
+    /// The user may send such a message in the playground.
+    fn expect_named_messages(&mut self, scenario: &Scenario) {
+        let mut unsent = Vec::new();
+        for (_, statement) in scenario.statements() {
+            let Statement::Do(_, action) = statement else { continue };
+            if let Action::Handle { labels: Some(labels), .. } = &**action {
+                unsent.extend(labels.iter().map(|label| &label.value));
+            }
+        }
+        unsent.retain(|label| {
+            !self.sent.contains(label)
+                && self.names(NameKind::Series).any(|series| series == label.series)
+        });
+        if unsent.is_empty() {
+            return;
+        }
+
+        let presentation = super::presentation(scenario);
+        unsent.retain(|label| presentation.event(&label.to_string()).is_some());
+        self.sent.extend(unsent.into_iter().cloned());
     }
 
     fn action(&mut self, line: &Line, at_ms: Ms, action: &Action, problems: &mut Vec<Diagnostic>) {

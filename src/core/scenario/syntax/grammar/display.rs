@@ -11,7 +11,7 @@ pub const PRESENTATION_SYNTAX: Section = Section {
     forms: &[
         form(
             "event <labels>: <text>",
-            "The business event that these messages stand for, in up to 12 characters.",
+            "The business event that these messages stand for, in up to 12 characters. A listener rule may name them even if nothing sends them, as long as their series is declared.",
             "none",
             "event A1 B1..B3: created",
             Make::Sentence,
