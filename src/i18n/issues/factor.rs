@@ -241,7 +241,7 @@ pub(super) fn title(factor: &RootFactor) -> Option<(&'static str, &'static str)>
             Bottleneck::Queues => ("The queues limit the throughput", "队列限制了吞吐量"),
             _ => ("The consumer threads limit the throughput", "消费线程限制了吞吐量"),
         },
-        RootFactor::SendPath { by: Held::Down { party: Party::Broker(_) }, .. } => ("An outage of the master makes sends fail", "主节点停机导致发送失败"),
+        RootFactor::SendPath { by: Held::Down { party: Party::Broker(_) }, .. } => ("A broker outage makes sends fail", "Broker 停机导致发送失败"),
         RootFactor::SendPath { by: Held::Down { .. }, .. } => ("An outage of the proxy makes sends fail", "Proxy 停机导致发送失败"),
         RootFactor::SendPath { .. } => ("A network partition makes sends fail", "网络分区导致发送失败"),
         _ => return None,

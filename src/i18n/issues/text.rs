@@ -92,7 +92,7 @@ crate::catalogue! {
         pauses(time: &str, most: &str) = "Of that time, {time} is the pause after failed calls, during which the queue waits. Without the pauses, the limit would be about {most} a second.", "其中 {time} 是调用失败后的暂停，期间队列只能等待。没有这些暂停时，上限约为每秒 {most} 条。";
         capacity(capacity: &str, rate: &str) = "The capacity is about {capacity} messages a second, and {rate} arrive.", "吞吐上限约为每秒 {capacity} 条，实际每秒到达 {rate} 条。";
         during(from: &str, until: &str) = "The rates are those from {from} to {until}, when the lag grew.", "这些速率取自堆积增长的时段，即 {from} 至 {until}。";
-        master_down(name: &str) = "The master {name} was down; after its restart, sends can fail until the routes are refreshed.", "主节点 {name} 曾停机；它重启后，路由刷新之前发送仍可能失败。";
+        master_down(name: &str) = "`{name}` was down; after its restart, sends can fail until the routes are refreshed.", "`{name}` 曾停机；它重启后，路由刷新之前发送仍可能失败。";
         slave_takes_no_sends(slave: &str) = "Its slave {slave} accepts no sends, so its queues cannot be written until the master returns.", "从节点 {slave} 不接受写入，因此在主节点恢复之前无法向其队列发送消息。";
         resized(topic: &str, time: &str) = "The consumers divided the queues again because the queue count of {topic} changed at {time}.", "{topic} 的队列数在 {time} 发生变化，消费者因此重新分配了队列。";
         send_timeout(timeout: &str, wait: &str) = "The producer gives up after {timeout}, before the master answers: it waits for up to {wait} after it has stored the message.", "生产者等待 {timeout} 后即放弃，此时主节点尚未响应：它写入消息后最长会等待 {wait}。";

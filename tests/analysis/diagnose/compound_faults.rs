@@ -182,7 +182,7 @@ fn no_cause_is_named_that_the_run_contradicts() {
             "reset-of-an-unread-queue",
             "D1 was never delivered to billing.\n  Cause: An offset reset",
         ),
-        ("handover-after-an-outage", "02:10.040.\n  Cause: The master broker was down"),
+        ("handover-after-an-outage", "02:10.040.\n  Cause: `broker` was down"),
         ("partition-before-two-crashes", "c1 died before"),
         ("short-invisible-time-and-hang", "M4 more than once.\n  Cause: c2 was hung"),
         ("power-loss-and-slow-consumer", "The mean call took"),

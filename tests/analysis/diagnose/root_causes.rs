@@ -58,8 +58,7 @@ fn too_few_threads_or_queues_are_named() {
 fn failed_sends_name_the_master_and_its_slave() {
     let (diagnosis, report) = diagnosed(&case("master-down"));
     assert!(
-        report.contains("The master broker was down;")
-            && report.contains("Its slave s1 accepts no sends"),
+        report.contains("`broker` was down;") && report.contains("Its slave s1 accepts no sends"),
         "{report}"
     );
     assert_eq!(kinds(&diagnosis.issues[0]), [StartServer, AutomaticFailover]);
@@ -70,9 +69,7 @@ fn failed_sends_name_the_master_and_its_slave() {
 fn sends_that_fail_for_two_reasons_are_two_findings() {
     let faults = "at 10s proxy stops\nat 20s proxy starts\nat 60s broker crashes";
     let (_, report) = diagnosed(&case("master-down").replace("at 10s broker crashes", faults));
-    for title in
-        ["An outage of the proxy makes sends fail", "An outage of the master makes sends fail"]
-    {
+    for title in ["An outage of the proxy makes sends fail", "A broker outage makes sends fail"] {
         assert!(report.contains(title), "{report}");
     }
 }
