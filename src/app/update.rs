@@ -366,7 +366,8 @@ impl Root {
                 if self.run("", &text, at) {
                     self.arrive_with(at, with);
                 } else {
-                    self.course.is_open = false;
+                    // An empty scenario takes the place of one that has nothing to do with the link.
+                    self.run("", "", Some(Start::Instant(0)));
                     self.require_workbench();
                     self.state.notice = Some(Notice::LinkWithMistakes);
                     self.state.offered = Some(text);

@@ -51,10 +51,10 @@ test('an instant outside the run is the nearest one inside', async ({ page }) =>
   await until(page, (now) => now.time === 70_000 && !now.playing);
 });
 
-test('a text with mistakes comes into the editor, and something else runs meanwhile', async ({ page }) => {
+test('a text with mistakes comes into the editor, and no lesson runs meanwhile', async ({ page }) => {
   await page.goto(`./#x=${encodeURIComponent(TEXT.replace('topic', 'topc'))}`);
-  await until(page, (now) => now.event > 0);
   await expect(notice(page)).toContainText('has errors');
+  expect((await state(page)).scenario).toBe('');
   await expect(page.getByTestId('editor')).toHaveValue(/topc t FIFO/);
   await expect(page.getByTestId('problem-place')).toHaveText('Line 2, column 1');
   await page.getByTestId('fix').click();

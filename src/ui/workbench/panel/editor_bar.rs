@@ -102,6 +102,7 @@ pub fn bar(
     let problem_text =
         if problems == 1 { one_problem(texts.0).to_owned() } else { texts.problems(problems) };
     let status = match (problems, changed) {
+        (1.., _) if running.is_empty() => "",
         (1.., _) => texts.last_good(),
         (_, true) => texts.changed(),
         (_, false) => texts.same(),
