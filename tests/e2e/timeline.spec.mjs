@@ -193,3 +193,9 @@ test('a mark names the broker if there are several', async ({ page }) => {
   await openText(page, 'add broker b2\ntopic t\ngroup g reads t orderly\nconsumer c1 in g\nat 3s b2 crashes\nrun until 1m\n', 4_000);
   await expect(page.getByText('b2 down', { exact: true })).toBeAttached();
 });
+
+test("a broker's outage lies across the rows of its queues", async ({ page }) => {
+  const source = 'topic t 2 queues\ngroup g reads t orderly\nproducer p1\nconsumer c1 in g\nat 2s p1 sends A1 B1\nat 3s broker crashes\nat 8s broker starts\nrun until 1m\n';
+  await openText(page, source, 9_000);
+  await expect(page.locator('.tl-gap').filter({ hasText: 'broker down' })).toHaveCount(2);
+});

@@ -15,6 +15,8 @@ pub mod marks;
 #[cfg(target_arch = "wasm32")]
 mod minimap;
 #[cfg(target_arch = "wasm32")]
+mod outages;
+#[cfg(target_arch = "wasm32")]
 mod paint;
 #[cfg(target_arch = "wasm32")]
 mod pointer;

@@ -12,6 +12,7 @@ use yew::AttrValue;
 use super::geometry::View;
 use super::marks::{self, MarkView};
 use super::minimap;
+use super::outages::add_outages;
 use super::row::Named;
 use crate::i18n::number;
 use crate::i18n::sentence::{queue_name, Speaker};
@@ -123,7 +124,8 @@ impl Projection {
         let old = std::mem::take(&mut self.rows);
         let keep = |row: RowView| {
             let stalls = timeline_stalls(&core.processed, core.session.world(), row.key, &window);
-            let named = named(shared, row, stalls, TimelineText(frame.locale));
+            let mut named = named(shared, row, stalls, TimelineText(frame.locale));
+            add_outages(&mut named, &core, &window, TimelineText(frame.locale));
             // Reuse the `Rc` of an unchanged row, so that Yew's comparison is cheap.
             let kept = old.iter().find(|old| ***old == named).cloned();
             kept.unwrap_or_else(|| Rc::new(named))
