@@ -1,5 +1,6 @@
 //! The lesson steps that "Make a lesson" proposes: each action of a run, and what followed from it.
 
+use lockstep_scenario::{load, Program};
 use lockstep_sim::base::ids::{GroupId, Ms};
 use lockstep_sim::protocol::command::Command;
 
@@ -48,18 +49,10 @@ pub(crate) fn propose_steps(
     let mut proposer =
         Proposer { scenario, replay, experiment, locale, is_late, steps: Vec::new() };
 
-    let actions = actions(scenario);
+    let actions = actions(&scenario.program);
     for (index, (at_ms, command)) in actions.iter().enumerate() {
-        let next_ms = scenario
-            .program
-            .commands
-            .iter()
-            .map(|planned| planned.at_ms)
-            .filter(|ms| ms > at_ms)
-            .min();
-        let end_ms = next_ms
-            .map_or(now_ms.max(*at_ms) + LOOK_AHEAD_MS, |ms| ms - 1)
-            .min(scenario.program.until_ms);
+        let last_ms = now_ms.max(*at_ms) + LOOK_AHEAD_MS;
+        let end_ms = end_of_action_ms(&scenario.program, *at_ms, last_ms);
 
         // The last action is always described, because it has the outcome of the run.
         let is_wanted = proposer.steps.len() < MAX_STEPS || index + 1 == actions.len();
@@ -70,13 +63,33 @@ pub(crate) fn propose_steps(
     proposer.steps
 }
 
+/// Returns the time of the step that is proposed for an action in a changed source, given its time in
+/// the earlier source. Returns `None` if that was no action's step, or the action is gone.
+pub(crate) fn moved_step_ms(earlier: &str, changed: &str, step_ms: Ms) -> Option<Ms> {
+    let (earlier, changed) = (load(earlier).ok()?, load(changed).ok()?);
+    let step_of =
+        |program, at_ms| end_of_action_ms(program, at_ms, at_ms + EFFECT_MS).min(at_ms + EFFECT_MS);
+
+    let (at_ms, command) =
+        actions(&earlier).into_iter().find(|(at_ms, _)| step_of(&earlier, *at_ms) == step_ms)?;
+    let same = actions(&changed).into_iter().filter(|(_, other)| *other == command);
+    let (moved_ms, _) = same.min_by_key(|(other_ms, _)| (other_ms - at_ms).abs())?;
+    Some(step_of(&changed, moved_ms))
+}
+
+/// Returns the time before the command that follows an action, or `last_ms` if none follows.
+fn end_of_action_ms(program: &Program, at_ms: Ms, last_ms: Ms) -> Ms {
+    let later = program.commands.iter().map(|planned| planned.at_ms).filter(|ms| *ms > at_ms);
+    later.min().map_or(last_ms, |next_ms| next_ms - 1).min(program.until_ms)
+}
+
 /// Returns one action for each time. Consecutive sends of a producer become one, at the last time.
-fn actions(scenario: &Scenario) -> Vec<(Ms, Command)> {
-    let journal = scenario.program.journal();
+fn actions(program: &Program) -> Vec<(Ms, Command)> {
+    let journal = program.journal();
     let mut actions: Vec<(Ms, Command)> = Vec::new();
     for index in Script::default().actions(&journal) {
         let (at_ms, mut command) = journal[index].clone();
-        if at_ms > scenario.program.until_ms {
+        if at_ms > program.until_ms {
             break;
         }
 

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::Scenario;
-use crate::state::playground::{is_shop, Proposal};
+use crate::state::playground::{is_shop, moved_step_ms, Proposal};
 use crate::state::storage::{self, title_of, Area, File, Kind};
 pub(crate) use keep::FinishedLesson;
 pub(crate) use write::{DraftError, Problem};
@@ -147,9 +147,16 @@ impl Draft {
         self.saved = stored.saved;
 
         self.title = stored.title;
-        for step in stored.steps.into_iter().filter(|step| step.is_edited) {
-            let index = self.add_step(step.at_ms);
-            self.steps[index] = step;
+        let edited: Vec<Step> = stored.steps.into_iter().filter(|step| step.is_edited).collect();
+        let mut taken_ms: Vec<Ms> = edited.iter().map(|step| step.at_ms).collect();
+        for step in edited {
+            // A step follows its action, unless it would displace another edited one.
+            let moved_ms = moved_step_ms(&stored.source, &self.source, step.at_ms);
+            let at_ms = moved_ms.filter(|ms| !taken_ms.contains(ms)).unwrap_or(step.at_ms);
+            taken_ms.push(at_ms);
+
+            let index = self.add_step(at_ms);
+            self.steps[index] = Step { at_ms, ..step };
             self.has_outdated_steps = true;
         }
         self

@@ -187,6 +187,19 @@ fn a_stored_draft_keeps_its_edits_when_the_run_goes_on() {
 }
 
 #[test]
+fn an_edited_step_follows_its_action_when_another_comes_between() {
+    let mut draft = shop(CRASH);
+    draft.steps[1].caption = prose("It is gone.");
+    draft.steps[1].is_edited = true;
+    assert_eq!(draft.steps[1].at_ms, 5_000);
+    draft.save();
+
+    let changed = shop(&format!("{CRASH}at 4.3s p1 sends B1\n")).restored();
+    assert_eq!(changed.steps[1], Step { at_ms: 4_299, ..draft.steps[1].clone() });
+    assert!(changed.steps.iter().all(|step| !step.caption.text.starts_with("c1 crashes")));
+}
+
+#[test]
 fn a_finished_lesson_is_stored_and_an_edit_replaces_it_unless_retitled() {
     let first = shop(CRASH).to_source().unwrap();
     let edited = first.replace("c1 crashes.", "It is gone.");
