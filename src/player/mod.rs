@@ -10,6 +10,7 @@ mod actions;
 mod animation;
 mod auto_pause;
 pub(crate) mod bookmarks;
+mod commentary;
 mod comparison;
 mod edited_source;
 mod frame;
@@ -41,6 +42,8 @@ use crate::state::run::{RunData, RunHandle, RunOwner};
 use crate::state::slice::Slice;
 
 use bookmarks::Bookmarks;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use commentary::{Commentary, Viewpoint};
 pub use comparison::SecondRun;
 pub use edited_source::EditedSource;
 pub(crate) use frame::Viewer;

@@ -22,13 +22,17 @@ impl Player {
         self.screen.is_playground
     }
 
-    /// Whether the run has the playground's controls, as any scenario without a lesson does.
-    pub(crate) fn has_controls(&self) -> bool {
+    /// Whether the run has the playground's sentence and play bar, as any scenario without a lesson does.
+    pub(crate) fn is_interactive(&self) -> bool {
         let program = &self.scenario.program;
         let is_plain =
             program.beats.is_empty() && program.asks.is_empty() && program.goals.is_empty();
-        let is_interactive = self.screen.is_playground || is_plain && !self.screen.is_presented;
-        is_interactive && self.second.is_none()
+        self.screen.is_playground || is_plain && !self.screen.is_presented
+    }
+
+    /// Whether it also has the playground's controls, which a comparison lacks.
+    pub(crate) fn has_controls(&self) -> bool {
+        self.is_interactive() && self.second.is_none()
     }
 
     pub(crate) fn set_playground(&mut self, is_playground: bool) {

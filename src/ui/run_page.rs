@@ -54,6 +54,9 @@ pub(crate) fn RunPage(props: &Props) -> Html {
     let key = if of_playground.is_some() { "playground" } else { "lesson" };
     let Parts { mut class, top, stop, heading, playground, overlay, footer } =
         match (of_playground, view.welcome) {
+            (Some(Parts { class, footer, .. }), _) if throttled.pair.is_some() => {
+                Parts { class, footer, ..lesson::parts(props, &view) }
+            }
             (Some(parts), _) => parts,
             (None, Some(state)) => welcome::parts(props, state),
             (None, None) => lesson::parts(props, &view),

@@ -15,6 +15,8 @@ const PLAYS = {
   '20 messages a second': (seconds) => `at 3s p1 sends ${20 * seconds} messages over 8 groups, 20 a second\n`,
 };
 
+const REPLAYED_SECONDS = 600;
+
 const CLICK_TARGET_MS = 100;
 const REPLAY_TARGET_MS = 300;
 const FIX_TARGET_MS = 500;
@@ -139,11 +141,15 @@ const replay = (page) =>
     .evaluate((button) => window.timeClick(button, () => document.querySelector('.playground-sentence').textContent.includes(`with ${button.textContent}`)));
 
 async function replays(browser, name, play) {
-  const page = await openAfter(browser, play, 600);
+  const page = await openAfter(browser, play, REPLAYED_SECONDS);
   const times = [];
   for (let round = 0; round < 9; round += 1) {
     await page.waitForTimeout(500);
     times.push(await replay(page));
+
+    // The switch has moved the clock back to the first difference.
+    await page.locator('.playground-timeline input[type=range]').fill(String(REPLAYED_SECONDS * 1_000));
+    await stands(page);
   }
   await page.close();
   const median = at(times, 0.5);

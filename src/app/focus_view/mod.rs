@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::component::RootMsg;
 use super::Root;
 use crate::i18n::Locale;
+use crate::platform::embed::is_embedded;
 use crate::platform::paint::Painter;
 use crate::player::Player;
 use crate::state::focus_view::{Card, FocusView, Request, Screen, TIMELINE_STEPS};
@@ -119,6 +120,9 @@ impl Root {
                 self.focus.shows_charts = Some((is_open, self.play.run_number()))
             }
             Request::ShowCode(is_open) => {
+                if !is_open {
+                    crate::ui::focus::first_seen(&[crate::ui::code::BUTTON]);
+                }
                 self.focus.code = is_open.then(|| self.play.scenario().program.title.en.clone());
             }
             Request::LeavePlayground => {
@@ -212,17 +216,17 @@ impl Root {
 
     /// Lets the playground follow the run, if it is shown. Returns whether to render.
     pub(super) fn update_playground(&mut self) -> bool {
-        if !self.play.has_controls() && !self.play.is_playground() {
+        if !self.play.is_interactive() {
             self.playground = None;
         }
-        self.shows_playground()
-            && self.chunk.code.is_some_and(|code| (code.follow_playground)(self))
+        self.shows_sentence() && self.chunk.code.is_some_and(|code| (code.follow_playground)(self))
     }
 
     /// Renders the page of the open run.
     pub(super) fn run_page(&self, throttled: &Rc<Frame>, teaching: &Teaching) -> Html {
         let slide = teaching.position.as_ref().map(|position| position.name());
-        let code = self.chunk.code.filter(|_| self.focus.shared.is_playground);
+        let is_compared = throttled.pair.is_some() && self.shows_sentence() && !is_embedded();
+        let code = self.chunk.code.filter(|_| self.focus.shared.is_playground || is_compared);
         let playground = code.and_then(|code| (code.playground_context)(self));
 
         html! {

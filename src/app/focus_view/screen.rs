@@ -71,6 +71,11 @@ impl Root {
         self.play.has_controls() && !self.shows_course()
     }
 
+    /// Whether the page has the playground's sentence and play bar.
+    pub(in crate::app) fn shows_sentence(&self) -> bool {
+        self.play.is_interactive() && !self.shows_course()
+    }
+
     /// Whether the open scenario is a challenge, whose focus view is the playground.
     pub(in crate::app) fn is_challenge(&self) -> bool {
         self.play.scenario().presentation().allowed_controls().is_some()

@@ -15,7 +15,7 @@ use crate::state::lesson::answers::Answers;
 use crate::state::lesson::resume::ResumePoint;
 use crate::state::msg::{Msg, Start};
 use crate::state::playground::context::Task;
-use crate::state::playground::{Challenge, Origin, SavedRun, STARTER, STARTER_READY_MS};
+use crate::state::playground::{Challenge, Origin, SavedRun, NEW_SHOP, STARTER_READY_MS};
 use crate::state::storage::title_of;
 use crate::state::teaching::challenge_number;
 
@@ -38,7 +38,7 @@ impl Root {
                 self.open_in_playground(&challenge.source, challenge.start_ms, None, entry);
             }
             None => {
-                self.open_in_playground(STARTER, STARTER_READY_MS, None, entry);
+                self.open_in_playground(NEW_SHOP, STARTER_READY_MS, None, entry);
                 let error = name.map(|name| ChallengeText(self.settings.locale).unknown(name));
                 self.playground
                     .iter_mut()
@@ -129,6 +129,10 @@ impl Root {
     /// Gives the controls to a scenario outside the playground. Whatever the user wrote in its source
     /// is its script, which no action replaces.
     fn attach_controls(&mut self) {
+        if self.playground.is_none() && self.restore_playground() {
+            return;
+        }
+
         let text = &self.play.scenario().text;
         if self.playground.as_ref().is_none_or(|playground| playground.known_text != *text) {
             let start = Version { text: Rc::clone(text), at_ms: Some(0) };
@@ -138,7 +142,7 @@ impl Root {
 
     /// Continues the open run in the playground, unless it has the controls.
     pub(in crate::app) fn start_playground(&mut self) {
-        if self.play.has_controls() && !self.play.is_playground() {
+        if self.play.is_interactive() && !self.play.is_playground() {
             return self.attach_controls();
         }
 
@@ -157,7 +161,7 @@ impl Root {
                     challenge.start_ms
                 }
                 Some(challenge) => challenge.start_ms,
-                None if *script == *STARTER => STARTER_READY_MS,
+                None if *script == *NEW_SHOP => STARTER_READY_MS,
                 None => self.play.now(),
             };
             self.begin_playground(Version { text: script, at_ms: Some(at_ms) }, origin);
@@ -182,8 +186,8 @@ impl Root {
             let own = own.filter(|own| Challenge::is_attempt_at(own, &text)).map(Rc::from);
             return Challenge::original_of(&text).map(Rc::from).or(own).unwrap_or(text);
         }
-        if has_same_title(STARTER) {
-            return STARTER.into();
+        if has_same_title(NEW_SHOP) {
+            return NEW_SHOP.into();
         }
         let is_linked_edit = scenario.changed.is_some() && self.play.is_playground();
         scenario.lesson_text().filter(|_| is_linked_edit).unwrap_or(text)

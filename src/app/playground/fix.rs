@@ -16,13 +16,13 @@ impl Root {
         self.play.seek_time(self.play.now());
         if let Some(playground) = &mut self.playground {
             playground.awaits_fixes = true;
-            playground.reported = None;
+            playground.commentary.invalidate();
         }
     }
 
     pub(super) fn open_awaited_fixes(&mut self) {
         let Some(playground) = &mut self.playground else { return };
-        if playground.reported.is_some() && std::mem::take(&mut playground.awaits_fixes) {
+        if playground.commentary.is_complete() && std::mem::take(&mut playground.awaits_fixes) {
             focus::press_when_drawn("[data-testid=fix-it]");
         }
     }

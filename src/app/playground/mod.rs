@@ -10,7 +10,7 @@ mod runs;
 
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::{GroupId, Ms, TopicId};
+use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::compare::Side;
@@ -19,14 +19,12 @@ use yew::prelude::*;
 use super::component::RootMsg;
 use super::Root;
 use crate::i18n::setup::SetupText;
-use crate::i18n::Locale;
+use crate::player::Commentary;
 use crate::state::history::Version;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::{Msg, Tab};
 use crate::state::playground::context::{Notice, Playground, Request};
-use crate::state::playground::{
-    Addition, Control, Conversion, Edit, Experiment, Observed, Origin, Present,
-};
+use crate::state::playground::{Addition, Control, Conversion, Edit, Experiment, Origin, Present};
 use crate::state::playground::{ControlText, ManualRun};
 use crate::state::{focus_view, setup};
 
@@ -48,15 +46,7 @@ pub(super) struct PlaygroundState {
     /// A notice, and the source that it is about.
     notice: Option<(Notice, Rc<str>)>,
     shared: Playground,
-    /// The run's generation, the time and the language of the last complete report.
-    reported: Option<(u32, Ms, Locale)>,
-    reported_real_ms: f64,
-    /// The start of the motion that was playing at the last report.
-    reported_motion_ms: Option<f64>,
-    /// The time that the shown sentence describes.
-    sentence_ms: Ms,
-    /// The consumer group and the topic of the last report.
-    reported_choice: (usize, Option<TopicId>),
+    commentary: Commentary,
     /// Controls that were used during a seek.
     waiting: Vec<Control>,
     /// The run that the last fix replaced.
@@ -76,11 +66,7 @@ impl PlaygroundState {
             saved_text: Rc::default(),
             has_own_changes: false,
             notice: None,
-            reported: None,
-            reported_real_ms: 0.0,
-            reported_motion_ms: None,
-            sentence_ms: 0,
-            reported_choice: (0, None),
+            commentary: Commentary::default(),
             waiting: Vec::new(),
             unfixed: None,
         }
@@ -93,28 +79,15 @@ impl Root {
         &mut self,
         work: impl FnOnce(&mut PlaygroundState, &Present<'_>) -> T,
     ) -> Option<T> {
+        let viewpoint = self.viewpoint();
         let playground = self.playground.as_deref_mut()?;
-        let core = self.play.complete_data();
-        let index = core.ledger();
-        // A link or an earlier version may name a consumer group that the run lacks.
-        let last_group = core.session.world().shared.names.groups.len().saturating_sub(1);
-        let present = Present {
-            run: Observed::new(&core.session, &index, &core.processed, self.play.now()),
-            generation: core.generation,
-            scenario: self.play.scenario(),
-            text: self.play.text(),
-            group: GroupId(self.state.group.min(last_group) as u16),
-            topic: self.state.topic,
-            locale: self.settings.locale,
-        };
-        Some(work(playground, &present))
+        Some(self.play.with_present(viewpoint, |present| work(playground, present)))
     }
 
     pub(super) fn handle_playground(&mut self, request: Request) {
         let Some(playground) = self.playground.as_deref_mut() else { return };
         playground.shared.error = None;
         match request {
-            Request::Use(control) if self.play.is_seeking() => playground.waiting.push(control),
             Request::Use(control) => self.use_control(&control),
             Request::Ask(question) => self.ask(question),
             Request::ContinueLastRun => self.continue_last_run(),
@@ -143,6 +116,19 @@ impl Root {
     }
 
     fn use_control(&mut self, control: &Control) {
+        if !self.play.is_seeking() {
+            let awaited = |playground: &mut PlaygroundState, present: &Present<'_>| {
+                playground.experiment.awaited_send_ms(present, control)
+            };
+            if let Some(at_ms) = self.with_present(awaited).flatten() {
+                self.play.seek_time(at_ms);
+            }
+        }
+        if let Some(playground) = self.playground.as_mut().filter(|_| self.play.is_seeking()) {
+            playground.waiting.push(control.clone());
+            return;
+        }
+
         match self.with_present(|playground, present| playground.experiment.edit(present, control))
         {
             Some(Ok(Edit::Act(commands))) => {
@@ -152,8 +138,13 @@ impl Root {
             }
             Some(Ok(Edit::Rewrite(_))) if let Control::Fix(fix) = control => self.try_fix(fix),
             Some(Ok(Edit::Rewrite(source))) => {
+                let from_ms =
+                    self.with_present(|playground, now| playground.experiment.begin_replay(now));
                 self.rewrite(control, source);
                 self.rewind_challenge();
+                if let Some(from_ms) = from_ms.flatten() {
+                    self.replay_from(from_ms);
+                }
                 self.watch();
             }
             Some(Err(error)) => {
@@ -169,6 +160,14 @@ impl Root {
             }
             None => {}
         }
+    }
+
+    fn replay_from(&mut self, at_ms: Ms) {
+        if let Some(playground) = &mut self.playground {
+            playground.shared.skipped.clear();
+        }
+        self.play.seek_time(at_ms);
+        self.play.end_animation();
     }
 
     /// Continues with the source that a control has produced.
@@ -264,32 +263,10 @@ impl Root {
             playground.shared.skipped.retain(|earlier| earlier.end <= skipped.start);
             playground.shared.skipped.push(skipped);
 
-            // The sentence is about the wait, and no report replaces it during a seek.
-            playground.reported = None;
-            let report = Rc::make_mut(&mut playground.shared.report);
-            report.sentence = None;
-            report.note.clear();
+            playground.commentary.announce_skip(self.settings.locale);
+            playground.shared.report = Rc::clone(playground.commentary.report());
         }
         self.watch();
-    }
-
-    /// Pauses while the answer is open.
-    fn show_why(&mut self, is_shown: bool) {
-        self.pause_while(is_shown);
-        self.state.selection = None;
-        let explain = |playground: &mut PlaygroundState, present: &Present<'_>| {
-            playground.shared.report = Rc::new(playground.experiment.report(present, &|| false));
-            playground.shared.motion = None;
-            playground.reported =
-                Some((present.generation, present.run.world.now_ms(), present.locale));
-            playground.shared.why = is_shown.then(|| playground.experiment.why(present)).flatten();
-            playground.reported_choice.0 =
-                playground.shared.why.as_ref().map_or(present.group, |why| why.group).index();
-            playground.reported_choice.0
-        };
-        if !self.play.is_seeking() {
-            self.state.group = self.with_present(explain).unwrap_or(self.state.group);
-        }
     }
 
     /// Moves the end of the run if it is near a time. That is no change to undo.
@@ -321,7 +298,8 @@ impl Root {
 
         // A longer run is opened again, which would cut a passage short or change the editor's text.
         let is_editing = self.shows_workbench() && self.state.tab == Tab::Scenario;
-        let can_extend = self.play.is_playground() && self.play.playhead().is_none() && !is_editing;
+        let is_endless = self.play.is_playground() && self.play.has_controls();
+        let can_extend = is_endless && self.play.playhead().is_none() && !is_editing;
         let is_extended = can_extend && self.extend_beyond(self.play.now());
         let is_reported = !self.play.is_seeking() && self.update_report();
         self.open_awaited_fixes();

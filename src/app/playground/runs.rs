@@ -10,7 +10,7 @@ use crate::state::history::{History, Version};
 use crate::state::msg::Start;
 use crate::state::playground::context::Notice;
 use crate::state::playground::{
-    Clients, Experiment, Question, SavedRun, STARTER, STARTER_READY_MS,
+    Clients, Experiment, Question, SavedRun, NEW_SHOP, STARTER_READY_MS,
 };
 use crate::state::storage::title_of;
 
@@ -28,7 +28,7 @@ impl Root {
         let Some((source, at_ms)) = question.scenario(chosen.unwrap_or(Clients::Remoting)) else {
             return;
         };
-        let start = Version { text: STARTER.into(), at_ms: Some(STARTER_READY_MS) };
+        let start = Version { text: NEW_SHOP.into(), at_ms: Some(STARTER_READY_MS) };
 
         self.replace_run(&Version { text: source.into(), at_ms: Some(at_ms) }, start);
         self.watch();
@@ -88,7 +88,7 @@ impl Root {
     pub(super) fn restore_playground(&mut self) -> bool {
         let is_revisit =
             Link::of_page().is_some_and(|link| matches!(link.at, Some(Start::Stood(_))));
-        if !is_revisit || !self.play.is_playground() {
+        if !is_revisit || !self.play.is_interactive() {
             return false;
         }
 
@@ -101,6 +101,7 @@ impl Root {
         self.begin_playground(saved.start, saved.origin);
         self.setup.history = History::with_past(saved.past);
         if let Some(playground) = &mut self.playground {
+            playground.known_text = Rc::clone(&self.play.scenario().text);
             playground.other_start = saved.other_start;
             if let Some(fix) = saved.fix {
                 playground.experiment.resume_fix(fix, &saved.run.text);
@@ -113,13 +114,14 @@ impl Root {
         let run = self.version();
         let is_challenge = self.is_challenge();
         let Some(playground) = self.playground.as_deref_mut() else { return };
-        if playground.saved_text == run.text || is_embedded() || !self.play.is_playground() {
+        let has_history = self.play.is_playground() || self.setup.history.can_undo();
+        if playground.saved_text == run.text || is_embedded() || !has_history {
             return;
         }
 
         // Watching a ready question, or a Reset, does not displace the user's own work.
-        let is_last_run =
-            playground.has_own_changes && !is_challenge && run.text != playground.start.text;
+        let is_own_work = playground.has_own_changes && run.text != playground.start.text;
+        let is_last_run = is_own_work && self.play.is_playground() && !is_challenge;
         playground.saved_text = Rc::clone(&run.text);
 
         let saved = SavedRun {

@@ -1,6 +1,6 @@
 //! The playground's tiles, up to four queues and three consumers.
 
-use lockstep_sim::base::ids::TopicId;
+use lockstep_sim::base::ids::{ClientId, TopicId};
 use lockstep_sim::protocol::command::Command;
 
 use super::geometry::faults;
@@ -99,6 +99,16 @@ fn a_send_fills_its_routing_cell_and_moves_no_control() {
 }
 
 #[test]
+fn a_concurrent_consumer_shows_three_calls() {
+    let source = STARTER.replace("orderly", "concurrent") + "at 2s p1 sends A1 A2 A3\n";
+    for viewport in [PLAYGROUND_VIEWPORTS[0], LAPTOP] {
+        let picture = picture(&source, viewport);
+        let is_of_c1 = |anchor: &Anchor| matches!(anchor, Anchor::Task(ClientId(0), _));
+        assert_eq!(picture.anchors().filter(|(anchor, _)| is_of_c1(anchor)).count(), 3);
+    }
+}
+
+#[test]
 fn a_narrow_diagram_has_the_routing_in_one_line() {
     let narrow = Viewport { size: (1_064.0, 560.0), is_slide: false };
     assert_texts(
@@ -115,11 +125,7 @@ fn buttons_and_labels_stay_with_their_boxes_in_a_layout_change() {
     for elapsed_ms in [0.0, 100.0, 200.0, 300.0] {
         let shown = transition.at(elapsed_ms);
         let texts = texts(&shown);
-        assert_texts(&texts, &["Queues", "Consumers"], &[]);
-        for holder in ["c1", "c2"] {
-            // The consumer and its lock both name it.
-            assert!(texts.iter().filter(|text| text.ends_with(holder)).count() >= 2, "{texts:?}");
-        }
+        assert_texts(&texts, &["Queues", "Consumers", "c1", "c2", "Order 1064"], &[]);
 
         let mut buttons = 0;
         for (slot, button) in shown.slots() {
@@ -130,6 +136,19 @@ fn buttons_and_labels_stay_with_their_boxes_in_a_layout_change() {
             }
         }
         assert!(buttons >= 2);
+    }
+}
+
+#[test]
+fn a_lock_that_keeps_its_form_keeps_its_holder_in_a_layout_change() {
+    let transition =
+        Transition::new(&picture(&shop(2, false), LAPTOP), &picture(&shop(2, true), LAPTOP));
+    for elapsed_ms in [0.0, 100.0, 200.0, 300.0] {
+        let texts = texts(&transition.at(elapsed_ms));
+        for holder in ["c1", "c2"] {
+            // The consumer and its lock both name it.
+            assert!(texts.iter().filter(|text| text.ends_with(holder)).count() >= 2, "{texts:?}");
+        }
     }
 }
 

@@ -4,6 +4,7 @@
 
 mod auto_pause;
 mod caches;
+mod commentary;
 mod film;
 mod frames;
 mod invariants;

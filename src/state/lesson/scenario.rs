@@ -104,6 +104,36 @@ impl Scenario {
         &self.presentation
     }
 
+    /// Gives the nodes in a sentence their names in the diagram. Only a name such as `p1` cannot be
+    /// an ordinary word of the sentence.
+    pub(crate) fn with_labels(&self, sentence: &str, locale: Locale) -> String {
+        let is_separator = |c: char| !c.is_ascii_alphanumeric() && c != '-' && c != '_';
+        let mut labelled = String::with_capacity(sentence.len());
+        let mut follows_label = false;
+
+        for piece in sentence.split_inclusive(is_separator) {
+            let word = piece.trim_end_matches(is_separator);
+            let is_code = labelled.matches('`').count() % 2 == 1;
+            let is_name = word.ends_with(|c: char| c.is_ascii_digit()) && !is_code;
+
+            let label = self.presentation().label(word).map(|label| label.get(lang(locale)));
+            let label = label.filter(|label| is_name && !label.contains(word));
+
+            // Chinese has spaces only around Latin words.
+            let is_chinese = |c: char| !c.is_ascii() && c.is_alphabetic();
+            let joins_chinese = label.unwrap_or(piece).starts_with(is_chinese)
+                && labelled.strip_suffix(' ').is_some_and(|text| text.ends_with(is_chinese));
+            if joins_chinese && (follows_label || label.is_some()) {
+                labelled.pop();
+            }
+
+            labelled.push_str(label.unwrap_or(word));
+            labelled.push_str(&piece[word.len()..]);
+            follows_label = label.is_some();
+        }
+        labelled
+    }
+
     /// Returns the declared focus of the question `ask` or, if there is no question, of the step
     /// `beat`. Both are indices.
     pub fn focus(&self, beat: Option<usize>, ask: Option<usize>) -> Option<&Focus> {
@@ -274,6 +304,18 @@ mod tests {
 
     fn lesson() -> Scenario {
         Scenario::read(FIRST, FIRST_TEXT).unwrap()
+    }
+
+    #[test]
+    fn a_sentence_gets_the_labels_of_its_nodes() {
+        let source = "topic t\nproducer p1\nlabel p1: Shop\nzh 商城\n";
+        let scenario = Scenario::read("", source).unwrap();
+
+        assert_eq!(scenario.with_labels("p1 sends `p1`.", Locale::En), "Shop sends `p1`.");
+        assert_eq!(
+            scenario.with_labels("由 p1 为 A1 选择 q0。", Locale::Zh),
+            "由商城为 A1 选择 q0。"
+        );
     }
 
     #[test]

@@ -14,8 +14,9 @@ use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::World;
 use lockstep_view::actions::Draft;
 
+use super::controls::TRAFFIC_GROUPS;
 use super::orders::Orders;
-use super::{Allowed, Clients, Concern, Order};
+use super::{clients, Allowed, Clients, Concern, Order};
 
 /// The steppers end at these values. Setup allows more.
 pub(crate) const MAX_QUEUES: u16 = 16;
@@ -64,6 +65,13 @@ impl Board {
         let topic = topic_of(world, group, topic).map(|topic| &names.topics[topic.index()]);
         let traffic = setup.and_then(|setup| setup.traffic_after(world.now_ms()));
 
+        let keys = draft.as_ref().zip(setup).and_then(|(draft, setup)| {
+            let producer = SetupItem::Producer(draft.producer.clone());
+            let selector = &setup.field(&producer, SetupKey::Selector)?.value;
+            let count = traffic.as_ref().map_or(TRAFFIC_GROUPS, |(_, traffic)| traffic.groups);
+            (count > 0 && clients::routes_by_key(selector)).then_some(count as usize)
+        });
+
         let mut orders = if draft.is_some() { Orders::of(run) } else { Orders::default() };
         if !allowed.has(PlaygroundControl::Send) {
             orders.with_button.clear();
@@ -87,7 +95,7 @@ impl Board {
             traffic: draft
                 .filter(|_| allowed.has(PlaygroundControl::Traffic))
                 .map(|_| traffic.map_or(0, |(_, traffic)| traffic.per_second)),
-            capacity: topic.and_then(|topic| capacity(world, group, topic.read_queues)),
+            capacity: topic.and_then(|topic| capacity(world, group, topic.read_queues, keys)),
             queues: topic.map(|topic| topic.write_queues),
             consumers: consumers(world, group).filter(|(_, status)| is_counted(*status)).count(),
             listener: delivery(world, group)
@@ -114,8 +122,14 @@ fn delivery(world: &World, group: GroupId) -> Option<ListenerKind> {
 }
 
 /// Returns the most messages per second that a group's running consumers can process. It is `None`
-/// where it depends on the message groups, or on the user's own calls.
-fn capacity(world: &World, group: GroupId, queues_per_broker: u16) -> Option<f64> {
+/// where it depends on the message groups, or on the user's own calls. `keys` is the number of the
+/// traffic's keys, if they choose its queues.
+fn capacity(
+    world: &World,
+    group: GroupId,
+    queues_per_broker: u16,
+    keys: Option<usize>,
+) -> Option<f64> {
     let names = &world.shared.names;
     let config = names.groups.get(group.index())?;
     let mean_ms = (config.handle_ms.0 + config.handle_ms.1) as f64 / 2.0;
@@ -125,7 +139,8 @@ fn capacity(world: &World, group: GroupId, queues_per_broker: u16) -> Option<f64
         return None;
     }
 
-    let queues = usize::from(queues_per_broker) * names.master_count();
+    let all_queues = usize::from(queues_per_broker) * names.master_count();
+    let queues = all_queues.min(keys.unwrap_or(usize::MAX));
     let running =
         world.clients.iter().filter(|one| one.group() == group && one.status() == Status::Running);
     let mut threads = 0;

@@ -4,7 +4,7 @@
 use lockstep_analysis::explain::Run;
 use lockstep_scenario::{Setup, SetupField, SetupItem, SetupKey};
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId, ProducerId};
-use lockstep_sim::protocol::command::{Command, Subscription};
+use lockstep_sim::protocol::command::{Command, ResetTarget, Subscription};
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::runtime::names::TopicUse;
@@ -95,6 +95,7 @@ impl Card {
                 // The send buttons, the steppers and a message's switches do these.
                 (_, ActionCategory::Send) | (Command::UpdateTopic { .. }, _) => continue,
                 (Command::Handle(rule), _) if rule.label.is_some() => continue,
+                (Command::ResetOffset { target: ResetTarget::Offset(_), .. }, _) => false,
                 (_, ActionCategory::Mend) => true,
                 (Command::StopConsumer { how, .. }, _) => *how != StopKind::Silent,
                 (Command::StartConsumer { .. } | Command::Pop(PopCommand::Start { .. }), _) => {

@@ -8,6 +8,8 @@ use lockstep_sim::protocol::command::{Command, GroupSetting, Label};
 use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::runtime::names::Names;
 
+use crate::state::message::is_failure;
+
 const GRPC_SELECTOR: &str = "by message-group";
 const REMOTING_SELECTOR: &str = "by hash";
 const FIRST_GRPC_RELEASE: Version = Version(5, 0, 0);
@@ -122,6 +124,11 @@ impl Clients {
     }
 }
 
+/// Whether a value of [`SetupKey::Selector`] sends all messages of a key to one queue.
+pub(super) fn routes_by_key(selector: &str) -> bool {
+    [GRPC_SELECTOR, REMOTING_SELECTOR].contains(&selector)
+}
+
 /// A source that is being converted.
 pub(crate) struct Conversion {
     pub text: String,
@@ -162,6 +169,18 @@ impl Conversion {
         let has_group = |label: &Label| {
             names.series(&label.series).is_none_or(|id| names.series[id.index()].key.is_some())
         };
+
+        // The pauses matter only to a message that fails.
+        let can_fail = |command: &Command| match command {
+            Command::Handle(rule) => rule.outcome.is_some_and(is_failure),
+            _ => false,
+        };
+        let has_failure_rate = self.setup.sections.iter().any(|section| {
+            !matches!(self.value(&section.item, SetupKey::FailureRate).as_str(), "" | "0%")
+        });
+        if !has_failure_rate && !commands.iter().any(|planned| can_fail(&planned.command)) {
+            self.differences.retain(|one| !matches!(one, Difference::RetryPauses(_)));
+        }
 
         for planned in commands {
             if self.clients.ignore(&planned.command, names) {

@@ -19,6 +19,8 @@ pub(crate) enum Concern {
     Stall,
     /// Messages wait behind successful calls.
     Backlog,
+    /// Whatever goes wrong in the whole run.
+    Any,
 }
 
 impl Concern {
@@ -37,7 +39,9 @@ impl Concern {
             Consequence::SendFailed { .. } => Self::FailedSend,
             Consequence::Failing { .. } => Self::Failures,
             Consequence::Stalled { reason, .. } => match reason {
-                Reason::Scheduled { .. } | Reason::Wheel { .. } => return None,
+                Reason::Scheduled { .. } | Reason::Wheel { .. } | Reason::Rebalancing { .. } => {
+                    return None
+                }
                 Reason::Passed { .. } | Reason::NotReadable { .. } => Self::Loss,
                 Reason::Behind { doing: Doing::Handled { .. }, .. } => Self::Backlog,
                 _ => Self::Stall,
@@ -71,6 +75,7 @@ impl Concern {
                 &[Key::AwaitTermination, Key::Idempotent, Key::SlaveReadEnable, Key::ActingMaster]
             }
             Self::Backlog => &[Key::HandlingTime, Key::Threads, Key::Accelerator],
+            Self::Any => &[],
         }
     }
 
@@ -85,6 +90,7 @@ impl Concern {
             Self::Failures => &[Kind::DeadLettered, Kind::Failing, Kind::Stalled],
             Self::Duplicate => &[Kind::Duplicated],
             Self::Stall | Self::Backlog => &[Kind::Stalled, Kind::GrowingLag],
+            Self::Any => &[],
         }
     }
 }

@@ -11,6 +11,7 @@ use lockstep_analysis::diagnose::{Harm, SymptomKind};
 use lockstep_analysis::explain::Reason;
 use lockstep_analysis::processed::{Entry, Mark};
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId};
+use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::protocol::command::Refusal;
 use lockstep_sim::protocol::fact::SendFailure;
 
@@ -226,7 +227,7 @@ impl Claim {
 
         let (kinds, msg): (&[Kind], _) = match self.consequence {
             Consequence::Anomaly(Entry { msg, mark, .. }) => match mark {
-                Mark::OutOfOrder { before } => (&[Kind::Reordered], before),
+                Mark::OutOfOrder { before } => (&[Kind::Reordered], self.passed(run, before, msg)),
                 Mark::Repeated => (&[Kind::Duplicated], msg),
                 Mark::DeadLettered => (&[Kind::DeadLettered, Kind::NeverDelivered], msg),
                 Mark::Missing => (&[Kind::Lost, Kind::NeverDelivered], msg),
@@ -240,6 +241,28 @@ impl Claim {
             _ => return None,
         };
         Some(Harm::new(kinds, msg, self.group))
+    }
+
+    /// Returns the message with which the diagnosis counts that `later` has passed `earlier`. A
+    /// violation names only the oldest message that a call passes.
+    fn passed(&self, run: &Observed<'_>, earlier: MsgId, later: MsgId) -> MsgId {
+        let mut oldest = earlier;
+        for violation in run.session.violations() {
+            let ViolationKind::Order { earlier: named, later: by, .. } = violation.broken else {
+                continue;
+            };
+            if Some(violation.group) != self.group {
+                continue;
+            }
+
+            if named == earlier {
+                return earlier;
+            }
+            if by == later {
+                oldest = named;
+            }
+        }
+        oldest
     }
 
     fn of_group(consequence: Consequence, group: GroupId) -> Self {

@@ -50,20 +50,10 @@ pub(crate) enum Task {
     Experiment(Rc<Text>),
 }
 
-/// The text that takes the place of the sentence during a passage.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct MotionLine {
-    /// The action that has started the passage, if any.
-    pub lead: String,
-    /// Its latest decision, if any.
-    pub line: String,
-}
-
 /// The context value.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Playground {
     pub report: Rc<Report>,
-    pub motion: Option<MotionLine>,
     pub why: Option<Why>,
     pub task: Option<Task>,
     /// The stretches of time that "Skip the wait" has passed.

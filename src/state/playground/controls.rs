@@ -19,14 +19,14 @@ use lockstep_view::actions::{available_actions, ActionCategory, ActionTarget, Dr
 use super::actions::{source_with, Script};
 use super::fix::Fix;
 use super::{board, orders, Addition, Clients, Conversion, SendStyle};
-use super::{is_shop, Tuning};
+use super::{is_shop, Replay, Tuning, STEP_TIMES};
 use super::{Mark, Revision};
 use crate::state::message::is_failure;
 
 /// The least processing time of a slow message.
 const SLOW_MS: Ms = 10_000;
 /// The number of message groups of continuous traffic.
-const TRAFFIC_GROUPS: u32 = 8;
+pub(super) const TRAFFIC_GROUPS: u32 = 8;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Control {
@@ -270,6 +270,7 @@ impl Situation<'_> {
                 Command::SetGroup { group, setting: GroupSetting::HandleMs(..) } => group == name,
                 _ => false,
             });
+            text = text.replace(STEP_TIMES, "");
         }
 
         // A gRPC consumer has no listener type. The broker's setting for its group decides.
@@ -287,6 +288,16 @@ impl Situation<'_> {
         Ok((Edit::Rewrite(text), Some(Change::Setting { key, old, new: value.to_owned() })))
     }
 
+    /// Returns the range of a message's processing time while it is not slow.
+    fn usual_ms(&self, label: &Label) -> (Ms, Ms) {
+        let (least_ms, most_ms) = self.run.world.shared.group(self.group).handle_ms;
+        let declared_ms = self.run.journal.iter().find_map(|entry| match entry {
+            (0, Command::Handle(rule)) if rule.label.as_ref() == Some(label) => rule.handle_ms,
+            _ => None,
+        });
+        (declared_ms.filter(|ms| !is_slow(*ms, most_ms)).unwrap_or(least_ms), most_ms)
+    }
+
     /// Replays the run with a rule from just before the message's send. Turning a fault off while
     /// the message is unfinished or a dead letter is a repair, and happens now.
     fn toggle(&self, msg: MsgId, behaviour: Behaviour) -> Resolved {
@@ -297,7 +308,7 @@ impl Situation<'_> {
             return Err(SetupError::NotFound);
         }
         let (label, is_on) = (world.shared.label(msg), !behaviour.is_on(world, self.group, msg));
-        let rules = behaviour.rules(&label, is_on, world.shared.group(self.group).handle_ms);
+        let rules = behaviour.rules(&label, is_on, self.usual_ms(&label));
         let state = reason(&self.whole, msg, Some(self.group));
         let is_repair = !is_on
             && behaviour == Behaviour::FailAlways
@@ -314,10 +325,26 @@ impl Situation<'_> {
             }
             _ => false,
         };
-        let text = self.script.source_without(self.text, is_replaced);
-        let text = source_with(&text, (sent_ms - 1).max(1), &rules);
+        let mut text = self.script.source_without(self.text, is_replaced);
+
+        // A rule that only restores the usual behaviour would outlast a change of the settings.
+        let is_scripted = || {
+            Replay::of_source(&text).is_none_or(|mut replay| {
+                replay.session.run_until(world.now_ms());
+                let world = replay.session.world();
+                !Subject::Message(msg).is_in(world) || behaviour.is_on(world, self.group, msg)
+            })
+        };
+        if is_on || is_scripted() {
+            text = source_with(&text, (sent_ms - 1).max(1), &rules);
+        }
         Ok((Edit::Rewrite(text), Some(Change::Behaviour { label, behaviour, is_on })))
     }
+}
+
+/// Whether a listener call is far longer than the usual ones. The steps of an order differ by less.
+pub(super) fn is_slow(call_ms: Ms, usual_ms: Ms) -> bool {
+    call_ms > usual_ms && call_ms >= 2 * usual_ms
 }
 
 fn stop(name: &str, how: StopKind) -> Command {
@@ -342,7 +369,7 @@ impl Behaviour {
             Self::FailOnce => fails(1) && !fails(2),
             Self::FailAlways => fails(1) && fails(u32::MAX),
             Self::Slow => {
-                scripted(1).1.is_some_and(|ms| ms > world.shared.group(group).handle_ms.1)
+                scripted(1).1.is_some_and(|ms| is_slow(ms, world.shared.group(group).handle_ms.1))
             }
         }
     }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use lockstep_analysis::explain::Run;
 use lockstep_i18n::sentence::Speaker;
-use lockstep_scenario::{extend_run, Setup, SetupError, RUN_EXTENSION_MS};
+use lockstep_scenario::{extend_run, Setup, SetupError, SetupKey, RUN_EXTENSION_MS};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId, TopicId};
 use lockstep_sim::protocol::command::Command;
@@ -13,10 +13,11 @@ use lockstep_sim::protocol::command::Command;
 use super::actions::{source_with, Script};
 use super::challenge::outlook::{Attempts, Outlook};
 use super::controls::{Change, Situation};
-use super::fix::{Fix, TriedFix};
+use super::fix::{self, Fix, TriedFix};
 use super::sentence::{LastChange, Narrator, Without};
 use super::{
-    skip, Allowed, Board, Control, Counters, EarlierRow, Edit, GoalState, Observed, Replay, Why,
+    board, skip, Allowed, Board, Control, Counters, EarlierRow, Edit, GoalState, Headline,
+    Observed, Replay, Why,
 };
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::Scenario;
@@ -34,7 +35,7 @@ pub(crate) struct Experiment {
     script: Script,
     setup: SetupCache,
     rewrite: Option<Rewrite>,
-    /// Whether a fix has moved the clock back, and the run has yet to repeat some actions.
+    /// Whether a change has moved the clock back, and the run has yet to repeat some actions.
     pub is_replaying: bool,
     wait: Option<Wait>,
     attempts: Attempts,
@@ -71,6 +72,8 @@ struct Rewrite {
     change: Change,
     /// The time from which the two sources can differ.
     since_ms: Ms,
+    /// The time on the clock when the user made the change.
+    made_ms: Ms,
     before: String,
     after: String,
 }
@@ -100,6 +103,8 @@ pub(crate) struct Report {
     /// `None` outside a challenge.
     pub goal: Option<GoalState>,
     pub outlook: Option<Outlook>,
+    /// The part of the next three texts that stands below the diagram.
+    pub headline: Headline,
     /// The changes that the outcome needs. At the start of a challenge, the heading of its step.
     pub lead: String,
     /// The most important outcome and its cause; `None` while replays are being simulated.
@@ -108,7 +113,7 @@ pub(crate) struct Report {
     pub note: String,
     /// The words for the last change, whether or not they are shown.
     pub last_change: String,
-    /// The kind of the consequence. A screen reader hears the sentence when it changes.
+    /// The kind of the consequence.
     pub kind: &'static str,
     pub has_why: bool,
     /// The message that the sentence is about, if it is outside the queues and the consumers.
@@ -124,6 +129,13 @@ pub(crate) struct Report {
     pub wait_until_ms: Option<Ms>,
     pub marks: Vec<Mark>,
     pub timeline_ms: Ms,
+}
+
+impl Report {
+    /// Whether the headline says what a fix does, which is true at any time of its replay.
+    pub(crate) fn is_describing_fix(&self) -> bool {
+        self.headline.kind == Headline::FIX_EFFECT
+    }
 }
 
 /// A command on the timeline.
@@ -200,9 +212,44 @@ impl Experiment {
             let before = replaced.map_or_else(|| text.to_owned(), |last| last.before);
             let after = after.clone();
             self.is_replaying |= matches!(change, Change::Fix(_));
-            self.rewrite = Some(Rewrite { change, since_ms, before, after });
+            self.rewrite = Some(Rewrite { change, since_ms, made_ms: run.now_ms(), before, after });
         }
         Ok(edit)
+    }
+
+    /// Returns the time from which to play the source of the last edit, if that has moved a switch
+    /// and differs from the present run. Under traffic, the run goes on from the present.
+    pub(crate) fn begin_replay(&mut self, present: &Present<'_>) -> Option<Ms> {
+        let (run, rewrite) = (&present.run, self.rewrite.as_ref()?);
+        let is_switch = matches!(
+            rewrite.change,
+            Change::Setting { key: SetupKey::Listener | SetupKey::Client, .. }
+        );
+        let is_challenge = present.scenario.presentation().allowed_controls().is_some();
+        if !is_switch || rewrite.before != *present.text || is_challenge || run.is_busy() {
+            return None;
+        }
+
+        let mut changed = Replay::of_source(&rewrite.after)?.session;
+        changed.run_until(run.now_ms());
+        let from_ms = fix::replay_start_ms(fix::first_difference_ms(run.session, &changed)?);
+        self.is_replaying = true;
+        Some(from_ms)
+    }
+
+    /// Returns the time of the last send of an order that a replay has yet to repeat, if a control
+    /// sends the next message of that order. The run has to go there first.
+    pub(crate) fn awaited_send_ms(&self, present: &Present<'_>, control: &Control) -> Option<Ms> {
+        let (Control::Send { series, .. } | Control::SendFrom { series, .. }) = control else {
+            return None;
+        };
+
+        let run = &present.run;
+        let to_come = run.now_ms() + 1..=self.kept_until_ms(run);
+        let sends = run.session.journal().iter().filter(|(at_ms, command)| {
+            to_come.contains(at_ms) && board::labels(command).any(|label| label.series == *series)
+        });
+        sends.map(|(at_ms, _)| *at_ms).max()
     }
 
     /// Returns the time after which acting now replaces the user's actions.
@@ -227,7 +274,8 @@ impl Experiment {
     /// Makes a stored fix the last change of the source `text`.
     pub(crate) fn resume_fix(&mut self, TriedFix { fix, before }: TriedFix, text: &str) {
         let change = Change::Fix(fix.into());
-        self.rewrite = Some(Rewrite { change, since_ms: 0, before, after: text.to_owned() });
+        let after = text.to_owned();
+        self.rewrite = Some(Rewrite { change, since_ms: 0, made_ms: 0, before, after });
         self.is_replaying = true;
     }
 
@@ -298,6 +346,9 @@ impl Experiment {
         let past = &actions[..actions.partition_point(|index| journal[*index].0 <= now_ms)];
         let last = last_change(self.rewrite.as_ref(), run, past);
         self.narrator.narrate(present, past, last.as_ref(), is_late, &mut report);
+        if let Some(account) = fix::account(&report, now_ms, present.locale) {
+            report.headline = account;
+        }
         report
     }
 
@@ -339,13 +390,15 @@ fn last_change<'a>(
         return Some(LastChange {
             change: rewrite.change.clone(),
             since_ms: rewrite.since_ms,
+            made_ms: rewrite.made_ms,
             without: Without::Rewrite(&rewrite.before),
         });
     }
 
     let index = *past.last()?;
     let (since_ms, command) = run.session.journal()[index].clone();
-    Some(LastChange { change: Change::Action(command), since_ms, without: Without::Action(index) })
+    let change = Change::Action(command);
+    Some(LastChange { change, since_ms, made_ms: since_ms, without: Without::Action(index) })
 }
 
 /// Returns the marks of the user's `actions` and of the script, in time order.

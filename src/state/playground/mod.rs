@@ -18,6 +18,7 @@ mod controls;
 mod counters;
 mod experiment;
 pub(crate) mod fix;
+mod headline;
 mod manual_run;
 mod observed;
 mod orders;
@@ -51,11 +52,12 @@ pub(crate) use control_text::ControlText;
 pub(crate) use controls::{setting_control, Behaviour, Control, Edit};
 pub(crate) use counters::Counters;
 pub(crate) use experiment::{Experiment, Mark, Present, Report};
+pub(crate) use headline::Headline;
 pub(crate) use manual_run::ManualRun;
 pub(crate) use observed::Observed;
 pub(crate) use orders::{order_title, Order, SendStyle, TAG};
 pub(crate) use outcomes::EarlierRow;
-pub(crate) use proposals::{propose_steps, Proposal};
+pub(crate) use proposals::{moved_step_ms, propose_steps, Proposal};
 pub(crate) use question::Question;
 pub(crate) use revision::{action_name, replacements, Revision};
 pub(crate) use saved::{Origin, SavedRun};
@@ -63,8 +65,13 @@ pub(crate) use sentence::text::OutcomeText;
 pub(crate) use tuning::Tuning;
 pub(crate) use why::Why;
 
-/// The scenario with which the playground opens.
+/// The shop on which the ready questions build. All its calls take the same time.
 pub(crate) const STARTER: &str = include_str!("starter.scn");
+/// The rules by which a payment takes longer than shipping, so that concurrent calls overtake.
+const STEP_TIMES: &str = include_str!("step-times.scn");
+/// The scenario with which the playground opens.
+pub(crate) const NEW_SHOP: &str =
+    concat!(include_str!("starter.scn"), include_str!("step-times.scn"));
 /// The time by which the starter's consumers have their queues.
 pub(crate) const STARTER_READY_MS: Ms = 2_000;
 

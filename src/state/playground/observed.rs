@@ -138,9 +138,16 @@ impl<'a> Observed<'a> {
 
     /// Returns the queue of its topic in which a message was stored.
     pub(super) fn queue_of(&self, msg: MsgId) -> Option<MessageQueue> {
+        self.place_of(msg).map(|(queue, _)| queue)
+    }
+
+    /// Returns that queue, and the offset of the message in it.
+    pub(super) fn place_of(&self, msg: MsgId) -> Option<(MessageQueue, i64)> {
         let facts = self.session.facts();
         self.index.places_of(msg, facts.len()).find_map(|index| match facts[index as usize].fact {
-            Fact::MessageStored { queue, .. } if self.is_user_queue(queue) => Some(queue),
+            Fact::MessageStored { queue, offset, .. } if self.is_user_queue(queue) => {
+                Some((queue, offset.into()))
+            }
             _ => None,
         })
     }

@@ -1,6 +1,8 @@
 //! The words for a change and its consequence.
 
 mod actions;
+mod asides;
+mod headline;
 mod narrator;
 mod summary;
 pub(super) mod text;
@@ -217,7 +219,8 @@ impl<'a> Writer<'a> {
             } => false,
             Consequence::Stalled { .. }
             | Consequence::Failing { .. }
-            | Consequence::LockHeld { .. } => true,
+            | Consequence::LockHeld { .. }
+            | Consequence::TakenOver { .. } => true,
             _ => false,
         };
         if stated.any(is_about_stall) {
@@ -242,7 +245,7 @@ impl<'a> Writer<'a> {
 
     fn join(&self, sentences: impl IntoIterator<Item = String>) -> String {
         let sentences: Vec<String> = sentences.into_iter().filter(|one| !one.is_empty()).collect();
-        sentences.join(self.text.0.pick(" ", ""))
+        self.scenario.with_labels(&sentences.join(self.text.0.pick(" ", "")), self.text.0)
     }
 
     fn send_failure(&self, failure: SendFailure) -> String {

@@ -10,6 +10,8 @@ use crate::state::frame::Frame;
 use crate::state::teaching::context::use_teaching;
 use crate::ui::icon::code_icon;
 
+pub(crate) const BUTTON: &str = ".code-button";
+
 /// Whether the frame shows one run that has started.
 #[hook]
 pub(crate) fn use_has_code(frame: &Frame) -> bool {

@@ -10,11 +10,12 @@ mod text;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-pub(crate) use button::{use_has_code, CodeButton};
+pub(crate) use button::{use_has_code, CodeButton, BUTTON};
 use lockstep_i18n::code::Omission;
 use lockstep_sim::base::ids::GroupId;
 use part::CodePart;
 use text::CodeText;
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::i18n::focus_view::FocusText;
@@ -22,6 +23,7 @@ use crate::state::code::{calls, Clients, Code, Part};
 use crate::state::focus_view::{use_focus_view, Request};
 use crate::state::frame::Frame;
 use crate::ui::download::save_site_file;
+use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::prose::producer_name;
 
@@ -67,6 +69,7 @@ pub(crate) fn CodePane(Props { frame }: &Props) -> Html {
         }
     };
     let before = changes::use_code_before(frame, &code, clients, &reveal);
+    let pane = use_focus_from_button();
     let close = use_focus_view().on(Request::ShowCode(false));
     let close_label = FocusText(frame.locale).close();
 
@@ -105,7 +108,7 @@ pub(crate) fn CodePane(Props { frame }: &Props) -> Html {
     let is_grpc = code.listing(Part::Consumer).is_grpc;
     let lab = format!("labs/lockstep-lab-client-{}.zip", if is_grpc { 5 } else { 4 });
     html! {
-        <aside class="code-pane" aria-label={text.code()}>
+        <aside ref={pane} class="code-pane" tabindex="-1" aria-label={text.code()}>
             <style>{ STYLE }</style>
             <div class="code-parts">
                 { for Part::ALL.map(part) }
@@ -118,6 +121,20 @@ pub(crate) fn CodePane(Props { frame }: &Props) -> Html {
             </footer>
         </aside>
     }
+}
+
+/// Returns a reference for the pane, which takes the focus if its button has opened it.
+#[hook]
+fn use_focus_from_button() -> NodeRef {
+    let pane = use_node_ref();
+    use_effect_with(pane.clone(), |pane| {
+        let Some(pane) = pane.cast::<Element>() else { return };
+        let focused = pane.owner_document().and_then(|document| document.active_element());
+        if focused.is_some_and(|element| element.matches(BUTTON) == Ok(true)) {
+            focus::focus(&pane);
+        }
+    });
+    pane
 }
 
 fn omissions(code: &Code, text: CodeText) -> Html {

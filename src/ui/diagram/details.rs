@@ -17,7 +17,6 @@ use crate::platform::embed::is_embedded;
 use crate::state::focus_view::{use_focus_view, Request};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::state::playground::context::use_playground;
 use crate::ui::actions::TargetActions;
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
@@ -45,7 +44,7 @@ pub(crate) struct Props {
 
 #[component]
 pub(crate) fn Details(Props { frame, subject, beside, has_panel, on }: &Props) -> Html {
-    let is_playground = use_playground().is_some();
+    let is_playground = use_focus_view().is_playground;
     let style = position(frame, *beside);
     let mut summary = summary(frame, *subject).unwrap_or_default();
     if let (Subject::Producer(id), "") = (subject, &*summary.title) {
@@ -84,7 +83,7 @@ pub(super) struct HostProps {
 /// The card of a broker or a proxy.
 #[component]
 pub(super) fn HostDetails(HostProps { frame, node, beside, close, on }: &HostProps) -> Html {
-    let is_playground = use_playground().is_some();
+    let is_playground = use_focus_view().is_playground;
     let close = close.reform(|()| focus::first_seen(&[".diagram-scroll"]));
 
     // The card would cover the effect of an action.

@@ -12,9 +12,9 @@ use super::super::prose::with_code;
 use crate::i18n::left;
 use crate::state::frame::Frame;
 use crate::state::job::{Job, Task};
-use crate::state::playground::context::{MotionLine, Playground, Request};
+use crate::state::playground::context::{Playground, Request};
 use crate::state::playground::fix::{Fix, FixText, Rating};
-use crate::state::playground::Control;
+use crate::state::playground::{Concern, Control};
 use crate::ui::copy::CopyButton;
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
@@ -74,14 +74,14 @@ impl Fixes {
         let shown = self.shown.setter();
         let onclick = Callback::from(move |_: MouseEvent| {
             let locale = frame.locale;
-            let job = match (&earlier, concern) {
-                (Some(job), _) => Job { locale, ..Job::clone(job) },
-                (None, Some(concern)) => Job {
-                    source: frame.text().to_string(),
-                    locale,
-                    task: Task::Fixes { concern, now_ms: frame.now_ms },
-                },
-                (None, None) => return,
+            let job = match &earlier {
+                Some(job) => Job { locale, ..Job::clone(job) },
+                None => {
+                    // Results and the B key press this button even while it is hidden.
+                    let concern = concern.unwrap_or(Concern::Any);
+                    let task = Task::Fixes { concern, now_ms: frame.now_ms };
+                    Job { source: frame.text().to_string(), locale, task }
+                }
             };
             if !handle.is_done() || handle.state.job.as_deref() != Some(&job) {
                 handle.start(job);
@@ -172,7 +172,7 @@ impl Fixes {
             <div class="fix">
                 <p class="fix-setting"><span class={rating}>{ text.rating(fix.rating) }</span>{ " " }{ with_code(frame, &fix.setting, false) }</p>
                 { details_button(fix, text) }
-                { cost(frame, fix) }
+                { cost(frame, fix.main_cost()) }
                 <small class="fix-release">{ "RocketMQ " }{ &fix.release }</small>
             </div>
             if fix.rating != Rating::Advice {
@@ -200,8 +200,8 @@ fn figures(frame: &Frame, fix: &Fix) -> Html {
     }
 }
 
-fn cost(frame: &Frame, fix: &Fix) -> Html {
-    html! { <p class="fix-cost" hidden={fix.cost.is_empty()}><b>{ FixText(frame.locale).cost() }</b>{ " " }{ with_code(frame, &fix.cost, false) }</p> }
+fn cost(frame: &Frame, cost: &str) -> Html {
+    html! { <p class="fix-cost" hidden={cost.is_empty()}><b>{ FixText(frame.locale).cost() }</b>{ " " }{ with_code(frame, cost, false) }</p> }
 }
 
 pub(super) fn details_button(fix: &Fix, text: FixText) -> Html {
@@ -221,7 +221,7 @@ fn details(frame: &Frame, fix: &Fix) -> Html {
             </header>
             <p>{ with_code(frame, &fix.setting, false) }</p>
             if !fix.setting.contains(&fix.instructions) { <p>{ with_code(frame, &fix.instructions, false) }</p> }
-            { cost(frame, fix) }
+            { cost(frame, &fix.cost) }
             if !fix.code.is_empty() {
                 <div class="fix-code">
                     <pre tabindex="0">{ &fix.code }</pre>
@@ -231,15 +231,4 @@ fn details(frame: &Frame, fix: &Fix) -> Html {
             if fix.rating != Rating::Advice { <small>{ FixText(frame.locale).method(&fix.release) }</small> }
         </div>
     }
-}
-
-/// Returns the lead, the sentence and the note for a fix that is being tried. The line of a passage
-/// takes the place of the whole run's figures.
-pub(super) fn account(fix: &Fix, motion: Option<&MotionLine>, text: FixText) -> [String; 3] {
-    let line = motion.map(|motion| motion.line.clone()).filter(|line| !line.is_empty());
-    [
-        text.replayed(&fix.title),
-        line.unwrap_or_else(|| text.improvements(fix)),
-        text.shortcomings(fix),
-    ]
 }

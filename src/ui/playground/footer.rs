@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
+use lockstep_view::compare::Side;
 use yew::prelude::*;
 
 use super::super::prose::with_code;
-use super::fixes::{account, details_button, use_fixes};
+use super::fixes::{details_button, use_fixes};
 use super::sending::{order_button, producer_button, Sending};
 use super::timeline::Timeline;
 use crate::i18n::actions::DeedText;
@@ -22,13 +23,14 @@ use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::msg::Msg;
 use crate::state::playground::context::{use_playground, Playground, Request};
 use crate::state::playground::fix::FixText;
-use crate::state::playground::{Counters, OutcomeText, Why};
+use crate::state::playground::{Counters, Headline, OutcomeText, Why};
 use crate::state::setup::use_setup;
 use crate::ui::focus;
 use crate::ui::icon::{icon, sized, Icon};
 use crate::ui::keys::on_escape;
 use crate::ui::lesson::{replay_icon, Notes};
 use crate::ui::select::{Choice, Select};
+use crate::ui::workbench::comparison::sign;
 
 /// The longest text in large type, in Latin characters.
 const MAX_LARGE_WIDTH: usize = 110;
@@ -46,38 +48,33 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
     let (playground, text) = (use_playground().unwrap_or_default(), LiveText(frame.locale));
     let report = &playground.report;
     let fixes = use_fixes(frame);
-    let [lead, sentence, note] = &match (&playground.error, &report.fix) {
-        (Some(error), _) => [String::new(), error.clone(), String::new()],
-        (None, Some(fix)) => account(fix, playground.motion.as_ref(), FixText(frame.locale)),
-        (None, None) if let Some(motion) = &playground.motion => {
-            [motion.lead.clone(), motion.line.clone(), String::new()]
-        }
-        (None, None) => {
-            [report.lead.clone(), report.sentence.clone().unwrap_or_default(), report.note.clone()]
-        }
-    };
-    let kind = if playground.motion.is_some() { "motion" } else { report.kind };
+    let headline = &report.headline;
+    let kind = headline.kind;
+    let [lead, sentence, note] =
+        playground.error.as_ref().map_or(headline.texts(), |error| ["", error, ""]);
     // Counts and times within one kind of sentence change too often to be read aloud.
     let announced = use_memo(
-        (report.last_change.clone(), kind, playground.error.clone(), frame.locale),
+        (lead.to_owned(), report.last_change.clone(), kind, playground.error.clone(), frame.locale),
         |_| format!("{lead} {sentence} {note}"),
     );
     let size = size_class(&[lead, sentence, note]);
     // A phone has no room for the events behind the labels.
-    let has_events = !has_sending;
+    let has_events = !has_sending && headline.has_room_for_events();
+    let has_why = report.has_why || !headline.omitted.is_empty();
     let can_undo = use_setup().can_undo;
     let has_notes =
         use_focus_view().is_workbench && playground.lesson_stop.is_some() && !frame.presenting;
     html! {
         <section class={classes!("playground-footer", fixes.is_open.then_some("has-fixes"))} onkeydown={playground.why.is_some().then(|| on_escape(close_why(&playground))).or_else(|| fixes.on_escape())} aria-label={text.consequence()}>
             <p key="sentence" class={classes!("playground-sentence", size)} tabindex={if size.is_some() { "0" } else { "-1" }} data-kind={kind} data-testid="sentence">
-                <b>{ with_code(frame, lead, has_events) }</b>{ " " }<span>{ with_code(frame, sentence, has_events && playground.motion.is_none()) }</span>{ " " }
+                if frame.pair.is_some() { { sign(Side::First) }{ " " } }
+                <b>{ with_code(frame, lead, has_events) }</b>{ " " }<span>{ with_code(frame, sentence, has_events && kind != Headline::MOTION) }</span>{ " " }
                 <small>{ " " }{ with_code(frame, note, false) }if let Some(fix) = &report.fix { { " " }{ details_button(fix, FixText(frame.locale)) } }</small>
             </p>
             <p key="status" class="visually-hidden" role="status">{ (*announced).clone() }</p>
             <div key="why" aria-live="polite">{ playground.why.as_ref().map(|why| why_card(frame, &playground, why, on)) }</div>
             <div key="buttons" class="playground-answers">
-                <button class="button" hidden={!report.has_why} aria-expanded={playground.why.is_some().to_string()} onclick={playground.on(Request::ShowWhy(playground.why.is_none()))}>{ text.why() }</button>
+                <button class="button" hidden={!has_why} aria-expanded={playground.why.is_some().to_string()} onclick={playground.on(Request::ShowWhy(playground.why.is_none()))}>{ text.why() }</button>
                 { fixes.button(frame, &playground) }
             </div>
             { counters(report.counters, report.unfixed, text) }
@@ -122,7 +119,9 @@ fn why_card(frame: &Frame, playground: &Playground, why: &Why, on: &Callback<Msg
                 <h2>{ text.why() }</h2>
                 <button class="icon-button" aria-label={close} title={close} onclick={hide}>{ icon(Icon::Cross) }</button>
             </header>
-            <p>{ with_code(frame, &why.cause, false) }</p>
+            for paragraph in [&playground.report.headline.omitted, &why.cause] {
+                <p hidden={paragraph.is_empty()}>{ with_code(frame, paragraph, false) }</p>
+            }
             <div>{ link }</div>
         </div>
     }
@@ -168,7 +167,7 @@ fn transport(
     on: &Callback<Msg>,
 ) -> Html {
     let text = TransportText(frame.locale);
-    let (sign, play) =
+    let (symbol, play) =
         if frame.playing { (Icon::Pause, text.pause()) } else { (Icon::Play, text.play()) };
     let speed =
         |speed: &f64| Choice { text: format!("{speed}×").into(), chosen: *speed == frame.speed };
@@ -190,7 +189,7 @@ fn transport(
     let reset = LiveText(frame.locale).reset();
     html! {
         <div key="transport" class="playground-transport">
-            <button class="button" aria-label={play} title={play} onclick={on.reform(|_| Msg::Toggle)} data-testid="play">{ sized(sign, 18) }</button>
+            <button class="button" aria-label={play} title={play} onclick={on.reform(|_| Msg::Toggle)} data-testid="play">{ sized(symbol, 18) }</button>
             <Select class="framed" label={text.speed()} {choices} {onchoose} />
             <Timeline frame={frame.clone()} on={on.clone()} />
             <span class="clock" data-timed={Timed::Clock.value()}></span>

@@ -67,7 +67,7 @@ pub(crate) fn parts(page: &run_page::Props, playground: Playground) -> Parts {
         heading: None,
         playground: Some(cue),
         overlay,
-        footer: html! { <footer::Footer frame={throttled.clone()} has_sending={is_phone(frame)} on={on.clone()} /> },
+        footer: html! { <footer::Footer frame={throttled.clone()} has_sending={is_phone(frame) && frame.pair.is_none()} on={on.clone()} /> },
     }
 }
 

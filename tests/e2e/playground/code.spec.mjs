@@ -37,6 +37,21 @@ test('a switch marks its lines, and tokens mark the running calls', { tag: '@jou
   expect((await new AxeBuilder({ page }).include('.code-pane').analyze()).violations).toEqual([]);
 });
 
+test('in the workbench it replaces the panel, and takes and returns the focus', async ({ page }) => {
+  await page.goto('./#s=05-1-poison-message&t=5000&view=workbench');
+  const panel = page.locator('.panel-region');
+  await expect(panel).toBeVisible();
+
+  await button(page, 'Code').press('Enter');
+  await expect(pane(page)).toBeFocused();
+  await expect(panel).toBeHidden();
+  await expect(page.locator('#stage')).toBeVisible();
+
+  await button(pane(page), 'Close').press('Enter');
+  await expect(button(page, 'Code')).toBeFocused();
+  await expect(panel).toBeVisible();
+});
+
 test('with the 5.x client, the order changes a command and no Java', async ({ page }) => {
   await page.goto('./#playground');
   await button(page, '5.x client').click();

@@ -2,11 +2,19 @@
 import { caption, openAt, settled } from '../focus-view.mjs';
 import { fixFrameTime } from '../frame-clock.mjs';
 import { fromMenu, share } from '../header.mjs';
-import { expect, state, test, until } from '../page.mjs';
+import { expect, openText, state, test, until } from '../page.mjs';
 import { openTrack, present } from '../teaching.mjs';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 test.beforeEach(({ page }) => fixFrameTime(page, 40));
+
+const OWN_SCENARIO = `topic orders FIFO 1 queue
+group billing reads orders orderly
+producer p1
+consumer c1 in billing
+at 3s p1 sends A1
+run until 5m
+`;
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: typeof name === 'string' });
 const notice = (page) => page.getByTestId('playground-notice');
@@ -36,6 +44,20 @@ test('Undo survives a reload and the Back button', async ({ page }) => {
   await page.goBack();
   await button(page, 'Undo').click();
   await expectNext(page, 'A1');
+});
+
+test('Undo and Reset survive a reload in a scenario of your own', async ({ page }) => {
+  await openText(page, OWN_SCENARIO, 5_000);
+  await button(page, /^Send A2/).click();
+  await button(page, /^Send A3/).click();
+  await expectNext(page, 'A4');
+
+  await page.reload();
+  await button(page, 'Undo').click();
+  await expectNext(page, 'A3');
+  await page.reload();
+  await button(page, 'Reset').first().click();
+  await expectNext(page, 'A2');
 });
 
 test('Results and Setup lead back, and a closed Share panel stays closed', async ({ page }) => {

@@ -12,6 +12,8 @@ const NEEDED_IN_QUEUE: usize = 6;
 const NEEDED_IN_ROW: usize = 3;
 const MOST_IN_QUEUE: usize = 8;
 const MOST_IN_ROW: usize = 5;
+/// The threads side by side that show the steps of one order overlap.
+const PLAYGROUND_THREADS: usize = 3;
 
 /// A narrower diagram has smaller margins and columns.
 pub(super) const ROOMY_WIDTH: f64 = 960.0;
@@ -111,7 +113,9 @@ impl Widths {
         }
         has_all.extend((OPEN_ROOM..=NEEDED_IN_QUEUE).map(|count| self.queues(queue_w(count))));
 
-        if !is_playground {
+        if is_playground {
+            self.consumers(sizes.consumers.strip_width(PLAYGROUND_THREADS));
+        } else {
             self.queues(usual);
             if broker_column::has_ruler(context) {
                 let frame_w = 2.0 * sizes.queues.pad() - lock_w;

@@ -9,6 +9,7 @@ use lockstep_sim::base::listener::ListenerKind;
 
 use super::Consequence;
 use crate::state::message::is_failure;
+use crate::state::playground::controls::is_slow;
 use crate::state::playground::Observed;
 
 /// Returns the states of the newest unfinished messages, except those that `baseline` shares.
@@ -74,13 +75,13 @@ fn has_outcome(state: &Reason) -> bool {
 
 /// Whether a message is on its usual way, or waits for one that is.
 pub(super) fn is_ordinary(run: &Observed<'_>, group: GroupId, state: &Reason) -> bool {
-    let is_slow = |head| match run.state(head, group) {
+    let is_in_slow_call = |head| match run.state(head, group) {
         Reason::Handled { from_ms, until_ms, .. } => {
-            until_ms - from_ms > run.world.shared.group(group).handle_ms.1
+            is_slow(until_ms - from_ms, run.world.shared.group(group).handle_ms.1)
         }
         _ => false,
     };
-    if head_of(state).is_some_and(is_slow) {
+    if head_of(state).is_some_and(is_in_slow_call) {
         return false;
     }
 

@@ -18,16 +18,22 @@ use lockstep_sim::session::Session;
 use serde::{Deserialize, Serialize};
 pub(crate) use text::FixText;
 
-use super::Concern;
+use super::headline::sentences;
+use super::{Concern, Headline, Report};
 
 const MAX_FIXES: usize = 3;
 /// A replay starts this long before its first difference.
 const LEAD_IN_MS: Ms = 1_000;
+/// A replay that does not come to rest gives its figure after this long.
+const MAX_NARRATED_MS: Ms = 60_000;
 
 /// A remedy in words. Backticks mark code.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Fix {
     pub title: String,
+    /// What changes in the run; empty if the run's own sentence says it.
+    #[serde(default)]
+    pub effect: String,
     pub rating: Rating,
     /// RocketMQ's settings, or else what to do.
     pub setting: String,
@@ -45,6 +51,13 @@ pub(crate) struct Fix {
     /// The simulated release of RocketMQ.
     #[serde(default)]
     pub release: String,
+}
+
+impl Fix {
+    /// Returns the first sentence of its cost.
+    pub(crate) fn main_cost(&self) -> &str {
+        sentences(&self.cost).first().copied().unwrap_or_default()
+    }
 }
 
 /// A fix that is being tried, as a browser tab stores it.
@@ -110,8 +123,8 @@ pub(crate) fn find(source: &str, concern: Concern, now_ms: Ms, locale: Locale) -
     });
     if !is_helped && fixes.len() < 2 {
         let advice = issues.first().and_then(|issue| finder.speaker.general_advice(issue));
-        let words = advice
-            .map_or(text.without_issue(concern), |advice| [text.in_application(), advice, ""]);
+        let words =
+            advice.map_or(text.without_issue(concern), |advice| [text.goal(concern), advice, ""]);
         let [title, setting, cost] = words.map(str::to_owned);
         fixes.push(Fix { title, setting, cost, ..Fix::default() });
     }
@@ -120,6 +133,24 @@ pub(crate) fn find(source: &str, concern: Concern, now_ms: Ms, locale: Locale) -
         fix.release = session.model().version.to_string();
     }
     Some(fixes)
+}
+
+/// Returns the headline while a fix is tried: what it does, and its main figure once the replay has
+/// come to rest.
+pub(super) fn account(report: &Report, now_ms: Ms, locale: Locale) -> Option<Headline> {
+    let fix = report.fix.as_ref()?;
+    let text = FixText(locale);
+    let lead = text.replayed(&fix.title);
+
+    let is_at_rest =
+        report.counters.waiting == 0 && report.marks.iter().all(|mark| mark.at_ms <= now_ms);
+    if is_at_rest || now_ms - fix.from_ms >= MAX_NARRATED_MS {
+        let texts = [lead.as_str(), &text.main_figure(fix), &text.shortcomings(fix)];
+        return Some(Headline::fit(texts, Headline::FIX_RESULT, locale));
+    }
+
+    let has_effect = !fix.effect.is_empty();
+    has_effect.then(|| Headline::fit([&lead, &fix.effect, ""], Headline::FIX_EFFECT, locale))
 }
 
 /// Returns the run of a source and its end, unless a limit cuts it short.
@@ -138,7 +169,7 @@ fn issues_of(diagnosis: &Diagnosis, concern: Concern) -> Vec<&Issue> {
 
     let is_cited = |fact: &u32| own.iter().any(|issue| issue.evidence.contains(fact));
     others.retain(|other| match concern {
-        Concern::Stall | Concern::Backlog if own.is_empty() => true,
+        Concern::Stall | Concern::Backlog | Concern::Any if own.is_empty() => true,
         Concern::Failures if own.is_empty() => !other.symptoms.is_empty(),
         _ => other.evidence.iter().any(is_cited),
     });
@@ -253,6 +284,7 @@ impl Finder<'_> {
         let space = self.text.0.pick(" ", "");
         Fix {
             title: titles.join(" + "),
+            effect: steps.iter().find_map(|step| self.text.effect(step)).unwrap_or_default(),
             setting: settings.join(" · "),
             instructions: instructions.join(space),
             cost: costs.join(space),
@@ -281,7 +313,7 @@ impl Finder<'_> {
             || self.diagnosis.symptoms().find_map(|one| second_call_ms(before, one.example));
         let at_ms =
             first_difference_ms(before, &after).or_else(first_repeat).unwrap_or(self.now_ms);
-        Some(Fix { source, figures, from_ms: (at_ms - LEAD_IN_MS).max(0), until_ms, ..fix })
+        Some(Fix { source, figures, from_ms: replay_start_ms(at_ms), until_ms, ..fix })
     }
 }
 
@@ -301,7 +333,12 @@ fn visible(session: &Session) -> impl Iterator<Item = &FactRecord> {
     })
 }
 
-fn first_difference_ms(before: &Session, after: &Session) -> Option<Ms> {
+/// Returns the time from which to play a run whose first difference is at a time.
+pub(super) fn replay_start_ms(difference_ms: Ms) -> Ms {
+    (difference_ms - LEAD_IN_MS).max(0)
+}
+
+pub(super) fn first_difference_ms(before: &Session, after: &Session) -> Option<Ms> {
     let pairs = visible(before).zip(visible(after));
     let shared = pairs.take_while(|(a, b)| (a.at_ms, a.fact) == (b.at_ms, b.fact)).count();
     [before, after].into_iter().filter_map(|run| Some(visible(run).nth(shared)?.at_ms)).min()

@@ -22,7 +22,6 @@ catalogue! {
         not_covered = "Not covered:", "未解决：";
         side_effects = "Side effects:", "副作用：";
         ongoing = "ongoing", "持续中";
-        in_application = "What the application must do", "应用需要做什么";
         idempotent = "No RocketMQ setting: make the listener idempotent", "不是 RocketMQ 配置：让监听器幂等";
         in_hook = "For planned stops, a shutdown hook", "计划内停机时使用关闭钩子";
         lost = "Lost", "丢失";
@@ -43,6 +42,7 @@ catalogue! {
         short_stall = "The diagnosis finds no stall to fix in this run. Allow for such a pause, and alert on a lag that does not end.", "诊断没有在本次运行中发现需要修复的停滞。请容忍这样的停顿，并对持续的堆积设置告警。";
         ordinary_wait_cost = "A new queue count moves keys, so drain the topic first. With a finer key, order holds only within each part.", "改变队列数会使分区键映射到其他队列，须先消费完存量消息。使用更细的分区键后，只能保证各部分内部有序。";
         ordinary_wait = "The messages of one order are processed one at a time, so only a finer key or faster calls shorten their wait. More queues separate only different orders.", "同一订单的消息只能逐条处理，因此只有更细的分区键或更快的处理才能缩短等待。增加队列只能分开不同的订单。";
+        no_problem = "The diagnosis finds no problem in this run.", "诊断没有在本次运行中发现问题。";
         retries = "No message fails for long in this run, so the retry settings can stay.", "本次运行中没有消息持续失败，重试配置可以保持不变。";
         retries_cost = "In ordered consumption, later messages wait during the retries. A lower limit could dead-letter good messages.", "顺序消费时，重试期间后续消息须等待。若调低上限，正常的消息可能进入死信队列。";
     }
@@ -52,6 +52,7 @@ catalogue! {
         replayed(title: &str) = "Same actions, replayed with “{title}”.", "同样的操作，按“{title}”重放。";
         by(time: &str, figures: &str) = "In a run of {time}: {figures}", "运行 {time} 后：{figures}";
         method(release: &str) = "The figures come from replaying your actions to the end of the run, on RocketMQ {release}.", "各项数字来自在 RocketMQ {release} 上把你的操作重放到运行结束。";
+        retried_at_most(count: i64) = "A failing message is now retried at most {count} ‹time|times›.", "失败的消息现在最多重试 {count} 次。";
         lease(time: &str) = "`lockMaxLiveTime` {time}, and two client settings", "`lockMaxLiveTime` {time}，以及两项客户端配置";
     }
 }
@@ -152,14 +153,99 @@ impl FixText {
         })
     }
 
+    /// Says what a remedy changes in the run.
+    pub(super) fn effect(self, remedy: &Remedy) -> Option<String> {
+        // Advice has no replay.
+        remedy.change.as_ref()?;
+
+        let (en, zh) = match remedy.kind {
+            Kind::RetryLimit if remedy.retry_limit.is_some_and(|limit| limit.is_temporary) => (
+                "The failing message is set aside as a dead letter.",
+                "失败的消息被搁置到死信队列。",
+            ),
+            Kind::RetryLimit => return Some(self.retried_at_most(remedy.value)),
+            Kind::Idempotence => (
+                "The listener now recognises a repeated message, and ignores it.",
+                "监听器现在能识别重复的消息并忽略它。",
+            ),
+            Kind::GracefulShutdown => (
+                "The consumer now shuts down instead of crashing.",
+                "消费者现在正常停机，而不是崩溃。",
+            ),
+            Kind::AwaitTermination => (
+                "A consumer that shuts down now waits for its running calls.",
+                "消费者停机时，现在会等待正在执行的调用。",
+            ),
+            Kind::ShorterLease => (
+                "The lock of a dead consumer now expires sooner.",
+                "已退出的消费者的锁现在会更早过期。",
+            ),
+            Kind::OrderlyListener | Kind::OrderedGroup => (
+                "Each message of an order now waits for the one before it.",
+                "同一订单的每条消息现在都要等待前一条。",
+            ),
+            Kind::HashSelector | Kind::MessageGroupSelector => (
+                "The key of a message now chooses its queue.",
+                "现在由消息的分区键决定它进入哪个队列。",
+            ),
+            Kind::SyncSends => (
+                "Each send now waits for its response before the next starts.",
+                "现在每次发送都要等到响应，才开始下一次。",
+            ),
+            Kind::OneSender => (
+                "One thread now sends the messages, one after another.",
+                "现在由一个线程逐条发送消息。",
+            ),
+            Kind::NoDelay => {
+                ("The message now goes straight to its queue.", "消息现在直接进入队列。")
+            }
+            Kind::PinnedQueues => (
+                "The list of queues now stays fixed, so no key moves.",
+                "队列列表现在保持固定，任何键都不会改投其他队列。",
+            ),
+            Kind::DrainBeforeResize => (
+                "Sending now pauses until the queues have drained and changed.",
+                "现在先暂停发送，等存量消息消费完、队列变更后再继续。",
+            ),
+            Kind::ReadQueues => {
+                ("Consumers now keep reading the old queues.", "消费者现在会继续读取旧队列。")
+            }
+            Kind::SyncFlush => (
+                "The broker now writes a message to disk before it responds.",
+                "Broker 现在先把消息刷盘，再返回响应。",
+            ),
+            Kind::SyncMaster => (
+                "The master now waits for a slave before it reports success.",
+                "主节点现在要等从节点复制之后，才报告成功。",
+            ),
+            _ => return None,
+        };
+        Some(self.0.pick(en, zh).to_owned())
+    }
+
+    /// Returns the title of advice that has no remedy in the diagnosis.
+    pub(super) fn goal(self, concern: Concern) -> &'static str {
+        match concern {
+            Concern::Loss => self.0.pick("Make up for the loss", "弥补丢失的消息"),
+            Concern::Disorder => self.0.pick("Keep the order", "保持顺序"),
+            Concern::FailedSend => self.0.pick("Handle the failed send", "处理发送失败"),
+            Concern::Failures => self.0.pick("Handle the failures", "处理消费失败"),
+            Concern::Duplicate => self.title(Kind::Idempotence),
+            Concern::Stall => self.0.pick("Allow for the pause", "容忍停顿"),
+            Concern::Backlog => self.0.pick("Shorten the wait", "缩短等待"),
+            Concern::Any => self.0.pick("Advice", "建议"),
+        }
+    }
+
     /// Returns a title, advice and its cost, for a problem of which nothing is left at the end of the run.
     pub(super) fn without_issue(self, concern: Concern) -> [&'static str; 3] {
-        let title = self.in_application();
+        let title = self.goal(concern);
         match concern {
             Concern::Disorder => [title, self.same_queue(), self.same_queue_cost()],
             Concern::Loss | Concern::FailedSend => [title, self.resend(), self.resend_cost()],
             Concern::Duplicate => [title, self.idempotent(), ""],
             Concern::Stall => [title, self.short_stall(), ""],
+            Concern::Any => [title, self.no_problem(), ""],
             Concern::Failures => {
                 [self.title(Kind::KeepRetrying), self.retries(), self.retries_cost()]
             }
@@ -171,14 +257,17 @@ impl FixText {
         }
     }
 
-    pub(crate) fn improvements(self, fix: &Fix) -> String {
-        self.by(&span(fix.until_ms), &self.figures(fix, Figure::is_improved).unwrap_or_default())
+    /// Gives the worst figure that a fix improves.
+    pub(crate) fn main_figure(self, fix: &Fix) -> String {
+        let first = fix.figures.iter().filter(|one| one.is_improved()).take(1);
+        self.by(&span(fix.until_ms), &self.list(first).unwrap_or_default())
     }
 
     /// Lists the figures that a fix makes worse, and those that it leaves.
     pub(crate) fn shortcomings(self, fix: &Fix) -> String {
-        let worse = self.figures(fix, Figure::is_worse);
-        let same = self.figures(fix, |one| !one.is_worse() && !one.is_improved());
+        let figures = fix.figures.iter();
+        let worse = self.list(figures.clone().filter(|one| one.is_worse()));
+        let same = self.list(figures.filter(|one| !one.is_worse() && !one.is_improved()));
 
         let mut parts = Vec::new();
         parts.extend(worse.map(|list| format!("{} {list}", self.side_effects())));
@@ -186,10 +275,9 @@ impl FixText {
         parts.join(" ")
     }
 
-    fn figures(self, fix: &Fix, is_listed: fn(&Figure) -> bool) -> Option<String> {
+    fn list<'a>(self, figures: impl Iterator<Item = &'a Figure>) -> Option<String> {
         let describe = |one: &Figure| format!("{} {}", one.name.to_lowercase(), one.change(self));
-        let all: Vec<String> =
-            fix.figures.iter().filter(|one| is_listed(one)).map(describe).collect();
+        let all: Vec<String> = figures.map(describe).collect();
         (!all.is_empty()).then(|| all.join(self.0.pick("; ", "；")) + self.0.pick(".", "。"))
     }
 }

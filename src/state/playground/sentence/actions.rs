@@ -119,6 +119,9 @@ impl Writer<'_> {
             Change::Setting { key: SetupKey::Idempotent, .. } => {
                 return Some(words.idempotence_unused())
             }
+            Change::Setting { key: SetupKey::Listener, .. } => {
+                return Some(words.listener_unused())
+            }
             _ => return None,
         };
 

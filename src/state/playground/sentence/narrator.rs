@@ -31,6 +31,8 @@ pub(in crate::state::playground) struct LastChange<'a> {
     pub change: Change,
     /// The time from which it can have an effect.
     pub since_ms: Ms,
+    /// The time on the clock when the user made it. A replay may start earlier.
+    pub made_ms: Ms,
     pub without: Without<'a>,
 }
 
@@ -172,7 +174,8 @@ impl Narrator {
 
         let statement = match last {
             Some(last) => {
-                report.last_change = writer.lead(&last.change, !actions.is_empty());
+                let has_actions = report.marks.iter().any(|mark| !mark.is_scripted);
+                report.last_change = writer.lead(&last.change, has_actions);
                 self.after_change(&writer, actions, last, is_late, report)
             }
             None => before_changes(&writer, report),
@@ -180,6 +183,7 @@ impl Narrator {
         if let Some(statement) = &statement {
             self.write(&writer, statement, last, report);
         }
+        report.headline = writer.headline(report, statement.as_ref().map(|one| &one.main));
         self.statement = statement;
     }
 
@@ -190,7 +194,11 @@ impl Narrator {
         let issue =
             known.or_else(|| cause::diagnose(claim, &present.run, cause::MAX_REQUESTED_EVENTS));
         let group = claim.group.unwrap_or(present.group);
-        Why::of(&claim.consequence, &present.run, group, issue.as_ref(), present.locale)
+        let why = Why::of(&claim.consequence, &present.run, group, issue.as_ref(), present.locale)?;
+
+        let writer = Writer::new(present);
+        let asides = writer.asides(claim, group);
+        Some(Why { cause: writer.join([why.cause].into_iter().chain(asides)), ..why })
     }
 
     /// Returns the run before the last rewrite, or else that without the last action.
@@ -358,6 +366,7 @@ impl Narrator {
 
         let (kind, outcome) = describe(writer, main, last);
         let details = [
+            writer.uncopied(main),
             writer.cause(main, findings.issue.as_ref()),
             writer.gap(main),
             writer.stranded(main),
@@ -368,10 +377,15 @@ impl Narrator {
         report.sentence =
             Some(writer.join([outcome].into_iter().chain(details.into_iter().flatten())));
         report.kind = kind;
-        let stated = [main]
-            .into_iter()
-            .chain(&statement.other)
-            .find_map(|claim| Concern::of(&claim.consequence));
+
+        // A delay has a remedy only if a fault has caused it.
+        let has_remedy = |claim: &&Claim| {
+            !matches!(claim.consequence, Consequence::Shifted { .. })
+                || *claim == main && !statement.blamed.is_empty()
+        };
+        let claims = [main].into_iter().chain(&statement.other).filter(has_remedy);
+        let stated = claims.map(|claim| &claim.consequence).find_map(Concern::of);
+
         // A challenge must not point to its solution.
         if report.goal.is_none() {
             report.board.concern =
@@ -477,10 +491,12 @@ fn describe(
     let Some(last) = last.filter(|_| claim.consequence == Consequence::Unchanged) else {
         return writer.sentence(claim);
     };
-    if let Some(meaning) = writer.meaning(&last.change, last.since_ms) {
+
+    let age_ms = writer.run.now_ms() - last.made_ms;
+    if let Some(meaning) = writer.meaning(&last.change, last.since_ms).filter(|_| age_ms >= 0) {
         return ("awaiting", meaning);
     }
-    if last.action().is_some() && writer.run.now_ms() - last.since_ms < SETTLING_MS {
+    if age_ms < 0 || last.action().is_some() && age_ms < SETTLING_MS {
         return ("pending", String::new());
     }
     writer.sentence(claim)

@@ -27,11 +27,14 @@ catalogue! {
         drops_send_response(name: &str) = "You made the network drop the next send response to {name}.", "你让网络丢弃发给 {name} 的下一个发送响应。";
         subscribed(name: &str, tags: &str) = "You subscribed {name} to only {tags}.", "你让 {name} 只订阅 {tags}。";
 
+        skipped_wait() = "You skipped the wait.", "你跳过了等待。";
+
         // Changes that no message shows yet
         actions_follow() = "The next action is on the timeline.", "下一个操作已排在时间线上。";
         nothing_sent() = "Send a message to see the effect.", "发送一条消息，看看效果。";
         limit_unused() = "No difference so far: the limit matters only when a message has failed that often.", "目前没有变化：只有消息的失败次数达到上限时，它才起作用。";
         idempotence_unused() = "No difference so far: it matters only when a processed message is delivered again.", "目前没有变化：只有已处理的消息被再次投递时，它才起作用。";
+        listener_unused() = "No difference so far: it matters when a message arrives before the previous one has finished.", "目前没有变化：只有上一条消息还没处理完、下一条就已到达时，它才起作用。";
         master_down() = "It stores no message until it is back.", "恢复之前，它无法写入消息。";
         slave_down() = "It copies nothing from its master until it is back.", "恢复之前，它不再从主节点复制消息。";
         locks_forgotten() = "A broker keeps queue locks only in memory, so each goes to the first consumer that asks after the restart.", "Broker 只在内存中保存队列锁，重启后哪个消费者先申请，锁就归谁。";
@@ -52,7 +55,7 @@ catalogue! {
         two_owners(clients: &str, queue: &str) = "{clients} processed {queue} at the same time.", "{clients} 同时处理了 {queue}。";
         idle(client: &str, consumers: usize, queues: usize) = "{client} has no queue: {consumers} ‹consumer shares|consumers share› {queues} ‹queue|queues›, and a queue has only one owner.", "{client} 没有分到队列：{consumers} 个消费者分 {queues} 个队列，而每个队列只有一个持有者。";
         started_before_ack(later: &str, earlier: &str) = "{later} started while {earlier} was unacknowledged.", "{earlier} 尚未被确认，{later} 就已开始处理。";
-        invisible(labels: &str, time: &str) = "The broker has no ack for {labels}, and redelivers only after the invisible time, of which {time} is left.", "Broker 没有 {labels} 的确认，要等不可见时间结束才会重新投递，还剩 {time}。";
+        invisible(labels: &str, time: &str) = "The broker has no ack for {labels}, and redelivers only after the invisible time: at least {time} more.", "Broker 没有 {labels} 的确认，要等不可见时间结束才会重新投递，至少还要 {time}。";
         behind_invisible(labels: &str, head: &str) = "{labels} must wait until {head} is acknowledged, because the consumer group is ordered.", "消费组按顺序消费，{labels} 必须等到 {head} 被确认。";
         behind_call(labels: &str, client: &str, head: &str) = "{labels} must wait until {client} has finished {head}, which is ahead in line.", "{head} 排在前面，{labels} 必须等 {client} 处理完它。";
         outlasts(client: &str, labels: &str) = "{client} needs longer for {labels} than the invisible time, after which the broker can deliver it again.", "{client} 处理 {labels} 的时间超过了不可见时间，到期后 Broker 可以再次投递它。";
@@ -67,19 +70,24 @@ catalogue! {
         are_stalled(count: usize) = "{count} ‹queue is|queues are› stalled.", "{count} 个队列处于停滞状态。";
         is_stalled(queue: &str) = "{queue} is stalled.", "{queue} 处于停滞状态。";
         stranded(labels: &str) = "No consumer reads the queue of {labels} any more.", "{labels} 所在的队列已不再被任何消费者读取。";
+        uncopied(slave: &str) = "The slave {slave} had not copied it.", "从节点 {slave} 还没有复制它。";
         no_retry_limit() = "The consumer group has no retry limit.", "该消费组没有重试上限。";
         route_updated(producer: &str, count: u16) = "{producer} has updated its route, which lists {count} ‹queue|queues›.", "{producer} 已更新路由，其中有 {count} 个队列。";
         route_is_pinned() = "orderTopicConf pins the list of queues, so no key moves to another broker.", "orderTopicConf 固定了队列列表，因此任何键都不会改投其他 Broker。";
 
+        // Why?
+        uncommitted(labels: &str) = "The broker has no committed offset for {labels}, although processing succeeded. The queue shows that as waiting, because the next consumer starts there; the lag counts only unprocessed messages.", "{labels} 已处理成功，但 Broker 上还没有相应的已提交位点。下一个消费者会从那里开始，所以队列仍将其显示为等待中；堆积只统计尚未处理的消息。";
+        unaffected(label: &str, queue: &str) = "{label} is not held up, because it is not in {queue}: each queue is consumed independently.", "{label} 不在 {queue} 中，因此不受影响：各个队列是独立消费的。";
+
         // Failed sends
-        stored_despite_failure(label: &str, client: &str) = "The send of {label} reported a failure, but the broker had stored it, and {client} has processed it. Sending it again would make a duplicate.", "{label} 的发送报告失败，但 Broker 已将其写入，{client} 也已处理。再次发送会造成重复。";
+        stored_despite_failure(label: &str, client: &str) = "The send of {label} reported a failure, but the broker had stored it, and {client} has processed it. Resending would make a duplicate.", "{label} 的发送报告失败，但 Broker 已将其写入，{client} 也已处理。再次发送会造成重复。";
         send_failed(label: &str, why: &str) = "The send of {label} failed: {why}.", "{label} 发送失败：{why}。";
         selector_threw() = "the selector chose a queue that does not exist", "选择器选中了不存在的队列";
         timed_out() = "no response came in time", "等待响应超时";
         queue_gone() = "the broker has no such queue", "Broker 上没有这个队列";
         no_writable_queue() = "the route has no writable queue", "路由中没有可写的队列";
         delay_too_long() = "its delay exceeds the broker's limit", "延迟时间超过了 Broker 的上限";
-        broker_unknown() = "the route has no address for the master of its queue", "路由中没有其队列所在主节点的地址";
+        broker_unknown() = "the route has no writable broker for its queue", "路由中没有其队列所在的可写 Broker";
         no_broker_accepted() = "no broker accepted it", "没有 Broker 接收它";
         disk_full() = "the broker's disk is full", "Broker 的磁盘已满";
         group_with_delay() = "a 5.x message cannot have both a message group and a delay", "5.x 的消息不能同时带有消息组和延迟";

@@ -6,17 +6,13 @@ use lockstep_sim::base::listener::ListenerKind;
 use super::super::{Behaviour, Clients, Control, Conversion, Difference};
 use super::Player;
 
-/// Switches, and returns what did not carry over besides the pauses between retries.
+/// Switches, and returns what did not carry over.
 fn switch(player: &mut Player, clients: Clients) -> Vec<Difference> {
     let conversion = Conversion::of(&player.text(), clients).unwrap();
-    let mut differences = conversion.differences(&player.session.world().shared.names);
+    let differences = conversion.differences(&player.session.world().shared.names);
 
     player.use_control(&Control::Clients(clients));
     assert_eq!(player.report().board.clients, Some(clients));
-
-    let is_orderly = player.report().board.listener == Some(ListenerKind::Orderly);
-    assert_eq!(differences.contains(&Difference::RetryPauses(clients)), is_orderly);
-    differences.retain(|one| *one != Difference::RetryPauses(clients));
     differences
 }
 
@@ -37,7 +33,7 @@ fn the_actions_the_order_and_the_retry_limit_carry_over_both_ways() {
     player.toggle("A1", Behaviour::FailAlways);
 
     for clients in [Clients::Grpc, Clients::Remoting] {
-        assert_eq!(switch(&mut player, clients), []);
+        assert_eq!(switch(&mut player, clients), [Difference::RetryPauses(clients)]);
         player.expect_after(
             120,
             "A1 failed twice and A1 dead-lettered and A2 handled and order kept",
@@ -49,9 +45,11 @@ fn the_actions_the_order_and_the_retry_limit_carry_over_both_ways() {
 fn a_concurrent_group_stays_concurrent() {
     let mut player = Player::with_grpc();
     player.set(SetupKey::Listener, "concurrent");
+    player.send("A");
+    player.toggle("A1", Behaviour::FailAlways);
 
     for clients in [Clients::Remoting, Clients::Grpc] {
-        switch(&mut player, clients);
+        assert!(!switch(&mut player, clients).contains(&Difference::RetryPauses(clients)));
         assert_eq!(player.report().board.listener, Some(ListenerKind::Concurrent));
     }
 }

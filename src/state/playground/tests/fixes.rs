@@ -93,7 +93,7 @@ fn a_poison_message_is_repaired_or_set_aside_with_or_without_a_limit() {
 
     let text = FixText(unlimited.locale);
     let limit = &unlimited.fixes()[1];
-    assert!(text.improvements(limit).contains("longest stall ongoing → "), "{limit:?}");
+    assert!(text.main_figure(limit).contains("longest stall ongoing → "), "{limit:?}");
     assert_eq!(text.shortcomings(limit), "Side effects: dead letters 0 → 1.");
 }
 
@@ -188,4 +188,39 @@ fn a_slow_call_is_found_and_bounded() {
 
     assert_eq!(titles(&player.fixes()), ["Find and bound the slow call"]);
     assert_eq!(player.try_each_fix(), 1);
+}
+
+#[test]
+fn a_tried_fix_is_described_until_its_replay_rests_and_then_gives_one_figure() {
+    let mut player = asked(Question::with_id("more-queues").unwrap(), Clients::Remoting);
+    player.wait(WATCHED_MS);
+    let fix = player.fixes().remove(0);
+    assert!(player.try_use(&Control::Fix(fix.clone().into())));
+
+    player.wait(fix.from_ms - player.now_ms);
+    let headline = player.report().headline;
+    assert_eq!(headline.lead, "Same actions, replayed with “Drain before resizing”.");
+    assert!(headline.outcome.starts_with("Sending now pauses"), "{headline:?}");
+
+    player.wait(WATCHED_MS);
+    assert_eq!(player.report().headline.outcome, "In a run of 10 m: out of order 1 → 0.");
+}
+
+#[test]
+fn a_wait_that_a_setting_brings_back_has_no_fix() {
+    let mut player = Player::starter();
+    player.set(lockstep_scenario::SetupKey::Listener, "concurrent");
+    player.send_each("AAA");
+    player.wait(10_000);
+    player.set(lockstep_scenario::SetupKey::Listener, "orderly");
+
+    let report = player.report();
+    assert_eq!((report.kind, report.board.concern), ("later", None));
+}
+
+#[test]
+fn the_whole_run_has_fixes_before_its_problem_appears() {
+    let source = format!("{STARTER}at 3s p1 sends A1 A2\nat 4s c1 crashes\n");
+    let fixes = find(&source, Concern::Any, 0, crate::i18n::Locale::En).unwrap();
+    assert_eq!(titles(&fixes)[0], "Shut down gracefully");
 }

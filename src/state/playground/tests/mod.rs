@@ -11,6 +11,7 @@ mod clients;
 mod controls;
 mod experiments;
 mod fixes;
+mod headlines;
 mod outcomes;
 mod questions;
 mod random;

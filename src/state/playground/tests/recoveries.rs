@@ -2,6 +2,7 @@
 
 use lockstep_scenario::SetupKey;
 use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::command::Command;
 
 use super::super::{Behaviour, Clients, Concern, Control, Question, STARTER};
 use super::questions::asked;
@@ -60,8 +61,10 @@ fn a_failed_send_and_a_dead_letter_can_be_sent_again() {
 #[test]
 fn a_removed_queue_can_be_read_again() {
     let mut player = after("fewer-queues", 90_000);
-    let read_again = player.card("q0").more.actions.remove(0);
-    player.use_control(&read_again);
+    let actions = player.card("q0").more.actions;
+    let is_resize =
+        |control: &&Control| matches!(control, Control::Do(Command::UpdateTopic { .. }));
+    player.use_control(actions.iter().find(is_resize).unwrap());
     player.expect_after(180, "B2 handled");
 }
 

@@ -2,7 +2,7 @@
 
 use lockstep_scenario::SetupKey;
 
-use super::super::{Addition, Control};
+use super::super::{Addition, Behaviour, Control, NEW_SHOP, STARTER, STARTER_READY_MS};
 use super::Player;
 
 #[test]
@@ -47,4 +47,30 @@ fn under_traffic_a_concurrent_listener_costs_order() {
 
     player.set(SetupKey::HandlingTime, "100ms");
     assert_eq!(player.report().counters.out_of_order, 0);
+}
+
+#[test]
+fn a_payment_is_not_slow_and_keeps_its_time_until_the_usual_time_is_set() {
+    let mut player = Player::new(NEW_SHOP, STARTER_READY_MS);
+    player.send_each("AAA");
+    player.wait(2_000);
+    assert_eq!(player.report().board.concern, None);
+
+    player.toggle("A2", Behaviour::Slow);
+    player.toggle("A2", Behaviour::Slow);
+    player.expect_after(10, "A2 handled after 7.2s");
+
+    player.set(SetupKey::HandlingTime, "100ms");
+    player.expect_after(0, "A2 handled before 3s");
+}
+
+#[test]
+fn the_capacity_counts_the_keys_of_the_traffic() {
+    let source = STARTER.replace("2 queues", "16 queues")
+        + "consumer c3 in billing\nconsumer c4 in billing\n";
+    let mut player = Player::new(&source, STARTER_READY_MS);
+    assert_eq!(player.report().board.capacity, Some(4.0));
+
+    player.use_control(&Control::Traffic(10));
+    player.expect_after(60, "220 to 250 messages handled");
 }

@@ -110,7 +110,7 @@ pub fn recent_events(
         let (on, event) = (on.clone(), record.event);
         list.push(html! {
             <li key={index}>
-                <span>{ speaker.record(record, None) }</span>
+                <span>{ frame.scenario.with_labels(&speaker.record(record, None), frame.locale) }</span>
                 <button class="link tick-link" onclick={Callback::from(move |_: MouseEvent| on.emit(Msg::SeekEvent(event)))}>{ clock(record.at_ms) }</button>
             </li>
         });

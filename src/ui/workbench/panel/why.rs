@@ -37,7 +37,7 @@ use crate::ui::workbench::WorkbenchText;
 #[component]
 pub(super) fn WhyTab(Props { frame, on }: &Props) -> Html {
     let stop = use_focus_view().stop;
-    let playground = use_playground();
+    let playground = use_playground().filter(|_| frame.side.is_none());
     let seen = use_mut_ref(FieldHistory::default);
     let shows_states = use_state_eq(|| false);
     let at_rest = use_mut_ref(|| None::<Html>);
@@ -115,6 +115,7 @@ fn explain(
     let words = RuleText(frame.locale);
     let text = WorkbenchText(frame.locale);
     let speaker = Speaker { world: &world, locale: frame.locale };
+    let labelled = |text: &str| frame.scenario.with_labels(text, frame.locale);
     let notes = speaker.notes(&core.session, &run, &explanation);
     let collateral = speaker.collateral(&explanation.collateral);
     let lifecycle = lifecycle(frame, &run, explanation.about, shows_states, on);
@@ -131,12 +132,12 @@ fn explain(
     html! {
         <div key="why">
             { head(frame, &speaker, &explanation) }
-            <p key="sentence" class="read" data-testid="why">{ speaker.said(&explanation, None) }</p>
+            <p key="sentence" class="read" data-testid="why">{ labelled(&speaker.said(&explanation, None)) }</p>
             // Open fields take the place of the causes, so that they are in view.
             <div key="causes" hidden={has_fields}>
-                <p class="read" hidden={notes.is_empty()}>{ notes.join(" ") }</p>
+                <p class="read" hidden={notes.is_empty()}>{ labelled(&notes.join(" ")) }</p>
                 <div>{ lifecycle }</div>
-                { because(&core, &speaker, &explanation, words, on) }
+                { because(frame, &core, &speaker, &explanation, on) }
                 <div>{ rule_card(&speaker, &explanation, words) }</div>
                 <section hidden={collateral.is_none()}>
                     <h3 class="section-label">{ words.heading_collateral() }</h3>
@@ -199,7 +200,7 @@ pub fn summary(frame: &Frame, subject: Subject) -> Option<Summary> {
     let speaker = Speaker { world: &world, locale: frame.locale };
     Some(Summary {
         title: speaker.headline_title(&explanation.headline),
-        sentence: speaker.said(&explanation, None),
+        sentence: frame.scenario.with_labels(&speaker.said(&explanation, None), frame.locale),
     })
 }
 
@@ -257,17 +258,17 @@ fn token(frame: &Frame, speaker: &Speaker<'_>, msg: MsgId, is_over: bool) -> Htm
 
 /// Renders the causes, newest first. Each links to its time and highlights its subjects.
 fn because(
+    frame: &Frame,
     core: &RunData,
     speaker: &Speaker<'_>,
     explanation: &Explanation,
-    words: RuleText,
     on: &Callback<Msg>,
 ) -> Html {
     let causes = explanation.causes.iter().filter_map(|cause| {
         let step = step(core, speaker, cause.fact, on)?;
         Some(html! {
             <li key={cause.fact} onpointerenter={step.enter} onpointerleave={step.leave} onfocusin={step.focus} onfocusout={step.blur}>
-                <span>{ step.sentence }</span>
+                <span>{ frame.scenario.with_labels(&step.sentence, frame.locale) }</span>
                 { step.link }
             </li>
         })
@@ -275,7 +276,7 @@ fn because(
     let causes: Vec<Html> = causes.collect();
     html! {
         <section class="lately" hidden={causes.is_empty()}>
-            <h3 class="section-label">{ words.heading_because() }</h3>
+            <h3 class="section-label">{ RuleText(frame.locale).heading_because() }</h3>
             <ol>{ for causes }</ol>
         </section>
     }

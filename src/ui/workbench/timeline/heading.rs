@@ -80,7 +80,9 @@ fn event_sentence(frame: &Frame) -> Option<String> {
         .facts()
         .last()
         .filter(|last| last.event == frame.event && last.at_ms == frame.now_ms)?;
-    Some(Speaker { world: run.session.world(), locale: frame.locale }.record(record, None))
+    let sentence =
+        Speaker { world: run.session.world(), locale: frame.locale }.record(record, None);
+    Some(frame.scenario.with_labels(&sentence, frame.locale))
 }
 
 /// The consumer group and the topic of the timeline and the panel. A lesson's diagram has no tabs for them.

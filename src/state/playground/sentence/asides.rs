@@ -1,0 +1,82 @@
+//! The sentences that explain what else on the screen may surprise.
+
+use lockstep_analysis::explain::Reason;
+use lockstep_sim::base::ids::{BrokerId, GroupId, MsgId, Party};
+
+use super::Writer;
+use crate::state::playground::consequence::{Claim, Consequence};
+
+impl Writer<'_> {
+    /// Names the slave that lacks a message which its master has lost or cannot deliver.
+    pub(super) fn uncopied(&self, claim: &Claim) -> Option<String> {
+        let (world, group) = (&self.run.world, claim.group?);
+        let msg = match &claim.consequence {
+            Consequence::Anomaly(entry) => entry.msg,
+            Consequence::Stalled { messages, .. } => *messages.first()?,
+            _ => return None,
+        };
+
+        let (queue, offset) = self.run.place_of(msg)?;
+        let is_lost = self.run.state(msg, group) == Reason::Lost;
+        let is_unfetched = self.run.first_calls(msg, group).started.is_none();
+        if !is_lost && (world.brokers[queue.broker.index()].up || !is_unfetched) {
+            return None;
+        }
+
+        let slaves = || world.shared.names.slaves_of(queue.broker);
+        let has_copy = |slave: BrokerId| {
+            let record = world.brokers[slave.index()].store.at(queue, offset);
+            record.is_some_and(|record| record.msg == msg)
+        };
+        let slave = slaves().next().filter(|_| !slaves().any(has_copy))?;
+        Some(self.words.uncopied(self.speaker.party(Party::Broker(slave))))
+    }
+
+    /// Returns the additions to "Why?".
+    pub(super) fn asides(&self, claim: &Claim, group: GroupId) -> Vec<String> {
+        let is_held_up = matches!(
+            claim.consequence,
+            Consequence::Failing { .. }
+                | Consequence::Stalled { .. }
+                | Consequence::LockHeld { .. }
+        );
+        if !is_held_up {
+            return Vec::new();
+        }
+        [self.uncommitted(group), self.unaffected_queues(group)].into_iter().flatten().collect()
+    }
+
+    /// Explains a queue in which more messages wait than its lag counts.
+    fn uncommitted(&self, group: GroupId) -> Option<String> {
+        let run = self.run;
+        if !run.is_classic(group) || run.world.shared.names.group_broadcasts(group) {
+            return None;
+        }
+
+        let waits_again = |msg: &MsgId| {
+            let Some((queue, offset)) = run.place_of(*msg) else { return false };
+            let committed = run.world.brokers[queue.broker.index()].offsets.get(&(group, queue));
+
+            committed.is_none_or(|committed| *committed <= offset)
+                && run.stalled_queues(group).contains(&queue)
+                && run.first_calls(*msg, group).succeeded.is_some()
+        };
+
+        let messages: Vec<MsgId> =
+            run.open_messages(group).into_iter().filter(waits_again).collect();
+        (!messages.is_empty()).then(|| self.words.uncommitted(&self.messages(&messages)))
+    }
+
+    /// Explains why a stall is confined to one of several queues.
+    fn unaffected_queues(&self, group: GroupId) -> Option<String> {
+        let run = self.run;
+        let [stalled] = run.stalled_queues(group)[..] else { return None };
+
+        let is_elsewhere = |msg: &MsgId| run.queue_of(*msg).is_some_and(|queue| queue != stalled);
+        let other = run.open_messages(group).into_iter().rfind(is_elsewhere)?;
+        let is_moving =
+            run.state(other, group).is_working() || run.state(other, group) == Reason::Done;
+        is_moving
+            .then(|| self.words.unaffected(&self.speaker.msg(other), &self.speaker.queue(stalled)))
+    }
+}

@@ -1,0 +1,83 @@
+//! What stands below the diagram, and what "Why?" adds.
+
+use super::super::{Behaviour, Clients, Control, Headline, Question, STARTER};
+use super::questions::asked;
+use super::Player;
+use crate::i18n::Locale;
+
+fn fit(texts: [&str; 3]) -> Headline {
+    Headline::fit(texts, "", Locale::En)
+}
+
+#[test]
+fn a_lead_that_repeats_the_message_is_left_out() {
+    let headline = fit(["You sent A1.", "c1 is processing A1.", ""]);
+    assert_eq!(headline.texts(), ["", "c1 is processing A1.", ""]);
+    assert_eq!(headline.omitted, "");
+}
+
+#[test]
+fn the_sentences_that_do_not_fit_are_kept_for_why() {
+    let outcome =
+        "The dead process of c1 still holds the lock, so A2 must wait at least 58 s more.";
+    let headline = fit([
+        "You added c3. You crashed c1.",
+        &format!("{outcome} q0 is stalled for now."),
+        "Done.",
+    ]);
+
+    assert_eq!(headline.texts(), ["You crashed c1.", outcome, "Done."]);
+    assert_eq!(headline.omitted, "You added c3. q0 is stalled for now.");
+}
+
+#[test]
+fn an_invisible_time_that_the_proxy_extends_is_a_lower_bound() {
+    let mut player = asked(Question::with_id("consumer-crash-pop").unwrap(), Clients::Grpc);
+    player.wait(11_000 - player.now_ms);
+
+    assert!(player.report().headline.outcome.contains("at least"), "{}", player.says());
+    assert!(player.why().unwrap().cause.contains("extending"), "{:?}", player.why());
+}
+
+#[test]
+fn why_explains_a_waiting_message_that_the_lag_does_not_count() {
+    let mut player = Player::starter();
+    player.send_each("AA");
+    player.wait(2_000);
+    player.use_control(&Control::Crash(player.client("c1")));
+
+    let cause = player.why().unwrap().cause;
+    assert!(cause.contains("no committed offset for A1"), "{cause}");
+}
+
+#[test]
+fn why_explains_a_queue_that_a_failure_leaves_alone() {
+    let mut player = Player::starter();
+    player.send_each("AAB");
+    player.toggle("A1", Behaviour::FailAlways);
+    player.wait(5_000);
+
+    let cause = player.why().unwrap().cause;
+    assert!(cause.contains("B1 is not held up, because it is not in q0"), "{cause}");
+}
+
+#[test]
+fn a_slave_that_never_copied_a_message_is_named() {
+    let after = |fault: &str| {
+        let mut player = Player::starter();
+        player.reopen(format!(
+            "{STARTER}add slave s1 of broker, lag 30s\nat 2.5s c1 stops\nat 2.6s c2 stops\n\
+             at 3s p1 sends A1\nat 4s broker {fault}\nat 5s c3 joins billing\n"
+        ));
+        player.wait(40_000);
+        player
+    };
+
+    let uncopied = "The slave s1 had not copied it.";
+    let outcome = after("loses its disk").report().headline.outcome;
+    assert!(outcome.contains(uncopied), "{outcome}");
+
+    // The sentence has room only for the master, without which the message waits.
+    let omitted = after("crashes").report().headline.omitted;
+    assert!(omitted.contains(uncopied), "{omitted}");
+}
