@@ -34,8 +34,11 @@ test('broken and repaired are opened from the lesson, and the first divergence i
   await expect(page.locator('.pair-run')).toHaveCount(2);
   await expect(run(page, 1).locator('.pair-head h2')).toHaveText('Two message groups sharing a queue');
   await expect(run(page, 2).locator('.pair-head h2')).toHaveText('Fix: block per message group (documented)');
+  await expect(page.getByRole('heading', { name: 'First divergence: 00:03.100' })).toBeVisible();
   const parting = page.locator('.pair-parting');
-  await expect(parting.getByRole('heading')).toHaveText('First divergence: 00:03.100');
+  await expect(parting).toBeHidden();
+  await page.getByTestId('pair-details').click();
+  await expect(parting).toBeVisible();
   await expect(parting.locator('dd').nth(0)).toContainText('3.4 s later: c1 starts processing B1 from q0.');
   await expect(parting.locator('dd').nth(0)).toContainText('earlier message, A1, failed');
   await expect(parting.locator('dd').nth(1)).toHaveText('c1 starts processing B1 from q0.');

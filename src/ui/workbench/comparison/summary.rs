@@ -13,8 +13,10 @@ use super::view::Props;
 use crate::i18n::clock;
 use crate::i18n::compare::{CompareText, Contrast};
 use crate::platform::embed::is_embedded;
+use crate::platform::media::is_phone;
 use crate::platform::viewport;
 use crate::state::msg::{Msg, Tab};
+use crate::state::playground::fix::FixText;
 use crate::ui::icon::{sized, Icon};
 use crate::ui::results::WholeRun;
 
@@ -23,25 +25,59 @@ use crate::ui::results::WholeRun;
 pub fn Summary(props: &Props) -> Html {
     let Props { frame, pair, .. } = props;
     let texts = CompareText(frame.locale);
-    let table = use_whole_rows(props);
+    let is_open = use_state_eq(|| frame.presenting);
+    let table = use_whole_rows(props, *is_open);
+    let summary = use_scroll_into_view(*is_open && is_phone());
     if !pair.done {
         return html! { <div class="pair-told"><p class="small muted" role="status">{ texts.looking() }</p></div> };
     }
+
+    let toggle = {
+        let is_open = is_open.clone();
+        Callback::from(move |_: MouseEvent| is_open.set(!*is_open))
+    };
+    let title = match pair.first {
+        Some(first) => texts.at(&clock(first.at_ms)),
+        None => texts.never_part().to_owned(),
+    };
+    let go = pair.first.map(|first| props.on.reform(move |_| Msg::SeekTime(first.at_ms)));
+
     html! {
-        <div class="pair-told">
-            { divergence(props, texts) }
-            <key="results">if !frame.presenting && !is_embedded() { <WholeRun frame={frame.clone()} /> }</>
-            { differences(props, texts, &table) }
+        <div ref={summary} class={classes!("pair-told", is_open.then_some("is-open"))}>
+            <header>
+                <h2 id="pair-parting">{ sized(Icon::Branch, 16) }<span>{ title }</span></h2>
+                if let Some(onclick) = go {
+                    <button class="button small" {onclick} data-testid="to-divergence">{ texts.go_there() }</button>
+                }
+                <button class="button small" aria-expanded={is_open.to_string()} onclick={toggle} data-testid="pair-details">{ FixText(frame.locale).details() }</button>
+            </header>
+            <div class="pair-cards" hidden={!*is_open}>
+                <key="divergence">{ divergence(props, texts) }</>
+                <key="results">if !frame.presenting && !is_embedded() { <WholeRun frame={frame.clone()} /> }</>
+                { differences(props, texts, &table) }
+            </div>
         </div>
     }
 }
 
+/// Returns a ref for an element that is scrolled into view when that becomes wanted.
+#[hook]
+fn use_scroll_into_view(is_wanted: bool) -> NodeRef {
+    let node = use_node_ref();
+    use_effect_with((node.clone(), is_wanted), |(node, is_wanted)| {
+        if let Some(element) = node.cast::<Element>().filter(|_| *is_wanted) {
+            element.scroll_into_view();
+        }
+    });
+    node
+}
+
 /// Returns a ref for the differences table and keeps its height at a whole number of rows.
 #[hook]
-fn use_whole_rows(props: &Props) -> NodeRef {
+fn use_whole_rows(props: &Props, is_open: bool) -> NodeRef {
     let list = use_node_ref();
     let Props { frame, pair, .. } = props;
-    let drawn = (Rc::as_ptr(&pair.found) as usize, pair.done, frame.size, frame.locale);
+    let drawn = (Rc::as_ptr(&pair.found) as usize, pair.done, frame.size, frame.locale, is_open);
     {
         let list = list.clone();
         use_effect_with(drawn, move |_| {
@@ -77,15 +113,9 @@ fn show_whole_rows(list: &Element) -> Result<(), wasm_bindgen::JsValue> {
 /// Renders the first divergence.
 fn divergence(props: &Props, texts: CompareText) -> Html {
     let Props { frame, pair, on, on_second, .. } = props;
-    let Some(first) = pair.first else {
-        return html! { <section key="part" class="pair-card"><p class="read">{ texts.never_part() }</p></section> };
-    };
+    let Some(first) = pair.first else { return Html::default() };
     let compared = pair.compared.read();
     let contrast = Contrast { compared: &compared, locale: frame.locale };
-    let go = {
-        let on = on.clone();
-        Callback::from(move |_: MouseEvent| on.emit(Msg::SeekTime(first.at_ms)))
-    };
     let about = |side: Side| {
         let on = if side == Side::First { on } else { on_second };
         let on = on.clone();
@@ -94,7 +124,6 @@ fn divergence(props: &Props, texts: CompareText) -> Html {
     };
     html! {
         <section key="part" class="pair-card pair-parting" aria-labelledby="pair-parting">
-            <h2 key="at" id="pair-parting">{ sized(Icon::Branch, 16) }{ texts.at(&clock(first.at_ms)) }</h2>
             <dl key="sides">
                 { for Side::BOTH.into_iter().map(|side| {
                     let (over, out) = (about(side), about(side));
@@ -107,7 +136,6 @@ fn divergence(props: &Props, texts: CompareText) -> Html {
                     }
                 }) }
             </dl>
-            <button key="go" class="button small" onclick={go} data-testid="to-divergence">{ texts.go_there() }</button>
         </section>
     }
 }
