@@ -11,7 +11,9 @@ crate::catalogue! {
         search = "Try to break it", "故障搜索";
         #[deprecated = "unused by Lockstep"]
         diagnosing = "Diagnosing…", "正在诊断…";
+        #[deprecated = "unused by Lockstep"]
         apply = "Apply fix", "应用修复";
+        #[deprecated = "unused by Lockstep"]
         apply_hint = "Apply the fix to the scenario and compare the result with the original run", "修改场景，并对比修改前后的运行结果";
         search_intro = "Adds random faults to this scenario to break the guarantees that its configuration provides. Lists each distinct cause with only the faults that it needs.", "向当前场景随机注入故障，检验其配置所提供的保证。每种不同的原因只列出一次，并只保留复现所必需的故障。";
         goals = "Guarantees to test", "要检验的保证";

@@ -1,15 +1,15 @@
 //! The cards of the plan and of one finding, with the changes to make in production.
 
-use std::rc::Rc;
-
 use yew::prelude::*;
 
 use crate::i18n::explain::PageText;
-use crate::i18n::summary::{FindingReport, Moment, PlanReport, RemedyReport, SummaryText};
+use crate::i18n::summary::{FindingReport, Moment, RemedyReport, RunReport, SummaryText};
 use crate::i18n::tools::ToolsText;
 use crate::i18n::{clock, Locale};
+use crate::state::focus_view::{use_focus_view, Request};
 use crate::state::frame::Frame;
-use crate::state::msg::{Against, Msg};
+use crate::state::msg::Msg;
+use crate::state::playground::fix::FixText;
 use crate::ui::copy::CopyButton;
 use crate::ui::focus;
 use crate::ui::workbench::panel::prose;
@@ -28,24 +28,47 @@ fn showing(found: &FindingReport, seek: Msg, on: &Callback<Msg>) -> Callback<Mou
     leaving(on, [seek].into_iter().chain(found.group.map(Msg::ChooseGroup)).collect())
 }
 
-/// Returns a click handler that runs a changed source beside the present one.
-fn applying(source: &str, on: &Callback<Msg>) -> Callback<MouseEvent> {
-    leaving(
-        on,
-        vec![Msg::RunText(Rc::from(source)), Msg::SeekTime(0), Msg::Compare(Against::Before)],
-    )
+#[derive(PartialEq, Properties)]
+struct FixItProps {
+    locale: Locale,
+    /// Shows the problem in the diagram.
+    onshow: Callback<MouseEvent>,
 }
 
-pub(super) fn plan(plan: &PlanReport, locale: Locale, on: &Callback<Msg>) -> Html {
-    let (text, tools) = (SummaryText(locale), ToolsText(locale));
+#[component]
+fn FixIt(FixItProps { locale, onshow }: &FixItProps) -> Html {
+    let open = use_focus_view().on(Request::FixIt);
+    let onshow = onshow.clone();
+    let onclick = Callback::from(move |event: MouseEvent| {
+        onshow.emit(event.clone());
+        open.emit(event);
+    });
+
+    html! { <button class="button small primary" {onclick} data-testid="results-fix">{ FixText(*locale).fix_it() }</button> }
+}
+
+/// Renders the button that opens the playground's remedies at the moment of a finding.
+fn fix_it(found: &FindingReport, frame: &Frame, on: &Callback<Msg>) -> Html {
+    if frame.pair.is_some() || frame.presenting {
+        return Html::default();
+    }
+
+    let onshow = showing(found, Msg::SeekTime(found.at_ms.unwrap_or(frame.now_ms)), on);
+    html! { <FixIt locale={frame.locale} {onshow} /> }
+}
+
+pub(super) fn plan(report: &RunReport, frame: &Frame, on: &Callback<Msg>) -> Html {
+    let Some(plan) = &report.plan else { return Html::default() };
+    let locale = frame.locale;
+    let text = SummaryText(locale);
+    let first = report.findings.iter().flatten().next();
+
     html! {
         <section class="results-card finding-card results-plan" data-testid="plan">
             <header><h2>{ if plan.steps.len() > 1 { text.plans() } else { text.plan() } }</h2></header>
-            { for plan.steps.iter().map(|step| html! { <div class="finding-change">{ remedy(step, locale, on) }</div> }) }
+            { for plan.steps.iter().map(|step| html! { <div class="finding-change">{ remedy(step, locale) }</div> }) }
             <p class="finding-apply">
-                if let Some(source) = &plan.source {
-                    <button class="button small primary" title={tools.apply_hint()} onclick={applying(source, on)} data-testid="apply-fix">{ tools.apply() }</button>
-                }
+                { first.map(|found| fix_it(found, frame, on)) }
                 <span>{ PageText(locale).labelled(text.measured(), &plan.measured) }</span>
             </p>
         </section>
@@ -78,13 +101,14 @@ pub(super) fn finding(
                 <div class="finding-change">
                     <h3>{ text.production() }</h3>
                     { found.no_remedy.as_ref().map(|reason| html! { <p>{ prose(reason) }</p> }) }
-                    { for best.iter().map(|one| remedy(one, locale, on)) }
+                    { for best.iter().map(|one| remedy(one, locale)) }
+                    if !best.is_empty() { <p class="finding-apply">{ fix_it(found, frame, on) }</p> }
                 </div>
             }
             if !others.is_empty() {
                 <details>
                     <summary>{ text.other_changes(others.len()) }</summary>
-                    { for others.iter().map(|one| html! { <div class="finding-change">{ remedy(one, locale, on) }</div> }) }
+                    { for others.iter().map(|one| html! { <div class="finding-change">{ remedy(one, locale) }</div> }) }
                 </details>
             }
             { evidence(found, frame, on) }
@@ -92,8 +116,8 @@ pub(super) fn finding(
     }
 }
 
-fn remedy(remedy: &RemedyReport, locale: Locale, on: &Callback<Msg>) -> Html {
-    let (text, tools) = (SummaryText(locale), ToolsText(locale));
+fn remedy(remedy: &RemedyReport, locale: Locale) -> Html {
+    let text = SummaryText(locale);
     let row =
         |label: &'static str, value: &str| html! {<><dt>{ label }</dt><dd>{ prose(value) }</dd></>};
     let code = remedy.code.as_ref().map(|(label, code)| html! {<>
@@ -103,24 +127,16 @@ fn remedy(remedy: &RemedyReport, locale: Locale, on: &Callback<Msg>) -> Html {
             <CopyButton text={code.clone()} name={text.code()} label={text.copy()} done={text.copied()} hint={text.copy_hint()} />
         </dd>
     </>});
-    // The plan has the button for its own steps.
-    let source = remedy.source.as_deref().filter(|_| !remedy.is_included);
-    let apply = source.map(|source| applying(source, on));
     let above =
         remedy.is_repeated.then(|| PageText(locale).sourced(&remedy.setting, text.as_above()));
-    html! {<>
+    html! {
         <dl class="finding-rows">
             { row(text.setting(), above.as_ref().unwrap_or(&remedy.setting)) }
             { remedy.measured.as_deref().map(|measured| row(text.measured(), measured)) }
             { remedy.trade_off.as_deref().map(|trade_off| row(text.trade_off(), trade_off)) }
             { code }
         </dl>
-        if let Some(onclick) = apply {
-            <p class="finding-apply">
-                <button class="button small" title={tools.apply_hint()} {onclick} data-testid="apply-fix">{ tools.apply() }</button>
-            </p>
-        }
-    </>}
+    }
 }
 
 fn evidence(found: &FindingReport, frame: &Frame, on: &Callback<Msg>) -> Html {

@@ -77,7 +77,7 @@ pub(crate) fn ResultsView(props: &Props) -> Html {
                     { report.filter(|_| is_complete).map(|report| export_button(report, frame.locale)) }
                 </header>
                 <div key="status" class="results-status">{ status(&results, frame.locale) }</div>
-                <key="plan">{ report.and_then(|report| report.plan.as_ref()).map(|one| plan(one, frame.locale, on)) }</>
+                <key="plan">{ report.map(|report| plan(report, frame, on)) }</>
                 <key="figures">{ report.map(|report| html! { <Figures report={report.clone()} locale={frame.locale} /> }) }</>
                 <key="findings">{ report.map(|report| findings(report, frame, on)) }</>
                 <key="sizing">if report.is_some() && frame.pair.is_none() { <Sizing source={frame.text().clone()} locale={frame.locale} {input} {job} /> }</>

@@ -1,4 +1,4 @@
-// The Results view, its report, Apply fix and the summary of a comparison.
+// The Results view, its report, Fix it and the summary of a comparison.
 import AxeBuilder from '@axe-core/playwright';
 import { chosenGroup } from '../diagram.mjs';
 import { fromMenu, share } from '../header.mjs';
@@ -147,28 +147,32 @@ test('the report is Markdown with the figures and the findings, in which names s
   expect(report.replace(/```[^]*?```|`.*?`/g, '')).not.toMatch(/(?<!\\)</);
 });
 
-test('Apply fix opens both runs at their divergence, with the changed setting and its effect', async ({ page }) => {
+test('Fix it leads from a finding to its remedies, and Results has the run with the fix', async ({ page }) => {
   await openText(page, LOW_LIMIT, 1000);
   await showResults(page);
   await expect(figure(page, 'Dead letters')).toHaveText(['1', '0']);
   await expect(page.getByTestId('lag')).toHaveAccessibleName(/Before: peak \d+; After: peak \d+/);
-  await page.getByTestId('apply-fix').first().click();
-  await expect(page.locator('.stage:visible')).toHaveCount(2);
+
+  await page.getByTestId('results-fix').first().click();
+  await page.getByRole('button', { name: 'Try it', exact: true }).click();
+  await expect(page.getByRole('button', { name: 'Undo the fix' })).toBeVisible();
+
+  await showResults(page);
+  await expect(results(page).getByRole('heading', { level: 1 })).toContainText('nothing was lost, but a queue stalled for 5.0 s');
+});
+
+test('the details of a comparison have the changed setting, and lead to all figures', async ({ page }) => {
+  const raised = LOW_LIMIT.replace('max-reconsume-times 2', 'max-reconsume-times 6');
+  await page.goto(`./#x=${encodeURIComponent(LOW_LIMIT)}&t=1000&y=${encodeURIComponent(raised)}`);
+  await page.getByTestId('pair-details').click();
   const card = page.getByTestId('whole-run');
   await expect(card).toContainText(/Dead letters\s*1 → 0/);
   await expect(card).toContainText('max-reconsume-times');
-  const atMs = await divergenceMs(page);
-  expect(atMs).toBeGreaterThan(1000);
-  await until(page, (now) => now.time === atMs && !now.playing);
 
   await card.getByRole('button', { name: 'All figures' }).click();
   await complete(page);
   await expect(page.locator('.results-verdicts dd').nth(1)).toContainText('nothing was lost, but a queue stalled for 5.0 s');
   await expect(figure(page, 'Dead letters')).toHaveText(['1', '0']);
-
-  // Closing the comparison leaves the fixed source open.
-  await page.getByRole('button', { name: 'Close comparison' }).click();
-  await expect(results(page).getByRole('heading', { level: 1 })).toContainText('nothing was lost, but a queue stalled for 5.0 s');
 });
 
 test('a chosen comparison opens at its divergence, and a linked one at the time of the link', async ({ page }) => {
@@ -230,7 +234,7 @@ run until 10m
   await showResults(page);
   const plan = page.getByTestId('plan');
   await expect(plan).toContainText(/MessageListenerOrderly[^]*hash of the sharding key[^]*out of order \d+ → 0/);
-  await expect(plan.getByTestId('apply-fix')).toBeInViewport();
+  await expect(plan.getByTestId('results-fix')).toBeInViewport();
   await expect(figure(page, 'Failed to send').first()).not.toHaveText('0');
   await expect(page.getByTestId('lag')).toContainText('10 m');
 });
