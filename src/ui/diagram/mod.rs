@@ -3,9 +3,11 @@
 mod accessible_list;
 mod clicks;
 mod component;
+mod content;
 mod control_layer;
 mod details;
 mod drawing;
+mod input;
 mod lifecycle;
 mod look_inside;
 mod marks;
