@@ -82,9 +82,7 @@ test('a consumer offset far behind the minimum is given by its own number', asyn
   await openBeat(page, '08-5-old-messages-leave', 3);
   await expect(textsOf(page, 'q')).toContainText([/offset 3 · lag 6/, 'deleted', 'offset 5', 'offset 6']);
   // No marker suggests that it is at one of the records that remain.
-  const [marker] = await boxes(scene(page).locator('.marker'));
-  const [gap] = await boxes(scene(page).locator('.deleted'));
-  expect(marker.right).toBeLessThan(gap.right);
+  await expect(scene(page).locator('.marker, .flagpole')).toHaveCount(0);
 });
 
 test('an order that another consumer group broke rings nothing', async ({ page }) => {

@@ -275,12 +275,13 @@ impl Track {
             return false;
         }
 
-        // A text has its new font size at once, so it can reach beyond its rectangle.
-        let is_resized = (from.rect.h - to.rect.h).abs() > TOLERANCE;
+        // A text has its new font size at once, so it can reach beyond its rectangle. It stays
+        // readable on the edge of a panel.
+        let is_panel = matches!(end.shape, Shape::Panel(..));
         let crosses = |margin| {
             cross((start.rect, end.rect), (from.rect.grown(margin), to.rect.grown(margin)))
         };
-        crosses(0.0) || is_resized && crosses(OVERHANG)
+        crosses(0.0) || !is_panel && crosses(OVERHANG)
     }
 
     /// Whether it is a label that has taken the place of an item at once.
