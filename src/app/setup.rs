@@ -192,7 +192,8 @@ impl Root {
     }
 
     fn undo_change(&mut self) {
-        let Some(version) = self.setup.history.undo(self.play.text(), self.play.now()) else {
+        let replaced = self.play.text();
+        let Some(version) = self.setup.history.undo(Rc::clone(&replaced), self.play.now()) else {
             return;
         };
         self.undo_fix(&version);
@@ -207,6 +208,8 @@ impl Root {
         if self.play.text() != version.text {
             self.reopen(&version);
         }
+        self.keep_script(&replaced);
+
         let at_ms = self.play.now();
         let undone = LastAction { side: Side::First, at_ms, command: None, refusal: None };
         self.state.done = Some(Rc::new(undone));

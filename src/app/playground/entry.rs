@@ -140,6 +140,15 @@ impl Root {
         }
     }
 
+    /// Keeps the script after Undo has replaced a source, unless that source was the script itself.
+    pub(in crate::app) fn keep_script(&mut self, replaced: &str) {
+        if let Some(playground) =
+            self.playground.as_mut().filter(|one| *one.start.text != *replaced)
+        {
+            playground.known_text = Rc::clone(&self.play.scenario().text);
+        }
+    }
+
     /// Continues the open run in the playground, unless it has the controls.
     pub(in crate::app) fn start_playground(&mut self) {
         if self.play.is_interactive() && !self.play.is_playground() {
