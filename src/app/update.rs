@@ -366,8 +366,11 @@ impl Root {
                 if self.run("", &text, at) {
                     self.arrive_with(at, with);
                 } else {
-                    // An empty scenario takes the place of one that has nothing to do with the link.
-                    self.run("", "", Some(Start::Instant(0)));
+                    // The editor needs a page, but no scenario that has nothing to do with the link.
+                    self.course.is_open = false;
+                    if !is_embedded() {
+                        self.run("", "", Some(Start::Instant(0)));
+                    }
                     self.require_workbench();
                     self.state.notice = Some(Notice::LinkWithMistakes);
                     self.state.offered = Some(text);
