@@ -65,6 +65,13 @@ fn a_payment_is_not_slow_and_keeps_its_time_until_the_usual_time_is_set() {
 }
 
 #[test]
+fn the_third_consumer_of_a_new_shop_is_c3() {
+    let mut player = Player::new(NEW_SHOP, STARTER_READY_MS);
+    player.use_control(&Control::AddConsumer);
+    assert!(player.text().contains("consumer c3 in billing"), "{}", player.text());
+}
+
+#[test]
 fn the_capacity_counts_the_keys_of_the_traffic() {
     let source = STARTER.replace("2 queues", "16 queues")
         + "consumer c3 in billing\nconsumer c4 in billing\n";

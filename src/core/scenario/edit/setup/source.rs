@@ -152,11 +152,16 @@ impl<'a> Source<'a> {
 
     /// Returns `prefix1`, `prefix2`, ..., skipping the words that the source uses.
     pub fn free_names(&self, prefix: &'static str) -> impl Iterator<Item = String> + '_ {
-        let words: Vec<String> = self
-            .entries()
-            .flat_map(|entry| lex(&entry.line.text, false).tokens)
-            .filter_map(|token| token.text().map(str::to_lowercase))
-            .collect();
+        let mut words: Vec<String> = Vec::new();
+        for entry in self.entries() {
+            // The message C3 does not take the name c3.
+            let has_labels = first_word(&entry.line.text) == "at";
+            for token in lex(&entry.line.text, false).tokens {
+                let Some(word) = token.text() else { continue };
+                words.push(if has_labels { word.to_owned() } else { word.to_lowercase() });
+            }
+        }
+
         (1..u32::MAX).map(move |n| format!("{prefix}{n}")).filter(move |name| !words.contains(name))
     }
 
