@@ -3,7 +3,9 @@
 
 use std::rc::Rc;
 
-use lockstep_analysis::explain::{why, About, Amount, Explanation, Headline, Run, ValueName};
+use lockstep_analysis::explain::{
+    why, About, Amount, Explanation, Headline, Reason, Run, ValueName,
+};
 use lockstep_sim::base::ids::{GroupId, MsgId};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::lifecycle::Lifecycle;
@@ -232,15 +234,15 @@ fn head(frame: &Frame, speaker: &Speaker<'_>, explanation: &Explanation) -> Html
     };
     html! {
         <header key="head" class="subject with-token">
-            { token(frame, speaker, msg, reason.is_over()) }
+            { token(frame, speaker, msg, reason) }
             <div><h2>{ title }</h2><p class="small muted">{ stored }</p></div>
         </header>
     }
 }
 
 /// Renders a message in the state of its stage token or queue slot. Without either, it only tells
-/// whether the message is finished.
-fn token(frame: &Frame, speaker: &Speaker<'_>, msg: MsgId, is_over: bool) -> Html {
+/// whether and how the message has ended.
+fn token(frame: &Frame, speaker: &Speaker<'_>, msg: MsgId, reason: Reason) -> Html {
     let shared = &speaker.world.shared;
     let token = frame.stage.tokens.iter().find(|token| token.name.msg == msg);
     let mut slots = frame.stage.lanes.iter().flat_map(|lane| &lane.slots);
@@ -249,8 +251,14 @@ fn token(frame: &Frame, speaker: &Speaker<'_>, msg: MsgId, is_over: bool) -> Htm
     let state = match (token, slot) {
         (Some(token), _) => token.state.into(),
         (_, Some(slot)) => slot.state.into(),
-        _ if is_over => MessageState::Acknowledged,
-        _ => MessageState::Ready,
+        _ => match reason {
+            Reason::Done | Reason::DoneBehind { .. } | Reason::DoneLost => {
+                MessageState::Acknowledged
+            }
+            Reason::Dead => MessageState::DeadLetter,
+            _ if reason.is_over() => MessageState::Skipped,
+            _ => MessageState::Ready,
+        },
     };
     let hue = Hue(hue(&shared.names, shared.message(msg).series));
     Face::new(&speaker.msg(msg), hue, state).standalone(size::HEAD)
