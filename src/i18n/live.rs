@@ -90,7 +90,7 @@ crate::catalogue! {
         out_of_order(later: &str, earlier: &str) = "{later} was processed before {earlier}, which is out of order.", "{later} 先于 {earlier} 处理完成，出现乱序。";
         missing(label: &str) = "{label} was lost or skipped without being processed.", "{label} 未经处理就丢失或被跳过了。";
         dead_lettered(label: &str) = "{label} went to the dead-letter queue.", "{label} 进入了死信队列。";
-        repeated(client: &str, label: &str) = "{client} processed {label} again, which is a duplicate.", "{client} 再次处理了 {label}，出现重复消费。";
+        repeated(client: &str, label: &str) = "{label} was processed again (by {client}), which is a duplicate.", "{label} 被再次处理（由 {client} 完成），出现重复消费。";
         deduplicated(label: &str) = "{label} was delivered again, and the idempotent listener ignored it.", "{label} 被重复投递，幂等的监听器忽略了它。";
         overlap(later: &str, earlier: &str) = "{later} started before {earlier} had finished.", "{earlier} 尚未处理完，{later} 就已开始处理。";
         failing(label: &str, count: usize) = "{label} has failed {count} ‹time|times›, and is not finished.", "{label} 已失败 {count} 次，尚未处理完成。";

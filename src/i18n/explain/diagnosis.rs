@@ -44,7 +44,7 @@ crate::catalogue! {
         round_robin(producer: &str) = "{producer} selects queues round-robin and ignores the message group, so one message group is spread across several queues.", "{producer} 轮询选择队列，不考虑消息组，导致同一消息组的消息分散到多个队列。";
         many(producer: &str) = "{producer} sends several messages in one request, and the proxy ignores the message group for such batches.", "{producer} 在一个请求中批量发送多条消息，而 Proxy 处理批量消息时会忽略消息组。";
         queues_changed(topic: &str) = "The queue count of {topic} changed while messages were pending, so the same sharding key now maps to a different queue.", "{topic} 的队列数在消息尚未消费完时发生变化，同一个分区键被映射到了另一个队列。";
-        brokers_changed(broker: &str) = "Broker {broker} came online or went offline between two sends. The queue list changed, so the same sharding key maps to a different queue.", "Broker {broker} 在两次发送之间上线或下线，队列列表发生变化，同一个分区键被映射到了另一个队列。";
+        brokers_changed(broker: &str) = "`{broker}` came online or went offline between two sends. The queue list changed, so the same sharding key maps to a different queue.", "`{broker}` 在两次发送之间上线或下线，队列列表发生变化，同一个分区键被映射到了另一个队列。";
         different(first: &str, second: &str) = "{first} and {second} use different queue selection strategies for the same message group.", "{first} 与 {second} 对同一消息组使用了不同的队列选择策略。";
         concurrent(group: &str) = "{group} uses a concurrent listener, so any thread can process any message.", "{group} 使用并发监听器，任意线程都可以处理任意消息。";
         sent_back(group: &str) = "{group} consumes concurrently: a failed message is sent back to the broker, and later messages are processed in the meantime.", "{group} 使用并发消费：失败的消息发回 Broker 等待重试，其间后续消息照常处理。";

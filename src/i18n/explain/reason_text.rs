@@ -88,7 +88,7 @@ crate::catalogue! {
         done_behind(head: &str) = "The message is acknowledged, but the earlier message {head} is not, so the consumer offset cannot advance. When {head} becomes visible again, both are redelivered.", "该消息已确认，但前面的 {head} 尚未确认，消费位点无法推进。{head} 重新可见时，两者会一起重新投递。";
         nobody_now(client: &str, how: &str) = "The consumer group has no running consumers. The last one, {client}, {how}.", "该消费组没有运行中的消费者。最后一个消费者 {client} {how}。";
         starting(client: &str, at: &str) = "{client} has just started and owns no queues until its first rebalance at {at}.", "{client} 刚刚启动，将于 {at} 执行首次重平衡，此前不持有任何队列。";
-        rebalancing(client: &str, at: &str) = "The queue has no owner. {client} will take it over at its next rebalance, at {at}.", "该队列暂无持有者，{client} 将在下一轮重平衡（{at}）时接管。";
+        rebalancing(client: &str, at: &str) = "The queue has no owner. {client} will take over the queue at its next rebalance, at {at}.", "该队列暂无持有者，{client} 将在下一轮重平衡（{at}）时接管。";
         awaits_route(client: &str) = "The queue has no owner. {client} does not know the new queues yet, and can take one only in a rebalance after its next route refresh.", "该队列暂无持有者。{client} 还不知道新增的队列，要等下一次路由刷新之后的重平衡才能接管。";
         rebalancing_now(client: &str) = "The queue has no owner. {client} is rebalancing and will take it over.", "该队列暂无持有者，{client} 正在重平衡，即将接管。";
         lock_held(owner: &str, until: &str) = "{owner} holds the broker lock on the queue until {until}, or longer if it renews the lock. No other consumer can acquire it in the meantime.", "{owner} 持有该队列在 Broker 上的锁。如果不续期，锁将于 {until} 过期；在此之前，其他消费者无法加锁。";

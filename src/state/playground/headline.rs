@@ -47,7 +47,10 @@ impl Headline {
         // Such a lead only says what the outcome implies, as in "You sent A1. c1 is processing A1."
         leads.retain(|lead| !repeats_message(&shown, lead));
         let cause = leads.pop_if(|lead| add_if_fits(&mut shown, lead));
-        omitted.extend(leads);
+        if !leads.is_empty() {
+            // An earlier change alone would read as the cause.
+            omitted.extend(leads.into_iter().chain(cause));
+        }
 
         let fitting = details.iter().take_while(|detail| add_if_fits(&mut shown, detail)).count();
         outcomes.extend(details.drain(..fitting));

@@ -27,7 +27,7 @@ const STATEMENTS = {
     isDrawn: (picture, { label }) => count(picture, 'Processed', label) > 0,
   },
   repeated: {
-    patterns: [`processed ${LABEL} again`, `再次处理了 ${LABEL}`],
+    patterns: [`${LABEL} was processed again`, `${LABEL} 被再次处理`],
     isDrawn: (picture, { label }) => count(picture, 'Processed', label) > 1,
   },
   delayed: {

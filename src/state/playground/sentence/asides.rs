@@ -1,7 +1,9 @@
 //! The sentences that explain what else on the screen may surprise.
 
 use lockstep_analysis::explain::Reason;
-use lockstep_sim::base::ids::{BrokerId, GroupId, MsgId, Party};
+use lockstep_analysis::processed::Mark;
+use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MsgId, Party};
+use lockstep_sim::protocol::pop::GrpcKind;
 
 use super::Writer;
 use crate::state::playground::consequence::{Claim, Consequence};
@@ -34,16 +36,39 @@ impl Writer<'_> {
 
     /// Returns the additions to "Why?".
     pub(super) fn asides(&self, claim: &Claim, group: GroupId) -> Vec<String> {
-        let is_held_up = matches!(
-            claim.consequence,
+        let asides = match claim.consequence {
             Consequence::Failing { .. }
-                | Consequence::Stalled { .. }
-                | Consequence::LockHeld { .. }
-        );
-        if !is_held_up {
-            return Vec::new();
-        }
-        [self.uncommitted(group), self.unaffected_queues(group)].into_iter().flatten().collect()
+            | Consequence::Stalled { .. }
+            | Consequence::LockHeld { .. } => {
+                [self.uncommitted(group), self.unaffected_queues(group)]
+            }
+            Consequence::Anomaly(entry) if entry.mark == Mark::Repeated => {
+                let late = entry.client.filter(|_| entry.is_discarded);
+                [late.and_then(|id| self.simple_consumer(id)), self.late_repeat(entry.msg, group)]
+            }
+            Consequence::TwoOwners { first, .. } => [self.simple_consumer(first), None],
+            _ => return Vec::new(),
+        };
+        asides.into_iter().flatten().collect()
+    }
+
+    /// Names the kind of a consumer whose invisible time the proxy does not extend.
+    fn simple_consumer(&self, id: ClientId) -> Option<String> {
+        let client = self.run.world.clients[id.index()].grpc()?;
+        matches!(client.kind, GrpcKind::Simple(_))
+            .then(|| self.words.simple_consumer(self.client(id)))
+    }
+
+    /// Explains why a repeat after a later message of its order leaves the count of disorder alone.
+    fn late_repeat(&self, msg: MsgId, group: GroupId) -> Option<String> {
+        let run = self.run;
+        let series = |msg| run.world.shared.message(msg).series;
+        let is_later_and_processed = |other: MsgId| {
+            other > msg
+                && series(other) == series(msg)
+                && run.first_calls(other, group).succeeded.is_some()
+        };
+        run.messages().any(is_later_and_processed).then(|| self.words.repeat_is_in_order())
     }
 
     /// Explains a queue in which more messages wait than its lag counts.

@@ -27,7 +27,7 @@ fn the_sentences_that_do_not_fit_are_kept_for_why() {
     ]);
 
     assert_eq!(headline.texts(), ["You crashed c1.", outcome, "Done."]);
-    assert_eq!(headline.omitted, "You added c3. q0 is stalled for now.");
+    assert_eq!(headline.omitted, "You added c3. You crashed c1. q0 is stalled for now.");
 }
 
 #[test]
@@ -59,6 +59,16 @@ fn why_explains_a_queue_that_a_failure_leaves_alone() {
 
     let cause = player.why().unwrap().cause;
     assert!(cause.contains("B1 is not held up, because it is not in q0"), "{cause}");
+}
+
+#[test]
+fn why_names_a_simple_consumer_and_explains_a_late_repeat() {
+    let mut player = asked(Question::with_id("invisible-time").unwrap(), Clients::Grpc);
+    player.wait(40_000);
+
+    let cause = player.why().unwrap().cause;
+    assert!(cause.contains("c1 is a SimpleConsumer"), "{cause}");
+    assert!(cause.contains("not as out of order"), "{cause}");
 }
 
 #[test]

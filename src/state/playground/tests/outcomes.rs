@@ -71,7 +71,7 @@ fn a_crash_before_the_offset_is_committed_causes_a_duplicate() {
         player.skip();
         player.wait(2_000);
     }
-    let duplicate = "You crashed c1. c2 processed A1 again, which is a duplicate. Cause: Consumers die before committing their offsets.";
+    let duplicate = "You crashed c1. A1 was processed again (by c2), which is a duplicate. Cause: Consumers die before committing their offsets.";
     assert_outcome(&mut player, duplicate, "core-10-idempotence");
 }
 
