@@ -114,7 +114,7 @@ fn outcome(frame: &Frame, welcome: Welcome, on: &Callback<Msg>) -> Html {
     let live = if welcome.is_touring { "off" } else { "polite" };
     html! {
         <footer class="welcome-outcome">
-            <p aria-live={live} aria-atomic="true"><span data-testid="outcome">{ with_code(frame, sentence, true) }</span>{ " " }<small>{ invitation }</small></p>
+            <p><span aria-live={live} aria-atomic="true" data-testid="outcome">{ with_code(frame, sentence, true) }</span>{ " " }<small>{ invitation }</small></p>
             { link }
         </footer>
     }
