@@ -199,6 +199,8 @@ test('the list of what differs is cut off between two rows', async ({ page }) =>
   for (const size of [{ width: 1440, height: 900 }, { width: 1200, height: 760 }]) {
     await page.setViewportSize(size);
     await beside(page, `s=${POISON}&t=15000&c=concurrent`, 15_000);
+    const details = page.getByTestId('pair-details');
+    if ((await details.getAttribute('aria-expanded')) === 'false') await details.click();
     await expect(page.locator('.pair-table tbody tr').first()).toBeVisible();
     const cut = () =>
       page.locator('.pair-table').evaluate((list) => {

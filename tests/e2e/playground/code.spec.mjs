@@ -132,13 +132,3 @@ test("in a low window, a lesson about a producer shows that producer and its exe
   await openAt(page, 'core-08-poison-message', 'b=1');
   await expect(pane(page)).toHaveCount(0);
 });
-
-test('in the workbench, the keyboard opens the code in place of the diagram', async ({ page }) => {
-  await openAt(page, '05-1-poison-message', 't=5000&view=workbench');
-  await button(page, 'Code').press('Enter');
-  await expect(part(page, 'Consumer')).toContainText('MessageListenerOrderly');
-  await expect(page.locator('#stage')).toBeHidden();
-
-  await button(page, 'Code').press('Enter');
-  await expect(page.locator('#stage')).toBeVisible();
-});

@@ -179,7 +179,10 @@ test('acting during Try it keeps the actions that are being replayed', async ({ 
   await button(page, /^Send A3/).click();
   await expect.poll(() => linkedSource(page)).toContain('sends A3');
   await pause(page);
-  expect((await state(page)).time).toBeLessThan(20_000);
+  // It follows A2, which the replay sends at 20 s, and leaves B1 to come.
+  const { time } = await state(page);
+  expect(time).toBeGreaterThan(20_000);
+  expect(time).toBeLessThan(25_000);
   const timeline = page.locator('.playground-timeline input[type=range]');
   await timeline.fill('29000');
   await expect(page.getByTestId('processed')).toHaveText('5');

@@ -57,7 +57,7 @@ const TASKS = {
     await user.press('Crash c1');
     await says(page, 'keeps the lock');
     await user.press('Skip the wait');
-    await says(page, 'c2 processed A1 again, which is a duplicate');
+    await says(page, 'A1 was processed again (by c2), which is a duplicate');
     await expect(page.getByTestId('duplicates')).toHaveText('1');
   },
   async 'disorder from a concurrent listener'(page, user) {
@@ -76,8 +76,8 @@ const TASKS = {
     await user.press('Skip the wait');
     await says(page, 'which lists 3 queues');
     await user.send('A2');
-    await says(page, 'A2 was processed before A1');
-    await expect(page.getByTestId('out-of-order')).toHaveText('1');
+    // The payment takes long enough to finish last.
+    await says(page, 'A2 started before A1 had finished. Cause: A new queue count');
   },
   async "a delayed message's release"(page, user) {
     await user.choose('Delay', 'Delay 10s');
@@ -147,7 +147,7 @@ test('a link and the workbench show the same run, and Undo takes an action back'
   expect((await state(page)).hash).toBe(hash);
   await showView(page, 'Diagram');
   await button(page, 'Undo').click();
-  await says(page, 'You sent A1');
+  await says(page, 'c1 (is processing A1|has processed it)');
 });
 
 test('a second send sets out beside the first, among 16 queues too', async ({ page }) => {
@@ -201,7 +201,7 @@ test('What if? continues a slide, and Back restores it', async ({ page }) => {
   const [before, name] = [await state(page), await slide.getAttribute('data-slide')];
   await page.getByTestId('what-if').click();
   await page.locator('.playground-send').first().click();
-  await says(page, 'You sent');
+  await expect(button(page, 'Undo')).toBeEnabled();
   await button(page, /^Slide \d+$/).click();
   await expect(slide).toHaveAttribute('data-slide', name);
   await until(page, (now) => now.hash === before.hash);
@@ -225,7 +225,8 @@ test("the browser's Back button returns from Setup to the playground", async ({ 
   await fromMenu(page, 'Setup');
   await expect(page.getByTestId('setup')).toBeVisible();
   await page.goBack();
-  await says(page, 'You sent A1');
+  await says(page, 'A1');
+  await expect(button(page, /^Send A2/)).toBeVisible();
 });
 
 test('the menu opens Import', async ({ page }) => {

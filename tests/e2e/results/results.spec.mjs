@@ -154,6 +154,7 @@ test('Fix it leads from a finding to its remedies, and Results has the run with 
   await expect(page.getByTestId('lag')).toHaveAccessibleName(/Before: peak \d+; After: peak \d+/);
 
   await page.getByTestId('results-fix').first().click();
+  await page.getByRole('radio', { name: 'Change the retry limit' }).check();
   await page.getByRole('button', { name: 'Try it', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Undo the fix' })).toBeVisible();
 

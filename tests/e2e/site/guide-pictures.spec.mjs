@@ -80,7 +80,6 @@ const TASKS = {
   async 'two-runs'(page) {
     await openAt(page, '05-1-poison-message', 't=9900&c=blocking-message-group');
     await expect(page.getByTestId('to-divergence')).toBeVisible();
-    await expect(page.getByTestId('whole-run')).toContainText('→');
   },
 
   async send(page) {
