@@ -106,6 +106,7 @@ impl Scenario {
 
     /// Gives the nodes in a sentence their names in the diagram. Only a name such as `p1` cannot be
     /// an ordinary word of the sentence.
+    #[cfg(any(target_arch = "wasm32", test, fuzzing))]
     pub(crate) fn with_labels(&self, sentence: &str, locale: Locale) -> String {
         let is_separator = |c: char| !c.is_ascii_alphanumeric() && c != '-' && c != '_';
         let mut labelled = String::with_capacity(sentence.len());
