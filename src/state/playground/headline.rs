@@ -82,6 +82,13 @@ impl Headline {
         [&self.lead, &self.outcome, &self.note]
     }
 
+    /// Returns the omitted sentences that an explanation does not repeat.
+    pub(crate) fn omitted_beside(&self, explanation: &str, locale: Locale) -> String {
+        let mut omitted = sentences(&self.omitted);
+        omitted.retain(|sentence| !explanation.contains(sentence));
+        omitted.join(locale.pick(" ", ""))
+    }
+
     pub(crate) fn is_blank(&self) -> bool {
         self.texts().iter().all(|text| text.is_empty())
     }

@@ -113,13 +113,15 @@ fn why_card(frame: &Frame, playground: &Playground, why: &Why, on: &Callback<Msg
         html! { <button class="button" onclick={open}>{ text.lesson(lesson.title(frame.locale)) }{ icon(Icon::Right) }</button> }
     });
     let hide = close_why(playground).reform(drop);
+    let omitted = playground.report.headline.omitted_beside(&why.cause, frame.locale);
+
     html! {
         <div class="details playground-why" data-testid="why-card">
             <header>
                 <h2>{ text.why() }</h2>
                 <button class="icon-button" aria-label={close} title={close} onclick={hide}>{ icon(Icon::Cross) }</button>
             </header>
-            for paragraph in [&playground.report.headline.omitted, &why.cause] {
+            for paragraph in [&omitted, &why.cause] {
                 <p hidden={paragraph.is_empty()}>{ with_code(frame, paragraph, false) }</p>
             }
             <div>{ link }</div>

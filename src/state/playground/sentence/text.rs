@@ -76,7 +76,7 @@ catalogue! {
         route_is_pinned() = "orderTopicConf pins the list of queues, so no key moves to another broker.", "orderTopicConf 固定了队列列表，因此任何键都不会改投其他 Broker。";
 
         // Why?
-        uncommitted(labels: &str) = "The broker has no committed offset for {labels}, although processing succeeded. The queue shows that as waiting, because the next consumer starts there; the lag counts only unprocessed messages.", "{labels} 已处理成功，但 Broker 上还没有相应的已提交位点。下一个消费者会从那里开始，所以队列仍将其显示为等待中；堆积只统计尚未处理的消息。";
+        uncommitted(labels: &str) = "The broker has no committed offset for {labels}, although processing succeeded. The queue shows that as waiting, because the next consumer starts there. The lag on this page leaves it out, but that of `mqadmin consumerProgress` counts it.", "{labels} 已处理成功，但 Broker 上还没有相应的已提交位点。下一个消费者会从那里开始，所以队列仍将其显示为等待中。本页的堆积不含它，而 `mqadmin consumerProgress` 的堆积包含它。";
         repeat_is_in_order() = "A repeat counts as a duplicate and not as out of order, even after a later message.", "重复处理即使发生在后面的消息之后，也只计为重复，不计为乱序。";
         simple_consumer(client: &str) = "{client} is a SimpleConsumer, so only its own code could extend the invisible time.", "{client} 是 SimpleConsumer，只有它自己的代码才能延长不可见时间。";
         unaffected(label: &str, queue: &str) = "{label} is not held up, because it is not in {queue}: each queue is consumed independently.", "{label} 不在 {queue} 中，因此不受影响：各个队列是独立消费的。";

@@ -28,6 +28,10 @@ fn the_sentences_that_do_not_fit_are_kept_for_why() {
 
     assert_eq!(headline.texts(), ["You crashed c1.", outcome, "Done."]);
     assert_eq!(headline.omitted, "You added c3. You crashed c1. q0 is stalled for now.");
+    assert_eq!(
+        headline.omitted_beside("The lock is held. q0 is stalled for now.", Locale::En),
+        "You added c3. You crashed c1."
+    );
 }
 
 #[test]
