@@ -43,7 +43,7 @@ pub fn Summary(props: &Props) -> Html {
     let go = pair.first.map(|first| props.on.reform(move |_| Msg::SeekTime(first.at_ms)));
 
     html! {
-        <div ref={summary} class={classes!("pair-told", is_open.then_some("is-open"))}>
+        <div ref={summary} class="pair-told">
             <header>
                 <h2 id="pair-parting">{ sized(Icon::Branch, 16) }<span>{ title }</span></h2>
                 if let Some(onclick) = go {
