@@ -60,6 +60,8 @@ test('the other group is there, and a choice colours the lanes by it', async ({ 
 });
 
 test('a SimpleConsumer holds what it has not acknowledged; what a crashed one had is invisible in its slot', async ({ page }) => {
+  // Each queue has room for three messages.
+  await page.setViewportSize({ width: 1920, height: 900 });
   await openAt(page, SIMPLE, 8_000);
   await expect(textsOf(page, C1)).toContainText(['c1', '4 messages', '14 s left']);
   await expect(textsOf(page, C2)).toHaveText(['c2', 'crashed']);

@@ -19,8 +19,8 @@ const DELIVERED = ['queue', 'consumer'];
 /** An acknowledged message travels on to Processed. */
 const CONSUMED = [...SENT, ...DELIVERED, 'processed'];
 const DELAYED = [...SENT, 'delay', ...DELIVERED, 'processed'];
-/** An orderly consumer retries the copy in its cache, so the message does not return to its queue. Two groups each get it once. */
-const RETRIED_IN_CONSUMER = [...SENT, ...DELIVERED, ...DELIVERED, 'dead'];
+/** An orderly consumer retries the copy in its cache, so the message does not return to its queue. The copies of two groups travel together. */
+const RETRIED_IN_CONSUMER = [...SENT, ...DELIVERED, 'dead'];
 const all = (labels, stations) => Object.fromEntries(labels.split(' ').map((label) => [label, stations]));
 
 /**

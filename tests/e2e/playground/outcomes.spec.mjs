@@ -57,7 +57,7 @@ const TASKS = {
     await user.press('Crash c1');
     await says(page, 'keeps the lock');
     await user.press('Skip the wait');
-    await says(page, 'A1 was processed again (by c2), which is a duplicate');
+    await says(page, 'A1 was processed again \\(by c2\\), which is a duplicate');
     await expect(page.getByTestId('duplicates')).toHaveText('1');
   },
   async 'disorder from a concurrent listener'(page, user) {

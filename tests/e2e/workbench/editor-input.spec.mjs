@@ -145,7 +145,7 @@ test('a progress import shows a lesson given by number and names an unknown one'
 
 test('"In practice" and its code appear only at the end of a lesson', async ({ page }) => {
   await openLesson(page, POISON, 5_000);
-  const practice = page.locator('[data-part=practice]');
+  const practice = page.getByRole('button', { name: 'In practice' });
   await page.locator('.option').first().click();
   await expect(page.getByTestId('feedback')).toBeVisible();
   await expect(practice).toBeHidden();
@@ -157,10 +157,11 @@ test('"In practice" and its code appear only at the end of a lesson', async ({ p
   await expect(practice).toBeHidden();
 
   await next(page).click();
-  await expect(practice.getByRole('heading')).toHaveText('In practice');
-  await expect(practice).toContainText('An orderly listener retries forever by default.');
-  await expect(practice.locator('pre')).toBeVisible();
-  await expect(practice.locator('pre')).toContainText('consumer.setMaxReconsumeTimes(3);');
+  await practice.click();
+  const advice = page.locator('.advice');
+  await expect(advice).toContainText('An orderly listener retries forever by default.');
+  await expect(advice.locator('pre')).toBeVisible();
+  await expect(advice.locator('pre')).toContainText('consumer.setMaxReconsumeTimes(3);');
 });
 
 test('a search for "DLQ" lists the lessons about dead letters', async ({ page }) => {
