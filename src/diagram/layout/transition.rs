@@ -3,7 +3,8 @@
 //! A shape belongs to the smallest node around it. One that its node has in both pictures moves; the
 //! others fade, and move with their node meanwhile.
 
-use std::mem::discriminant;
+mod pairing;
+
 use std::ops::Range;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
@@ -38,8 +39,6 @@ pub(crate) struct Transition {
     /// The real time that it takes unhurried; 0 if nothing moves or fades.
     pub duration_ms: f64,
 }
-
-type IsPair<'a> = &'a dyn Fn(&Item, &Item) -> bool;
 
 struct Node {
     anchor: Anchor,
@@ -193,7 +192,7 @@ impl Transition {
 
         let controls = nodes(from, to, scale, |anchor| matches!(anchor, Anchor::Control(_)));
         let nodes = nodes(from, to, scale, Anchor::is_node);
-        let mut tracks = tracks(&old, &to.items, &nodes);
+        let mut tracks = pairing::tracks(&old, &to.items, &nodes);
         let turns_ms = take_turns(&mut tracks);
         let duration_ms =
             if tracks.iter().all(Track::is_still) { 0.0 } else { TRANSITION_MS.max(turns_ms) };
@@ -262,33 +261,6 @@ impl Transition {
 }
 
 impl Track {
-    /// Whether it is a text that would be unreadable on its way, because another shape crosses that.
-    fn is_covered_by(&self, other: &Self) -> bool {
-        let (Self::Stays { from, to, .. }, Self::Stays { from: start, to: end, .. }) =
-            (self, other)
-        else {
-            return false;
-        };
-
-        let is_opaque = !matches!(end.shape, Shape::Path(..) | Shape::Host(..));
-        if !matches!(to.shape, Shape::Text(..)) || !is_opaque {
-            return false;
-        }
-
-        // A text has its new font size at once, so it can reach beyond its rectangle. It stays
-        // readable on the edge of a panel.
-        let is_panel = matches!(end.shape, Shape::Panel(..));
-        let crosses = |margin| {
-            cross((start.rect, end.rect), (from.rect.grown(margin), to.rect.grown(margin)))
-        };
-        crosses(0.0) || !is_panel && crosses(OVERHANG)
-    }
-
-    /// Whether it is a label that has taken the place of an item at once.
-    fn replaces(&self, item: &Item) -> bool {
-        matches!(self, Self::Stays { to, .. } if to.is_label() && to.rect.overlap(&item.rect) > 0.0)
-    }
-
     fn is_still(&self) -> bool {
         let Self::Stays { from, to, turn_ms } = self else { return false };
         *turn_ms == 0.0
@@ -311,170 +283,6 @@ fn nodes(from: &Picture, to: &Picture, scale: f64, is_wanted: fn(&Anchor) -> boo
         }
     }
     nodes
-}
-
-/// Returns the indices of each node's items, and then of those outside all nodes.
-fn by_node(items: &[Item], nodes: &[Node], place: fn(&Node) -> Option<Rect>) -> Vec<Vec<usize>> {
-    let mut all = vec![Vec::new(); nodes.len() + 1];
-    for (index, item) in items.iter().enumerate() {
-        let mut owner = nodes.len();
-        let mut least_area = f64::INFINITY;
-
-        // The text of a callout stays in front of its box, whichever node lies below.
-        for (node, rect) in nodes.iter().map(place).enumerate().filter(|_| !item.is_callout()) {
-            let Some(rect) = rect.filter(|rect| contains(rect.grown(OVERHANG), item.rect)) else {
-                continue;
-            };
-            if rect.w * rect.h < least_area {
-                least_area = rect.w * rect.h;
-                owner = node;
-            }
-        }
-        all[owner].push(index);
-    }
-    all
-}
-
-fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
-    let old_by_node = by_node(old, nodes, |node| node.from);
-    let new_by_node = by_node(new, nodes, |node| node.to);
-
-    // A message in transit stays in front of the letter that it replaces.
-    let sending = new.iter().position(|item| matches!(item.shape, Shape::Sending(_)));
-    let front = sending.map_or(new.len(), |index| index.saturating_sub(1));
-
-    // Each track has the index of the new item at whose depth it is drawn.
-    let mut tracks: Vec<(usize, Track)> = Vec::new();
-    for (index, (mut leaving, mut entering)) in old_by_node.into_iter().zip(new_by_node).enumerate()
-    {
-        let node = nodes.get(index);
-        let by = node.map_or((0.0, 0.0), Node::displacement);
-        let has_moved = node.map_or_else(|| nodes.iter().any(Node::has_moved), Node::has_moved);
-        let keeps_layout = node.is_some_and(Node::keeps_width);
-        let depth = entering.first().copied().unwrap_or(new.len());
-
-        let is_crossing =
-            has_moved && node.is_some_and(|node| nodes.iter().any(|other| node.crosses(other)));
-        let is_text = |item: &Item| matches!(item.shape, Shape::Text(..));
-        let texts: Vec<&Item> =
-            entering.iter().map(|index| &new[*index]).filter(|item| is_text(item)).collect();
-        let is_name = |item: &Item| {
-            texts.iter().filter(|text| text.subject == item.subject && text.is_same(item)).count()
-                == 1
-        };
-
-        // The surest pairs come first. A label that changes in its place is replaced at once.
-        let rules: [IsPair<'_>; 6] = [
-            &|from, to| {
-                node.is_some_and(|node| node.from == Some(from.rect) && node.to == Some(to.rect))
-                    && from.is_same(to)
-            },
-            &|from, to| {
-                distance(shifted(from.rect, by, 1.0), to.rect) < TOLERANCE && from.is_same(to)
-            },
-            &|from, to| to.message().is_some() && from.shape == to.shape,
-            &|from, to| !to.is_label() && from.is_same(to),
-            // The texts of a lock lie outside its ring, and move with it.
-            &|from, to| {
-                let follows = has_moved || matches!(to.subject, Some(Subject::Lock(_)));
-                follows && from.subject == to.subject && from.is_same(to) && is_name(to)
-            },
-            &|from, to| {
-                !has_moved
-                    && from.is_label()
-                    && to.is_label()
-                    && from.subject == to.subject
-                    && discriminant(&from.shape) == discriminant(&to.shape)
-                    && from.rect.overlap(&to.rect) > 0.0
-            },
-        ];
-        let first_track = tracks.len();
-        for is_pair in rules {
-            entering.retain(|&index| {
-                let to = &new[index];
-                let Some(found) = leaving.iter().position(|from| is_pair(&old[*from], to)) else {
-                    return true;
-                };
-
-                // The texts of a node that crosses another fade instead.
-                let from = old[leaving.remove(found)].clone();
-                if is_text(to) && is_crossing {
-                    tracks.extend(
-                        [Track::Leaves(from, by), Track::Enters(to.clone(), by)]
-                            .map(|track| (index, track)),
-                    );
-                } else {
-                    tracks.push((index, Track::Stays { from, to: to.clone(), turn_ms: 0.0 }));
-                }
-                false
-            });
-        }
-
-        let paired = &tracks[first_track..];
-        leaving.retain(|index| {
-            let item = &old[*index];
-            has_moved || !item.is_label() || !paired.iter().any(|(_, track)| track.replaces(item))
-        });
-
-        // A node that only makes room for another has its new status at once, as the caption does.
-        if has_moved && keeps_layout && !is_crossing {
-            leaving.retain(|index| !old[*index].is_label());
-            // In a node that grows, a label has no room until the tokens have moved.
-            let tokens: Vec<Rect> = tracks[first_track..]
-                .iter()
-                .filter_map(|(_, track)| match track {
-                    Track::Stays { from, .. } => from.message().map(|_| from.rect),
-                    _ => None,
-                })
-                .collect();
-            let has_room = |label: &Item| {
-                let start = shifted(label.rect, by, -1.0);
-                let is_covered = tokens.iter().any(|token| token.overlap(&start) > TOLERANCE);
-                !is_text(label) || !is_covered
-            };
-
-            let is_ready = |index: &mut usize| new[*index].is_label() && has_room(&new[*index]);
-            for index in entering.extract_if(.., is_ready) {
-                let to = new[index].clone();
-                let from = Item { rect: shifted(to.rect, by, -1.0), ..to.clone() };
-                tracks.push((index, Track::Stays { from, to, turn_ms: 0.0 }));
-            }
-        }
-
-        tracks.extend(
-            entering.into_iter().map(|index| (index, Track::Enters(new[index].clone(), by))),
-        );
-        for item in leaving.into_iter().map(|index| &old[index]) {
-            let is_ground =
-                matches!(item.shape, Shape::Panel(..) | Shape::Host(..)) && node.is_some();
-            tracks.push((if is_ground { depth } else { front }, Track::Leaves(item.clone(), by)));
-        }
-    }
-
-    tracks.order_by_key(|(depth, _)| *depth);
-    let tracks = tracks.into_iter().map(|(_, track)| track).collect();
-    if nodes.iter().any(Node::has_moved) {
-        with_covered_texts_fading(tracks)
-    } else {
-        tracks
-    }
-}
-
-fn with_covered_texts_fading(tracks: Vec<Track>) -> Vec<Track> {
-    let is_covered = |track: &Track| tracks.iter().any(|other| track.is_covered_by(other));
-    let covered: Vec<bool> = tracks.iter().map(is_covered).collect();
-
-    let mut all = Vec::new();
-    for (track, is_covered) in tracks.into_iter().zip(covered) {
-        match track {
-            Track::Stays { from, to, .. } if is_covered => {
-                let by = (to.rect.x - from.rect.x, to.rect.y - from.rect.y);
-                all.extend([Track::Leaves(from, by), Track::Enters(to, by)]);
-            }
-            _ => all.push(track),
-        }
-    }
-    all
 }
 
 /// Lets the messages that are blocked or released change one after another, each with the label below
