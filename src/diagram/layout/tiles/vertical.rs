@@ -1,10 +1,12 @@
 //! The layout for phones: bands from the producer at the top to Processed at the bottom. A band has
 //! two columns, so that a queue, its lock and its owner can share one.
 
+mod heights;
+
 use lockstep_sim::base::compact_sort::CompactSort as _;
 
+use self::heights::Heights;
 use super::hosts;
-use super::plan::Need;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::boxes::{strongest, Area as _};
 use crate::diagram::layout::picture::{Align, Anchor, Picture, Shape, Style};
@@ -47,138 +49,103 @@ pub(super) fn fits(context: &Context<'_>) -> bool {
     is_plain && queues.max(extent.consumers) <= COLUMNS
 }
 
+fn all_shelves(scene: &Scene) -> Vec<&Shelf> {
+    scene.shelves.iter().chain(&scene.slaves).chain(&scene.dead_letters).collect()
+}
+
+/// Above the queues, the messages of the shelves would seem to come from the producer.
+fn are_shelves_last(scene: &Scene) -> bool {
+    scene.delaying_producer.is_none()
+}
+
 /// Places everything. If the bands need more height than the area has, the picture grows.
 pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let (scene, cue, metrics) = (context.scene, context.cue, picture.metrics);
-    let (gap, line) = (metrics.gap(), metrics.line());
-    let when = |is_needed: bool, h: f64| if is_needed { h } else { 0.0 };
-    let shelves: Vec<_> =
-        scene.shelves.iter().chain(&scene.slaves).chain(&scene.dead_letters).collect();
-    // Above the queues, their messages would seem to come from the producer.
-    let are_shelves_last = scene.delaying_producer.is_none();
-    let is_wanted = |shelf: &&Shelf| match shelf.kind {
+    let gap = metrics.gap();
+    let shelves = all_shelves(scene);
+    let shows_shelves = shelves.iter().any(|shelf| match shelf.kind {
         ShelfKind::Delay(_) => cue.parts.delay_levels,
         ShelfKind::Dead => cue.parts.dead_letters,
         ShelfKind::Half | ShelfKind::Slave(_) => true,
-    };
-    let shows_shelves = shelves.iter().any(is_wanted);
-    // The arrows from the routes end above the name of a host.
-    let arrows_h = when(hosts::height(context, metrics) > 0.0, WIRE_H);
-    let routing_h = if scene.routes.is_empty() { WIRE_H } else { ROUTING_H + arrows_h };
-    let shelf_h = when(!shelves.is_empty(), metrics.strip_height() + 2.0 * FRAME);
-    let least_below = context.below_tokens(metrics, Need::Least);
-    let has_groups = scene.lanes.iter().any(|lane| lane.most_readers > 1);
-    let lock_h = if cue.reserved.locks && scene.can_lock {
-        LOCK_H + when(has_groups, CROSSING_H)
-    } else {
-        WIRE_H
-    };
+    });
     let shown_consumers = shown_consumers(context, COLUMNS + 1);
-    let has_one_task = scene.consumers.iter().all(|c| c.final_tasks <= 1);
-    let task_h = task_height(metrics, has_one_task && fits_beside(picture, shown_consumers.len()));
-    let consumer_h = consumer_height(context, metrics, task_h);
-    let verdict_h = when(context.has_verdict_lines(metrics), metrics.label_height());
-    let row_h = metrics.strip_height() + verdict_h;
-    let broker_h = hosts::height(context, metrics)
-        + when(!are_shelves_last, shelf_h)
-        + line
-        + metrics.strip_height()
-        + least_below
-        + gap;
-    let producer_h = PRODUCER_H + context.producer_control_height(metrics);
-    let least = 2.0 * MARGIN
-        + producer_h
-        + routing_h
-        + broker_h
-        + lock_h
-        + consumer_h
-        + WIRE_H
-        + line
-        + row_h
-        + when(are_shelves_last, shelf_h);
-    // Messages in transit get their room only if it is free, and the delay levels if a part of it is.
-    let wanted = when(scene.shows_transit, metrics.token.1 + 2.0 * gap - routing_h);
-    let transit_h = wanted.min(metrics.height - least).max(0.0);
-    let wanted = line + ruler::height(metrics, &scene.ruler, metrics.width - 2.0 * (MARGIN + gap));
-    let has_ruler = scene.delaying_producer.is_some() && !scene.ruler.is_empty();
-    let free = metrics.height - least - transit_h;
-    let ruler_h = when(has_ruler && free >= 3.0 * line + gap, wanted);
-    let least = least + transit_h + ruler_h;
-    let has_row_per_group = scene.rows.len() == shown_consumers.len() && scene.group_name.is_none();
-    let per_line = if has_row_per_group { scene.rows.len().max(COLUMNS) } else { COLUMNS };
-    let has_two_lines = scene.rows.len() > per_line && least + row_h + gap <= metrics.height;
-    let least = least + when(has_two_lines, row_h + gap);
 
-    // So do the flag of an offset and the words below the tokens.
-    let wanted = [context.below_tokens(metrics, Need::Whole), context.labels_height(metrics)];
-    let mut more = wanted.into_iter().map(|h| h - least_below);
-    let below_h = more.find(|h| least + h <= metrics.height).unwrap_or(0.0);
-    let needed = least + below_h;
-    let extra = ((metrics.height - needed) / 6.0).clamp(0.0, 24.0);
-    picture.metrics.height = metrics.height.max(needed);
-    let mut area = Rect { x: MARGIN, y: MARGIN, w: metrics.width - 2.0 * MARGIN, h: needed };
+    let mut heights = Heights::least(context, picture, shown_consumers.len());
+    heights.fill(context, metrics);
+    picture.metrics.height = metrics.height.max(heights.total);
+    let mut area = Rect { x: MARGIN, y: MARGIN, w: metrics.width - 2.0 * MARGIN, h: heights.total };
 
-    let band = area.take_top(producer_h);
+    let band = area.take_top(heights.producers);
     for (index, rect) in cells(scene.producers.iter().map(|p| p.rank), band, gap) {
         context.producer(picture, &scene.producers[index], rect);
     }
-    let routing = area.take_top(routing_h + transit_h + extra);
+    let routing = area.take_top(heights.routing);
     picture.anchor(Anchor::Transit, routing);
-    let mut broker = area.take_top(broker_h + ruler_h + below_h);
+
+    let mut broker = area.take_top(heights.broker);
     let entrance = broker;
     hosts::draw(context, picture, broker, 0.0);
     broker.take_top(hosts::height(context, metrics));
     broker = broker.inner(FRAME, gap / 2.0);
-    let mut table = broker.take_top(ruler_h);
-    if ruler_h > 0.0 && cue.parts.delay_levels {
-        let title = table.take_top(line).inner(gap, 0.0);
+
+    let mut table = broker.take_top(heights.ruler);
+    if heights.ruler > 0.0 && cue.parts.delay_levels {
+        let title = table.take_top(metrics.line()).inner(gap, 0.0);
         picture.label(title, Style::Strong, Align::Start, context.stage.delay_levels());
         ruler::draw(picture, &scene.ruler, table);
         picture.anchor(Anchor::Entrance, title);
     }
-    let band = broker.take_top(when(!are_shelves_last, shelf_h));
-    if !are_shelves_last && shows_shelves {
-        shelf_band(context, picture, &shelves, band);
+    if !are_shelves_last(scene) {
+        let band = broker.take_top(heights.shelves);
+        if shows_shelves {
+            shelf_band(context, picture, &shelves, band);
+        }
     }
-    let note = broker.take_top(line);
-    let locks = area.take_top(lock_h + extra);
-    lanes(context, picture, [note, broker, locks]);
+
+    let note = broker.take_top(metrics.line());
+    lanes(context, picture, [note, broker, area.take_top(heights.locks)]);
     if hosts::height(context, metrics) > 0.0 {
         picture.anchor(Anchor::Entrance, entrance);
     }
     routes(context, picture, routing);
-    consumers(context, picture, &shown_consumers, area.take_top(consumer_h), task_h);
-    let below = area.take_top(WIRE_H + extra);
-    picture.anchor(Anchor::Note, below);
-    let heading = area.take_top(line);
-    let count = if has_two_lines { 2 * per_line } else { per_line };
-    let mut shown = strongest(scene.rows.iter().map(|row| row.rank), count);
+
+    consumers(context, picture, &shown_consumers, area.take_top(heights.consumers), heights.task);
+    picture.anchor(Anchor::Note, area.take_top(heights.wires));
+    processed(context, picture, &heights, &mut area);
+
+    if are_shelves_last(scene) && shows_shelves {
+        let zone = area.take_top(heights.shelves);
+        picture.start_decoration();
+        picture.add(Shape::Panel("zone", metrics.px), zone);
+        shelf_band(context, picture, &shelves, zone.grown(-FRAME));
+    }
+}
+
+fn processed(context: &Context<'_>, picture: &mut Picture, heights: &Heights, area: &mut Rect) {
+    let rows = &context.scene.rows;
+    let gap = picture.metrics.gap();
+    let per_line = heights.rows_per_line;
+    let mut shown = strongest(rows.iter().map(|row| row.rank), heights.row_lines * per_line);
 
     // The rows of two consumer groups go below their consumers.
     if let [first, second, third, _] = shown[..] {
-        let group = |index: usize| scene.rows[index].group;
-        if group(first) == group(second) && group(second) != group(third) {
+        if rows[first].group == rows[second].group && rows[second].group != rows[third].group {
             shown.swap(1, 2);
         }
     }
 
+    let heading = area.take_top(picture.metrics.line());
     let hidden =
-        Some(scene.rows.len() - shown.len()).filter(|n| *n > 0).map(|n| (n, context.more_rows(n)));
+        Some(rows.len() - shown.len()).filter(|n| *n > 0).map(|n| (n, context.more_rows(n)));
     let title = [ProcessedText(context.text.0).title().into()];
     band_heading(picture, heading, &title, hidden, shown.len());
+
     for indices in shown.chunks(per_line) {
-        let rects = area.take_top(row_h).columns(shown.len().min(per_line), gap);
+        let rects = area.take_top(heights.row).columns(shown.len().min(per_line), gap);
         area.take_top(gap);
         for (index, rect) in indices.iter().zip(rects) {
-            context.row(picture, *index, &scene.rows[*index], rect);
+            context.row(picture, *index, &rows[*index], rect);
         }
-    }
-
-    if are_shelves_last && shows_shelves {
-        let zone = area.take_top(shelf_h);
-        picture.start_decoration();
-        picture.add(Shape::Panel("zone", metrics.px), zone);
-        shelf_band(context, picture, &shelves, zone.grown(-FRAME));
     }
 }
 
