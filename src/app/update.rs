@@ -31,24 +31,12 @@ use crate::ui::focus;
 impl Root {
     /// Handles every message except animation frames. Returns whether to render.
     pub(super) fn act(&mut self, msg: Msg) -> bool {
-        let play = &mut self.play;
         match msg {
-            Msg::Play => play.play(),
-            Msg::Pause => play.pause(),
-            Msg::Toggle if play.welcome().is_some() => self.toggle_tour(),
-            Msg::Toggle => play.toggle(),
-            Msg::StepForward(size) => play.forward(size),
-            Msg::StepBack(size) => play.back(size),
-            Msg::NextDue => play.skip_idle_time(),
-            Msg::SeekTime(at_ms) => play.seek_time(at_ms),
+            Msg::Toggle if self.play.welcome().is_some() => self.toggle_tour(),
             Msg::Scrub(at_ms) => {
-                play.seek_time(at_ms);
+                self.play.seek_time(at_ms);
                 self.keep_panel();
             }
-            Msg::SeekEvent(event) => play.seek_event(Side::First, event),
-            Msg::SeekBeat(beat) => play.walk_to_beat(beat),
-            Msg::Bookmark => play.toggle_bookmark(),
-            Msg::SeekBookmark(next) => play.seek_bookmark(next),
             Msg::ChooseGroup(group) => {
                 self.follower.chosen();
                 (self.state.group, self.state.topic) = (group, None);
@@ -61,33 +49,11 @@ impl Root {
                 self.record_answer(ask, option);
                 self.play.answers_mut().give(ask, option);
             }
-            Msg::MoreHints(goal) => play.answers_mut().open_hint(goal),
-            Msg::AskAgain(ask) => play.ask_again(ask),
-            Msg::SetSpeed(speed) => play.set_speed(speed),
-            Msg::SetStop(stop) => play.set_stop(stop),
             // The menu has actions that a challenge does not allow.
             Msg::Hands(Some(_)) if self.shows_playground() && self.is_challenge() => {}
             Msg::Hands(menu) => self.set_action_menu(menu),
-            Msg::OpenScenario(id) => {
-                (self.state.picker_open, self.state.tab) = (false, Tab::Lesson);
-                self.save_position();
-                self.close_playground();
-                Link::show(&id);
-                self.focus.is_chosen = true;
-                fetch_lesson(&self.request, &self.on, id, None, None);
-            }
-            Msg::Opened { id, text, at, with } => {
-                // The server may respond with a fallback page instead of the lesson.
-                if !self.run(&id, &text, at) {
-                    self.state.notice = Some(Notice::NoLesson(id));
-                    return true;
-                }
-                // A link to a specific time does not enter reading mode.
-                if !matches!(at, Some(Start::Instant(_))) {
-                    self.play.read_along();
-                }
-                self.arrive_with(at, with);
-            }
+            Msg::OpenScenario(id) => self.request_lesson(id),
+            Msg::Opened { id, text, at, with } => self.open_fetched_lesson(id, &text, at, with),
             Msg::Changed { lesson, text, at, with } => {
                 let lesson = lesson
                     .and_then(|(id, lesson)| Scenario::of_link_deferred(&text, &id, &lesson).ok());
@@ -103,20 +69,7 @@ impl Root {
                     (comparison.shown, comparison.focus) = (side, side);
                 }
             }
-            Msg::Select(subject) => {
-                // Outside the workbench, every selection has a card.
-                let opens_card = self.shows_playground()
-                    && !self.shows_workbench()
-                    && self.state.selection.is_none();
-                if subject.is_none() || opens_card {
-                    self.pause_while(subject.is_some());
-                }
-                // A selection replaces the violation shown in the panel.
-                (self.state.selection, self.state.violation) = (subject, None);
-                if let Some(comparison) = &mut self.comparison {
-                    comparison.selection = comparison.select(Side::First, subject);
-                }
-            }
+            Msg::Select(subject) => self.select(subject),
             // The course page takes the place of the lesson list, except on a slide and in the workbench.
             Msg::TogglePicker if !self.has_picker() => {
                 self.go_to_course(true);
@@ -162,9 +115,80 @@ impl Root {
             | Msg::RunText(_)
             | Msg::New
             | Msg::RestorePrevious => return self.send_to_chunk(RootMsg::Public(msg)),
+            msg => return self.act_on_player(msg),
+        }
+        true
+    }
+
+    /// Handles the messages that concern only the player, and passes the others to the view's state.
+    fn act_on_player(&mut self, msg: Msg) -> bool {
+        let play = &mut self.play;
+        match msg {
+            Msg::Play => play.play(),
+            Msg::Pause => play.pause(),
+            Msg::Toggle => play.toggle(),
+            Msg::StepForward(size) => play.forward(size),
+            Msg::StepBack(size) => play.back(size),
+            Msg::NextDue => play.skip_idle_time(),
+            Msg::SeekTime(at_ms) => play.seek_time(at_ms),
+            Msg::SeekEvent(event) => play.seek_event(Side::First, event),
+            Msg::SeekBeat(beat) => play.walk_to_beat(beat),
+            Msg::Bookmark => play.toggle_bookmark(),
+            Msg::SeekBookmark(next) => play.seek_bookmark(next),
+            Msg::MoreHints(goal) => play.answers_mut().open_hint(goal),
+            Msg::AskAgain(ask) => play.ask_again(ask),
+            Msg::SetSpeed(speed) => play.set_speed(speed),
+            Msg::SetStop(stop) => play.set_stop(stop),
             msg => return self.state.act(msg),
         }
         true
+    }
+
+    fn request_lesson(&mut self, id: Rc<str>) {
+        self.state.picker_open = false;
+        self.state.tab = Tab::Lesson;
+        self.save_position();
+        self.close_playground();
+
+        Link::show(&id);
+        self.focus.is_chosen = true;
+        fetch_lesson(&self.request, &self.on, id, None, None);
+    }
+
+    fn open_fetched_lesson(
+        &mut self,
+        id: Rc<str>,
+        text: &str,
+        at: Option<Start>,
+        with: Option<With>,
+    ) {
+        // The server may respond with a fallback page instead of the lesson.
+        if !self.run(&id, text, at) {
+            self.state.notice = Some(Notice::NoLesson(id));
+            return;
+        }
+
+        // A link to a specific time does not enter reading mode.
+        if !matches!(at, Some(Start::Instant(_))) {
+            self.play.read_along();
+        }
+        self.arrive_with(at, with);
+    }
+
+    fn select(&mut self, subject: Option<Subject>) {
+        // Outside the workbench, every selection has a card.
+        let opens_card =
+            self.shows_playground() && !self.shows_workbench() && self.state.selection.is_none();
+        if subject.is_none() || opens_card {
+            self.pause_while(subject.is_some());
+        }
+
+        // A selection replaces the violation shown in the panel.
+        self.state.selection = subject;
+        self.state.violation = None;
+        if let Some(comparison) = &mut self.comparison {
+            comparison.selection = comparison.select(Side::First, subject);
+        }
     }
 
     /// Handles the messages that [`Self::act`] passes to the chunk. Returns whether to render.
