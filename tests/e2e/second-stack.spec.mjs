@@ -63,7 +63,7 @@ test('a SimpleConsumer holds what it has not acknowledged; what a crashed one ha
   // Each queue has room for three messages.
   await page.setViewportSize({ width: 1920, height: 900 });
   await openAt(page, SIMPLE, 8_000);
-  await expect(textsOf(page, C1)).toContainText(['c1', '4 messages', '14 s left']);
+  await expect(textsOf(page, C1)).toContainText(['c1', '4 messages', 'expires in 14 s']);
   await expect(textsOf(page, C2)).toHaveText(['c2', 'crashed']);
   await expect(scene(page).locator('.tok[data-of^=c]')).toHaveAttribute('data-of', C1);
   const hidden = page.locator('.tok .is-invisible');
