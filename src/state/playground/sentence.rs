@@ -181,7 +181,7 @@ impl<'a> Writer<'a> {
         let mut groups = self.run.groups().filter(|one| claim.group.is_none_or(|own| own == *one));
         let next =
             groups.find_map(|group| outcomes::processed_without(self.run, skipped, group))?;
-        Some(self.words.processed_without(&self.speaker.msg(next), &self.speaker.msg(skipped)))
+        Some(self.words.processed_without(&self.speaker.msg(next)))
     }
 
     /// Names a setting that decides how a problem continues.

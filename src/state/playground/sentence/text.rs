@@ -51,7 +51,7 @@ catalogue! {
         // Outcomes
         cause(title: &str) = "Cause: {title}.", "原因：{title}。";
         retries_exhausted() = "Its retries ran out.", "它的重试次数已用完。";
-        processed_without(next: &str, skipped: &str) = "{next} was processed without {skipped}.", "{next} 在缺少 {skipped} 的情况下被处理了。";
+        processed_without(next: &str) = "{next} was processed without that message.", "{next} 在缺少这条消息的情况下被处理了。";
         two_owners(clients: &str, queue: &str) = "{clients} processed {queue} at the same time.", "{clients} 同时处理了 {queue}。";
         idle(client: &str, consumers: usize, queues: usize) = "{client} has no queue: {consumers} ‹consumer shares|consumers share› {queues} ‹queue|queues›, and a queue has only one owner.", "{client} 没有分到队列：{consumers} 个消费者分 {queues} 个队列，而每个队列只有一个持有者。";
         started_before_ack(later: &str, earlier: &str) = "{later} started while {earlier} was unacknowledged.", "{earlier} 尚未被确认，{later} 就已开始处理。";

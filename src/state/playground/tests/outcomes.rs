@@ -212,7 +212,8 @@ fn a_later_send_does_not_hide_a_failed_one() {
     player.wait(60_000);
     let sentence = player.says();
     assert!(sentence.starts_with("You crashed broker. The send of A2 failed"), "{sentence}");
-    assert!(sentence.ends_with("A3 was processed without A2."), "{sentence}");
+    let outcome = player.report().headline.outcome;
+    assert!(outcome.ends_with("A3 was processed without that message."), "{outcome}");
     assert_eq!(player.report().counters.failed_sends, 1);
 }
 
@@ -253,7 +254,7 @@ fn the_ready_questions_end_with_their_answers() {
         ("pinned-queues", "orderTopicConf pins the list of queues"),
         ("power-loss", "before the message was flushed"),
         ("consumer-joins", "Rebalances move queues before offsets are committed"),
-        ("broker-restart", "A3 was processed without A2"),
+        ("broker-restart", "A3 was processed without that message"),
         ("master-outage", "A slave accepts no sends"),
         ("consumer-crash", "You crashed c1. c2 took over the lock"),
         ("consumer-crash-pop", "You crashed c1. A2 finished"),
@@ -262,7 +263,7 @@ fn the_ready_questions_end_with_their_answers() {
         ("concurrent-listener", "A concurrent listener ignores order"),
         ("invisible-time", "The invisible time is too short"),
         ("poison-message", "block A2 and C1 in q0. The consumer group has no retry limit"),
-        ("retries-run-out", "A3 was processed without A2"),
+        ("retries-run-out", "A3 was processed without that message"),
         ("fifo-retry", "You made A1 fail. B1 finished"),
         ("crash-before-commit", "before committing their offsets"),
         ("offset-reset", "An offset reset repeats messages"),
