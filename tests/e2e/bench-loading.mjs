@@ -13,8 +13,13 @@ const NETWORKS = [
   ['10 Mbit/s, 40 ms', { offline: false, latency: 40, downloadThroughput: 10e6 / 8, uploadThroughput: -1 }],
 ];
 
-/** Runs in the page: notes the first frame in which a message is travelling. */
+/** Runs in the page: notes when the first module is ready, and the first frame in which a message is travelling. */
 function watchForMovement() {
+  for (const name of ['instantiate', 'instantiateStreaming']) {
+    const original = WebAssembly[name];
+    WebAssembly[name] = (...parameters) => original(...parameters).finally(() => (window.moduleStart ??= performance.now()));
+  }
+
   const look = () => {
     if (document.querySelector('.traveller')) window.firstMovement = performance.now();
     else requestAnimationFrame(look);
@@ -32,7 +37,10 @@ async function visit(context, url, network) {
   }
   await page.goto(url, { waitUntil: 'commit' });
   await page.waitForFunction(() => window.firstMovement, undefined, { polling: 100, timeout: 60_000 });
-  const times = await page.evaluate(() => [performance.getEntriesByName('first-contentful-paint')[0].startTime, window.firstMovement]);
+  const times = await page.evaluate(() => {
+    const [paint] = performance.getEntriesByName('first-contentful-paint');
+    return [paint.startTime, window.firstMovement, window.firstMovement - window.moduleStart];
+  });
   await page.locator('html[data-offline-ready]').waitFor({ timeout: 60_000 });
   await page.close();
   return times;
@@ -40,7 +48,8 @@ async function visit(context, url, network) {
 
 function report(name, visits) {
   const median = (index) => visits.map((times) => times[index]).sort((a, b) => a - b)[Math.floor(visits.length / 2)].toFixed(0);
-  console.log(`${name.padEnd(30)} first picture ${median(0)} ms, first moving message ${median(1)} ms (medians of ${visits.length})`);
+  const movement = `first moving message ${median(1)} ms, or ${median(2)} ms after the module's start`;
+  console.log(`${name.padEnd(30)} first picture ${median(0)} ms, ${movement} (medians of ${visits.length})`);
 }
 
 const files = await downloadSite(baseURL);

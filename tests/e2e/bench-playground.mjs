@@ -138,7 +138,10 @@ async function clickToMotion(browser) {
 const replay = (page) =>
   page
     .getByRole('button', { name: /^(Orderly|Concurrent)$/, pressed: false })
-    .evaluate((button) => window.timeClick(button, () => document.querySelector('.playground-sentence').textContent.includes(`with ${button.textContent}`)));
+    .evaluate((button) => {
+      const listener = new RegExp(button.textContent, 'i');
+      return window.timeClick(button, () => listener.test(document.querySelector('.playground-sentence').textContent));
+    });
 
 async function replays(browser, name, play) {
   const page = await openAfter(browser, play, REPLAYED_SECONDS);
