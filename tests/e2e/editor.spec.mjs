@@ -1,3 +1,4 @@
+import { fixFrameTime } from './frame-clock.mjs';
 import { END_OF_TEXT } from './keys.mjs';
 import { expect, open, state, test, until } from './page.mjs';
 
@@ -12,6 +13,7 @@ async function edit(page) {
 }
 
 test('a mistake names its line and column and the run goes on', async ({ page }) => {
+  await fixFrameTime(page, 40);
   await edit(page);
   const text = await field(page).inputValue();
   const line = text.split('\n').findIndex((each) => each.includes('throws always'));

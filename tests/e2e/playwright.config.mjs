@@ -8,11 +8,15 @@ import { isFull } from './sampling.mjs';
  * the offline state, so a spec that uses those must not be listed. A full run shares nothing.
  */
 const SHARED = [
-  'access', 'diagram/commit-log', 'diagram/export', 'diagram/processed', 'editor', 'glossary', 'hurried',
-  'lesson/caption-timing', 'lesson/message-paths', 'lesson/sizes', 'overlaps', 'panels', 'pictures', 'playing',
-  'reaching', 'room', 'second-stack', 'teaching/handout', 'teaching/workbench-slides', 'timeline', 'violation', 'vocabulary',
-  'workbench/completion', 'workbench/editor-input', 'workbench/lifecycle', 'workbench/long-work', 'workbench/lookup',
-  'workbench/overview', 'workbench/step-views',
+  'access', 'compat/course', 'compat/playground', 'compat/screens', 'compat/teaching', 'compat/workbench', 'compat/workshop',
+  'diagram/commit-log', 'diagram/export', 'diagram/keys', 'diagram/processed', 'diagram/replication', 'editor', 'glossary',
+  'hurried', 'lesson/caption-timing', 'lesson/diagram-parts', 'lesson/invitations', 'lesson/message-paths', 'lesson/motion',
+  'lesson/questions', 'lesson/sizes', 'overlaps', 'panels', 'pictures', 'playground/challenges', 'playground/code',
+  'playground/controls', 'playground/fixes', 'playground/sizes', 'playing', 'reaching', 'results/fault-search', 'room',
+  'second-stack', 'setup/apply', 'setup/engineer-tasks', 'showing', 'site/header', 'teaching/handout', 'teaching/slide-picker',
+  'teaching/workbench-slides', 'timeline', 'violation', 'vocabulary', 'workbench/completion', 'workbench/editor-input',
+  'workbench/lifecycle', 'workbench/long-work', 'workbench/lookup', 'workbench/one-player', 'workbench/overview',
+  'workbench/selection-fields', 'workbench/step-views', 'workbench/stop-at',
 ].map((name) => `**/e2e/${name}.spec.mjs`);
 
 export default defineConfig({
@@ -26,7 +30,8 @@ export default defineConfig({
   retries: 0,
   forbidOnly: Boolean(process.env.CI),
   fullyParallel: true,
-  workers: 2,
+  // Tests wait for the page's motion for a quarter of their time, so three keep two cores busy.
+  workers: 3,
   timeout: 180_000,
   projects: [
     { name: 'isolated', testIgnore: SHARED },

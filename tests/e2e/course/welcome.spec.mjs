@@ -1,6 +1,7 @@
 // The first screen: five scenes, and three ways to go on. The tour plays all of them.
 import AxeBuilder from '@axe-core/playwright';
 
+import { fixFrameTime } from '../frame-clock.mjs';
 import { fromMenu } from '../header.mjs';
 import { expect, state, test, until } from '../page.mjs';
 import { outcome, sceneControl, SCENES, sceneTab } from '../scenes.mjs';
@@ -29,6 +30,7 @@ test('a first visit says what Lockstep is over a playing scene, which can be pau
 });
 
 test('a key ends the tour, and the keyboard alone reaches a scene and its control', async ({ page }) => {
+  await fixFrameTime(page, 40);
   await page.goto('./');
   await expect(outcome(page)).toHaveAttribute('aria-live', 'off');
   await page.keyboard.press('Shift');

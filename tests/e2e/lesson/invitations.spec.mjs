@@ -1,8 +1,10 @@
 // The learner causes a lesson's events, and answers its questions, on the diagram.
 import { caption, next, openAt, settled } from '../focus-view.mjs';
+import { fixFrameTime } from '../frame-clock.mjs';
 import { expect, state, test, until } from '../page.mjs';
 
 test.use({ viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
+test.beforeEach(({ page }) => fixFrameTime(page, 100));
 
 const CRASH = 'core-07-consumer-crash';
 const action = (page) => page.getByTestId('action');

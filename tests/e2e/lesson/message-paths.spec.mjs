@@ -35,6 +35,9 @@ const LESSONS = {
   '07-3-what-level-3-means': [13_000, { A1: CONSUMED, ...all('A2 A4 A5', DELAYED), A3: DELAYED.slice(0, -1), A6: [...SENT, 'delay'] }],
 };
 
+/** The native tests of the player follow the tokens of all lessons, so CI draws only this one. */
+const MAIN_LESSON = '05-2-max-reconsume';
+
 /** Closes every node that a step opens, because an open node hides the other stations. */
 function keepNodesClosed() {
   const close = () => document.querySelector('.inside-close')?.click();
@@ -130,7 +133,8 @@ async function expectJourneys(page, id, control) {
 
 for (const [position, control] of Object.keys(CONTROLS).entries()) {
   for (const id of half(sampleLessons(Object.keys(LESSONS)), position)) {
-    test(`${control} takes every message of ${id} through its stations`, ({ page }) => expectJourneys(page, id, control));
+    const tag = id === MAIN_LESSON ? [] : '@slow';
+    test(`${control} takes every message of ${id} through its stations`, { tag }, ({ page }) => expectJourneys(page, id, control));
   }
 
   test(`${control} takes every message through its stations on a slow machine`, { tag: '@slow' }, async ({ page }) => {

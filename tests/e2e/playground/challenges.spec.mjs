@@ -78,10 +78,8 @@ test('a slide opens its challenge, and Back returns to it', async ({ page }) => 
   await openTrack(page, '90-minute-hands-on');
   await present(page);
   const open = page.getByTestId('open-challenge');
-  await expect(async () => {
-    await page.keyboard.press('ArrowRight');
-    await expect(open).toBeVisible({ timeout: 300 });
-  }).toPass({ intervals: [0] });
+  const picker = page.getByRole('combobox', { name: 'Go to slide' });
+  await picker.selectOption({ label: await picker.locator('option', { hasText: 'Challenge 1' }).first().textContent() });
   await open.click();
   await expect(page.locator('.playground.is-slide #task-title')).toHaveText('Challenge 1: Survive a slow payment');
   await page.getByRole('button', { name: /^Slide \d+$/ }).click();

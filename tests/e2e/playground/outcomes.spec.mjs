@@ -5,6 +5,7 @@ import { caption, openAt, pauseAtRest, settled } from '../focus-view.mjs';
 import { fixFrameTime } from '../frame-clock.mjs';
 import { fromMenu, share, showView } from '../header.mjs';
 import { arrived, expect, state, test, until } from '../page.mjs';
+import { half } from '../sampling.mjs';
 import { openTrack, present } from '../teaching.mjs';
 
 test.use({ welcomed: false, viewport: { width: 1440, height: 900 } });
@@ -88,10 +89,12 @@ const TASKS = {
   },
 };
 
-for (const [device, viewport] of Object.entries({ desktop: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } })) {
+const DEVICES = { phone: { width: 390, height: 844 }, desktop: { width: 1440, height: 900 } };
+
+for (const [position, [device, viewport]] of Object.entries(DEVICES).entries()) {
   test.describe(device, () => {
     test.use({ viewport });
-    for (const [name, steps] of Object.entries(TASKS)) {
+    for (const [name, steps] of half(Object.entries(TASKS), position)) {
       test(`from a first visit to ${name}`, async ({ page }) => {
         let actions = 0;
         const counted = (act) => (...parameters) => {

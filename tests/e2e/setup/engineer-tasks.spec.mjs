@@ -1,12 +1,14 @@
 // Eleven tasks of a backend engineer, each from a first visit and with visible controls only.
 import { readFileSync } from 'node:fs';
 import { AT_EDGE, PRODUCER, token } from '../diagram.mjs';
+import { fixFrameTime } from '../frame-clock.mjs';
 import { expect, state, test, until } from '../page.mjs';
 
 /** An action is one click or one field. */
 const MAX_ACTIONS = 15;
 
 test.use({ viewport: { width: 1440, height: 900 }, welcomed: false });
+test.beforeEach(({ page }) => fixFrameTime(page, 40));
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: typeof name === 'string' });
 const card = (page) => page.locator('.diagram .details');

@@ -1,5 +1,6 @@
 // The hands-on workshop in a room: reloads, links to slides, countdowns and the participants' address.
 import { settled } from '../focus-view.mjs';
+import { fixFrameTime } from '../frame-clock.mjs';
 import { expect, state, test } from '../page.mjs';
 import { ADDRESS, addressDialog, button, openNotes, openTrack, present } from '../teaching.mjs';
 
@@ -210,6 +211,7 @@ test('every challenge fits its slide', async ({ page }) => {
 });
 
 test('a solved challenge does not get its opening caption back from a reload', async ({ page }) => {
+  await fixFrameTime(page, 100);
   await start(page);
   await jump(page, SLIDE.challenge);
   await page.getByTestId('open-challenge').click();
