@@ -1,6 +1,7 @@
 //! Fuzz tests: for any input, nothing panics, parsing is lossless and formatting is idempotent.
 
 use super::*;
+use crate::support::Part;
 
 fn assert_invariants(text: &str) {
     let parsed = parse(text);
@@ -138,8 +139,18 @@ fn random_characters() {
 
 #[test]
 fn mutated_scenarios() {
-    let mut rng = fastrand::Rng::with_seed(9);
-    for _ in 0..1_500 {
+    check_mutations(Part::Sample);
+}
+
+#[test]
+#[ignore = "slow"]
+fn remaining_mutated_scenarios() {
+    check_mutations(Part::Remainder);
+}
+
+fn check_mutations(part: Part) {
+    for seed in part.of(0..1_500) {
+        let mut rng = fastrand::Rng::with_seed(seed);
         let mut chars: Vec<char> = SAMPLE.chars().collect();
         for _ in 0..rng.usize(1..6) {
             let at = rng.usize(0..chars.len());

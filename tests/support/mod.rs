@@ -5,6 +5,28 @@ use std::path::{Path, PathBuf};
 
 use lockstep_scenario::{check, format, load, parse, play, Evidence, Program, State};
 
+/// A part of a long sweep. `cargo xtask test` runs the sample, and a slow test the remainder.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Part {
+    Sample,
+    Remainder,
+}
+
+impl Part {
+    /// The sample has one case in this many.
+    const STRIDE: usize = 8;
+
+    pub fn of<T>(self, cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+        let is_wanted =
+            move |index: usize| index.is_multiple_of(Self::STRIDE) == (self == Self::Sample);
+        cases
+            .into_iter()
+            .enumerate()
+            .filter(move |(index, _)| is_wanted(*index))
+            .map(|(_, case)| case)
+    }
+}
+
 /// The scenario files in a repository folder and its subfolders, sorted by file name.
 pub fn files(folder: &str) -> Vec<PathBuf> {
     let folder = Path::new(env!("LOCKSTEP_ROOT")).join(folder);

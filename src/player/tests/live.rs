@@ -309,9 +309,19 @@ fn the_ready_questions_are_continuous_and_true_with_both_clients() {
 
 #[test]
 fn actions_in_mid_passage_are_continuous_and_true() {
+    check_random_actions(0..15);
+}
+
+#[test]
+#[ignore = "slow"]
+fn actions_with_the_remaining_seeds_are_continuous_and_true() {
+    check_random_actions(15..100);
+}
+
+fn check_random_actions(seeds: std::ops::Range<u64>) {
     let mut found = Vec::new();
     let mut interruptions = 0;
-    for seed in 0..100 {
+    for seed in seeds.clone() {
         let mut rng = Rng::with_seed(seed);
         let mut live =
             Live::new(STARTER, STARTER_READY_MS, rng.choice(PLAYGROUND_VIEWPORTS).unwrap());
@@ -333,6 +343,6 @@ fn actions_in_mid_passage_are_continuous_and_true() {
         live.finish_passage();
         found.extend(live.finish().iter().map(|fault| format!("seed {seed}: {fault}")));
     }
-    assert!(interruptions > 500, "{interruptions}");
+    assert!(interruptions > 5 * seeds.count(), "{interruptions}");
     assert!(found.is_empty(), "{} faults:\n{}", found.len(), found.join("\n"));
 }

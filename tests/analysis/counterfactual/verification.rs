@@ -194,6 +194,7 @@ fn all_of(Scenario { name, program, .. }: &Scenario) -> (Offered, Vec<String>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_suggested_fix_has_its_claimed_effect() {
     let (mut offered, mut faults) = (Offered::new(), Vec::new());
     for (of_run, wrong) in map_corpus(all_of) {

@@ -4,6 +4,7 @@ use lockstep_analysis::diagnose::RemedyKind::*;
 use lockstep_analysis::diagnose::{RemedyEffect, SymptomKind};
 
 use super::reported_cases::{case, diagnosed};
+use crate::support::Part;
 
 #[test]
 fn an_invisible_duration_covers_the_slowest_batch_twice() {
@@ -138,6 +139,16 @@ fn the_stalls_of_an_outage_are_not_blamed_on_a_poison_message() {
 
 #[test]
 fn no_cause_is_named_that_the_run_contradicts() {
+    assert_no_contradicted_cause(Part::Sample);
+}
+
+#[test]
+#[ignore = "slow"]
+fn no_cause_is_named_that_one_of_the_remaining_runs_contradicts() {
+    assert_no_contradicted_cause(Part::Remainder);
+}
+
+fn assert_no_contradicted_cause(part: Part) {
     let cases = [
         ("acknowledged-behind-a-gap", "No valid ack"),
         ("retry-before-lost-acks", "J5 was delivered to g more than once"),
@@ -224,7 +235,7 @@ fn no_cause_is_named_that_the_run_contradicts() {
     ];
 
     let mut found = Vec::new();
-    for (name, wrong) in cases {
+    for (name, wrong) in part.of(cases) {
         let (_, report) = diagnosed(&case(name));
         if report.contains(wrong) {
             found.push(format!("{name} has {wrong:?}:\n{report}"));

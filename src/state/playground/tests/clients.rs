@@ -122,6 +122,7 @@ fn a_send_of_the_wrong_type_offers_the_topic_type() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_lesson_can_be_switched() {
     let mut failed = Vec::new();
 

@@ -179,6 +179,7 @@ fn harm(text: &str, diagnosis: &Diagnosis) -> Option<&'static str> {
 }
 
 #[test]
+#[ignore = "slow"]
 #[allow(clippy::print_stdout, reason = "`--nocapture` shows the figures")]
 fn no_cause_is_false_and_every_fix_and_plan_has_its_effect() {
     let seed = std::env::var("LOCKSTEP_PAIRS_SEED").map_or(0, |seed| seed.parse().unwrap());
