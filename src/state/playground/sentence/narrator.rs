@@ -14,7 +14,7 @@ use crate::state::playground::consequence::replay::Replay;
 use crate::state::playground::consequence::{blame, problems, Claim, Consequence};
 use crate::state::playground::controls::Change;
 use crate::state::playground::why::{self, cause};
-use crate::state::playground::{action_name, Concern, ControlText, Counters};
+use crate::state::playground::{action_name, Concern, ControlText, Counters, GoalState};
 use crate::state::playground::{outcomes, skip, Observed, Present, Report, Why, STARTER_READY_MS};
 
 /// The most actions that are tested for one problem, and the most events of their replays together.
@@ -453,9 +453,10 @@ fn before_changes(writer: &Writer<'_>, report: &mut Report) -> Option<Statement>
     let worst = problems::worst(writer.run, &[], writer.shown);
     let step = writer.scenario.program.beats.first();
     let is_at_step = writer.run.now_ms() == step.map_or(STARTER_READY_MS, |step| step.at_ms);
+    let is_attempted = report.outlook.is_some() || report.goal == Some(GoalState::Reached);
 
-    // The text of a challenge's step is true only at its time.
-    if report.goal.is_some() && !is_at_step {
+    // The text of a challenge's step is true only at its time, and of the unchanged run.
+    if report.goal.is_some() && (is_attempted || !is_at_step) {
         return Some(Statement::of(worst.unwrap_or_else(|| report.counters.totals())));
     }
 

@@ -8,7 +8,9 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::{available_actions, ActionTarget};
 
-use super::super::{setting_control, Behaviour, Challenge, Control, GoalState, Outlook};
+use super::super::{
+    setting_control, Behaviour, Challenge, Control, Experiment, GoalState, Outlook,
+};
 use super::Player;
 use Step::{
     Crash, Delayed, Queues, RemoveConsumer, Restart, Rewind, Selector, Send, Set, SkipUntil,
@@ -305,4 +307,17 @@ fn the_opening_sentence_gives_way_when_the_run_goes_on() {
 
     let mut later = attempt(&challenge, &[SkipUntil(2)], 300);
     assert_eq!(later.says().trim(), "Messages processed so far: 2. Unfinished: 0.");
+}
+
+#[test]
+fn a_reloaded_attempt_does_not_get_the_opening_sentence() {
+    let challenge = Challenge::built_in(6).unwrap();
+    assert_eq!(attempt(&challenge, &[], 0).report().kind, "invitation");
+
+    for steps in [&[ORDERLY][..], &[ORDERLY, Selector("by hash")]] {
+        let text = attempt(&challenge, steps, 0).text();
+        let experiment = Experiment::new(&challenge.source);
+        let mut reloaded = Player { experiment, ..Player::new(&text, challenge.start_ms) };
+        assert_ne!(reloaded.report().kind, "invitation", "{}", reloaded.says());
+    }
 }
