@@ -17,6 +17,18 @@ async function next(page, time) {
   await until(page, (now) => now.time === time);
 }
 
+for (const [id, width, height] of [['01-1-orders-on-four-queues', 390, 844], ['01-1-orders-on-four-queues', 1366, 650], ['09-6-queues-taken-away', 1440, 900]]) {
+  test(`the stage of ${id} keeps its height at ${width} x ${height}`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    const heights = new Set();
+    for (const step of [1, 2, 3]) {
+      await openStep(page, id, step);
+      heights.add(await page.locator('.diagram-scroll').evaluate((stage) => stage.clientHeight));
+    }
+    expect([...heights]).toHaveLength(1);
+  });
+}
+
 test('a step opens its view without resizing the stage, and the next one closes it', async ({ page }) => {
   const size = () => page.locator('.diagram-scroll').evaluate((stage) => [stage.clientWidth, stage.clientHeight]);
   await openStep(page, '03-1-demo-concurrent', 3);

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::{Ms, TopicId};
-use lockstep_sim::runtime::names::TopicUse;
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::command::Command;
 use lockstep_view::compare::Side;
 use lockstep_view::timeline::RowKey;
 use web_sys::Element;
@@ -156,16 +156,19 @@ pub fn Timeline(props: &Props) -> Html {
     }
 }
 
-/// Returns the number of rows that have room without scrolling. It is the same for every topic and
-/// arrangement, so that the diagram keeps its size.
+/// Returns the number of rows that have room without scrolling. It is the same for every topic,
+/// arrangement and time, so that the diagram keeps its size.
 fn reserved_rows(frame: &Frame) -> usize {
     let run = frame.core.read();
-    let names = &run.session.world().shared.names;
-    let topics = (0..)
-        .map(TopicId)
-        .zip(names.topics.iter())
-        .filter(|(_, topic)| topic.usage == TopicUse::User);
-    let queues = topics.map(|(id, _)| names.read_queues(id).len()).fold(MIN_ROWS, usize::max);
+    let counts = run.session.journal().iter().filter_map(|(_, command)| match command {
+        Command::CreateTopic { read_queues, .. } | Command::UpdateTopic { read_queues, .. } => {
+            Some(usize::from(*read_queues))
+        }
+        _ => None,
+    });
+    let masters = run.session.world().shared.names.masters().count();
+    let queues = (masters * counts.max().unwrap_or(0)).max(MIN_ROWS);
+
     if frame.pair.is_some() {
         2 * queues
     } else {
