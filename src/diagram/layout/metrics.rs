@@ -9,6 +9,9 @@ const REFERENCE: (f64, f64) = (1_440.0, 648.0);
 /// The smallest area that the horizontal layout fits. A smaller one is drawn scaled down.
 const SMALLEST: (f64, f64) = (560.0, 200.0);
 const MIN_VERTICAL_HEIGHT: f64 = 300.0;
+/// The factors by which a slide that is too high may be scaled down. They are few, so that a
+/// drawing keeps its scale when it grows a little.
+const REDUCTIONS: [f64; 4] = [1.1, 1.25, 1.45, 1.7];
 
 /// The sizes of tokens, largest first: with roomy and with dense spacing, and in a small diagram.
 const ROOMY_TOKENS: [(f64, f64); 4] = [(96.0, 80.0), (88.0, 72.0), (80.0, 64.0), USUAL_TOKEN];
@@ -103,6 +106,15 @@ impl Metrics {
         let detail = Detail::Tiles;
         Self { detail, width: w, height: h, is_vertical, px, token, spacing, event_em }
             .with_token(token, spacing)
+    }
+
+    /// Returns the metrics of the same area at smaller scales that are still legible, largest first.
+    pub(super) fn reductions(self) -> [Self; 4] {
+        REDUCTIONS.map(|factor| Self {
+            width: self.width * factor,
+            height: self.height * factor,
+            ..self
+        })
     }
 
     /// Returns these metrics with tokens of a size, which are widened for their events.

@@ -90,23 +90,39 @@ impl Picture {
             no_status: Status::default(),
         };
         let usual = Metrics::new(viewport.size, viewport.is_slide, &scene.events);
-        let plan = tiles::Plan::of(&context, usual);
+        let picture = Self::lay_out(&context, usual);
+
+        // An audience cannot scroll a lesson's slide.
+        if viewport.is_slide && cue.playground.is_none() && picture.metrics.height > usual.height {
+            for reduced in usual.reductions() {
+                let smaller = Self::lay_out(&context, reduced);
+                if smaller.metrics.height <= reduced.height {
+                    return smaller;
+                }
+            }
+        }
+        picture
+    }
+
+    fn lay_out(context: &Context<'_>, metrics: Metrics) -> Self {
+        let Context { scene, cue, .. } = *context;
+        let plan = tiles::Plan::of(context, metrics);
         let needs_rows = scene.inside.is_some() || cue.expansions > 0 || cue.needs_rows;
 
-        let mut picture = Self::new(usual, scene.group);
+        let mut picture = Self::new(metrics, scene.group);
         picture.fits_tiles = plan.fits;
         let others = scene.consumers.iter().filter(|one| Some(one.group) != scene.group);
         picture.other_consumers = others.filter_map(|one| one.id).collect();
         picture.pinned = cue.selected;
 
         match ROWS.get() {
-            Some(place_rows) if needs_rows || !plan.fits => place_rows(&context, &mut picture),
-            _ => tiles::place(&context, &mut picture, &plan),
+            Some(place_rows) if needs_rows || !plan.fits => place_rows(context, &mut picture),
+            _ => tiles::place(context, &mut picture, &plan),
         }
 
-        transit::draw(&context, &mut picture);
-        invitations::place(&context, &mut picture);
-        callout::draw(&context, &mut picture);
+        transit::draw(context, &mut picture);
+        invitations::place(context, &mut picture);
+        callout::draw(context, &mut picture);
         picture
     }
 }
