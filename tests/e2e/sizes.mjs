@@ -1,10 +1,13 @@
 // The sizes of the focus view's diagram, which lessons and the playground share.
 
-/** Least sizes in CSS px, except that the caption area is within `captionArea`. `token` is that of a queue. */
+/**
+ * Least sizes in CSS px, except that the caption area is within `captionArea`. The kinds in
+ * `growingCaptions` may be higher. `token` is that of a queue.
+ */
 export const WINDOWS = {
   desktop: { viewport: { width: 1440, height: 900 }, text: 16, captionText: 20, captionArea: [144, 196], token: [68, 52], dense: { token: [52, 44] }, rows: { text: 14, token: [40, 32] }, strips: { text: 14, token: [40, 20] } },
   slide: { viewport: { width: 1280, height: 720 }, text: 18, captionText: 22, captionArea: [188, 188], token: [68, 52], dense: { token: [52, 44] }, rows: { token: [48, 40] }, strips: { token: [48, 25] } },
-  phone: { viewport: { width: 390, height: 844 }, text: 13, captionText: 16, captionArea: [184, 184], token: [39, 52], rows: { token: [29, 30] }, strips: { token: [29, 19] } },
+  phone: { viewport: { width: 390, height: 844 }, text: 13, captionText: 16, captionArea: [184, 184], growingCaptions: ['exercise', 'takeaway'], token: [39, 52], rows: { token: [29, 30] }, strips: { token: [29, 19] } },
 };
 
 /** Returns a sentence for each overlap in the diagram and each size that it misses. Runs in the page. */

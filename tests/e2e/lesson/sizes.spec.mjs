@@ -33,7 +33,9 @@ function captionFaults(wanted) {
   }
   const [whole, body] = ['.caption', '.caption-body'].map((selector) => document.querySelector(selector));
   const [least, most] = wanted.captionArea;
-  if (box(whole).height < least || box(whole).height > most) found.push(`the caption area is ${box(whole).height} px high`);
+  const mayGrow = wanted.growingCaptions?.includes(whole.dataset.kind);
+  if (box(whole).height < least || (box(whole).height > most && !mayGrow)) found.push(`the caption area is ${box(whole).height} px high`);
+  if (box(whole).top < box(document.querySelector('.diagram')).bottom - 1) found.push('the caption covers the diagram');
   if (body.scrollHeight > body.clientHeight + 1 || body.scrollWidth > body.clientWidth + 1) found.push('the caption does not fit');
   // The view switch counts as one, and Code comes in addition to the limit.
   const controls = all('button, a[href], input, select').filter((control) => !control.closest('.diagram, .code-button, #view-menu > [aria-pressed=false]'));
@@ -62,7 +64,9 @@ for (const [name, wanted] of Object.entries(WINDOWS)) {
             await settled(page);
             await expect(dots.nth(stop)).toHaveClass(/is-current/);
             const kind = await caption(page).getAttribute('data-kind');
-            const faults = [...(await page.evaluate(diagramFaults, wanted)), ...(await page.evaluate(captionFaults, wanted))];
+            // Above a caption that grows, the diagram may scroll.
+            const area = wanted.growingCaptions?.includes(kind) ? '.stage-canvas' : undefined;
+            const faults = [...(await page.evaluate(diagramFaults, { ...wanted, area })), ...(await page.evaluate(captionFaults, wanted))];
             found.push(...faults.map((fault) => `${id}, ${kind} at dot ${stop}: ${fault}`));
           }
         }
