@@ -129,6 +129,7 @@ test('a click in either run selects there, and its counterpart in the other', { 
   await slot(page, 1, 'B2').click();
   await expect(panel.getByTestId('why')).toContainText('earlier message, A2, failed');
   // The row in the table does the same.
+  await page.getByTestId('pair-details').click();
   await row(page, 'B3').getByRole('button').click();
   await expect(panel.locator('h2')).toContainText('B3');
   // A bar on the timeline belongs to its run.

@@ -68,7 +68,8 @@ test('a SimpleConsumer holds what it has not acknowledged; what a crashed one ha
   await expect(scene(page).locator('.tok[data-of^=c]')).toHaveAttribute('data-of', C1);
   const hidden = page.locator('.tok .is-invisible');
   expect(await hidden.count()).toBeGreaterThanOrEqual(4);
-  await expect(textsOf(page, 'k').filter({ hasText: /^[A-D]\d/ })).toHaveText(['A2 invisible', 'D1 invisible', 'C1 invisible']);
+  await expect(textsOf(page, 'k').filter({ hasText: /^[A-D]\d/ })).toHaveText(['A2', 'D1', 'C1']);
+  await expect(scene(page).getByText('Invisible', { exact: true })).toBeVisible();
   // Later the handles are worth nothing any more: A2 is received again, as attempt 2.
   await openAt(page, SIMPLE, 25_000);
   await expect(textsOf(page, C1)).toContainText(['Attempt 2']);

@@ -229,9 +229,11 @@ for (const [name, edit] of [['a moved crash', (page) => moveCrash(page, 15)], ['
   test(`after ${name}, the sentence fits a laptop and names the lock once`, async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 650 });
     await openShop(page, CRASH.slice(0, 3).toSpliced(2, 0, 'at 10s c1 starts'), 24_000);
+    const opened = await state(page);
     await edit(page);
     const sentence = page.getByTestId('sentence');
-    await expect(sentence).toContainText(/Replayed|rejected/);
+    await until(page, (now) => now.run !== opened.run);
+    await expect(sentence).toContainText('You crashed c1');
     await pause(page);
 
     expect(await sentence.evaluate((element) => element.scrollHeight - element.clientHeight)).toBeLessThanOrEqual(1);

@@ -32,7 +32,7 @@ test('every kind of slide can be chosen, and a reload returns to it', async ({ p
 test("a track's text slide opens from its list", async ({ page }) => {
   // A track's own address lists only what a participant can do.
   const dialog = await openTrack(page, '20-minutes');
-  await dialog.getByRole('button', { name: /a 90-minute workshop/ }).click();
+  await dialog.getByRole('button', { name: /a workshop for 90 minutes/ }).click();
   await dialog.getByRole('button', { name: /To keep the order/ }).click();
   await expect(page.locator('.present-card h1')).toContainText('To keep the order');
 });

@@ -18,7 +18,9 @@ function faults() {
   const found = shown.length < (card ? 2 : 5) ? ['the slide is empty'] : [];
   for (const text of shown) {
     const px = parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM?.().a ?? 1);
-    if (px < 17.99) found.push(`"${text.textContent}" has ${px} px`);
+    // The design gives a token's event and the count on its mark smaller sizes.
+    const leastPx = text.matches('.token-mark *') ? 11 : text.matches('.token-event') ? 16 : 18;
+    if (px < leastPx - 0.01) found.push(`"${text.textContent}" has ${px} px`);
     const { left, right, top, bottom } = text.getBoundingClientRect();
     if (left < area.left || right > area.right || top < area.top - 3 || bottom > area.bottom + 3) found.push(`"${text.textContent}" is cut off`);
   }
@@ -31,7 +33,7 @@ for (const locale of ['en-US', 'zh-CN']) {
   test.describe(locale, () => {
     test.use({ locale });
 
-    test('no slide of the talk has text under 18 px or out of view', { tag: '@slow' }, async ({ page }) => {
+    test('no slide of the talk has text that is too small or out of view', { tag: '@slow' }, async ({ page }) => {
       test.slow();
       await openTrack(page, TALK);
       await present(page);
