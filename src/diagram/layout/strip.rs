@@ -64,7 +64,11 @@ pub(crate) fn window<'a>(
             chip: position.checked_sub(strip.first).and_then(|i| strip.chips.get(i)),
         }
     };
-    (0..count).map(cell).collect()
+
+    // A wide band has room for more messages than the scene holds, which must not look like empty places.
+    let omitted = strip.first + strip.chips.len()..strip.len;
+    let is_known = |cell: &Cell<'_>| strip.chips.is_empty() || !omitted.contains(&cell.position);
+    (0..count).map(cell).take_while(is_known).collect()
 }
 
 /// Draws the tokens of a window, and the edges of those hidden on either side.
