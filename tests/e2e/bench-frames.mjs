@@ -18,7 +18,7 @@ export const verdict = (value, most) => (value <= most ? 'met' : 'MISSED');
 
 /**
  * Fails the benchmark if a ratio exceeds its reference by more than half, or was not measured.
- * Returns the text for the report. The references are the figures in docs/performance.md.
+ * Returns the text for the report.
  */
 export function checkGrowth(ratio, reference) {
   const limit = reference * MAX_GROWTH;
