@@ -44,6 +44,10 @@ use crate::i18n::stage::StageText;
 use crate::i18n::Locale;
 use crate::state::deferred::Deferred;
 
+/// A timeline or a chart leaves a slide's diagram less than this height. It is then scaled down to
+/// fit, whereas any other keeps the size of its text.
+const LOW_SLIDE_H: f64 = 450.0;
+
 /// The area that the diagram gets.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Viewport {
@@ -92,8 +96,8 @@ impl Picture {
         let usual = Metrics::new(viewport.size, viewport.is_slide, &scene.events);
         let picture = Self::lay_out(&context, usual);
 
-        // An audience cannot scroll a lesson's slide.
-        if viewport.is_slide && cue.playground.is_none() && picture.metrics.height > usual.height {
+        let is_low_slide = viewport.is_slide && usual.height < LOW_SLIDE_H;
+        if is_low_slide && cue.playground.is_none() && picture.metrics.height > usual.height {
             for reduced in usual.reductions() {
                 let smaller = Self::lay_out(&context, reduced);
                 if smaller.metrics.height <= reduced.height {
