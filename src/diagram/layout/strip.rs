@@ -1,5 +1,7 @@
 //! A window on a sequence of tokens.
 
+use std::ops::Range;
+
 use lockstep_sim::world::subject::Subject;
 
 use super::boxes::Area as _;
@@ -51,24 +53,36 @@ pub(crate) fn window<'a>(
         first = first.max((pinned + 1).saturating_sub(count)).min(pinned);
     }
 
-    let cell = |index: usize| {
+    let cell = |(index, position): (usize, usize)| {
         let x =
             band.x + metrics.pad() + (index % per_line) as f64 * (metrics.token.0 + metrics.gap());
         let y = band.y + ((index / per_line) as f64 - (max_lines - 1) as f64 / 2.0) * pitch;
         let rect =
             Rect { x, y, w: metrics.token.0, ..band }.centred(metrics.token.0, metrics.token.1);
-        let position = first + index;
         Cell {
             position,
             rect,
             chip: position.checked_sub(strip.first).and_then(|i| strip.chips.get(i)),
         }
     };
+    held_positions(strip, first..first + count).enumerate().map(cell).collect()
+}
 
-    // A wide band has room for more messages than the scene holds, which must not look like empty places.
-    let omitted = strip.first + strip.chips.len()..strip.len;
-    let is_known = |cell: &Cell<'_>| strip.chips.is_empty() || !omitted.contains(&cell.position);
-    (0..count).map(cell).take_while(is_known).collect()
+/// Leaves out the stored messages that the scene does not hold. A wide band has room for them, but they
+/// would look like empty places.
+fn held_positions(strip: &Strip, mut positions: Range<usize>) -> Range<usize> {
+    if strip.chips.is_empty() {
+        return positions;
+    }
+
+    if strip.first > strip.deleted {
+        positions.start = positions.start.max(strip.first);
+    }
+    let end = strip.first + strip.chips.len();
+    if end < strip.len {
+        positions.end = positions.end.min(end);
+    }
+    positions
 }
 
 /// Draws the tokens of a window, and the edges of those hidden on either side.

@@ -5,7 +5,7 @@ use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::{BrokerId, ClientId, MsgId};
 use lockstep_view::itinerary::{itinerary, Station};
 
-use super::super::layout::{Anchor, Detail, Picture, Shape};
+use super::super::layout::{Anchor, Detail, Picture, Shape, Viewport};
 use super::super::scene::{Cue, Scene};
 use super::{assert_texts, texts, Fixture, PLAYGROUND_VIEWPORTS};
 use crate::i18n::Locale;
@@ -115,6 +115,24 @@ fn opening_a_count_draws_all_rows_with_their_messages() {
     }
     let shared = &shop.fixture.session.world().shared;
     assert!((0..80).all(|id| series.contains(&shared.message(MsgId(id)).series)));
+}
+
+#[test]
+fn a_wide_row_draws_no_stored_message_as_an_empty_place() {
+    let mut shop = Shop::new(8, 1, "at 3s p1 sends A1..A100");
+    let scene = shop.scene(10_000);
+    let wide = Viewport { size: (5_120.0, 693.0), is_slide: false };
+    let picture = Picture::of(&scene, &shop.cue, wide, Locale::En);
+
+    let mut stored = 0;
+    for (anchor, rect) in picture.anchors() {
+        if matches!(anchor, Anchor::Slot(queue, _) if *queue == scene.lanes[1].queue) {
+            let mut items = picture.items.iter();
+            assert!(items.any(|item| item.rect == *rect && item.message().is_some()), "{anchor:?}");
+            stored += 1;
+        }
+    }
+    assert_eq!(stored, scene.lanes[1].strip.chips.len());
 }
 
 #[test]
