@@ -31,6 +31,9 @@ pub(crate) use narration::Narrator;
 pub(crate) use of_run::RunView;
 pub(crate) use text::MotionText;
 
+/// The work of planning a transition grows with the square of the items of its pictures.
+const MAX_CHANGING_ITEMS: usize = 1_500;
+
 /// The parts that are in the lesson chunk. Until that arrives, only tokens move.
 #[derive(Clone, Copy)]
 struct Code {
@@ -45,7 +48,11 @@ pub(crate) fn install() {
     CODE.install(Code { signs: decisions::animations, transition: Transition::new });
 }
 
+/// Returns `None` where the diagram cuts instead.
 fn transition(from: &Picture, to: &Picture) -> Option<Transition> {
+    if from.items.len().max(to.items.len()) > MAX_CHANGING_ITEMS {
+        return None;
+    }
     Some((CODE.get()?.transition)(from, to))
 }
 

@@ -6,7 +6,7 @@ use lockstep_sim::base::ids::{ClientId, MsgId};
 
 use crate::diagram::layout::{Anchor, Area as _, Picture};
 use crate::diagram::motion::{Continuity, Drawing, ViewConditions};
-use crate::diagram::tests::{one_queue, VIEWPORTS};
+use crate::diagram::tests::{one_queue, Fixture, VIEWPORTS};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 
@@ -69,4 +69,22 @@ fn a_seek_a_resize_a_new_scenario_and_reduced_motion_cut() {
         continuity.picture(&closed, &earlier, 0.0);
         assert_eq!(continuity.picture(&open, &movable(), 0.0).items, open.picture.items);
     }
+}
+
+#[test]
+fn a_picture_with_hundreds_of_nodes_cuts() {
+    let members: String = (1..=200).map(|n| format!("consumer c{n} in g\n")).collect();
+    let mut fixture =
+        Fixture::new(&format!("topic t FIFO 256 queues\ngroup g reads t orderly\n{members}"));
+
+    let mut continuity = Continuity::default();
+    for now_ms in [0, 45_000] {
+        let (_, cue) = fixture.scene((Stop::Outcome, now_ms), Locale::En);
+        let world = fixture.session.world();
+        let drawing = fixture.with_source(world, &cue, (0, None), now_ms, Locale::En, |source| {
+            Rc::new(Drawing::still(source, VIEWPORTS[0]))
+        });
+        continuity.picture(&drawing, &ViewConditions { is_running: true, ..movable() }, 0.0);
+    }
+    assert!(!continuity.is_changing());
 }
