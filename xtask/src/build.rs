@@ -3,7 +3,7 @@
 use std::env;
 use std::path::PathBuf;
 
-use crate::process::{Background, Output, Process};
+use crate::process::{Background, Process};
 use crate::setup::permission::Permission;
 use crate::setup::{splitter, wasm_opt};
 use crate::toolchain::{WasmToolchain, TARGET};
@@ -62,7 +62,7 @@ impl Profile {
 /// Runs set-up, builds the page into `dist/` and prints its size.
 pub fn build() -> Result {
     let wasm = prepare(Profile::Release)?;
-    if !page(wasm, Profile::Release)?.success {
+    if !page(wasm, Profile::Release)?.run_streaming()?.success {
         return Err(Error::from("the page failed to build"));
     }
     print_sizes()?;
@@ -73,6 +73,14 @@ pub fn build() -> Result {
 
 /// Runs set-up while the module compiles, and returns the compiler to use.
 pub fn prepare(profile: Profile) -> Result<WasmToolchain> {
+    let (wasm, module) = start(profile)?;
+    // Trunk repeats the command and reports its errors.
+    drop(module.wait(None));
+    Ok(wasm)
+}
+
+/// Like [`prepare`], but returns while the module may still be compiling.
+pub(crate) fn start(profile: Profile) -> Result<(WasmToolchain, Background)> {
     let wasm = setup::compiler(Permission::detect()?, profile)?;
     let estimate = match profile {
         Profile::Dev => "about 3 minutes",
@@ -82,14 +90,12 @@ pub fn prepare(profile: Profile) -> Result<WasmToolchain> {
     println!("  .. compiling the page (the first time, {estimate} on two cores)");
     let module = precompile(wasm, profile)?;
     setup::bundling_tools(profile)?;
-    // Trunk repeats the command and reports its errors.
-    drop(module.wait(None));
-    Ok(wasm)
+    Ok((wasm, module))
 }
 
 /// Starts the Cargo command that trunk runs. The page's own crate keeps only one core busy, so other
 /// work can run beside it. Trunk then finds the module up to date.
-pub fn precompile(wasm: WasmToolchain, profile: Profile) -> Result<Background> {
+fn precompile(wasm: WasmToolchain, profile: Profile) -> Result<Background> {
     let mut cargo = Process::new("cargo")?.args(["build", "--target", TARGET]).args([
         "--profile",
         profile.cargo_name(),
@@ -102,12 +108,11 @@ pub fn precompile(wasm: WasmToolchain, profile: Profile) -> Result<Background> {
     wasm.configure(cargo).run_in_background("page")
 }
 
-/// Builds the page for hosting, with its offline files, into the profile's output directory.
-pub fn page(wasm: WasmToolchain, profile: Profile) -> Result<Output> {
-    trunk(wasm, "build", profile)?
-        .args(["--dist".into(), profile.output_dir()])
-        .env(trunk_hook::FOR_HOSTING, "1")
-        .run_streaming()
+/// Prepares the command that builds the page for hosting, with its offline files, into the profile's
+/// output directory.
+pub fn page(wasm: WasmToolchain, profile: Profile) -> Result<Process> {
+    let trunk = trunk(wasm, "build", profile)?.args(["--dist".into(), profile.output_dir()]);
+    Ok(trunk.env(trunk_hook::FOR_HOSTING, "1"))
 }
 
 /// Prepares a trunk command that uses the given compiler.

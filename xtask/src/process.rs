@@ -55,13 +55,13 @@ impl Background {
         Ok(String::from_utf8_lossy(&fs::read(log_path(&self.name)?)?).into_owned())
     }
 
-    /// Waits for the process to exit, printing periodic progress. A process that exceeds `timeout`
-    /// is killed and reported as failed.
-    pub fn wait(mut self, timeout: Option<Duration>) -> Result {
+    /// Waits for the process to exit, printing periodic progress, and returns its output. A process
+    /// that exceeds `timeout` is killed and reported as failed.
+    pub fn wait(mut self, timeout: Option<Duration>) -> Result<String> {
         let mut last_progress = Instant::now();
         let outcome = loop {
             match self.child.try_wait()? {
-                Some(status) if status.success() => return Ok(()),
+                Some(status) if status.success() => return self.output(),
                 Some(status) => break format!("failed ({status})"),
                 None => {}
             }
@@ -224,7 +224,8 @@ impl Process {
     /// Runs the process with its output in the log file `name`, printing periodic progress.
     /// A process that exceeds `timeout` is killed and reported as failed.
     pub fn run_logged(self, name: &str, timeout: Option<Duration>) -> Result {
-        self.run_in_background(name)?.wait(timeout)
+        self.run_in_background(name)?.wait(timeout)?;
+        Ok(())
     }
 
     /// The command line, quoted for a POSIX shell.

@@ -23,7 +23,8 @@ pub fn bench() -> Result {
     println!("\n== command line, release build");
     let command_line = scaling();
     println!("\n== core in Chromium, release build");
-    let browser = build::page(wasm, Profile::Release)?.success && browser_benchmarks()?;
+    let browser =
+        build::page(wasm, Profile::Release)?.run_streaming()?.success && browser_benchmarks()?;
     build::print_sizes()?;
     println!("\n== served build against the release build");
     let served = compare_with_dist(wasm);
@@ -37,7 +38,7 @@ pub fn bench() -> Result {
 /// Compares the frames of the build that `cargo xtask serve` serves with those of the release build.
 pub fn serve_build() -> Result {
     let wasm = setup::for_browser_tests(Profile::Release)?;
-    if !build::page(wasm, Profile::Release)?.success {
+    if !build::page(wasm, Profile::Release)?.run_streaming()?.success {
         return Err(Error::from("the release build failed"));
     }
     compare_with_dist(wasm)
@@ -45,7 +46,7 @@ pub fn serve_build() -> Result {
 
 /// Makes the served build, and compares its frames with those of the page in `dist/`.
 fn compare_with_dist(wasm: WasmToolchain) -> Result {
-    if !build::page(wasm, Profile::Served)?.success {
+    if !build::page(wasm, Profile::Served)?.run_streaming()?.success {
         return Err(Error::from("the served build failed"));
     }
     let script = browser_script(&static_server::start(paths::dist())?, "tests/e2e/bench-page.mjs")?;
@@ -71,7 +72,7 @@ pub fn animation() -> Result {
 pub fn filmstrip(args: &[&str]) -> Result {
     let profile = if args.contains(&"--dev") { Profile::Dev } else { Profile::Release };
     let wasm = setup::for_browser_tests(profile)?;
-    if args.contains(&"--dev") && !build::page(wasm, profile)?.success {
+    if args.contains(&"--dev") && !build::page(wasm, profile)?.run_streaming()?.success {
         return Err(Error::from("the page failed to build"));
     }
 

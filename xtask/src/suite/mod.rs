@@ -58,7 +58,7 @@ pub fn compat() -> Result<ExitCode> {
     report.step("library, wasm32", || steps::compat_wasm(wasm));
     report.step("command line", || steps::compat_native("lockstep-cli"));
     report.step("npm package", || steps::package_tests(wasm));
-    build_and_test_page(&mut report, Ok(wasm), Profile::Dev, Scope::Full, &["e2e/compat/"]);
+    test_development_build(&mut report, wasm, Scope::Full, &["e2e/compat/"]);
     report.finish()
 }
 
@@ -87,7 +87,7 @@ pub fn e2e(args: &[&str]) -> Result<ExitCode> {
     let wasm = setup::for_browser_tests(Profile::Dev)?;
     let mut report = Report::default();
     if own.contains(&"--dev") {
-        build_and_test_page(&mut report, Ok(wasm), Profile::Dev, scope, &args);
+        test_development_build(&mut report, wasm, scope, &args);
     } else {
         report.step("browser tests", || steps::browser_tests(Profile::Release, scope, &args));
     }
@@ -103,15 +103,19 @@ pub fn pictures(names: &[&str]) -> Result<ExitCode> {
 }
 
 fn main_tests(report: &mut Report, scope: Scope) {
-    let mut wasm = None;
-    report.step("set-up and page", || {
+    let mut page = None;
+    report.step("set-up", || {
         setup::for_playwright()?;
-        wasm = Some(build::prepare(Profile::Served)?);
+        page = Some(build::start(Profile::Served)?);
         Ok(Counts::default())
     });
 
     report.step("tests, native", || steps::native_tests(scope));
-    report.step("journeys, served page", || steps::journeys(wasm.ok_or(NO_TOOLS)?));
+    report.step("journeys, served page", || {
+        let (wasm, module) = page.ok_or(NO_TOOLS)?;
+        module.wait(None)?;
+        steps::journeys(wasm)
+    });
 }
 
 fn remaining_checks(report: &mut Report, scope: Scope) -> Result {
@@ -122,7 +126,10 @@ fn remaining_checks(report: &mut Report, scope: Scope) -> Result {
     });
     let tools = || wasm.ok_or_else(|| Error::from(NO_TOOLS));
 
-    let module = wasm.map(|wasm| build::precompile(wasm, Profile::Release)).transpose()?;
+    // This build and the lints each keep only one core busy for most of their time.
+    let start = |wasm| build::page(wasm, Profile::Release)?.run_in_background("release");
+    let trunk = wasm.map(start).transpose()?;
+
     report.step("formatting", steps::formatting);
     report.step("lints, native", steps::lints_native);
     report.step("documentation", steps::documentation);
@@ -134,30 +141,23 @@ fn remaining_checks(report: &mut Report, scope: Scope) -> Result {
     report.step("lints, Java", java::compile);
     report.step("wasm tests in Chromium", || steps::wasm_tests(tools()?));
     report.step("npm package", || steps::package_tests(tools()?));
-    report.step("release module", || {
-        module.ok_or(NO_TOOLS)?.wait(None)?;
-        Ok(Counts::default())
-    });
 
     // These include the journeys, because only this build is optimised and split.
-    build_and_test_page(report, tools(), Profile::Release, scope, scope.playwright_filter());
+    let is_built = report.step("release build", || steps::release_build(trunk.ok_or(NO_TOOLS)?));
+    test_page(report, is_built, Profile::Release, scope, scope.playwright_filter());
     Ok(())
 }
 
-fn build_and_test_page(
-    report: &mut Report,
-    wasm: Result<WasmToolchain>,
-    profile: Profile,
-    scope: Scope,
-    playwright_args: &[&str],
-) {
-    let title = match profile {
-        Profile::Dev | Profile::Served => "development build",
-        Profile::Release => "release build",
-    };
-    let built = report.step(title, || steps::build_page(wasm?, profile));
-    report.step("browser tests", || match built {
-        true => steps::browser_tests(profile, scope, playwright_args),
-        false => Err(Error(format!("not run: the {title} failed"))),
+fn test_development_build(report: &mut Report, wasm: WasmToolchain, scope: Scope, args: &[&str]) {
+    let is_built = report.step("development build", || steps::development_build(wasm));
+    test_page(report, is_built, Profile::Dev, scope, args);
+}
+
+fn test_page(report: &mut Report, is_built: bool, profile: Profile, scope: Scope, args: &[&str]) {
+    report.step("browser tests", || {
+        if !is_built {
+            return Err(Error::from("not run: the build failed"));
+        }
+        steps::browser_tests(profile, scope, args)
     });
 }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use super::counts::{Counts, Runner};
 use super::Scope;
 use crate::build::Profile;
-use crate::process::Process;
+use crate::process::{Background, Process};
 use crate::toolchain::{WasmToolchain, TARGET};
 use crate::{browser, build, paths, serve, setup, static_server, Error, Result};
 
@@ -169,14 +169,19 @@ pub fn compat_wasm(wasm: WasmToolchain) -> Result<Counts> {
     run(wasm.configure(process), Runner::ExitStatus)
 }
 
-/// Builds the page and, for a release build, prints its size.
-pub fn build_page(wasm: WasmToolchain, profile: Profile) -> Result<Counts> {
-    let output = build::page(wasm, profile)?;
-    if output.success && profile == Profile::Release {
-        build::print_sizes()?;
-    }
+/// Makes a development build of the page.
+pub fn development_build(wasm: WasmToolchain) -> Result<Counts> {
+    let output = build::page(wasm, Profile::Dev)?.run_streaming()?;
     reject_trunk_warnings(&output.text)?;
     Ok(Runner::ExitStatus.count(output.success, &output.text))
+}
+
+/// Waits for the release build of the page, and prints its size.
+pub fn release_build(trunk: Background) -> Result<Counts> {
+    let output = trunk.wait(None)?;
+    build::print_sizes()?;
+    reject_trunk_warnings(&output)?;
+    Ok(Runner::ExitStatus.count(true, &output))
 }
 
 /// Starts `trunk serve`, and runs the browser tests tagged `@journey` on its page.
