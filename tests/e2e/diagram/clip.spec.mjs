@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 
 import { openAt } from '../focus-view.mjs';
 import { expect, state, test } from '../page.mjs';
+import { sample } from '../sampling.mjs';
 import { button, download } from '../teaching.mjs';
 
 const LESSON = 'core-07-consumer-crash';
@@ -38,10 +39,13 @@ async function openForm(page, labels = ['Share', 'Save clip']) {
   for (const label of labels) await button(page, label).click();
 }
 
-for (const [locale, share, clip, lesson, gif] of [
+const LANGUAGES = [
   ['en-US', 'Share', 'Save clip', 'The whole lesson', 'Save as GIF'],
   ['zh-CN', '分享', '保存动图', '整节课', '保存为 GIF'],
-]) {
+];
+
+// The other tests save their clips in English.
+for (const [locale, share, clip, lesson, gif] of sample(LANGUAGES, ([locale]) => locale === 'zh-CN')) {
   test.describe(locale, () => {
     test.use({ locale });
 
