@@ -31,6 +31,15 @@ export const button = (within, name) => within.getByRole('button', { name, exact
 /** Presses a Next button if a passage is playing. The check and the press are one task, so it cannot end in between. */
 export const finishPassage = (next) => next.evaluate((element) => document.body.dataset.playing === 'true' && element.click());
 
+export const slidePicker = (page) => page.getByRole('combobox', { name: 'Go to slide' });
+
+/** Chooses the first slide whose name matches, and returns its name. */
+export async function jump(page, pattern) {
+  const label = await slidePicker(page).locator('option', { hasText: pattern }).first().textContent();
+  await slidePicker(page).selectOption({ label });
+  return label;
+}
+
 /** Opens a dialog through the picker. */
 export async function openDialog(page, name) {
   await page.locator('.scenario-button').click();

@@ -5,7 +5,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { caption, openAt } from '../focus-view.mjs';
 import { fixFrameTime } from '../frame-clock.mjs';
 import { expect, test } from '../page.mjs';
-import { MARKUP, button, openTrack, present } from '../teaching.mjs';
+import { MARKUP, button, jump, openTrack, present } from '../teaching.mjs';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 test.beforeEach(({ page }) => fixFrameTime(page, 40));
@@ -78,8 +78,7 @@ test('a slide opens its challenge, and Back returns to it', async ({ page }) => 
   await openTrack(page, '90-minute-hands-on');
   await present(page);
   const open = page.getByTestId('open-challenge');
-  const picker = page.getByRole('combobox', { name: 'Go to slide' });
-  await picker.selectOption({ label: await picker.locator('option', { hasText: 'Challenge 1' }).first().textContent() });
+  await jump(page, 'Challenge 1');
   await open.click();
   await expect(page.locator('.playground.is-slide #task-title')).toHaveText('Challenge 1: Survive a slow payment');
   await page.getByRole('button', { name: /^Slide \d+$/ }).click();

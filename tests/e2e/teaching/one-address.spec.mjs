@@ -1,6 +1,6 @@
 // The listed workshop, whose participants need only the track's link.
 import { expect, test } from '../page.mjs';
-import { ADDRESS, openTrack, present } from '../teaching.mjs';
+import { ADDRESS, openTrack, present, slidePicker } from '../teaching.mjs';
 
 test.use({ viewport: { width: 1366, height: 650 } });
 
@@ -9,7 +9,7 @@ const TRACK = 'workshop';
 test("the workshop's slides fit, and show no address but its link", async ({ page }) => {
   await openTrack(page, TRACK);
   await present(page);
-  const picker = page.getByRole('combobox', { name: 'Go to slide' });
+  const picker = slidePicker(page);
   const card = page.locator('.present-card');
 
   const labels = await picker.locator('option', { hasText: /^\d+\. (Open the workshop|Challenge|Homework)/ }).allTextContents();

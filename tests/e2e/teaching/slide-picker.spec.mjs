@@ -1,20 +1,12 @@
 // Jumping to any slide of a track, and returning to it after a reload.
 import { openAt } from '../focus-view.mjs';
 import { expect, test } from '../page.mjs';
-import { openTrack, present } from '../teaching.mjs';
+import { jump, openTrack, present, slidePicker } from '../teaching.mjs';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
 const TRACK = '90-minute-workshop';
 const slide = (page) => page.locator('#app > [data-slide]');
-const picker = (page) => page.getByRole('combobox', { name: 'Go to slide' });
-
-/** Chooses the first slide whose name matches, and returns its name. */
-async function jump(page, pattern) {
-  const label = (await picker(page).locator('option').allTextContents()).find((name) => pattern.test(name));
-  await picker(page).selectOption({ label });
-  return label;
-}
 
 test('every kind of slide can be chosen, and a reload returns to it', async ({ page }) => {
   await openTrack(page, TRACK);
@@ -25,7 +17,7 @@ test('every kind of slide can be chosen, and a reload returns to it', async ({ p
     await expect(page.locator('#stage')).toBeFocused();
     await page.reload();
     await expect(slide(page)).toHaveAttribute('data-slide', kind);
-    await expect(picker(page).locator('option:checked')).toHaveText(label);
+    await expect(slidePicker(page).locator('option:checked')).toHaveText(label);
   }
 });
 

@@ -2,15 +2,14 @@
 import { settled } from '../focus-view.mjs';
 import { fixFrameTime } from '../frame-clock.mjs';
 import { expect, state, test } from '../page.mjs';
-import { ADDRESS, addressDialog, button, openNotes, openTrack, present } from '../teaching.mjs';
+import { ADDRESS, addressDialog, button, openNotes, openTrack, present, slidePicker } from '../teaching.mjs';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
 const TRACK = '90-minute-hands-on';
 const SLIDE = { address: 2, step: 4, fix: 10, challenge: 21, break: 68 };
 
-const picker = (page) => page.getByRole('combobox', { name: 'Go to slide' });
-const jump = (page, number) => picker(page).selectOption({ index: number - 1 });
+const jump = (page, number) => slidePicker(page).selectOption({ index: number - 1 });
 const countdown = (page) => page.getByRole('timer', { name: 'Time left' });
 const shell = (page) => page.locator('#app > [data-slide]');
 
@@ -20,14 +19,14 @@ async function start(page) {
 }
 
 async function atSlide(page, number, suffix = '') {
-  await expect(picker(page).locator('option:checked')).toHaveText(new RegExp(`^${number}\\. `));
+  await expect(slidePicker(page).locator('option:checked')).toHaveText(new RegExp(`^${number}\\. `));
   await expect(page).toHaveURL(new RegExp(`#track=${TRACK}&slide=${number}${suffix}$`));
 }
 
 test('each kind of slide survives a reload with its notes, and Page Down continues', { tag: '@journey' }, async ({ page }) => {
   await start(page);
   const notes = await openNotes(page);
-  const names = await picker(page).locator('option').allTextContents();
+  const names = await slidePicker(page).locator('option').allTextContents();
   const first = (name) => names.findIndex((other) => other.endsWith(name)) + 1;
   const kinds = {
     text: SLIDE.address,
@@ -181,7 +180,7 @@ test('challenges and breaks count down, also through a detour and a reload', asy
 
 test("challenges are numbered in the track's order, also on a participant's device", async ({ page, context }) => {
   await start(page);
-  const names = await picker(page).locator('option').allTextContents();
+  const names = await slidePicker(page).locator('option').allTextContents();
   expect(names.join().match(/(?<=Challenge )\d+/g).join(' ')).toBe('1 2 3 4 5 6 7 8 9 10');
 
   const heading = 'Challenge 1: Survive a slow payment';
@@ -203,8 +202,8 @@ test('every challenge fits its slide', async ({ page }) => {
   await start(page);
   const card = page.locator('.present-card');
 
-  for (const label of await picker(page).locator('option', { hasText: /^\d+\. Challenge/ }).allTextContents()) {
-    await picker(page).selectOption({ label });
+  for (const label of await slidePicker(page).locator('option', { hasText: /^\d+\. Challenge/ }).allTextContents()) {
+    await slidePicker(page).selectOption({ label });
     await expect(card.locator('h1')).toHaveText(label.replace(/^\d+\. /, ''));
     expect(await card.evaluate((element) => element.scrollHeight - element.clientHeight), label).toBe(0);
   }
