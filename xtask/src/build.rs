@@ -62,9 +62,7 @@ impl Profile {
 /// Runs set-up, builds the page into `dist/` and prints its size.
 pub fn build() -> Result {
     let wasm = prepare(Profile::Release)?;
-    if !page(wasm, Profile::Release)?.run_streaming()?.success {
-        return Err(Error::from("the page failed to build"));
-    }
+    page(wasm, Profile::Release)?;
     print_sizes()?;
     println!("\nThe directory dist/ can be hosted on any web server, under any path.");
     println!("The file dist/lockstep-offline.html needs no server. See docs/hosting.md.");
@@ -108,9 +106,16 @@ fn precompile(wasm: WasmToolchain, profile: Profile) -> Result<Background> {
     wasm.configure(cargo).run_in_background("page")
 }
 
-/// Prepares the command that builds the page for hosting, with its offline files, into the profile's
-/// output directory.
-pub fn page(wasm: WasmToolchain, profile: Profile) -> Result<Process> {
+/// Builds the page for hosting, with its offline files, into the profile's output directory.
+pub fn page(wasm: WasmToolchain, profile: Profile) -> Result {
+    if !page_command(wasm, profile)?.run_streaming()?.success {
+        return Err(Error::from("the page failed to build"));
+    }
+    Ok(())
+}
+
+/// Prepares the command that [`page`] runs.
+pub(crate) fn page_command(wasm: WasmToolchain, profile: Profile) -> Result<Process> {
     let trunk = trunk(wasm, "build", profile)?.args(["--dist".into(), profile.output_dir()]);
     Ok(trunk.env(trunk_hook::FOR_HOSTING, "1"))
 }

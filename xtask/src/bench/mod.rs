@@ -23,8 +23,8 @@ pub fn bench() -> Result {
     println!("\n== command line, release build");
     let command_line = scaling();
     println!("\n== core in Chromium, release build");
-    let browser =
-        build::page(wasm, Profile::Release)?.run_streaming()?.success && browser_benchmarks()?;
+    let is_built = build::page_command(wasm, Profile::Release)?.run_streaming()?.success;
+    let browser = is_built && browser_benchmarks()?;
     build::print_sizes()?;
     println!("\n== served build against the release build");
     let served = compare_with_dist(wasm);
@@ -38,17 +38,13 @@ pub fn bench() -> Result {
 /// Compares the frames of the build that `cargo xtask serve` serves with those of the release build.
 pub fn serve_build() -> Result {
     let wasm = setup::for_browser_tests(Profile::Release)?;
-    if !build::page(wasm, Profile::Release)?.run_streaming()?.success {
-        return Err(Error::from("the release build failed"));
-    }
+    build::page(wasm, Profile::Release)?;
     compare_with_dist(wasm)
 }
 
 /// Makes the served build, and compares its frames with those of the page in `dist/`.
 fn compare_with_dist(wasm: WasmToolchain) -> Result {
-    if !build::page(wasm, Profile::Served)?.run_streaming()?.success {
-        return Err(Error::from("the served build failed"));
-    }
+    build::page(wasm, Profile::Served)?;
     let script = browser_script(&static_server::start(paths::dist())?, "tests/e2e/bench-page.mjs")?;
     let served = static_server::start(Profile::Served.output_dir())?;
     let page = script.env("SERVED_URL", &served).run_streaming()?.success;
@@ -72,8 +68,8 @@ pub fn animation() -> Result {
 pub fn filmstrip(args: &[&str]) -> Result {
     let profile = if args.contains(&"--dev") { Profile::Dev } else { Profile::Release };
     let wasm = setup::for_browser_tests(profile)?;
-    if args.contains(&"--dev") && !build::page(wasm, profile)?.run_streaming()?.success {
-        return Err(Error::from("the page failed to build"));
+    if args.contains(&"--dev") {
+        build::page(wasm, profile)?;
     }
 
     let script =

@@ -127,7 +127,7 @@ fn remaining_checks(report: &mut Report, scope: Scope) -> Result {
     let tools = || wasm.ok_or_else(|| Error::from(NO_TOOLS));
 
     // This build and the lints each keep only one core busy for most of their time.
-    let start = |wasm| build::page(wasm, Profile::Release)?.run_in_background("release");
+    let start = |wasm| build::page_command(wasm, Profile::Release)?.run_in_background("release");
     let trunk = wasm.map(start).transpose()?;
 
     report.step("formatting", steps::formatting);

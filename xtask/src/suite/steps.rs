@@ -171,7 +171,7 @@ pub fn compat_wasm(wasm: WasmToolchain) -> Result<Counts> {
 
 /// Makes a development build of the page.
 pub fn development_build(wasm: WasmToolchain) -> Result<Counts> {
-    let output = build::page(wasm, Profile::Dev)?.run_streaming()?;
+    let output = build::page_command(wasm, Profile::Dev)?.run_streaming()?;
     reject_trunk_warnings(&output.text)?;
     Ok(Runner::ExitStatus.count(output.success, &output.text))
 }
