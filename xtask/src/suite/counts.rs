@@ -2,8 +2,8 @@
 
 use std::ops::AddAssign;
 
-/// Numbers of tests by result.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+/// Numbers of tests by result, and which tests failed.
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Counts {
     /// Tests that ran and succeeded.
     pub passed: u32,
@@ -11,6 +11,8 @@ pub struct Counts {
     pub failed: u32,
     /// Tests that were skipped or ignored on purpose.
     pub skipped: u32,
+    /// The lines of the output that name a failed test or its statement.
+    pub failure_lines: Vec<String>,
 }
 
 impl AddAssign for Counts {
@@ -18,6 +20,7 @@ impl AddAssign for Counts {
         self.passed += other.passed;
         self.failed += other.failed;
         self.skipped += other.skipped;
+        self.failure_lines.extend(other.failure_lines);
     }
 }
 
@@ -47,7 +50,25 @@ impl Runner {
         if !success && counts.failed == 0 {
             counts.failed = 1;
         }
+
+        let failure_lines = text.lines().map(str::trim).filter(|line| self.names_failure(line));
+        counts.failure_lines = failure_lines.map(str::to_owned).collect();
         counts
+    }
+
+    fn names_failure(self, line: &str) -> bool {
+        match self {
+            Self::ExitStatus => false,
+            // `test queue::wraps ... FAILED`; wasm-bindgen's runner writes `FAIL`.
+            Self::Libtest => line.starts_with("test ") && line.contains(" ... FAIL"),
+            // `1) a.spec.mjs:5:1 › title`, and later `> 7 | await statement;`
+            Self::Playwright => {
+                let is_heading =
+                    line.split_once(") ").is_some_and(|(n, _)| n.parse::<u32>().is_ok());
+                let is_statement = line.starts_with("> ") && line.contains(" | ");
+                is_heading || is_statement
+            }
+        }
     }
 }
 
@@ -93,7 +114,7 @@ mod tests {
     use super::*;
 
     fn counts(passed: u32, failed: u32) -> Counts {
-        Counts { passed, failed, skipped: 0 }
+        Counts { passed, failed, ..Counts::default() }
     }
 
     #[test]
@@ -114,6 +135,28 @@ mod tests {
         let text = "Running 9 tests using 2 workers\n  2 failed\n    [chromium] › a.spec.mjs:1:1 › 3 passed\n  \
                     1 flaky\n  1 skipped\n  1 did not run\n  4 passed (4.5s)\n";
         assert_eq!(Runner::Playwright.count(false, text), Counts { skipped: 1, ..counts(4, 4) });
+    }
+
+    #[test]
+    fn failed_native_tests_are_named() {
+        let text = "test a::passes ... ok\ntest a::fails ... FAILED\ntest result: FAILED. 1 passed; 1 failed\n";
+        assert_eq!(Runner::Libtest.count(false, text).failure_lines, ["test a::fails ... FAILED"]);
+    }
+
+    #[test]
+    fn failed_browser_tests_are_named_with_their_statements() {
+        let text = [
+            "  ✓  1 [shared] › a.spec.mjs:1:1 › opens (twice) in a row (1.0s)",
+            "  1) [shared] › a.spec.mjs:8:1 › closes ",
+            "    Error: expect(locator).toBeHidden() failed",
+            "       8 | test('closes', async ({ page }) => {",
+            "    >  9 |   await expect(menu).toBeHidden();",
+            "  1 failed",
+        ];
+        assert_eq!(
+            Runner::Playwright.count(false, &text.join("\n")).failure_lines,
+            ["1) [shared] › a.spec.mjs:8:1 › closes", ">  9 |   await expect(menu).toBeHidden();"]
+        );
     }
 
     #[test]

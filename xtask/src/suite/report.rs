@@ -24,9 +24,11 @@ impl Report {
             Counts { failed: 1, ..Counts::default() }
         });
         let elapsed = started.elapsed();
-        println!("-- {title}: {}", format_result(counts, elapsed));
+        println!("-- {title}: {}", format_result(&counts, elapsed));
+
+        let has_passed = counts.failed == 0;
         self.steps.push((title.to_owned(), counts, elapsed));
-        counts.failed == 0
+        has_passed
     }
 
     /// Prints the summary, whose last line is `N passed, N failed`, and returns the exit code.
@@ -34,9 +36,15 @@ impl Report {
         println!("\n== summary");
         let mut total = Counts::default();
         for (title, counts, elapsed) in &self.steps {
-            println!("{title:<24} {}", format_result(*counts, *elapsed));
-            total += *counts;
+            println!("{title:<24} {}", format_result(counts, *elapsed));
+            total += counts.clone();
         }
+
+        // A CI service may show only the end of the output.
+        for line in &total.failure_lines {
+            println!("{line}");
+        }
+
         let elapsed = self.steps.iter().map(|(_, _, elapsed)| elapsed).sum();
         println!("Finished in {}.", format_duration(elapsed));
         println!("{} passed, {} failed", total.passed, total.failed);
@@ -46,8 +54,8 @@ impl Report {
     }
 }
 
-fn format_result(counts: Counts, elapsed: Duration) -> String {
-    let Counts { passed, failed, skipped } = counts;
+fn format_result(counts: &Counts, elapsed: Duration) -> String {
+    let Counts { passed, failed, skipped, .. } = *counts;
     let status = if failed == 0 { "ok    " } else { "FAILED" };
     let elapsed = format_duration(elapsed);
     format!("{status} {passed:>5} passed {failed:>3} failed {skipped:>3} skipped  {elapsed:>12}")
