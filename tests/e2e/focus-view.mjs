@@ -4,6 +4,14 @@ import { arrived, until } from './page.mjs';
 export const next = (page) => page.getByTestId('next');
 export const caption = (page) => page.locator('.caption');
 
+/** Returns the caption's text without the glossary's cards, which the resting pointer may have opened. */
+export const captionText = (page) =>
+  caption(page).evaluate((element) => {
+    const copy = element.cloneNode(true);
+    for (const card of copy.querySelectorAll('.term-card')) card.remove();
+    return copy.textContent;
+  });
+
 /** Waits until the clock has stopped and every token has arrived. */
 export async function settled(page) {
   await until(page, (now) => !now.playing && Boolean(now.hash));

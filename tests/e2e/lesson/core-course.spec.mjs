@@ -2,7 +2,7 @@
 // wherever it has one, and otherwise with the controls of the caption area.
 import { readFileSync } from 'node:fs';
 
-import { caption, next, settled, skipToNext } from '../focus-view.mjs';
+import { caption, captionText, next, settled, skipToNext } from '../focus-view.mjs';
 import { expect, state, test, until } from '../page.mjs';
 import { lessonIds, sample } from '../sampling.mjs';
 
@@ -36,14 +36,14 @@ async function arrive(page) {
 
 /** Leaves the site, forgets the tab's state, and returns without a fragment. */
 async function closeAndReturn(page) {
-  const before = { text: await caption(page).textContent(), hash: (await state(page)).hash };
+  const before = { text: await captionText(page), hash: (await state(page)).hash };
   await page.evaluate(() => sessionStorage.clear());
   await page.goto('about:blank');
   await page.goto('./');
   await page.getByRole('button', { name: 'Continue' }).click();
   await expect(caption(page)).toBeVisible();
   await arrive(page);
-  await expect(caption(page)).toHaveText(before.text);
+  await expect.poll(() => captionText(page)).toBe(before.text);
   expect((await state(page)).hash).toBe(before.hash);
 }
 

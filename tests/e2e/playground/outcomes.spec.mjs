@@ -1,7 +1,7 @@
 // The playground: the outcomes that a first-time user can bring about, and the ways in and out.
 import AxeBuilder from '@axe-core/playwright';
 
-import { caption, openAt, pauseAtRest, settled } from '../focus-view.mjs';
+import { caption, captionText, openAt, pauseAtRest, settled } from '../focus-view.mjs';
 import { fixFrameTime } from '../frame-clock.mjs';
 import { fromMenu, share, showView } from '../header.mjs';
 import { arrived, expect, state, test, until } from '../page.mjs';
@@ -182,13 +182,13 @@ test('Why? gives the cause and opens its lesson', async ({ page }) => {
 
 test('What if? continues a lesson step, and Back restores it', async ({ page }) => {
   await openAt(page, '05-1-poison-message', 'b=4');
-  const [before, text] = [await state(page), await caption(page).textContent()];
+  const [before, text] = [await state(page), await captionText(page)];
   await page.getByTestId('what-if').click();
   expect((await state(page)).hash).toBe(before.hash);
   await button(page, 'Crash c1').click();
   await says(page, 'You crashed');
   await page.getByTestId('leave-playground').click();
-  await expect(caption(page)).toHaveText(text);
+  await expect.poll(() => captionText(page)).toBe(text);
   expect(await state(page)).toMatchObject({ hash: before.hash, scenario: before.scenario, playing: false });
 });
 

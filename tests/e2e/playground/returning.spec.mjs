@@ -1,5 +1,5 @@
 // The playground loses no work, and every way out of it has a way back.
-import { caption, openAt, settled } from '../focus-view.mjs';
+import { captionText, openAt, settled } from '../focus-view.mjs';
 import { fixFrameTime } from '../frame-clock.mjs';
 import { fromMenu, share } from '../header.mjs';
 import { expect, openText, state, test, until } from '../page.mjs';
@@ -88,10 +88,10 @@ test('another tab offers the last run', async ({ page, context }) => {
 
 test('the way back to a lesson survives a reload, Back and a closed tab', async ({ page, context }) => {
   await openAt(page, 'core-02-message-groups', 'b=2');
-  const text = await caption(page).textContent();
+  const text = await captionText(page);
   const leave = async (tab) => {
     await tab.getByTestId('leave-playground').click();
-    await expect(caption(tab)).toHaveText(text);
+    await expect.poll(() => captionText(tab)).toBe(text);
   };
 
   await actInWhatIf(page);
