@@ -91,6 +91,7 @@ pub(super) enum Consequence {
     Released {
         msg: MsgId,
         queue: MessageQueue,
+        at_ms: Ms,
     },
     OtherConsumer {
         msg: MsgId,
@@ -114,6 +115,7 @@ pub(super) enum Consequence {
     RouteUpdated {
         producer: ProducerId,
         queues: u16,
+        at_ms: Ms,
     },
     Assigned {
         client: ClientId,
@@ -203,7 +205,9 @@ impl Consequence {
             Self::Anomaly(Entry { at_ms, .. })
             | Self::SendFailed { at_ms, .. }
             | Self::Overlap { at_ms, .. }
-            | Self::TwoOwners { at_ms, .. } => Some(at_ms),
+            | Self::TwoOwners { at_ms, .. }
+            | Self::Released { at_ms, .. }
+            | Self::RouteUpdated { at_ms, .. } => Some(at_ms),
             _ => None,
         }
     }

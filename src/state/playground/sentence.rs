@@ -359,7 +359,7 @@ impl<'a> Writer<'a> {
                 };
                 ("avoided", text.avoided(&label(msg), was))
             }
-            Consequence::Released { msg, queue } => {
+            Consequence::Released { msg, queue, .. } => {
                 ("released", text.released(&label(msg), &queue_name(*queue)))
             }
             Consequence::OtherConsumer { msg, client, instead_of } => {
@@ -384,7 +384,7 @@ impl<'a> Writer<'a> {
             Consequence::Shifted { msg, later_ms } => {
                 ("sooner", text.sooner(&label(msg), &left(-later_ms)))
             }
-            Consequence::RouteUpdated { producer, queues } => (
+            Consequence::RouteUpdated { producer, queues, .. } => (
                 "route-updated",
                 self.words.route_updated(self.name(speaker.producer(*producer)), *queues),
             ),

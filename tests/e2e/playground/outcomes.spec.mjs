@@ -14,8 +14,12 @@ test.beforeEach(({ page }) => fixFrameTime(page, 40));
 const MAX_ACTIONS = 6;
 const sentence = (page) => page.getByTestId('sentence');
 const button = (page, name) => page.getByRole('button', { name, exact: typeof name === 'string' });
-/** Waits for a sentence. The page adds a message's event, such as "paid", to its label. */
-const says = (page, text) => expect(sentence(page)).toContainText(new RegExp(text.replace(/\b[A-F]\d\b/g, '$&( [a-z]+)?')));
+
+/** Waits for a sentence, which may stay for only a second. The page adds a message's event, such as "paid", to its label. */
+async function says(page, text) {
+  const pattern = new RegExp(text.replace(/\b[A-F]\d\b/g, '$&( [a-z]+)?'));
+  await expect.poll(() => sentence(page).textContent(), { intervals: [50] }).toMatch(pattern);
+}
 
 /** Clicks the place of a token. During playback its element may become another shape, which a locator would follow. */
 async function clickToken(page, label) {

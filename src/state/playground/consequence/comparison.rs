@@ -129,16 +129,17 @@ impl Comparison<'_> {
         let mut found = Vec::new();
         let mut routes = BTreeMap::new();
         for record in self.actual.facts_since(self.since_ms) {
+            let at_ms = record.at_ms;
             match record.fact {
                 Fact::RouteChanged { party: Party::Producer(producer), queues, .. }
                     if changes_route =>
                 {
-                    routes.insert(producer, Consequence::RouteUpdated { producer, queues });
+                    routes.insert(producer, Consequence::RouteUpdated { producer, queues, at_ms });
                 }
                 Fact::MessageStored { msg, queue, kind: StoredKind::PutBack, .. }
                     if is_sent(msg) =>
                 {
-                    found.push(Consequence::Released { msg, queue });
+                    found.push(Consequence::Released { msg, queue, at_ms });
                 }
                 _ => {}
             }

@@ -24,6 +24,8 @@ const MAX_REPLAYED_EVENTS: u32 = 200_000;
 const MAX_BLAMED: usize = 2;
 /// An action is not said to make no difference before it has had this long to take effect.
 const SETTLING_MS: Ms = 1_000;
+/// For this long after it has happened, the effect of the last change comes before a known problem.
+const RECENT_EFFECT_MS: Ms = 5_000;
 /// Harm without a known cause is diagnosed again after this long.
 const REDIAGNOSIS_MS: Ms = 10_000;
 
@@ -76,16 +78,24 @@ impl Statement {
 
     /// Weighs the `effect` of the last change against the run's `worst` problem. `first_ms` is the
     /// time from which the user has changed the run.
-    fn choose(effect: Claim, worst: Option<Claim>, last: &LastChange<'_>, first_ms: Ms) -> Self {
+    fn choose(
+        effect: Claim,
+        worst: Option<Claim>,
+        last: &LastChange<'_>,
+        first_ms: Ms,
+        now_ms: Ms,
+    ) -> Self {
         let Some(worst) = worst.filter(|one| one.consequence.rank() < effect.consequence.rank())
         else {
             return Self { is_of_last_change: true, ..Self::of(effect) };
         };
 
-        // A problem that the user has already seen moves to the note, to make room for a new one.
-        let is_new = effect.consequence.is_problem();
+        // A problem that the user has already seen moves to the note, to make room for what is new.
+        let is_recent = effect.consequence.at_ms().is_some_and(|ms| now_ms - ms < RECENT_EFFECT_MS);
+        let is_new = is_recent || effect.consequence.is_problem();
         let is_known = match worst.consequence.at_ms() {
             Some(at_ms) => at_ms < first_ms || is_new && at_ms < last.since_ms,
+            None if is_recent => true,
             None => matches!(worst.consequence, Consequence::Rerouted { .. }) && !last.is_routine(),
         };
         if is_known {
@@ -234,7 +244,7 @@ impl Narrator {
         if worst.is_none() && last.is_routine() {
             worst = changes_ms.first().and_then(|ms| problems::held_lock(run, writer.shown, *ms));
         }
-        let mut statement = Statement::choose(effect, worst, last, first_ms);
+        let mut statement = Statement::choose(effect, worst, last, first_ms, run.now_ms());
 
         let until_ms = statement.main.consequence.at_ms().unwrap_or(Ms::MAX);
         suspects.retain(|index| journal[*index].0 <= until_ms);

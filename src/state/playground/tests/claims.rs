@@ -191,10 +191,10 @@ pub(super) fn holds(
                 && facts.has(|fact| matches!(*fact, Fact::LockRefused { client, queue, owner, .. } if (client, queue, owner) == (waiting, held, dead)))
         }
         Consequence::Avoided { msg, .. } => facts.successes(msg).len() == 1,
-        Consequence::Released { msg, queue } => facts.was_stored(msg, queue, StoredKind::PutBack),
+        Consequence::Released { msg, queue, .. } => facts.was_stored(msg, queue, StoredKind::PutBack),
         Consequence::OtherConsumer { msg, client, .. } | Consequence::Processed { msg, client } => was_processed_by(msg, client),
         Consequence::Shifted { msg, .. } => first_success(msg).is_some(),
-        Consequence::RouteUpdated { producer, queues: count } => facts.has(|fact| {
+        Consequence::RouteUpdated { producer, queues: count, .. } => facts.has(|fact| {
             matches!(*fact, Fact::RouteChanged { party, queues, .. } if (party, queues) == (Party::Producer(producer), count))
         }),
         Consequence::Assigned { client: owner, queue: given } => {

@@ -302,6 +302,41 @@ fn no_takeover_is_promised_before_the_consumer_knows_the_new_queue() {
     assert!(sentence.contains("at its next rebalance, at 00:41.000"), "{sentence}");
 }
 
+/// Returns the shop with A1 stalled in q0, behind the lock of a crashed consumer.
+fn shop_with_a_stall() -> Player {
+    let mut player = Player::starter();
+    player.send("A");
+    player.use_control(&Control::Crash(player.client("c1")));
+    player
+}
+
+#[track_caller]
+fn assert_shown_before_the_stall(player: &mut Player, words: &str) {
+    let outcome = player.report().headline.outcome;
+    assert!(outcome.contains(words), "{outcome}");
+
+    player.wait(5_000);
+    let outcome = player.report().headline.outcome;
+    assert!(outcome.contains("c1 still holds the lock"), "{outcome}");
+}
+
+#[test]
+fn a_skip_that_ends_at_a_route_update_says_so_during_a_stall() {
+    let mut player = shop_with_a_stall();
+    player.use_control(&Control::Queues(3));
+    player.skip();
+    assert_shown_before_the_stall(&mut player, "which lists 3 queues");
+}
+
+#[test]
+fn a_skip_that_ends_at_a_release_says_so_during_a_stall() {
+    let mut player = shop_with_a_stall();
+    player.send_delayed("B", 3);
+    player.wait(1_000);
+    player.skip();
+    assert_shown_before_the_stall(&mut player, "has released B1");
+}
+
 #[test]
 fn later_traffic_in_another_queue_does_not_hide_a_failing_message() {
     let source =

@@ -20,6 +20,10 @@ pub(in crate::state::playground) fn diagnose(
     run: &Observed<'_>,
     max_events: u32,
 ) -> Option<Issue> {
+    if !claim.consequence.is_problem() {
+        return None;
+    }
+
     let until_ms = claim.consequence.at_ms()? + MARGIN_MS;
     if run.session.event() <= max_events {
         return issue_of(claim, run);
