@@ -83,6 +83,10 @@ for (const [position, [name, sizes]] of Object.entries(WINDOWS).entries()) {
           await pauseAtRest(page);
           const faults = [...(await page.evaluate(diagramFaults, wanted)), ...(await page.evaluate(controlFaults, wanted))];
           found.push(...faults.map((fault) => `${start}, click ${click}: ${fault}`));
+
+          // On a phone, the producer's card covers controls of the diagram.
+          const card = page.locator('.diagram .details');
+          if (await card.isVisible()) await card.getByRole('button', { name: 'Close' }).click();
         }
       }
       expect(found).toEqual([]);
