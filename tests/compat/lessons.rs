@@ -74,8 +74,8 @@ fn freeze() {
         let columns = columns.map(|column| column.join(" ")).join("|");
         let hash = StableHasher::of(&source(id));
         append("tests/data/compat/lessons.txt", &format!("{id}|{columns}|{title}"));
-        append("src/state/lesson/released.txt", &format!("{id} {hash:016x}"));
-        append("src/state/lesson/released_titles.txt", &format!("{id} {title}"));
+        append("src/page/state/lesson/released.txt", &format!("{id} {hash:016x}"));
+        append("src/page/state/lesson/released_titles.txt", &format!("{id} {title}"));
     }
 }
 

@@ -131,14 +131,14 @@ fn node_kinds_do_not_import_each_other() {
 #[test]
 fn page_modules_import_only_lower_layers() {
     // `crate::i18n` is a re-export of `lockstep-i18n`.
-    let violations = layer_violations("src", &PAGE_LAYERS, &["i18n"]);
+    let violations = layer_violations("src/page", &PAGE_LAYERS, &["i18n"]);
     assert!(violations.is_empty(), "\n{}", violations.join("\n"));
 }
 
 /// These fields are released, so the compiler cannot keep them private.
 #[test]
 fn the_app_reaches_no_field_of_the_player() {
-    let app = Path::new(env!("LOCKSTEP_ROOT")).join("src/app");
+    let app = Path::new(env!("LOCKSTEP_ROOT")).join("src/page/app");
     let fields = ["clock", "scenario", "stop", "given", "bookmarks", "run", "second", "written"];
 
     let mut violations = Vec::new();
@@ -160,7 +160,9 @@ fn the_app_reaches_no_field_of_the_player() {
 #[test]
 fn the_scene_and_the_layout_import_no_facts_or_nodes() {
     let mut violations = Vec::new();
-    for import in ["diagram/scene", "diagram/layout"].iter().flat_map(|part| imports("src", part)) {
+    for import in
+        ["diagram/scene", "diagram/layout"].iter().flat_map(|part| imports("src/page", part))
+    {
         let names = |name: &str| import.segments.iter().any(|segment| segment == name);
 
         if ["Fact", "FactRecord", "FactIndex", "PopFact"].into_iter().any(names) {
@@ -176,7 +178,7 @@ fn the_scene_and_the_layout_import_no_facts_or_nodes() {
 /// A field or method gives access to a node or a fact without an import.
 #[test]
 fn the_scene_and_the_layout_reach_no_node_or_fact_through_the_world() {
-    let diagram = Path::new(env!("LOCKSTEP_ROOT")).join("src/diagram");
+    let diagram = Path::new(env!("LOCKSTEP_ROOT")).join("src/page/diagram");
     let members = ["brokers", "clients", "producers", "proxies", "masters", "serving", "facts"];
 
     let mut violations = Vec::new();
@@ -202,7 +204,7 @@ fn workspace_code_uses_no_compatibility_path() {
         for import in imports("", module) {
             let is_exempt = import.is_compat_export
                 || import.file == "src/core/src/lib.rs"
-                || import.file.starts_with("src/compat/")
+                || import.file.starts_with("src/page/compat/")
                 || import.file.starts_with("tests/compat/");
             let uses_facade = import.segment(0) == "lockstep_core" && import.segment(1) != "bench";
             let uses_compat = import

@@ -9,22 +9,7 @@ const REASONS: &str = "docs/dependencies.md";
 
 /// The folder of each package and the paths of its sources.
 const PACKAGES: [(&str, &[&str]); 15] = [
-    (
-        "",
-        &[
-            "src/platform",
-            "src/state",
-            "src/diagram",
-            "src/ui",
-            "src/app",
-            "src/compat",
-            "src/main.rs",
-            "src/lib.rs",
-            "src/measure.rs",
-            "tests",
-            "build.rs",
-        ],
-    ),
+    ("", &["src/page", "tests", "build.rs"]),
     ("src/core", &["src/core/src", "src/core/tests", "src/core/examples"]),
     ("src/core/sim", &["src/core/sim"]),
     ("src/core/scenario", &["src/core/scenario"]),

@@ -132,7 +132,7 @@ every line of it.";
 const LESSONS: &str = "\
 Usage: cargo xtask lessons
 
-Rewrites the catalogue in src/state/lesson/generated, from which the page lists and
+Rewrites the catalogue in src/page/state/lesson/generated, from which the page lists and
 searches the lessons, and draws the results on their cards. Run it after adding or
 editing a file in www/lessons; a test fails while the catalogue is out of date.";
 
