@@ -68,3 +68,12 @@ fn a_folded_chart_keeps_its_rows() {
     assert_eq!(declared.part(line, Part::FoldedChart), Some(true));
     assert_eq!(declared.time_chart(line), Some((1_000..i64::MAX, &rows[..])));
 }
+
+#[test]
+fn a_step_still_hides_the_cache() {
+    let source = include_str!("../data/compat/scenarios/no-cache.scn");
+    let line = load(source).expect("the file is valid").beats[0].line;
+    let declared = presentation(&parse(source).scenario);
+
+    assert_eq!(declared.part(line, Part::Cache), Some(false));
+}

@@ -7,7 +7,7 @@ import { button } from '../teaching.mjs';
 test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 
 const challenges = [...recorded('68070456/challenges'), ...recorded('3ea264bd/challenges')];
-const links = ['68070456', '3ea264bd', '8110b70b', '07225928'].flatMap((commit) => recorded(`${commit}/links`));
+const links = ['68070456', '3ea264bd', '8110b70b', '07225928', 'b892ec1f'].flatMap((commit) => recorded(`${commit}/links`));
 const tabs = { ...recorded('68070456/storage').tabs, ...recorded('3ea264bd/storage').tabs, ...recorded('8110b70b/storage').tabs };
 
 const restore = (page, tab) => restoreTab(page, tab.local, tab);
@@ -76,6 +76,25 @@ test('a fix that was being tried is restored with its name and its comparison', 
 
   await button(page, 'Undo the fix').click();
   await expectRun(page, triedFix.undone);
+});
+
+test('a fix that was being tried is restored with its effect', async ({ page }) => {
+  const { triedFix } = recorded('b892ec1f/storage').tabs;
+  await restore(page, triedFix);
+  await expect(page.getByTestId('sentence')).toContainText(triedFix.effect);
+
+  await button(page, 'Undo the fix').click();
+  await expectRun(page, triedFix.undone);
+});
+
+test("a user's own scenario is restored outside the playground, with its Undo and Reset", async ({ page }) => {
+  const { ownScenario } = recorded('b892ec1f/storage').tabs;
+  await restore(page, ownScenario);
+  await button(page, 'Undo').click();
+  await expectRun(page, ownScenario.undone);
+
+  await button(page, 'Reset').first().click();
+  await expectRun(page, ownScenario.reset);
 });
 
 test('the last run is offered with its actions and the way back to its lesson', async ({ page }) => {

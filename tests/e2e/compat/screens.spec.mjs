@@ -1,12 +1,13 @@
 // Links and browser storage of the released versions open the same screen, panel and selection.
-import { expectRun, recorded, restoreTab } from './recordings.mjs';
-import { chosenGroup, WORKBENCH } from '../diagram.mjs';
-import { expect, openLesson, test } from '../page.mjs';
+import { expectRun, recorded, recordedText, restoreTab } from './recordings.mjs';
+import { chosenGroup, tokens, WORKBENCH } from '../diagram.mjs';
+import { expect, openLesson, openText, test } from '../page.mjs';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
 /** A part that only this screen has. */
 const SCREENS = {
+  welcome: '.welcome-tabs',
   focus: '.focus-view:not(.workbench) :is(.caption, .playground-footer)',
   workbench: '.timeline-region',
   results: '[data-testid=figures]',
@@ -34,6 +35,23 @@ test('links open the same run, screen, tab, selection and consumer group', async
       if (group) await expect(chosenGroup(page)).toHaveText(group);
     });
   }
+});
+
+test('#welcome opens the first screen in a browser that has already been past it', async ({ page }) => {
+  await page.goto('./#welcome');
+  await expectScreen(page, 'welcome');
+});
+
+test('`show no cache` in one step hides the cached messages in a later step too', async ({ page }) => {
+  const source = recordedText('../../data/compat/scenarios/no-cache.scn');
+  const inConsumer = (label) => tokens(page, label, 'c');
+
+  await openText(page, source.replace('show     no cache\n', ''), 3_000);
+  await expect(inConsumer('A2')).toHaveCount(1);
+
+  await openText(page, source, 3_000);
+  await expect(inConsumer('A2')).toHaveCount(0);
+  await expect(inConsumer('A1')).toHaveCount(1);
 });
 
 // The tab shows the focus view, while another one has chosen the workbench for lessons and slides.

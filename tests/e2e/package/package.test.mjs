@@ -67,7 +67,7 @@ test('the documented example prints the documented output and passes tsc --stric
   typeCheck('example.mts', EXAMPLE);
 });
 
-for (const [commit, folder] of Object.entries({ b5a7f928: 'released', c08e6805: 'released/c08e6805', 68070456: 'released/68070456', '3ea264bd': 'released/3ea264bd', '8110b70b': 'released/8110b70b', '07225928': 'released/07225928' })) {
+for (const [commit, folder] of Object.entries({ b5a7f928: 'released', c08e6805: 'released/c08e6805', 68070456: 'released/68070456', '3ea264bd': 'released/3ea264bd', '8110b70b': 'released/8110b70b', '07225928': 'released/07225928', b892ec1f: 'released/b892ec1f' })) {
   test(`a program written against commit ${commit} type-checks and gets the recorded results`, async () => {
     const released = (name) => new URL(`${folder}/${name}`, import.meta.url);
     const { program } = await import(released('program.mjs').href);

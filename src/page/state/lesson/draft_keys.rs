@@ -94,6 +94,7 @@ mod tests {
             (include_str!("../../../../tests/e2e/compat/3ea264bd/storage.json"), 131),
             (include_str!("../../../../tests/e2e/compat/8110b70b/storage.json"), 131),
             (include_str!("../../../../tests/e2e/compat/07225928/storage.json"), 131),
+            (include_str!("../../../../tests/e2e/compat/b892ec1f/storage.json"), 131),
         ] {
             let recording: serde_json::Value = serde_json::from_str(recording).unwrap();
             let drafts = recording["tabs"]["drafts"]["session"].as_object().unwrap();
