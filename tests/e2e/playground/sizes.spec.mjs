@@ -1,12 +1,17 @@
-// The playground's sizes and overlaps, after random sequences of its controls.
-import { openAt, pauseAtRest } from '../focus-view.mjs';
-import { fixFrameTime } from '../frame-clock.mjs';
-import { expect, frames, test } from '../page.mjs';
+// The playground's sizes and overlaps, after random sequences of its controls. The controls on offer
+// depend on the run's time, so the sequences use the stepped clock: a seed gives the same one on any machine.
+import { expect, test } from '../page.mjs';
 import { WINDOWS, diagramFaults } from '../sizes.mjs';
+import { advance, installClock } from '../tour/clock.mjs';
+import { User } from '../tour/user.mjs';
 
 const STARTS = ['playground', 'challenge=1', 'challenge=9', 'core-06-queue-ownership'];
 const SLIDE_STARTS = ['core-02-message-groups', 'core-07-consumer-crash'];
 const CLICKS = 8;
+const FRAME_MS = 100;
+/** The frames that play after a click, and the most that its motion may need after them. */
+const PLAYED_FRAMES = 12;
+const MAX_MOVING_FRAMES = 400;
 const CONTROLS = ':is(.playground-controls, .playground-phone-sending) button:not([aria-disabled="true"]), .playground-skip';
 
 /** Returns a sentence for each control that is too small, cut off or covered by another. Runs in the page. */
@@ -35,20 +40,43 @@ function controlFaults(sizes) {
   return found;
 }
 
-async function openPlayground(page, start, isSlide) {
+/** Opens a playground while the page's time stands still. */
+async function openPlayground(user, start, isSlide) {
+  const { page } = user;
   if (start.startsWith('core-')) {
-    await openAt(page, start, 'b=2');
+    await page.goto(`./#s=${start}&b=2`);
+    await user.load(page.locator(`body[data-scenario="${start}"][data-playing=false]`));
     if (isSlide && start === SLIDE_STARTS[0]) {
       await page.keyboard.press('p');
-      await expect(page.locator('#app > [data-slide]')).toBeVisible();
+      await user.load(page.locator('#app > [data-slide]'));
     }
-    await page.getByTestId('what-if').click();
+    await user.load(page.getByTestId('what-if'));
+    await user.click(page.getByTestId('what-if'));
   } else {
     await page.goto('about:blank');
     await page.goto(`./#${start}`);
   }
-  await expect(page.getByTestId('sentence')).not.toBeEmpty();
+  await user.load(page.getByTestId('sentence').filter({ hasText: /\S/ }));
   await expect(page.locator('.playground.is-slide')).toHaveCount(Number(isSlide));
+}
+
+/** Plays frames until no element matches a selector. */
+async function playWhile(page, selector) {
+  for (let frame = 0; await page.evaluate((selector) => document.querySelector(selector) !== null, selector); frame += 1) {
+    if (frame === MAX_MOVING_FRAMES) throw new Error(`The page still has ${selector}.`);
+    await advance(page, FRAME_MS);
+  }
+}
+
+/** Plays the consequence of a click, and pauses between two passages. */
+async function playAndPause(page) {
+  // One frame at a time, so that the page learns of a new size in the same frame on every machine.
+  for (let frame = 0; frame < PLAYED_FRAMES; frame += 1) await advance(page, FRAME_MS);
+  await playWhile(page, '.is-travelling');
+
+  await page.evaluate(() => document.querySelector('body[data-playing=true] [data-testid=play]')?.click());
+  await advance(page, FRAME_MS);
+  await playWhile(page, 'body[data-playing=true], .is-travelling, .is-changing, .travellers > .sign');
 }
 
 for (const [position, [name, sizes]] of Object.entries(WINDOWS).entries()) {
@@ -69,24 +97,26 @@ for (const [position, [name, sizes]] of Object.entries(WINDOWS).entries()) {
 
     test('nothing overlaps or is too small after random actions', async ({ page }) => {
       test.slow();
-      await fixFrameTime(page, 100);
+      await installClock(page, FRAME_MS);
+      const user = new User(page, () => {});
       const wanted = { ...sizes, area: '.stage-canvas', touch: name === 'phone' ? 44 : 24 };
       const found = [];
       let seed = position + 1;
       for (const start of name === 'slide' ? SLIDE_STARTS : STARTS) {
-        await openPlayground(page, start, name === 'slide');
+        await openPlayground(user, start, name === 'slide');
         for (let click = 0; click < CLICKS; click += 1) {
           const controls = page.locator(CONTROLS).filter({ visible: true });
           seed = (seed * 48_271) % 2_147_483_647;
-          await controls.nth(seed % (await controls.count())).click();
-          await frames(page, 12);
-          await pauseAtRest(page);
+          const control = controls.nth(seed % (await controls.count()));
+          const label = await control.evaluate((element) => element.ariaLabel ?? element.textContent);
+          await user.click(control);
+          await playAndPause(page);
           const faults = [...(await page.evaluate(diagramFaults, wanted)), ...(await page.evaluate(controlFaults, wanted))];
-          found.push(...faults.map((fault) => `${start}, click ${click}: ${fault}`));
+          found.push(...faults.map((fault) => `${start}, click ${click} (${label}): ${fault}`));
 
           // On a phone, the producer's card covers controls of the diagram.
           const card = page.locator('.diagram .details');
-          if (await card.isVisible()) await card.getByRole('button', { name: 'Close' }).click();
+          if (await card.isVisible()) await user.click(card.getByRole('button', { name: 'Close' }));
         }
       }
       expect(found).toEqual([]);

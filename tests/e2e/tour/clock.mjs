@@ -51,7 +51,7 @@ function replaceClock(frameMs) {
   };
 }
 
-export const installClock = (page) => page.addInitScript(replaceClock, FRAME_MS);
+export const installClock = (page, frameMs = FRAME_MS) => page.addInitScript(replaceClock, frameMs);
 
 /** Runs the frames of a period. A period of 0 runs one frame in which no time passes. */
 export const advance = (page, durationMs) => page.evaluate((durationMs) => window.advanceClock(durationMs), durationMs);
