@@ -21,6 +21,14 @@ async function says(page, text) {
   await expect.poll(() => sentence(page).textContent(), { intervals: [50] }).toMatch(pattern);
 }
 
+/** Expects the send of A1 as the user's only action. The sentence leaves out "You sent A1" once it has an outcome. */
+async function expectOnlySendOfA1(page) {
+  await says(page, 'c1 is processing A1|A1 went to q0, and c1 has processed it');
+  const actions = button(page, /^Edit the action/);
+  await expect(actions).toHaveCount(1);
+  await expect(actions).toHaveAccessibleName('Edit the action: Shop sends A1');
+}
+
 /** Clicks the place of a token. During playback its element may become another shape, which a locator would follow. */
 async function clickToken(page, label) {
   const place = await page.waitForFunction((text) => {
@@ -81,8 +89,9 @@ const TASKS = {
     await user.press('Skip the wait');
     await says(page, 'which lists 3 queues');
     await user.send('A2');
-    // The payment takes long enough to finish last.
     await says(page, 'A2 started before A1 had finished. Cause: A new queue count');
+    await says(page, 'A2 was processed before A1');
+    await expect(page.getByTestId('out-of-order')).toHaveText('1');
   },
   async "a delayed message's release"(page, user) {
     await user.choose('Delay', 'Delay 10s');
@@ -154,7 +163,7 @@ test('a link and the workbench show the same run, and Undo takes an action back'
   expect((await state(page)).hash).toBe(hash);
   await showView(page, 'Diagram');
   await button(page, 'Undo').click();
-  await says(page, 'c1 (is processing A1|has processed it)');
+  await expectOnlySendOfA1(page);
 });
 
 test('a second send sets out beside the first, among 16 queues too', async ({ page }) => {
@@ -232,7 +241,7 @@ test("the browser's Back button returns from Setup to the playground", async ({ 
   await fromMenu(page, 'Setup');
   await expect(page.getByTestId('setup')).toBeVisible();
   await page.goBack();
-  await says(page, 'A1');
+  await expectOnlySendOfA1(page);
   await expect(button(page, /^Send A2/)).toBeVisible();
 });
 
