@@ -81,8 +81,7 @@ pub fn prepare(profile: Profile) -> Result<WasmToolchain> {
 pub(crate) fn start(profile: Profile) -> Result<(WasmToolchain, Background)> {
     let wasm = setup::compiler(Permission::detect()?, profile)?;
     let estimate = match profile {
-        Profile::Dev => "about 3 minutes",
-        Profile::Served => "about 5 minutes",
+        Profile::Dev | Profile::Served => "about 3 minutes",
         Profile::Release => "about 6 minutes",
     };
     println!("  .. compiling the page (the first time, {estimate} on two cores)");
