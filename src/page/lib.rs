@@ -8,6 +8,8 @@
 pub mod app;
 mod compat;
 mod diagram;
+#[cfg(test)]
+mod fixtures;
 #[cfg(target_arch = "wasm32")]
 #[cfg_attr(doc, doc(hidden))]
 pub mod measure;

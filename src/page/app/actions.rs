@@ -8,47 +8,36 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::Side;
 use lockstep_view::stage::TokenState;
 
-use super::link::Entry;
 use super::slices::addressed;
 use super::Root;
 pub use crate::player::EditedSource;
-use crate::state::actions::{ActionMenu, LastAction, MenuKind};
+use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::msg::Msg;
 use crate::state::selected_violation::SelectedViolation;
 
 impl Root {
-    /// Injects commands into a run and updates the URL.
+    /// Injects commands into a run of a comparison.
     pub(super) fn run_manual_action(&mut self, side: Side, commands: &[Command]) {
-        self.clear_future_violation(side);
-        // Only the first action adds a history entry, so Back returns to the unmodified run.
-        let entry = if self.play.has_manual_actions() || self.play.is_playground() {
-            Entry::Same
-        } else {
-            Entry::New
-        };
-        if entry == Entry::New {
-            self.save_position();
+        self.save_unchanged_position();
+
+        let replaced = self.play.text();
+        self.play.run_action(side, commands);
+        if side == Side::First {
+            self.play.record_edit(replaced);
         }
-        let Some(action) = self.play.act(side, commands) else { return };
-        self.update_url(entry, Some(action.at_ms));
-        self.state.done = Some(Rc::new(action));
+        self.apply_effects();
     }
 
     /// Undoes the last manual action.
     pub(super) fn undo(&mut self, side: Side) {
-        self.play.rewind_for_undo(side);
-        if !self.wait_for_seek(&addressed(side, Msg::TakeBack)) && self.play.undo(side) {
-            self.clear_future_violation(side);
-            let at_ms = self.play.now();
-            self.state.done =
-                Some(Rc::new(LastAction { side, at_ms, command: None, refusal: None }));
-            self.update_url(Entry::Same, Some(at_ms));
+        if !self.play.undo_action(side) {
+            self.wait_for_seek(&addressed(side, Msg::TakeBack));
         }
+        self.apply_effects();
     }
 
-    /// Deselects a violation that lies in the future, because it may not recur in the changed run.
-    fn clear_future_violation(&mut self, side: Side) {
-        let event = self.play.handle(side).read().session.event();
+    /// Deselects a violation after an event, because it may not recur in the changed run.
+    pub(super) fn deselect_violation_after(&mut self, side: Side, event: u32) {
         let stays = |violation: &Rc<SelectedViolation>| violation.event() <= event;
         match (side, &mut self.comparison) {
             (Side::Second, Some(comparison)) => {

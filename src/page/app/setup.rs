@@ -1,51 +1,33 @@
-//! Handling of Setup's [`Request`]s, and the undo history of all changes to the source.
+//! Handling of Setup's [`Request`]s, and recording of the messages that change the source.
 
 use std::rc::Rc;
 
 use lockstep_scenario::{load, with_title};
-use lockstep_sim::base::ids::Ms;
-use lockstep_view::compare::Side;
 use yew::Callback;
 
-use super::link::Entry;
 use super::Root;
 use crate::i18n::panel::new_scenario;
 use crate::i18n::Locale;
-use crate::player::SecondRun;
-use crate::state::actions::LastAction;
 use crate::state::history::{History, Version};
 use crate::state::lesson::scenario::Scenario;
-use crate::state::msg::{Against, Msg, Start, Tab};
+use crate::state::msg::{Msg, Tab};
 use crate::state::recent;
 use crate::state::setup::{Request, Setup};
 use crate::state::storage::title_of;
 
 pub(super) struct SetupState {
-    pub(super) history: History,
     pub(super) shows_setup: bool,
     pub(super) shows_requests: bool,
     /// The source that was last added to the recent scenarios from here.
     recorded: Option<Rc<str>>,
     /// The last scenario that a request or an undo opened.
-    opened: Option<Rc<Scenario>>,
+    pub(super) opened: Option<Rc<Scenario>>,
     send: Callback<Request>,
 }
 
 impl SetupState {
     pub fn new(send: Callback<Request>) -> Self {
-        Self {
-            history: History::default(),
-            shows_setup: false,
-            shows_requests: false,
-            recorded: None,
-            opened: None,
-            send,
-        }
-    }
-
-    /// Forgets what could be undone and redone.
-    pub(super) fn forget_history(&mut self) {
-        self.history = History::default();
+        Self { shows_setup: false, shows_requests: false, recorded: None, opened: None, send }
     }
 }
 
@@ -58,8 +40,8 @@ impl Root {
             shows_results: self.state.shows_results,
             shows_requests: state.shows_requests,
             place: self.chunk.code.and_then(|code| (code.playground_place)(self)),
-            can_undo: state.history.can_undo(),
-            can_redo: state.history.can_redo(),
+            can_undo: self.play.history().can_undo(),
+            can_redo: self.play.history().can_redo(),
             keeps_input: state.opened.as_ref().is_some_and(|s| Rc::ptr_eq(s, self.play.scenario())),
             send: state.send.clone(),
         }
@@ -78,18 +60,13 @@ impl Root {
             _ => {}
         }
         match &msg {
-            Msg::TakeBack if self.setup.history.can_undo() => {
-                self.undo_change();
-                return true;
-            }
-            Msg::Do(_) => replaced = Some(Version { text, at_ms: None }),
             Msg::RunText(_) | Msg::New | Msg::RestorePrevious => {
                 replaced = Some(Version { text, at_ms: Some(now_ms) });
             }
             Msg::Opened { .. } | Msg::Changed { .. } | Msg::Follow => is_navigation = true,
             _ => {}
         }
-        let (is_share, is_action) = (matches!(msg, Msg::Share), matches!(msg, Msg::Do(_)));
+        let is_share = matches!(msg, Msg::Share);
         let render = self.act(msg);
         if is_share && self.play.edited().is_some() && self.comparison.is_none() {
             // The run's hash counts scheduled commands, so an injected command and its source line
@@ -97,13 +74,11 @@ impl Root {
             self.reopen(&Version { text: self.play.text(), at_ms: None });
         }
         if let Some(replaced) = replaced {
-            if is_action {
-                self.add_to_recent(Some(&replaced.text));
-            }
-            self.record(replaced);
+            self.play.record(replaced);
         }
         if is_navigation && !Rc::ptr_eq(&scenario, self.play.scenario()) {
-            (self.setup.history, self.setup.shows_setup) = (History::default(), false);
+            self.play.set_history(History::default());
+            self.setup.shows_setup = false;
             let opened = Rc::clone(self.play.scenario());
             if opened.id.is_empty() {
                 self.play.open_linked_bookmarks(&opened.text);
@@ -141,7 +116,7 @@ impl Root {
                 let is_version =
                     matches!(request, Request::Restart(_)) && title_of(new) == title_of(&text);
                 self.add_to_recent(Some(&text).filter(|_| is_version));
-                self.record(Version { text, at_ms: Some(now_ms) });
+                self.play.record(Version { text, at_ms: Some(now_ms) });
             }
             Request::Retitle(title) => {
                 let is_placeholder = |about: &str| new_scenario(Locale::En).contains(about);
@@ -153,18 +128,10 @@ impl Root {
                 }
                 self.share();
             }
-            Request::Continue(new) => {
-                self.reopen(&Version { text: new, at_ms: None });
-                self.add_to_recent(Some(&text));
-                self.record(Version { text, at_ms: None });
-            }
-            Request::Redo => {
-                if let Some(version) = self.setup.history.redo(text, now_ms) {
-                    self.reopen(&version);
-                }
-            }
+            Request::Continue(new) => self.play.continue_with(new),
+            Request::Redo => self.play.redo_change(),
         }
-        self.play.catch_up();
+        self.apply_effects();
     }
 
     /// Adds the user's own scenario to the recent ones, in place of its `earlier` version if that was
@@ -178,72 +145,5 @@ impl Root {
         let recorded = self.setup.recorded.replace(Rc::clone(&text));
         let earlier = recorded.filter(|recorded| Some(recorded) == earlier);
         recent::record_version(earlier.as_deref(), &text, js_sys::Date::now() as u64);
-    }
-
-    /// Returns the current source and time.
-    pub(super) fn version(&self) -> Version {
-        Version { text: self.play.text(), at_ms: Some(self.play.now()) }
-    }
-
-    pub(super) fn record(&mut self, replaced: Version) {
-        if replaced.text != self.play.text() {
-            self.setup.history.record(replaced);
-        }
-    }
-
-    fn undo_change(&mut self) {
-        let replaced = self.play.text();
-        let Some(version) = self.setup.history.undo(Rc::clone(&replaced), self.play.now()) else {
-            return;
-        };
-        self.undo_fix(&version);
-
-        // Removing injected commands is cheaper than replaying the run, unless it needs a long seek.
-        while self.play.text() != version.text
-            && self.play.edited().is_some()
-            && !self.play.is_seeking()
-        {
-            self.act(Msg::TakeBack);
-        }
-        if self.play.text() != version.text {
-            self.reopen(&version);
-        }
-        self.keep_script(&replaced);
-
-        let at_ms = self.play.now();
-        let undone = LastAction { side: Side::First, at_ms, command: None, refusal: None };
-        self.state.done = Some(Rc::new(undone));
-    }
-
-    /// Opens another version of the source. Playback and any comparison continue; so do the
-    /// selection and the bookmarks, unless the version has its own time.
-    pub(super) fn reopen(&mut self, version: &Version) {
-        self.reopen_at(version, version.at_ms.unwrap_or(self.play.now()));
-    }
-
-    /// Like [`Self::reopen`], at another time than the present.
-    pub(super) fn reopen_at(&mut self, version: &Version, at_ms: Ms) {
-        let was_playing = self.play.is_playing();
-        let view = (self.state.selection, self.state.group, self.state.topic);
-        let second = self.play.second().map(SecondRun::text);
-        // Back returns to the unmodified lesson.
-        let is_lesson = !self.play.scenario().id.is_empty()
-            && self.play.edited().is_none()
-            && !self.play.is_playground();
-        let bookmarks = std::mem::take(self.play.bookmarks_mut());
-        let is_open = self.run("", &version.text, Some(Start::Instant(at_ms)));
-        if !is_open || version.at_ms.is_none() {
-            *self.play.bookmarks_mut() = bookmarks;
-            (self.state.selection, self.state.group, self.state.topic) = view;
-        }
-        if !is_open {
-            return;
-        }
-        self.setup.opened = Some(Rc::clone(self.play.scenario()));
-        self.update_url(if is_lesson { Entry::New } else { Entry::Same }, Some(self.play.now()));
-        if let Some(second) = second {
-            self.act(Msg::Compare(Against::Text(second)));
-        }
-        self.play.set_playing(was_playing);
     }
 }

@@ -198,6 +198,7 @@ impl Root {
             Msg::Tell(breach) => return self.explain_violation(Side::First, &breach),
             Msg::Do(commands) if self.comparison.is_none() => self.act_in_playground(&commands),
             Msg::Do(commands) => self.run_manual_action(Side::First, &commands),
+            Msg::TakeBack if self.play.history().can_undo() => self.undo_change(),
             Msg::TakeBack => self.undo(Side::First),
             Msg::Zoom(subject) => self.zoom(Side::First, subject),
             Msg::Compare(against) => self.compare(against),
@@ -325,22 +326,10 @@ impl Root {
 
     /// Resets the view state and opens a scenario at the given position.
     pub(super) fn open(&mut self, scenario: Scenario, at: Option<Start>) {
-        self.request.forget();
-        self.chunk.forget_waiting();
-        self.close_step_view();
-        self.course.is_open = false;
-        self.state.previous_text = Some(self.play.text());
-        self.state.selection = None;
-        self.state.violation = None;
-        (self.state.hover, self.state.lit) = (None, Rc::default());
-        (self.state.group, self.state.topic) = (0, None);
-        self.state.notice = None;
-        self.state.offered = None;
-        (self.state.done, self.state.zoom, self.state.action_menu) = (None, None, None);
-        self.state.goes_on = false;
-        self.comparison = None;
+        let replaced = self.play.text();
         self.play.open(Rc::new(scenario));
-        self.restart_slices();
+        self.reset_view(replaced);
+
         match at {
             Some(Start::Instant(at_ms)) => {
                 self.play.seek_time(at_ms);
@@ -358,6 +347,25 @@ impl Root {
             }
             None => self.play.set_playing(!self.state.shows_results),
         }
+    }
+
+    /// Drops the view state and the pending work of the source that the open one has replaced.
+    pub(super) fn reset_view(&mut self, replaced: Rc<str>) {
+        self.request.forget();
+        self.chunk.forget_waiting();
+        self.close_step_view();
+        self.course.is_open = false;
+        self.state.previous_text = Some(replaced);
+        self.state.selection = None;
+        self.state.violation = None;
+        (self.state.hover, self.state.lit) = (None, Rc::default());
+        (self.state.group, self.state.topic) = (0, None);
+        self.state.notice = None;
+        self.state.offered = None;
+        (self.state.done, self.state.zoom, self.state.action_menu) = (None, None, None);
+        self.state.goes_on = false;
+        self.comparison = None;
+        self.restart_slices();
     }
 
     /// Opens the scenario named in the URL. Returns true if the page changed without a fetch.

@@ -55,7 +55,7 @@ impl Player {
     }
 
     /// Animates an action of the playground that has got no passage.
-    pub(crate) fn animate_action(&mut self, is_send: bool) {
+    pub(super) fn animate_action(&mut self, is_send: bool) {
         if self.passage.is_some() {
             return;
         }
@@ -74,7 +74,7 @@ impl Player {
     }
 
     /// Replaces the first run with one of the same scenario that has manual actions.
-    pub(crate) fn restart_with(&mut self, session: Session, at_ms: Ms) {
+    pub(super) fn restart_with(&mut self, session: Session, at_ms: Ms) {
         let mut core = self.core.write();
         core.session = session;
         core.end_animation();
@@ -97,7 +97,7 @@ impl Player {
     }
 
     /// Seeks to the event before the last manual action in a run, without moving the clock.
-    pub(crate) fn rewind_for_undo(&mut self, side: Side) {
+    pub(super) fn rewind_for_undo(&mut self, side: Side) {
         let last = self.owner(side).read().session.injected().last().copied();
         if let Some(last) = last {
             self.start_seek(Seek::of_run(side, Target::Event(last.after_event)), SeekKind::Action);
@@ -105,7 +105,7 @@ impl Player {
     }
 
     /// Undoes the last manual action in a run. Returns false if there is none.
-    pub(crate) fn undo(&mut self, side: Side) -> bool {
+    pub(super) fn undo(&mut self, side: Side) -> bool {
         let now_ms = self.now();
         let mut core = self.owner(side).write();
         let session = &mut core.session;

@@ -13,11 +13,13 @@ pub(crate) mod bookmarks;
 mod commentary;
 mod comparison;
 mod edited_source;
+mod effect;
 mod frame;
 mod live;
 mod navigation;
 mod pacing;
 mod passage;
+mod playground;
 mod questions;
 mod scenes;
 mod screen;
@@ -25,6 +27,7 @@ mod seeking;
 #[cfg(test)]
 #[cfg(not(target_arch = "wasm32"))]
 mod tests;
+mod versions;
 
 use std::cell::Ref;
 use std::rc::Rc;
@@ -34,6 +37,7 @@ use lockstep_sim::session::Session;
 use lockstep_view::compare::{Runs, Side};
 
 use crate::state::clock::Clock;
+use crate::state::history::History;
 use crate::state::lesson::answers::Answers;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::StopAt;
@@ -42,12 +46,15 @@ use crate::state::run::{RunData, RunHandle, RunOwner};
 use crate::state::slice::Slice;
 
 use bookmarks::Bookmarks;
-#[cfg(target_arch = "wasm32")]
-pub(crate) use commentary::{Commentary, Viewpoint};
+pub(crate) use commentary::Viewpoint;
 pub use comparison::SecondRun;
 pub use edited_source::EditedSource;
+pub(crate) use effect::Effect;
 pub(crate) use frame::Viewer;
 use pacing::{Pacing, Timing};
+pub(crate) use playground::Controller;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use playground::Redraw;
 use screen::Screen;
 use seeking::PendingSeek;
 pub(crate) use seeking::SeekKind;
@@ -80,6 +87,10 @@ pub struct Player {
     pub written: Option<EditedSource>,
     /// The run before the current one, until the playground takes it to compare the two.
     replaced: Option<Replay>,
+    /// The versions of the source that Undo and Redo return to.
+    history: History,
+    /// The effects that the app has yet to apply.
+    effects: Vec<Effect>,
     screen: Screen,
     /// The pacing of a run without the playground's controls.
     chosen_pacing: Pacing,
@@ -100,7 +111,7 @@ impl Player {
     }
 
     /// Creates a paused player at the start of a scenario.
-    fn with_real_time(scenario: Rc<Scenario>, real_time: RealTime) -> Self {
+    pub(crate) fn with_real_time(scenario: Rc<Scenario>, real_time: RealTime) -> Self {
         let mut bookmarks = Bookmarks::default();
         bookmarks.open(&scenario.id);
 
@@ -115,6 +126,8 @@ impl Player {
             second: None,
             written: None,
             replaced: None,
+            history: History::default(),
+            effects: Vec::new(),
             screen: Screen::default(),
             chosen_pacing: Pacing::Fixed,
             timing: Timing::default(),

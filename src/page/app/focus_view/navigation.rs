@@ -310,9 +310,9 @@ impl Root {
     /// Opens another version of the source at its start. Back and Undo return to the current one.
     pub(in crate::app) fn rerun(&mut self, source: &str) {
         self.save_position();
-        let replaced = self.version();
+        let replaced = self.play.version();
         if self.run("", source, Some(Start::Instant(0))) {
-            self.record(replaced);
+            self.play.record(replaced);
             self.update_url(Entry::New, None);
         }
     }

@@ -4,18 +4,16 @@ use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
 
-use super::PlaygroundState;
 use crate::app::link::{Entry, Link};
 use crate::app::Root;
 use crate::i18n::live::ChallengeText;
 use crate::platform::storage::{read_for_tab, write_for_tab};
 use crate::state::focus_view::Screen;
-use crate::state::history::Version;
+use crate::state::history::{History, Version};
 use crate::state::lesson::answers::Answers;
 use crate::state::lesson::resume::ResumePoint;
 use crate::state::msg::{Msg, Start};
-use crate::state::playground::context::Task;
-use crate::state::playground::{Challenge, Origin, SavedRun, NEW_SHOP, STARTER_READY_MS};
+use crate::state::playground::{Challenge, Origin, SavedRun, Task, NEW_SHOP, STARTER_READY_MS};
 use crate::state::storage::title_of;
 use crate::state::teaching::challenge_number;
 
@@ -40,9 +38,7 @@ impl Root {
             None => {
                 self.open_in_playground(NEW_SHOP, STARTER_READY_MS, None, entry);
                 let error = name.map(|name| ChallengeText(self.settings.locale).unknown(name));
-                self.playground
-                    .iter_mut()
-                    .for_each(|playground| playground.shared.error.clone_from(&error));
+                self.control(|controller, _| controller.error = error);
                 match question {
                     Some(id) => self.ask_by_id(id),
                     None => self.offer_last_run(),
@@ -73,7 +69,7 @@ impl Root {
         self.open_in_playground(&lesson, step.at_ms, Some(origin), Entry::New);
         let task =
             program.framing.twists.first().map(|twist| Task::Experiment(twist.clone().into()));
-        self.playground.iter_mut().for_each(|playground| playground.shared.task.clone_from(&task));
+        self.control(|controller, _| controller.task = task);
     }
 
     /// Opens a scenario in the playground, paused. `entry` is the history entry for its link.
@@ -98,15 +94,13 @@ impl Root {
 
     /// Starts an experiment whose script and Reset are `start`.
     pub(super) fn begin_playground(&mut self, start: Version, origin: Option<Origin>) {
-        let challenge = Challenge::read(&start.text);
-        if challenge.as_ref().is_some_and(|challenge| challenge.number.is_none()) {
+        if Challenge::read(&start.text).is_some_and(|challenge| challenge.number.is_none()) {
             write_for_tab(OWN_CHALLENGE, &start.text);
         }
         SavedRun::begin_visit();
-        let mut playground = PlaygroundState::new(start, origin, &self.chunk.send);
-        playground.shared.task = challenge.map(|challenge| Task::Challenge(challenge.into()));
-        self.playground = Some(Box::new(playground));
-        self.setup.forget_history();
+
+        self.set_controller(start, origin);
+        self.play.set_history(History::default());
     }
 
     /// Leaves the playground for another scenario that the user has run in the editor. A challenge
@@ -133,19 +127,9 @@ impl Root {
             return;
         }
 
-        let text = &self.play.scenario().text;
-        if self.playground.as_ref().is_none_or(|playground| playground.known_text != *text) {
-            let start = Version { text: Rc::clone(text), at_ms: Some(0) };
-            self.playground = Some(Box::new(PlaygroundState::new(start, None, &self.chunk.send)));
-        }
-    }
-
-    /// Keeps the script after Undo has replaced a source, unless that source was the script itself.
-    pub(in crate::app) fn keep_script(&mut self, replaced: &str) {
-        if let Some(playground) =
-            self.playground.as_mut().filter(|one| *one.start.text != *replaced)
-        {
-            playground.known_text = Rc::clone(&self.play.scenario().text);
+        if !self.playground.as_ref().is_some_and(|state| state.controller.knows(&self.play)) {
+            let text = Rc::clone(&self.play.scenario().text);
+            self.set_controller(Version { text, at_ms: Some(0) }, None);
         }
     }
 
@@ -156,9 +140,9 @@ impl Root {
         }
 
         let text = self.play.text();
-        self.follow_scenario();
+        self.control(|controller, player| controller.follow_scenario(player));
         // The workbench may have replaced the scenario.
-        self.playground.take_if(|playground| title_of(&playground.start.text) != title_of(&text));
+        self.playground.take_if(|state| title_of(state.controller.script()) != title_of(&text));
         if self.playground.is_none() && !self.restore_playground() {
             let has_steps = !self.play.scenario().program.beats.is_empty() && !self.is_welcoming();
             let has_origin = has_steps && !self.play.is_playground() || self.state.presenting;
@@ -211,7 +195,7 @@ impl Root {
         let position = self.state.presenting.then(|| self.position());
         let is_unchanged = self.play.edited().is_none();
         Origin {
-            version: self.version(),
+            version: self.play.version(),
             lesson_id: if is_unchanged {
                 self.play.scenario().id.to_string()
             } else {
@@ -229,7 +213,7 @@ impl Root {
         self.save_position();
         let Some(playground) = self.playground.take() else { return };
         self.play.set_playground(false);
-        self.setup.forget_history();
+        self.play.set_history(History::default());
         let Some(origin) = playground.origin else { return self.resume_lesson() };
         let Version { text, at_ms } = origin.version;
         self.run(&origin.lesson_id, &text, at_ms.map(Start::Instant));

@@ -1,282 +1,127 @@
-//! The app's side of the playground: its requests, its report and its context. The first module
-//! reaches this code only through the chunk's table.
+//! The app's side of the playground: it passes requests and frames to the [`Controller`], and builds
+//! the context. The first module reaches this code only through the chunk's table.
 
-mod challenge;
 mod entry;
-mod fix;
 mod place;
-mod report;
 mod runs;
 
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_view::actions::ActionTarget;
-use lockstep_view::compare::Side;
 use yew::prelude::*;
 
 use super::component::RootMsg;
 use super::Root;
-use crate::i18n::setup::SetupText;
-use crate::player::Commentary;
+use crate::player::{Controller, Player, Redraw, Viewpoint};
+use crate::state::focus_view;
 use crate::state::history::Version;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::{Msg, Tab};
-use crate::state::playground::context::{Notice, Playground, Request};
-use crate::state::playground::{Addition, Control, Conversion, Edit, Experiment, Origin, Present};
-use crate::state::playground::{ControlText, ManualRun};
-use crate::state::{focus_view, setup};
+use crate::state::playground::context::{Playground, Request};
+use crate::state::playground::Origin;
+use crate::ui::focus;
 
 pub(super) struct PlaygroundState {
-    experiment: Experiment,
-    /// The run and time to which Reset returns.
-    start: Version,
-    /// The same for the scenario on the other side of a ready question.
-    other_start: Option<Version>,
+    controller: Controller,
     origin: Option<Origin>,
-    /// The opened source, as of the start or the last control. Any other comes from the editor.
-    known_text: Rc<str>,
     /// Whether Fix it opens with the next complete report.
     awaits_fixes: bool,
     /// The source that was last stored.
     saved_text: Rc<str>,
-    /// Whether the user has used a control on this run.
-    has_own_changes: bool,
-    /// A notice, and the source that it is about.
-    notice: Option<(Notice, Rc<str>)>,
-    shared: Playground,
-    commentary: Commentary,
-    /// Controls that were used during a seek.
-    waiting: Vec<Control>,
-    /// The run that the last fix replaced.
-    unfixed: Option<ManualRun>,
-}
-
-impl PlaygroundState {
-    fn new(start: Version, origin: Option<Origin>, send: &Callback<RootMsg>) -> Self {
-        Self {
-            experiment: Experiment::new(&start.text),
-            shared: Playground { send: send.reform(RootMsg::Playground), ..Playground::default() },
-            known_text: Rc::clone(&start.text),
-            awaits_fixes: false,
-            start,
-            other_start: None,
-            origin,
-            saved_text: Rc::default(),
-            has_own_changes: false,
-            notice: None,
-            commentary: Commentary::default(),
-            waiting: Vec::new(),
-            unfixed: None,
-        }
-    }
+    delay_level: u8,
+    send: Callback<Request>,
 }
 
 impl Root {
-    /// Calls `work` with the playground's state and the run on the screen.
-    fn with_present<T>(
-        &mut self,
-        work: impl FnOnce(&mut PlaygroundState, &Present<'_>) -> T,
-    ) -> Option<T> {
+    /// Gives the open run a new controller, whose script and Reset are `start`.
+    fn set_controller(&mut self, start: Version, origin: Option<Origin>) {
+        self.playground = Some(Box::new(PlaygroundState {
+            controller: Controller::new(start, self.viewpoint()),
+            origin,
+            awaits_fixes: false,
+            saved_text: Rc::default(),
+            delay_level: 0,
+            send: self.chunk.send.reform(RootMsg::Playground),
+        }));
+    }
+
+    fn viewpoint(&self) -> Viewpoint {
+        Viewpoint { group: self.state.group, topic: self.state.topic, locale: self.settings.locale }
+    }
+
+    /// Calls `work` if the run has a controller, and applies its effects to the page.
+    fn control(&mut self, work: impl FnOnce(&mut Controller, &mut Player)) {
         let viewpoint = self.viewpoint();
-        let playground = self.playground.as_deref_mut()?;
-        Some(self.play.with_present(viewpoint, |present| work(playground, present)))
+        let Some(playground) = &mut self.playground else { return };
+
+        playground.controller.viewpoint = viewpoint;
+        work(&mut playground.controller, &mut self.play);
+        self.apply_effects();
     }
 
     pub(super) fn handle_playground(&mut self, request: Request) {
         let Some(playground) = self.playground.as_deref_mut() else { return };
-        playground.shared.error = None;
+        playground.controller.error = None;
+
         match request {
-            Request::Use(control) => self.use_control(&control),
-            Request::Ask(question) => self.ask(question),
+            Request::Use(control) => {
+                self.save_unchanged_position();
+                self.control(|controller, player| controller.use_control(player, &control));
+            }
+            Request::Ask(question) => {
+                self.control(|controller, player| controller.ask(player, question));
+            }
             Request::ContinueLastRun => self.continue_last_run(),
-            Request::DismissNotice => playground.notice = None,
-            Request::SetDelay(level) => playground.shared.delay_level = level,
+            Request::DismissNotice => playground.controller.dismiss_notice(),
+            Request::SetDelay(level) => playground.delay_level = level,
             Request::SetSpeed(speed) => self.play.set_playground_speed(speed),
             Request::OpenCard(subject) => {
+                let card = (ActionTarget::Subject(subject), None);
                 self.act(Msg::Select(Some(subject)));
-                self.handle_focus(focus_view::Request::ShowCard(Some((
-                    ActionTarget::Subject(subject),
-                    None,
-                ))));
+                self.handle_focus(focus_view::Request::ShowCard(Some(card)));
             }
-            Request::SkipWait => self.skip_wait(),
+            Request::SkipWait => self.control(Controller::skip_wait),
             Request::ShowWhy(is_shown) => self.show_why(is_shown),
-            Request::Reset => {
-                playground.shared.skipped.clear();
-                playground.has_own_changes = false;
-                let (start, replaced) = (playground.start.clone(), self.version());
-                self.play.pause();
-                self.reopen(&start);
-                self.record(replaced);
-            }
+            Request::Reset => self.control(Controller::reset),
             Request::Leave => self.leave_playground(),
-        }
-    }
-
-    fn use_control(&mut self, control: &Control) {
-        if !self.play.is_seeking() {
-            let awaited = |playground: &mut PlaygroundState, present: &Present<'_>| {
-                playground.experiment.awaited_send_ms(present, control)
-            };
-            if let Some(at_ms) = self.with_present(awaited).flatten() {
-                self.play.seek_time(at_ms);
-            }
-        }
-        if let Some(playground) = self.playground.as_mut().filter(|_| self.play.is_seeking()) {
-            playground.waiting.push(control.clone());
-            return;
-        }
-
-        match self.with_present(|playground, present| playground.experiment.edit(present, control))
-        {
-            Some(Ok(Edit::Act(commands))) => {
-                self.dispatch(Msg::Do(commands.into()));
-                let is_send = matches!(control, Control::Send { .. } | Control::SendFrom { .. });
-                self.play.animate_action(is_send);
-            }
-            Some(Ok(Edit::Rewrite(_))) if let Control::Fix(fix) = control => self.try_fix(fix),
-            Some(Ok(Edit::Rewrite(source))) => {
-                let from_ms =
-                    self.with_present(|playground, now| playground.experiment.begin_replay(now));
-                self.rewrite(control, source);
-                self.rewind_challenge();
-                if let Some(from_ms) = from_ms.flatten() {
-                    self.replay_from(from_ms);
-                }
-                self.watch();
-            }
-            Some(Err(error)) => {
-                let message = match control {
-                    Control::Revise(..) => {
-                        ControlText(self.settings.locale).action_is_needed().to_owned()
-                    }
-                    _ => SetupText(self.settings.locale).error(&error),
-                };
-                self.playground
-                    .iter_mut()
-                    .for_each(|playground| playground.shared.error = Some(message.clone()));
-            }
-            None => {}
-        }
-    }
-
-    fn replay_from(&mut self, at_ms: Ms) {
-        if let Some(playground) = &mut self.playground {
-            playground.shared.skipped.clear();
-        }
-        self.play.seek_time(at_ms);
-        self.play.end_animation();
-    }
-
-    /// Continues with the source that a control has produced.
-    fn rewrite(&mut self, control: &Control, source: String) {
-        let notice = self.notice_of(control);
-        self.handle_setup(setup::Request::Continue(source.into()));
-
-        if let Some(playground) = &mut self.playground {
-            playground.has_own_changes = true;
-            if let Some(replaced) = self.play.take_replaced() {
-                let generation = self.play.data().generation;
-                playground.experiment.compare_with(replaced, &self.play.text(), generation);
-            }
-        }
-        if let Some(notice) = notice {
-            self.notify(notice);
-        }
-        if *control == Control::Add(Addition::Group) {
-            let declared = self.play.scenario().program.commands.iter().filter(|planned| {
-                planned.at_ms == 0 && matches!(planned.command, Command::CreateGroup { .. })
-            });
-            self.state.group = declared.count() - 1;
-        }
-    }
-
-    /// Returns what the user has to be told about a control that is about to rewrite the source.
-    fn notice_of(&self, control: &Control) -> Option<Notice> {
-        match control {
-            Control::Clients(clients) => {
-                let conversion = Conversion::of(&self.play.text(), *clients).ok()?;
-                let core = self.play.data();
-                let differences = conversion.differences(&core.session.world().shared.names);
-                (!differences.is_empty()).then_some(Notice::NotCarriedOver(differences))
-            }
-            Control::Traffic(_) if !self.playground.as_ref()?.experiment.is_replaying => {
-                let marks = &self.playground.as_ref()?.shared.report.marks;
-                let last = marks.iter().rfind(|mark| !mark.is_scripted)?;
-                (last.at_ms > self.play.now() + 1).then_some(Notice::FutureReplaced)
-            }
-            _ => None,
-        }
-    }
-
-    /// Shows a notice until the run changes.
-    fn notify(&mut self, notice: Notice) {
-        if let Some(playground) = &mut self.playground {
-            playground.notice = Some((notice, self.play.text()));
         }
     }
 
     /// Runs an action of the focus view, which opens the playground if it is not open.
     pub(super) fn act_in_playground(&mut self, commands: &[Command]) {
         self.start_playground();
-        let now_ms = self.play.now();
-        if let Some(playground) = &mut self.playground {
-            playground.shared.skipped.retain(|skipped| skipped.end <= now_ms);
-            playground.has_own_changes = true;
-        }
-        let replaced = self
-            .with_present(|playground, now| playground.experiment.replace_future(now, commands));
-        match replaced.flatten() {
-            Some((source, at_ms)) => {
-                self.reopen_at(&Version { text: source.into(), at_ms: None }, at_ms - 1);
-                self.notify(Notice::FutureReplaced);
-            }
-            None => self.run_manual_action(Side::First, commands),
-        }
-        self.watch();
+        self.save_unchanged_position();
+        self.control(|controller, player| controller.act(player, commands));
     }
 
-    /// Uncovers the diagram and plays, after a control has been used.
-    fn watch(&mut self) {
-        if let Some(playground) = &mut self.playground {
-            playground.known_text = Rc::clone(&self.play.scenario().text);
+    /// Returns to the version of the source before the last change.
+    pub(super) fn undo_change(&mut self) {
+        if self.playground.is_some() {
+            self.control(Controller::undo);
+        } else {
+            self.play.undo_change();
+            self.apply_effects();
         }
-        self.close_card();
-        self.state.goes_on = false;
-        self.play.resume();
     }
 
-    fn skip_wait(&mut self) {
-        let Some(until_ms) =
-            self.playground.as_ref().and_then(|playground| playground.shared.report.wait_until_ms)
-        else {
-            return;
-        };
-        if self.play.is_playground() || until_ms > self.play.until_ms() {
-            self.extend_beyond(until_ms);
-        }
-        let skipped = self.play.skip_to(until_ms);
+    /// Pauses while the answer is open.
+    fn show_why(&mut self, is_shown: bool) {
+        self.pause_while(is_shown);
+        self.state.selection = None;
 
-        if let Some(playground) = &mut self.playground {
-            playground.shared.skipped.retain(|earlier| earlier.end <= skipped.start);
-            playground.shared.skipped.push(skipped);
-
-            playground.commentary.announce_skip(self.settings.locale);
-            playground.shared.report = Rc::clone(playground.commentary.report());
-        }
-        self.watch();
+        let real_ms = self.real_ms;
+        self.control(|controller, player| controller.show_why(player, is_shown, real_ms));
     }
 
-    /// Moves the end of the run if it is near a time. That is no change to undo.
-    fn extend_beyond(&mut self, at_ms: Ms) -> bool {
-        let (text, until_ms) = (self.play.text(), self.play.until_ms());
-        let longer = self
-            .playground
-            .as_mut()
-            .and_then(|playground| playground.experiment.extended(&text, until_ms, at_ms));
-        longer.map(|text| self.reopen(&Version { text: text.into(), at_ms: None })).is_some()
+    /// Pauses, and opens Fix it as soon as the playground knows what has gone wrong.
+    pub(super) fn ask_for_fixes(&mut self) {
+        self.start_playground();
+        self.play.seek_time(self.play.now());
+        if let Some(playground) = &mut self.playground {
+            playground.awaits_fixes = true;
+            playground.controller.invalidate_report();
+        }
     }
 
     /// Keeps the run going and the report current. Returns whether to render.
@@ -287,39 +132,47 @@ impl Root {
             return false;
         }
         self.save_playground();
-        // Before its declarations have run, a scenario has nothing to act on.
-        self.play.run_declarations();
-        let waiting = self.playground.as_mut().filter(|playground| !playground.waiting.is_empty());
-        if let Some(control) = waiting.map(|playground| playground.waiting.remove(0)) {
-            self.use_control(&control);
-            self.frames.request();
-            return true;
+
+        let is_editing = self.shows_workbench() && self.state.tab == Tab::Scenario;
+        let real_ms = self.real_ms;
+        let mut redraw = Redraw::Nothing;
+        self.control(|controller, player| redraw = controller.follow(player, is_editing, real_ms));
+
+        if let Some(playground) = &mut self.playground {
+            if !playground.controller.is_report_complete() {
+                self.frames.request();
+            } else if std::mem::take(&mut playground.awaits_fixes) {
+                focus::press_when_drawn("[data-testid=fix-it]");
+            }
         }
 
-        // A longer run is opened again, which would cut a passage short or change the editor's text.
-        let is_editing = self.shows_workbench() && self.state.tab == Tab::Scenario;
-        let is_endless = self.play.is_playground() && self.play.has_controls();
-        let can_extend = is_endless && self.play.playhead().is_none() && !is_editing;
-        let is_extended = can_extend && self.extend_beyond(self.play.now());
-        let is_reported = !self.play.is_seeking() && self.update_report();
-        self.open_awaited_fixes();
-        is_extended || is_reported
+        if redraw == Redraw::Texts {
+            self.schedule.request_rest();
+        }
+        redraw == Redraw::Page
     }
 
     pub(super) fn playground_context(&self) -> Option<Playground> {
         let playground = self.playground.as_ref()?;
-        let notice = playground.notice.as_ref().filter(|(_, text)| *text == self.play.text());
+        let controller = &playground.controller;
+        let report = controller.report();
+
         let has_steps = !self.play.scenario().program.beats.is_empty() && !self.is_challenge();
+        let lesson_stop = playground.origin.as_ref().map_or(Stop::Outcome, |origin| origin.stop);
+        let timeline_ms =
+            if self.play.is_playground() { report.timeline_ms } else { self.play.until_ms() };
+
         Some(Playground {
-            notice: notice.map(|(notice, _)| notice.clone()),
-            lesson_stop: has_steps
-                .then(|| playground.origin.as_ref().map_or(Stop::Outcome, |origin| origin.stop)),
-            timeline_ms: if self.play.is_playground() {
-                playground.shared.report.timeline_ms
-            } else {
-                self.play.until_ms()
-            },
-            ..playground.shared.clone()
+            report: Rc::clone(report),
+            why: controller.why().cloned(),
+            task: controller.task.clone(),
+            skipped: controller.skipped().to_vec(),
+            error: controller.error.clone(),
+            notice: controller.notice(&self.play).cloned(),
+            lesson_stop: has_steps.then_some(lesson_stop),
+            timeline_ms,
+            delay_level: playground.delay_level,
+            send: playground.send.clone(),
         })
     }
 }

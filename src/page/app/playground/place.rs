@@ -5,8 +5,7 @@ use crate::i18n::live::ChallengeText;
 use crate::i18n::welcome::WelcomeText;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::scenario::lang;
-use crate::state::playground::context::Task;
-use crate::state::playground::Challenge;
+use crate::state::playground::{Challenge, Task};
 use crate::state::setup::{Exit, Place};
 use crate::state::teaching::challenge_number;
 use crate::ui::page_header::HeaderText;
@@ -34,7 +33,7 @@ impl Root {
             _ => Exit::Course,
         };
 
-        let Some(Task::Challenge(challenge)) = &playground.shared.task else {
+        let Some(Task::Challenge(challenge)) = &playground.controller.task else {
             return Some(Place {
                 exit,
                 number: None,

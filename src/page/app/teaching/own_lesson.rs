@@ -10,7 +10,7 @@ use crate::state::teaching::draft::FinishedLesson;
 
 impl Root {
     pub(super) fn open_own_lesson(&mut self, source: &str, earlier: &str, purpose: LessonUse) {
-        let replaced = self.version();
+        let replaced = self.play.version();
         let Some(lesson) = FinishedLesson::new(source, earlier) else { return };
         self.save_position();
         if !self.run("", source, Some(Start::Instant(0))) {
@@ -41,6 +41,6 @@ impl Root {
                 self.teaching.shared.dialog = Some(Dialog::Tracks(Some(Ok(track))));
             }
         }
-        self.record(replaced);
+        self.play.record(replaced);
     }
 }

@@ -54,13 +54,13 @@ fn generated_systems_are_reproducible() {
 #[test]
 fn playground_runs_are_reproducible() {
     check("playground", PLAYGROUND_RUNS, |seed, out| {
-        play_randomly(seed as u64, |player| {
-            let place = format!("seed-{seed} {}", player.now_ms);
-            let report = player.report();
+        play_randomly(seed as u64, |page| {
+            let place = format!("seed-{seed} {}", page.now_ms());
+            let report = page.report();
             let words = [report.lead, report.sentence.unwrap_or_default(), report.note];
             writeln!(out, "{place}\t{:?}\t{}", report.counters, words.join("|")).unwrap();
 
-            for picture in super::playground::pictures(player) {
+            for picture in super::playground::pictures(page) {
                 add_picture(out, &place, &picture);
             }
         });

@@ -9,10 +9,11 @@ use super::super::layout::{install_rows, Area as _, Picture, Shape, Slot, Viewpo
 use super::super::scene::{Cue, PlaygroundCue, Scene, Source};
 use super::geometry::faults;
 use crate::diagram::outline::Outline;
+use crate::fixtures::Page;
 use crate::state::activity::Activity;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::lesson::stops::Stop;
-use crate::state::playground::tests::{play_randomly, Player};
+use crate::state::playground::tests::play_randomly;
 
 /// The diagram areas of a desktop, a laptop, a slide and a phone.
 const VIEWPORTS: [Viewport; 4] = [
@@ -22,11 +23,11 @@ const VIEWPORTS: [Viewport; 4] = [
     Viewport { size: (390.0, 480.0), is_slide: false },
 ];
 
-pub(super) fn pictures(player: &mut Player) -> [Picture; 4] {
+pub(super) fn pictures(page: &mut Page) -> [Picture; 4] {
     install_rows();
-    let playground = PlaygroundCue::of(&player.report());
-    let (scenario, session, locale) = (&player.scenario, &player.session, player.locale);
-    let outline = &Outline::of(session, player.now_ms).left_open(&playground.orders);
+    let playground = PlaygroundCue::of(&page.report());
+    let (scenario, session, locale) = (&page.player.scenario, &page.session(), page.locale());
+    let outline = &Outline::of(session, page.now_ms()).left_open(&playground.orders);
     let (world, cue) = (session.world(), &Cue::playground(outline, &playground));
     let (mut history, mut processed) = (History::default(), Processed::default());
     history.update(session.facts(), 0, &|id| world.clients.get(id.index()).map(|c| c.group()));
@@ -37,7 +38,7 @@ pub(super) fn pictures(player: &mut Player) -> [Picture; 4] {
 
     let subscriptions = world.shared.names.groups.first().map(|group| &group.subscriptions);
     let topic = subscriptions.and_then(|all| Some(all.first()?.topic));
-    let (history, processed, now_ms) = (&history, &processed, player.now_ms);
+    let (history, processed, now_ms) = (&history, &processed, page.now_ms());
     let scene = Scene::of(&Source {
         scenario,
         session,
@@ -81,8 +82,8 @@ pub(super) fn covering_controls(picture: &Picture) -> Vec<String> {
 fn nothing_overlaps() {
     let mut found = Vec::new();
     for seed in 0..60 {
-        play_randomly(seed, |player| {
-            for (picture, viewport) in pictures(player).iter().zip(VIEWPORTS) {
+        play_randomly(seed, |page| {
+            for (picture, viewport) in pictures(page).iter().zip(VIEWPORTS) {
                 let faults = faults(picture).into_iter().chain(covering_controls(picture));
                 found.extend(
                     faults.map(|fault| format!("seed {seed} {:?}: {fault}", viewport.size)),

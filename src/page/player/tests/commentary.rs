@@ -6,15 +6,14 @@ use fastrand::Rng;
 use lockstep_scenario::{load, SetupItem, SetupKey};
 use lockstep_sim::base::ids::{ClientId, Ms};
 use lockstep_sim::protocol::command::Command;
-use lockstep_view::compare::Side;
 
 use super::Tab;
+use crate::fixtures::Page;
 use crate::i18n::Locale;
-use crate::player::commentary::{Commentary, Viewpoint, READING_MS};
-use crate::state::lesson::scenario::Scenario;
+use crate::player::commentary::READING_MS;
+use crate::player::Controller;
 use crate::state::playground::{
-    Clients, Control, Counters, Edit, Experiment, Headline, Observed, Question, NEW_SHOP,
-    STARTER_READY_MS,
+    Clients, Control, Counters, Headline, Observed, Question, NEW_SHOP, STARTER_READY_MS,
 };
 
 const MAX_WORDS: usize = 25;
@@ -23,9 +22,7 @@ const WATCHED_MS: f64 = 30_000.0;
 /// A tab with the playground's sentence, and the faults of that in each frame.
 struct Reader {
     tab: Tab,
-    experiment: Experiment,
-    commentary: Commentary,
-    viewpoint: Viewpoint,
+    controller: Controller,
     /// The headline on the screen, and the real time at which it appeared.
     shown: (Headline, f64),
     /// Whether the user has acted since then.
@@ -36,16 +33,13 @@ struct Reader {
 
 impl Reader {
     fn new(source: &str, at_ms: Ms, locale: Locale) -> Self {
-        let mut tab = Tab::open("", source);
-        tab.player.set_playground(true);
-        tab.player.jump_to(at_ms);
-        tab.player.play();
+        let Page { mut player, mut controller, .. } = Page::with_script(NEW_SHOP, source, at_ms);
+        controller.viewpoint.locale = locale;
+        player.play();
 
         let mut reader = Self {
-            tab,
-            experiment: Experiment::new(NEW_SHOP),
-            commentary: Commentary::default(),
-            viewpoint: Viewpoint { group: 0, topic: None, locale },
+            tab: Tab::of(player),
+            controller,
             shown: (Headline::default(), 0.0),
             has_acted: true,
             read: Vec::new(),
@@ -60,30 +54,8 @@ impl Reader {
     }
 
     fn use_control(&mut self, control: &Control) {
-        let Self { tab: Tab { player, .. }, experiment, viewpoint, .. } = self;
-        if let Some(at_ms) =
-            player.with_present(*viewpoint, |now| experiment.awaited_send_ms(now, control))
-        {
-            player.seek_time(at_ms);
-        }
-
-        match player.with_present(*viewpoint, |present| experiment.edit(present, control)) {
-            Ok(Edit::Act(commands)) => {
-                player.act(Side::First, &commands);
-                player.animate_action(matches!(control, Control::Send { .. }));
-            }
-            Ok(Edit::Rewrite(source)) => {
-                let from_ms = player.with_present(*viewpoint, |now| experiment.begin_replay(now));
-                let at_ms = from_ms.unwrap_or(player.now());
-                player.open(Scenario::read("", &source).unwrap().into());
-                player.seek_time(at_ms);
-                player.end_animation();
-            }
-            Err(_) => return,
-        }
-
-        player.resume();
-        self.has_acted = true;
+        self.controller.use_control(&mut self.tab.player, control);
+        self.has_acted |= self.controller.error.take().is_none();
         self.follow();
     }
 
@@ -100,12 +72,9 @@ impl Reader {
     }
 
     fn follow(&mut self) {
-        let Tab { player, real_ms, .. } = &self.tab;
-        if self.commentary.is_due(player, self.viewpoint, *real_ms) {
-            self.commentary.update(player, &mut self.experiment, self.viewpoint, *real_ms);
-        }
+        self.controller.follow(&mut self.tab.player, false, self.tab.real_ms);
 
-        let headline = self.commentary.report().headline.clone();
+        let headline = self.controller.report().headline.clone();
         if headline.is_blank() {
             self.faults.insert(format!("blank after {:?}", self.read.last()));
         }
@@ -146,7 +115,7 @@ impl Reader {
     fn is_ahead_of_picture(&self, headline: &Headline) -> bool {
         let player = &self.tab.player;
         let drawn = player.data().shown_world().clone();
-        let [shown, present] = player.with_present(self.viewpoint, |present| {
+        let [shown, present] = player.with_present(self.controller.viewpoint, |present| {
             [&Observed { world: drawn, ..present.run }, &present.run].map(Counters::of)
         });
         headline.kind != Headline::MOTION && shown.processed != present.processed
@@ -163,12 +132,14 @@ impl Reader {
         if last.kind == Headline::MOTION {
             return last.outcome.is_empty();
         }
-        let report = self.commentary.report();
-        self.tab.player.with_present(self.viewpoint, |present| last.still_holds(present, report))
+        let report = self.controller.report();
+        self.tab
+            .player
+            .with_present(self.controller.viewpoint, |present| last.still_holds(present, report))
     }
 
     fn counters(&self) -> Counters {
-        self.commentary.report().counters
+        self.controller.report().counters
     }
 }
 
@@ -199,9 +170,10 @@ fn the_sentence_of_every_ready_question_can_be_read() {
             reader.watch(WATCHED_MS);
 
             for _ in 0..3 {
-                let Some(until_ms) = reader.commentary.report().wait_until_ms else { break };
-                reader.tab.player.skip_to(until_ms);
-                reader.commentary.announce_skip(locale);
+                if reader.controller.report().wait_until_ms.is_none() {
+                    break;
+                }
+                reader.controller.skip_wait(&mut reader.tab.player);
                 reader.has_acted = true;
                 reader.follow();
                 reader.has_acted = true;
@@ -233,7 +205,7 @@ fn the_sentence_can_be_read_whatever_the_user_does() {
             reader.use_control(&control);
             reader.watch(rng.f64() * 4_000.0);
         }
-        faults.extend(reader.faults);
+        faults.extend(reader.faults.iter().map(|fault| format!("seed {seed}: {fault}")));
     }
     assert_no_faults(faults);
 }

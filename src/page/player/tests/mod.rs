@@ -5,6 +5,7 @@
 mod auto_pause;
 mod caches;
 mod commentary;
+mod controller;
 mod film;
 mod frames;
 mod invariants;

@@ -3,12 +3,11 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use lockstep_scenario::Text;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 
-use super::{Challenge, Control, Difference, Question, Report, Why};
+use super::{Control, Notice, Question, Report, Task, Why};
 use crate::state::lesson::stops::Stop;
 
 /// A request to the app.
@@ -31,23 +30,6 @@ pub(crate) enum Request {
     Ask(Question),
     ContinueLastRun,
     DismissNotice,
-}
-
-/// Something that the user should know about the run, until it next changes.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Notice {
-    NotCarriedOver(Vec<Difference>),
-    FutureReplaced,
-    LastRun,
-    UnknownQuestion(String),
-}
-
-/// Something to do, which a bar above the diagram states.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Task {
-    Challenge(Rc<Challenge>),
-    /// A lesson's experiment: a question, followed by its answer.
-    Experiment(Rc<Text>),
 }
 
 /// The context value.

@@ -1,4 +1,4 @@
-//! A learner's results and their file format. `docs/teaching.md` describes the format.
+//! A learner's results and their file format. `docs/teaching-files.md` describes the format.
 
 use std::collections::BTreeMap;
 

@@ -9,6 +9,7 @@ use lockstep_view::timeline::{RowKey, Window};
 
 use crate::diagram::scene::Scene;
 use crate::diagram::tests::Fixture;
+use crate::fixtures::Page;
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 use crate::state::playground::{self, Concern};
@@ -65,7 +66,7 @@ impl Views {
             return None;
         }
 
-        let report = playground::tests::Player::new(source, self.charts.now_ms).report();
+        let report = Page::new(source, self.charts.now_ms).report();
         let words = format!("{} {}", report.sentence.unwrap(), report.note);
         let is_stated = report.kind == "stalled"
             || matches!(report.board.concern, Some(Concern::Stall | Concern::Backlog))

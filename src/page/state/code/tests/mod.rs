@@ -43,7 +43,7 @@ fn built_in() -> Vec<(String, String)> {
 fn with_seeded(mut all: Vec<(String, String)>) -> Vec<(String, String)> {
     for seed in 0..SEEDS {
         let mut source = String::new();
-        play_randomly(seed, |player| source = player.text());
+        play_randomly(seed, |page| source = page.text());
         all.push((format!("seed {seed}"), source));
     }
     all

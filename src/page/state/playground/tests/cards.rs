@@ -6,18 +6,18 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 
 use super::super::{setting_values, Addition, Card, Clients, Control, SendStyle};
-use super::Player;
+use super::Page;
 
-impl Player {
+impl Page {
     pub(super) fn with_grpc() -> Self {
-        let mut player = Self::starter();
-        player.use_control(&Control::Clients(Clients::Grpc));
-        player
+        let mut page = Self::starter();
+        page.use_control(&Control::Clients(Clients::Grpc));
+        page
     }
 
     /// Returns the card of a node, of a queue of the first broker, or of a message.
     pub(super) fn card(&mut self, name: &str) -> Card {
-        let names = &self.session.world().shared.names;
+        let names = &self.world().shared.names;
         let target = match (names.party(name), name.strip_prefix('q')) {
             (Some(Party::Broker(id)), _) => ActionTarget::Broker(id),
             (Some(Party::Proxy(id)), _) => ActionTarget::Proxy(id),
@@ -83,7 +83,8 @@ impl Player {
     #[track_caller]
     pub(super) fn holds(&self, condition: &str) -> bool {
         let program = load(&format!("{}\nexpect {condition}\n", self.text())).unwrap();
-        let evidence = Evidence::of(&self.session, self.now_ms, true);
+        let session = self.session();
+        let evidence = Evidence::of(&session, self.now_ms(), true);
         evaluate(&program.expectations.last().unwrap().condition, &evidence).state == State::Holds
     }
 
@@ -91,6 +92,11 @@ impl Player {
     #[track_caller]
     pub(super) fn expect_after(&mut self, seconds: i64, condition: &str) {
         self.wait(seconds * 1_000);
-        assert!(self.holds(condition), "not `{condition}` at {} in\n{}", self.now_ms, self.text());
+        assert!(
+            self.holds(condition),
+            "not `{condition}` at {} in\n{}",
+            self.now_ms(),
+            self.text()
+        );
     }
 }

@@ -11,7 +11,7 @@ use lockstep_view::actions::{available_actions, ActionTarget};
 use super::super::{
     setting_control, Behaviour, Challenge, Control, Experiment, GoalState, Outlook,
 };
-use super::Player;
+use super::Page;
 use Step::{
     Crash, Delayed, Queues, RemoveConsumer, Restart, Rewind, Selector, Send, Set, SkipUntil,
     StartBroker, SyncFlush, Toggle,
@@ -96,85 +96,85 @@ const DETOURS: &[(usize, &[Step])] = &[
 ];
 
 /// Takes a step with a control that the challenge allows.
-fn take(player: &mut Player, step: Step) {
+fn take(page: &mut Page, step: Step) {
     let control = match step {
         Send(series) => {
-            player.send(series);
+            page.send(series);
             PlaygroundControl::Send
         }
         Delayed(level) => {
-            player.send_delayed("A", level);
+            page.send_delayed("A", level);
             PlaygroundControl::Delay
         }
         Toggle(label, behaviour) => {
-            player.toggle(label, behaviour);
+            page.toggle(label, behaviour);
             behaviour.control()
         }
         Set(key, value) => {
-            player.set(key, value);
+            page.set(key, value);
             setting_control(key).unwrap()
         }
         Selector(value) => {
             let producer = SetupItem::Producer("p1".into());
-            player.use_control(&Control::Set(producer, SetupKey::Selector, value.into()));
+            page.use_control(&Control::Set(producer, SetupKey::Selector, value.into()));
             PlaygroundControl::Selector
         }
         Crash(name) => {
-            player.use_control(&Control::Crash(player.client(name)));
+            page.use_control(&Control::Crash(page.client(name)));
             PlaygroundControl::Crash
         }
         RemoveConsumer => {
-            player.use_control(&Control::RemoveConsumer);
+            page.use_control(&Control::RemoveConsumer);
             PlaygroundControl::Consumers
         }
         Queues(count) => {
-            player.use_control(&Control::Queues(count));
+            page.use_control(&Control::Queues(count));
             PlaygroundControl::Queues
         }
         Restart(name) => {
-            player.use_control(&Control::Restart(player.client(name)));
+            page.use_control(&Control::Restart(page.client(name)));
             PlaygroundControl::Restart
         }
         StartBroker => {
-            player.use_control(&Control::StartHost(ActionTarget::Broker(BrokerId(0))));
+            page.use_control(&Control::StartHost(ActionTarget::Broker(BrokerId(0))));
             PlaygroundControl::Restart
         }
         SyncFlush => {
-            player.use_control(&Control::Set(
+            page.use_control(&Control::Set(
                 SetupItem::Run,
                 SetupKey::FlushDiskType,
                 "SYNC_FLUSH".into(),
             ));
-            return assert!(player.report().board.allowed.is_all());
+            return assert!(page.report().board.allowed.is_all());
         }
         Rewind(label) => {
-            let target = ActionTarget::Subject(Subject::Message(player.message(label)));
-            let menu = player
+            let target = ActionTarget::Subject(Subject::Message(page.message(label)));
+            let menu = page
                 .with_present(|_, now| available_actions(&now.run.run(), target, Some(now.group)));
             let reset =
                 menu.into_iter().find(|one| matches!(one.command, Command::ResetOffset { .. }));
-            player.run_command(reset.unwrap().command);
-            return assert!(player.report().board.allowed.is_all());
+            page.run_command(reset.unwrap().command);
+            return assert!(page.report().board.allowed.is_all());
         }
         SkipUntil(count) => {
-            while player.report().counters.processed < count {
-                assert!(player.now_ms < 900_000, "{count} messages are never processed");
-                if player.report().wait_until_ms.is_some() {
-                    player.skip();
+            while page.report().counters.processed < count {
+                assert!(page.now_ms() < 900_000, "{count} messages are never processed");
+                if page.report().wait_until_ms.is_some() {
+                    page.skip();
                 }
-                player.wait(1_000);
+                page.wait(1_000);
             }
             return;
         }
     };
-    assert!(player.report().board.allowed.has(control), "{step:?} is not allowed");
+    assert!(page.report().board.allowed.has(control), "{step:?} is not allowed");
 }
 
-fn attempt(challenge: &Challenge, steps: &[Step], pause_ms: Ms) -> Player {
-    let mut player = Player { pause_ms, ..Player::new(&challenge.source, challenge.start_ms) };
-    steps.iter().for_each(|step| take(&mut player, *step));
-    assert!(Challenge::is_attempt_at(&challenge.source, &player.text()), "{steps:?}");
-    player
+fn attempt(challenge: &Challenge, steps: &[Step], pause_ms: Ms) -> Page {
+    let mut page = Page { pause_ms, ..Page::new(&challenge.source, challenge.start_ms) };
+    steps.iter().for_each(|step| take(&mut page, *step));
+    assert!(Challenge::is_attempt_at(&challenge.source, &page.text()), "{steps:?}");
+    page
 }
 
 /// Takes the steps, and returns whether the goal is reached at any time in the next `watch_ms`.
@@ -182,15 +182,15 @@ fn reaches_goal(number: usize, steps: &[Step], pause_ms: Ms, watch_ms: Ms) -> bo
     watch(attempt(&Challenge::built_in(number).unwrap(), steps, pause_ms), watch_ms)
 }
 
-fn watch(mut player: Player, watch_ms: Ms) -> bool {
-    let end_ms = player.now_ms + watch_ms;
-    while player.with_present(|_, now| GoalState::of(now.scenario, &now.run))
+fn watch(mut page: Page, watch_ms: Ms) -> bool {
+    let end_ms = page.now_ms() + watch_ms;
+    while page.with_present(|_, now| GoalState::of(now.scenario, &now.run))
         != Some(GoalState::Reached)
     {
-        let Some(next_ms) = player.session.next_event_at().filter(|at_ms| *at_ms <= end_ms) else {
+        let Some(next_ms) = page.session().next_event_at().filter(|at_ms| *at_ms <= end_ms) else {
             return false;
         };
-        player.wait(next_ms - player.now_ms);
+        page.wait_until(next_ms);
     }
     true
 }
@@ -227,18 +227,18 @@ fn another_solution_counts() {
 #[test]
 fn a_goal_that_the_run_contradicts_is_missed() {
     let challenge = Challenge::built_in(1).unwrap();
-    let mut player = Player::new(&challenge.source, challenge.start_ms);
-    assert_eq!(player.report().goal, Some(GoalState::Open));
-    player.send("C");
-    player.wait(3_000);
-    assert_eq!(player.report().goal, Some(GoalState::Missed));
-    assert_eq!(Player::starter().report().goal, None);
+    let mut page = Page::new(&challenge.source, challenge.start_ms);
+    assert_eq!(page.report().goal, Some(GoalState::Open));
+    page.send("C");
+    page.wait(3_000);
+    assert_eq!(page.report().goal, Some(GoalState::Missed));
+    assert_eq!(Page::starter().report().goal, None);
 }
 
 #[test]
 fn a_challenge_lacks_the_controls_that_it_does_not_allow() {
     let challenge = Challenge::built_in(8).unwrap();
-    let board = Player::new(&challenge.source, challenge.start_ms).report().board;
+    let board = Page::new(&challenge.source, challenge.start_ms).report().board;
     assert!(board.orders.is_empty() && board.delays_ms.is_empty() && board.traffic.is_none());
     assert!(board.listener.is_some());
 }
@@ -316,8 +316,7 @@ fn a_reloaded_attempt_does_not_get_the_opening_sentence() {
 
     for steps in [&[ORDERLY][..], &[ORDERLY, Selector("by hash")]] {
         let text = attempt(&challenge, steps, 0).text();
-        let experiment = Experiment::new(&challenge.source);
-        let mut reloaded = Player { experiment, ..Player::new(&text, challenge.start_ms) };
+        let mut reloaded = Page::with_script(&challenge.source, &text, challenge.start_ms);
         assert_ne!(reloaded.report().kind, "invitation", "{}", reloaded.says());
     }
 }

@@ -4,37 +4,37 @@ use lockstep_scenario::{parse_label, Setup, SetupKey};
 use lockstep_sim::base::listener::ListenerKind;
 
 use super::super::{Behaviour, Clients, Control, Conversion, Difference};
-use super::Player;
+use super::Page;
 
 /// Switches, and returns what did not carry over.
-fn switch(player: &mut Player, clients: Clients) -> Vec<Difference> {
-    let conversion = Conversion::of(&player.text(), clients).unwrap();
-    let differences = conversion.differences(&player.session.world().shared.names);
+fn switch(page: &mut Page, clients: Clients) -> Vec<Difference> {
+    let conversion = Conversion::of(&page.text(), clients).unwrap();
+    let differences = conversion.differences(&page.session().world().shared.names);
 
-    player.use_control(&Control::Clients(clients));
-    assert_eq!(player.report().board.clients, Some(clients));
+    page.use_control(&Control::Clients(clients));
+    assert_eq!(page.report().board.clients, Some(clients));
     differences
 }
 
-fn apply_remedy(player: &mut Player) {
-    let fix = player.fixes().remove(0);
-    player.use_control(&Control::Fix(fix.into()));
-    assert_eq!(player.report().counters.failed_sends, 0);
+fn apply_remedy(page: &mut Page) {
+    let fix = page.fixes().remove(0);
+    page.use_control(&Control::Fix(fix.into()));
+    assert_eq!(page.report().counters.failed_sends, 0);
 }
 
 #[test]
 fn the_actions_the_order_and_the_retry_limit_carry_over_both_ways() {
-    let mut player = Player::starter();
-    player.use_control(&Control::AddConsumer);
-    player.press("c3", "crashes");
-    player.use_control(&Control::Restart(player.client("c3")));
-    player.choose("c1", SetupKey::MaxReconsumeTimes, "1");
-    player.send_each("AA");
-    player.toggle("A1", Behaviour::FailAlways);
+    let mut page = Page::starter();
+    page.use_control(&Control::AddConsumer);
+    page.press("c3", "crashes");
+    page.use_control(&Control::Restart(page.client("c3")));
+    page.choose("c1", SetupKey::MaxReconsumeTimes, "1");
+    page.send_each("AA");
+    page.toggle("A1", Behaviour::FailAlways);
 
     for clients in [Clients::Grpc, Clients::Remoting] {
-        assert_eq!(switch(&mut player, clients), [Difference::RetryPauses(clients)]);
-        player.expect_after(
+        assert_eq!(switch(&mut page, clients), [Difference::RetryPauses(clients)]);
+        page.expect_after(
             120,
             "A1 failed twice and A1 dead-lettered and A2 handled and order kept",
         );
@@ -43,38 +43,38 @@ fn the_actions_the_order_and_the_retry_limit_carry_over_both_ways() {
 
 #[test]
 fn a_concurrent_group_stays_concurrent() {
-    let mut player = Player::with_grpc();
-    player.set(SetupKey::Listener, "concurrent");
-    player.send("A");
-    player.toggle("A1", Behaviour::FailAlways);
+    let mut page = Page::with_grpc();
+    page.set(SetupKey::Listener, "concurrent");
+    page.send("A");
+    page.toggle("A1", Behaviour::FailAlways);
 
     for clients in [Clients::Remoting, Clients::Grpc] {
-        assert!(!switch(&mut player, clients).contains(&Difference::RetryPauses(clients)));
-        assert_eq!(player.report().board.listener, Some(ListenerKind::Concurrent));
+        assert!(!switch(&mut page, clients).contains(&Difference::RetryPauses(clients)));
+        assert_eq!(page.report().board.listener, Some(ListenerKind::Concurrent));
     }
 }
 
 #[test]
 fn a_delay_is_reported_and_comes_back() {
-    let mut player = Player::starter();
-    player.send_delayed("A", 2);
+    let mut page = Page::starter();
+    page.send_delayed("A", 2);
 
-    assert_eq!(switch(&mut player, Clients::Grpc), [Difference::Delay(parse_label("A1").unwrap())]);
-    player.expect_after(10, "A1 not stored");
+    assert_eq!(switch(&mut page, Clients::Grpc), [Difference::Delay(parse_label("A1").unwrap())]);
+    page.expect_after(10, "A1 not stored");
 
-    switch(&mut player, Clients::Remoting);
-    player.expect_after(0, "A1 handled after 7s");
+    switch(&mut page, Clients::Remoting);
+    page.expect_after(0, "A1 handled after 7s");
 }
 
 #[test]
 fn settings_and_faults_of_the_other_clients_are_reported() {
-    let mut player = Player::starter();
-    player.choose("p1", SetupKey::Selector, "by round-robin");
-    player.choose("c1", SetupKey::Batch, "2");
-    player.choose("c1", SetupKey::MaxReconsumeTimes, "-1");
-    player.press("c1", "cut");
+    let mut page = Page::starter();
+    page.choose("p1", SetupKey::Selector, "by round-robin");
+    page.choose("c1", SetupKey::Batch, "2");
+    page.choose("c1", SetupKey::MaxReconsumeTimes, "-1");
+    page.press("c1", "cut");
 
-    let found = switch(&mut player, Clients::Grpc);
+    let found = switch(&mut page, Clients::Grpc);
     assert!(
         matches!(
             &found[..],
@@ -91,11 +91,11 @@ fn settings_and_faults_of_the_other_clients_are_reported() {
 
 #[test]
 fn the_calls_of_a_simple_consumer_are_reported() {
-    let mut player = Player::with_grpc();
-    player.choose("c1", SetupKey::Client, "simple by hand");
-    player.press("c1", "receives");
+    let mut page = Page::with_grpc();
+    page.choose("c1", SetupKey::Client, "simple by hand");
+    page.press("c1", "receives");
 
-    let found = switch(&mut player, Clients::Remoting);
+    let found = switch(&mut page, Clients::Remoting);
     assert!(
         matches!(found.last(), Some(Difference::Ineffective(line)) if line.contains("receives")),
         "{found:?}"
@@ -104,21 +104,21 @@ fn the_calls_of_a_simple_consumer_are_reported() {
 
 #[test]
 fn a_statement_that_would_be_an_error_is_removed() {
-    let mut player = Player::starter();
-    player.choose("c1", SetupKey::Allocation, "circle");
+    let mut page = Page::starter();
+    page.choose("c1", SetupKey::Allocation, "circle");
 
     let removed = Difference::Removed("allocation of c1 is circle".into());
-    assert_eq!(switch(&mut player, Clients::Grpc), [removed]);
+    assert_eq!(switch(&mut page, Clients::Grpc), [removed]);
 }
 
 #[test]
 fn a_send_of_the_wrong_type_offers_the_topic_type() {
-    let mut player = Player::starter();
-    player.choose("p1", SetupKey::Selector, "by message-group");
-    player.send("A");
+    let mut page = Page::starter();
+    page.choose("p1", SetupKey::Selector, "by message-group");
+    page.send("A");
 
-    apply_remedy(&mut player);
-    player.expect_after(5, "A1 handled");
+    apply_remedy(&mut page);
+    page.expect_after(5, "A1 handled");
 }
 
 #[test]
@@ -146,8 +146,8 @@ fn every_lesson_can_be_switched() {
 
 #[test]
 fn the_retry_limit_that_comes_and_goes_is_reported() {
-    let mut player = Player::starter();
-    player.choose("c1", SetupKey::MaxReconsumeTimes, "-1");
-    assert_eq!(switch(&mut player, Clients::Grpc), [Difference::UnlimitedRetries]);
-    assert_eq!(switch(&mut player, Clients::Remoting), [Difference::NoRetryLimit]);
+    let mut page = Page::starter();
+    page.choose("c1", SetupKey::MaxReconsumeTimes, "-1");
+    assert_eq!(switch(&mut page, Clients::Grpc), [Difference::UnlimitedRetries]);
+    assert_eq!(switch(&mut page, Clients::Remoting), [Difference::NoRetryLimit]);
 }

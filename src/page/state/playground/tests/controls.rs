@@ -4,85 +4,85 @@ use lockstep_scenario::{print_command, SetupKey};
 use lockstep_sim::base::ids::ProducerId;
 
 use super::super::{setting_values, Addition, Control, SendStyle};
-use super::Player;
+use super::Page;
 
-fn buttons(player: &mut Player) -> Vec<String> {
-    player.report().board.orders.iter().map(|order| order.next.to_string()).collect()
+fn buttons(page: &mut Page) -> Vec<String> {
+    page.report().board.orders.iter().map(|order| order.next.to_string()).collect()
 }
 
 #[test]
 fn a_scenario_with_only_traffic_has_a_send_button() {
     let source = "topic t 2 queues\ngroup g reads t orderly\nproducer p selects by hash\n\
                   consumer c in g\nat 1s p sends 50 messages over 4 groups, 2 a second\n";
-    let mut player = Player::new(source, 5_000);
-    assert_eq!(buttons(&mut player), ["a-1"]);
+    let mut page = Page::new(source, 5_000);
+    assert_eq!(buttons(&mut page), ["a-1"]);
 
-    player.send("a-");
-    player.expect_after(2, "a-1 handled");
-    assert_eq!(player.report().board.new_order.as_deref(), Some("b-"));
+    page.send("a-");
+    page.expect_after(2, "a-1 handled");
+    assert_eq!(page.report().board.new_order.as_deref(), Some("b-"));
 }
 
 #[test]
 fn an_order_that_loses_its_button_stays_in_the_card() {
-    let mut player = Player::starter();
-    player.send_each("ABCD");
-    assert_eq!(buttons(&mut player), ["B2", "C2", "D2"]);
+    let mut page = Page::starter();
+    page.send_each("ABCD");
+    assert_eq!(buttons(&mut page), ["B2", "C2", "D2"]);
 
-    player.press_send("p1", SendStyle::Level(0));
-    assert_eq!(buttons(&mut player), ["A3", "C2", "D2"]);
+    page.press_send("p1", SendStyle::Level(0));
+    assert_eq!(buttons(&mut page), ["A3", "C2", "D2"]);
 }
 
 #[test]
 fn new_order_never_continues_one_that_was_shown() {
-    let mut player = Player::starter();
+    let mut page = Page::starter();
     for expected in ["D", "E", "F", "G"] {
-        assert_eq!(player.report().board.new_order.as_deref(), Some(expected));
-        player.send(expected);
+        assert_eq!(page.report().board.new_order.as_deref(), Some(expected));
+        page.send(expected);
     }
 }
 
 #[test]
 fn two_producers_continue_the_same_order() {
-    let mut player = Player::starter();
-    player.send("A");
-    player.add(Addition::Producer);
-    assert_eq!(buttons(&mut player), ["A2", "B1", "A2"]);
+    let mut page = Page::starter();
+    page.send("A");
+    page.add(Addition::Producer);
+    assert_eq!(buttons(&mut page), ["A2", "B1", "A2"]);
 
     let producer = ProducerId(1);
-    player.use_control(&Control::SendFrom {
+    page.use_control(&Control::SendFrom {
         producer,
         series: "A".into(),
         style: SendStyle::Level(0),
     });
-    assert_eq!(player.session.world().shared.message(player.message("A2")).producer, producer);
-    assert_eq!(buttons(&mut player), ["A3", "B1", "A3"]);
+    assert_eq!(page.world().shared.message(page.message("A2")).producer, producer);
+    assert_eq!(buttons(&mut page), ["A3", "B1", "A3"]);
 }
 
 #[test]
 fn the_marked_capacity_is_what_overloaded_consumers_process() {
-    for mut player in [Player::starter(), Player::with_grpc()] {
-        assert_eq!(player.report().board.capacity, Some(1.0));
-        player.use_control(&Control::Traffic(10));
-        player.expect_after(60, "56 to 60 messages handled");
+    for mut page in [Page::starter(), Page::with_grpc()] {
+        assert_eq!(page.report().board.capacity, Some(1.0));
+        page.use_control(&Control::Traffic(10));
+        page.expect_after(60, "56 to 60 messages handled");
     }
 }
 
 #[test]
 fn everything_can_be_added_twice_with_either_client() {
-    for mut player in [Player::starter(), Player::with_grpc()] {
-        let clients = player.report().board.clients;
+    for mut page in [Page::starter(), Page::with_grpc()] {
+        let clients = page.report().board.clients;
         for _ in 0..2 {
-            Addition::ALL.into_iter().for_each(|addition| player.add(addition));
-            player.wait(40_000);
-            player.send("A");
+            Addition::ALL.into_iter().for_each(|addition| page.add(addition));
+            page.wait(40_000);
+            page.send("A");
         }
 
-        let shared = &player.session.world().shared;
+        let shared = &page.world().shared;
         let names = &shared.names;
         assert_eq!((names.producers.len(), names.master_count(), names.groups.len()), (3, 3, 3));
         assert!(shared.refusals.is_empty());
-        assert_eq!(player.report().board.clients, clients);
-        player.expect_after(60, "A2 handled in audit and A2 handled in shipping");
+        assert_eq!(page.report().board.clients, clients);
+        page.expect_after(60, "A2 handled in audit and A2 handled in shipping");
     }
 }
 
@@ -101,9 +101,9 @@ fn a_fault_puts_its_recovery_first_in_the_same_card() {
     ];
 
     for (node, fault, recovery) in cases {
-        let mut player = Player::starter();
-        player.press(node, fault);
-        let Control::Do(first) = player.card(node).common.actions.remove(0) else { panic!() };
+        let mut page = Page::starter();
+        page.press(node, fault);
+        let Control::Do(first) = page.card(node).common.actions.remove(0) else { panic!() };
         assert!(print_command(0, &first).contains(recovery), "{fault}: {first:?}");
     }
 }
@@ -112,16 +112,16 @@ fn a_fault_puts_its_recovery_first_in_the_same_card() {
 fn every_value_in_a_card_can_be_chosen() {
     let mut refused = Vec::new();
 
-    for mut player in [Player::starter(), Player::with_grpc()] {
-        player.add(Addition::Slave);
-        player.send("A");
+    for mut page in [Page::starter(), Page::with_grpc()] {
+        page.add(Addition::Slave);
+        page.send("A");
 
-        for card in ["p1", "q0", "broker", "c1"].map(|name| player.card(name)) {
+        for card in ["p1", "q0", "broker", "c1"].map(|name| page.card(name)) {
             for (item, field) in card.common.settings.into_iter().chain(card.more.settings) {
                 assert_ne!(field.key, SetupKey::Listener, "the diagram has this switch");
                 for value in setting_values(&field) {
                     let control = Control::Set(item.clone(), field.key, value);
-                    if player.with_present(|own, present| own.edit(present, &control)).is_err() {
+                    if page.with_present(|own, present| own.edit(present, &control)).is_err() {
                         refused.push(control);
                     }
                 }
@@ -133,16 +133,16 @@ fn every_value_in_a_card_can_be_chosen() {
 
 #[test]
 fn a_changed_setting_does_not_simulate_the_earlier_run_again() {
-    let mut player = Player::starter();
-    player.send("A");
-    player.send("A");
-    player.wait(300_000);
-    player.set(SetupKey::Listener, "concurrent");
+    let mut page = Page::starter();
+    page.send("A");
+    page.send("A");
+    page.wait(300_000);
+    page.set(SetupKey::Listener, "concurrent");
 
-    let at_once = player.with_present(|experiment, present| experiment.report(present, &|| true));
+    let at_once = page.with_present(|experiment, present| experiment.report(present, &|| true));
     assert!(at_once.sentence.is_some());
 
     // Reopening discards the earlier run, so this report simulates it from its source.
-    player.reopen(player.text());
-    assert_eq!(at_once, player.report());
+    page.player.reopen(&page.player.version());
+    assert_eq!(at_once, page.report());
 }

@@ -4,124 +4,124 @@ use lockstep_scenario::{load, SetupKey};
 use lockstep_sim::protocol::fact::Fact;
 
 use super::super::{Behaviour, Control};
-use super::Player;
+use super::Page;
 use crate::state::lesson::catalogue::core_course;
 
 /// Opens a core lesson at its last step, as its experiment does.
-fn open(number: usize) -> Player {
+fn open(number: usize) -> Page {
     let id = core_course().nth(number - 1).unwrap().lesson.id;
     let text = std::fs::read_to_string(format!("www/lessons/{id}.scn")).unwrap();
     let program = load(&text).unwrap();
     assert_eq!(program.framing.twists.len(), 1, "{id}");
-    Player { pause_ms: 3_000, ..Player::new(&text, program.beats.last().unwrap().at_ms) }
+    Page { pause_ms: 3_000, ..Page::new(&text, program.beats.last().unwrap().at_ms) }
 }
 
 #[track_caller]
-fn assert_says(player: &mut Player, words: &str) {
-    let sentence = player.says();
+fn assert_says(page: &mut Page, words: &str) {
+    let sentence = page.says();
     assert!(sentence.contains(words), "{sentence}");
 }
 
 #[test]
 fn a_failing_payment_blocks_the_shipment() {
-    let mut player = open(1);
-    player.set(SetupKey::Listener, "orderly");
-    player.toggle("A2", Behaviour::FailAlways);
-    player.wait(60_000);
-    assert_says(&mut player, "its retries block A3");
+    let mut page = open(1);
+    page.set(SetupKey::Listener, "orderly");
+    page.toggle("A2", Behaviour::FailAlways);
+    page.wait(60_000);
+    assert_says(&mut page, "its retries block A3");
 }
 
 #[test]
 fn more_queues_move_the_order() {
-    let mut player = open(2);
-    player.use_control(&Control::Queues(5));
-    player.skip();
-    assert_says(&mut player, "5 queues. Shop has updated its route");
+    let mut page = open(2);
+    page.use_control(&Control::Queues(5));
+    page.skip();
+    assert_says(&mut page, "5 queues. Shop has updated its route");
 
-    player.send("A");
-    assert_says(&mut player, "although A2 of the same message group went to");
+    page.send("A");
+    assert_says(&mut page, "although A2 of the same message group went to");
 }
 
 #[test]
 fn a_slow_message_is_not_overtaken_within_its_queue() {
-    let mut player = open(3);
-    player.toggle("A3", Behaviour::Slow);
-    player.wait(10_000);
-    assert!(player.report().note.contains("9.0 s later"));
-    assert_eq!(player.report().counters.out_of_order, 1);
+    let mut page = open(3);
+    page.toggle("A3", Behaviour::Slow);
+    page.wait(10_000);
+    assert!(page.report().note.contains("9.0 s later"));
+    assert_eq!(page.report().counters.out_of_order, 1);
 }
 
 #[test]
 fn a_second_consumer_does_not_speed_up_one_queue() {
-    let mut player = open(4);
-    player.use_control(&Control::AddConsumer);
-    assert_says(&mut player, "c2 has no queue");
+    let mut page = open(4);
+    page.use_control(&Control::AddConsumer);
+    assert_says(&mut page, "c2 has no queue");
 }
 
 #[test]
 fn a_restarted_consumer_processes_only_the_new_message() {
-    let mut player = open(5);
-    let before = player.report().counters;
-    player.use_control(&Control::RemoveConsumer);
-    player.send("A");
-    player.use_control(&Control::AddConsumer);
-    let after = player.report().counters;
+    let mut page = open(5);
+    let before = page.report().counters;
+    page.use_control(&Control::RemoveConsumer);
+    page.send("A");
+    page.use_control(&Control::AddConsumer);
+    let after = page.report().counters;
     assert_eq!((after.processed, after.duplicates), (before.processed + 1, 0));
 }
 
 #[test]
 fn a_third_consumer_gets_no_queue() {
-    let mut player = open(6);
-    player.use_control(&Control::AddConsumer);
-    player.wait(60_000);
-    let added = player.client("c4");
-    let names = &player.session.world().shared.names;
+    let mut page = open(6);
+    page.use_control(&Control::AddConsumer);
+    page.wait(60_000);
+    let added = page.client("c4");
+    let names = &page.world().shared.names;
     let orders = names.topic("orders").unwrap();
-    assert!(!player.session.facts().iter().any(|record| {
+    assert!(!page.session().facts().iter().any(|record| {
         matches!(record.fact, Fact::QueueAdded { client, queue, .. } if (client, queue.topic) == (added, orders))
     }));
 }
 
 #[test]
 fn a_restarted_consumer_waits_for_its_own_lease() {
-    let mut player = open(7);
-    player.use_control(&Control::Crash(player.client("c2")));
-    player.use_control(&Control::Restart(player.client("c2")));
-    player.send("A");
-    assert_says(&mut player, "The dead process of c2 still holds the lock");
+    let mut page = open(7);
+    page.use_control(&Control::Crash(page.client("c2")));
+    page.use_control(&Control::Restart(page.client("c2")));
+    page.send("A");
+    assert_says(&mut page, "The dead process of c2 still holds the lock");
 }
 
 #[test]
 fn a_concurrent_listener_passes_the_failing_message() {
-    let mut player = open(8);
-    player.set(SetupKey::Listener, "concurrent");
-    assert_eq!(player.report().counters.processed, 5);
-    assert_says(&mut player, "A3 was processed before A2");
+    let mut page = open(8);
+    page.set(SetupKey::Listener, "concurrent");
+    assert_eq!(page.report().counters.processed, 5);
+    assert_says(&mut page, "A3 was processed before A2");
 }
 
 #[test]
 fn the_default_retry_limit_blocks_the_shipment() {
-    let mut player = open(9);
-    player.set(SetupKey::MaxReconsumeTimes, "-1");
-    player.toggle("A2", Behaviour::FailAlways);
-    player.wait(300_000);
-    assert_says(&mut player, "its retries block A3");
+    let mut page = open(9);
+    page.set(SetupKey::MaxReconsumeTimes, "-1");
+    page.toggle("A2", Behaviour::FailAlways);
+    page.wait(300_000);
+    assert_says(&mut page, "its retries block A3");
 }
 
 #[test]
 fn a_concurrent_listener_also_repeats_the_payment() {
-    let mut player = open(10);
-    player.set(SetupKey::Listener, "concurrent");
-    assert_eq!(player.report().counters.duplicates, 1);
+    let mut page = open(10);
+    page.set(SetupKey::Listener, "concurrent");
+    assert_eq!(page.report().counters.duplicates, 1);
 }
 
 #[test]
 fn the_call_fits_into_the_invisible_time_of_a_push_consumer() {
-    let mut player = open(11);
-    assert_eq!(player.report().counters.duplicates, 1);
-    player.set(SetupKey::Client, "grpc push");
-    player.wait(60_000);
-    let counters = player.report().counters;
+    let mut page = open(11);
+    assert_eq!(page.report().counters.duplicates, 1);
+    page.set(SetupKey::Client, "grpc push");
+    page.wait(60_000);
+    let counters = page.report().counters;
     assert_eq!((counters.processed, counters.duplicates), (2, 0));
 }
 
@@ -134,18 +134,18 @@ fn the_proxy_grants_a_push_consumer_one_minute_and_does_not_extend_it() {
     let (setup, _) = lesson.split_once("\nat ").unwrap();
     for (seconds, duplicates) in [(59, 0), (61, 1)] {
         let text = format!("{setup}\nat 0s A1 takes {seconds}s once\nat 3s p1 sends A1\n");
-        let mut player = Player::new(&text, 4_000);
-        player.set(SetupKey::Client, "grpc push");
-        player.wait(90_000);
-        assert_eq!(player.report().counters.duplicates, duplicates, "{seconds} s");
+        let mut page = Page::new(&text, 4_000);
+        page.set(SetupKey::Client, "grpc push");
+        page.wait(90_000);
+        assert_eq!(page.report().counters.duplicates, duplicates, "{seconds} s");
     }
 }
 
 #[test]
 fn the_shorter_delay_is_processed_first() {
-    let mut player = open(12);
-    player.send_delayed("A", 6);
-    player.send_delayed("A", 2);
-    player.wait(150_000);
-    assert_says(&mut player, "A5 was processed before A4");
+    let mut page = open(12);
+    page.send_delayed("A", 6);
+    page.send_delayed("A", 2);
+    page.wait(150_000);
+    assert_says(&mut page, "A5 was processed before A4");
 }

@@ -1,9 +1,9 @@
 //! "Fix it".
 
 use super::super::fix::{find, Figure, Fix, FixText, Rating};
-use super::super::{Behaviour, Clients, Concern, Control, ManualRun, Question, STARTER};
+use super::super::{Behaviour, Clients, Concern, Control, Question, STARTER};
 use super::questions::{asked, WATCHED_MS};
-use super::{play_randomly, start, Player};
+use super::{play_randomly, run_until, Page};
 
 const SEEDED_RUNS: usize = 100;
 
@@ -11,10 +11,10 @@ fn titles(fixes: &[Fix]) -> Vec<&str> {
     fixes.iter().map(|fix| fix.title.as_str()).collect()
 }
 
-impl Player {
+impl Page {
     pub(super) fn fixes(&mut self) -> Vec<Fix> {
         let concern = self.report().board.concern.expect("the sentence reports a problem");
-        find(&self.text(), concern, self.now_ms, self.locale).unwrap()
+        find(&self.text(), concern, self.now_ms(), self.locale()).unwrap()
     }
 
     /// Tries and undoes each fix, and returns their number.
@@ -24,25 +24,22 @@ impl Player {
         assert!(fixes.iter().all(|fix| !fix.setting.is_empty()), "{fixes:?}");
         fixes.retain(|fix| fix.rating != Rating::Advice);
 
-        let hash = self.session.hash();
+        let hash = self.session().hash();
+        let unfixed = self.text();
         for fix in &fixes {
-            let unfixed =
-                ManualRun::of(self.source.as_str().into(), self.text().into(), &self.session);
             assert!(self.try_use(&Control::Fix(fix.clone().into())));
             assert_eq!(self.report().fix.as_deref(), Some(fix));
 
-            self.session.seek_time(fix.until_ms);
-            let (_, before) = start(&unfixed.text, fix.until_ms);
+            self.player.jump_to(fix.until_ms);
+            let before = run_until(&unfixed, fix.until_ms);
             assert_eq!(
-                Figure::all([&before, &self.session], fix.until_ms, FixText(self.locale)),
+                Figure::all([&before, &self.session()], fix.until_ms, FixText(self.locale())),
                 fix.figures
             );
             assert!(!fix.cost.is_empty() && fix.from_ms < fix.until_ms, "{fix:?}");
 
-            self.reopen(unfixed.source.to_string());
-            self.session = unfixed.session;
-            self.session.seek_time(self.now_ms);
-            assert_eq!(self.session.hash(), hash, "{}", self.text());
+            self.controller.undo(&mut self.player);
+            assert_eq!(self.session().hash(), hash, "{}", self.text());
         }
         fixes.len()
     }
@@ -50,12 +47,12 @@ impl Player {
 
 #[test]
 fn a_crash_gets_a_graceful_stop_a_shorter_lease_and_idempotence() {
-    let mut player = Player::starter();
-    player.send_each("AA");
-    player.wait(2_000);
-    player.use_control(&Control::Crash(player.client("c1")));
+    let mut page = Page::starter();
+    page.send_each("AA");
+    page.wait(2_000);
+    page.use_control(&Control::Crash(page.client("c1")));
 
-    let fixes = player.fixes();
+    let fixes = page.fixes();
     let cards: Vec<_> = fixes.iter().map(|fix| (fix.title.as_str(), fix.rating)).collect();
     assert_eq!(
         cards,
@@ -68,8 +65,8 @@ fn a_crash_gets_a_graceful_stop_a_shorter_lease_and_idempotence() {
     assert!(fixes[0].code.contains("setAwaitTerminationMillisWhenShutdown(10000)"));
     assert!((3_500..3_700).contains(&fixes[0].from_ms), "a second before the crash");
 
-    player.use_control(&Control::Fix(fixes[0].clone().into()));
-    player.expect_after(10, "A1 A2 handled once");
+    page.use_control(&Control::Fix(fixes[0].clone().into()));
+    page.expect_after(10, "A1 A2 handled once");
 }
 
 #[test]
@@ -77,21 +74,21 @@ fn a_poison_message_is_repaired_or_set_aside_with_or_without_a_limit() {
     let mut unlimited = asked(Question::with_id("poison-message").unwrap(), Clients::Remoting);
     unlimited.wait(WATCHED_MS);
 
-    let mut shop = Player::starter();
+    let mut shop = Page::starter();
     shop.send_each("A");
     shop.toggle("A1", Behaviour::FailAlways);
     shop.send_each("C");
     shop.wait(4_000);
 
-    for player in [&mut unlimited, &mut shop] {
+    for page in [&mut unlimited, &mut shop] {
         assert_eq!(
-            titles(&player.fixes()),
+            titles(&page.fixes()),
             ["Repair the listener", "Set the message aside", "Catch permanent errors"]
         );
-        assert_eq!(player.try_each_fix(), 2);
+        assert_eq!(page.try_each_fix(), 2);
     }
 
-    let text = FixText(unlimited.locale);
+    let text = FixText(unlimited.locale());
     let limit = &unlimited.fixes()[1];
     assert!(text.main_figure(limit).contains("longest stall ongoing → "), "{limit:?}");
     assert_eq!(text.shortcomings(limit), "Side effects: dead letters 0 → 1.");
@@ -100,9 +97,9 @@ fn a_poison_message_is_repaired_or_set_aside_with_or_without_a_limit() {
 #[test]
 fn a_concurrent_listener_under_traffic_gets_order_alone_and_then_capacity() {
     let traffic = "at 3s p1 sends 2000 messages over 400 groups, 5 a second\nat 4s billing handles in 1s..3s\n";
-    let player = Player::new(&(STARTER.replace("orderly", "concurrent") + traffic), 200_000);
+    let page = Page::new(&(STARTER.replace("orderly", "concurrent") + traffic), 200_000);
 
-    let fixes = find(&player.text(), Concern::Disorder, player.now_ms, player.locale).unwrap();
+    let fixes = find(&page.text(), Concern::Disorder, page.now_ms(), page.locale()).unwrap();
     assert_eq!(titles(&fixes), ["Consume in order", "Consume in order + Add queues"]);
     assert!(fixes[0].cost.starts_with("The capacity falls from about"), "{:?}", fixes[0]);
     assert_eq!(fixes[0].release, "5.5.0");
@@ -116,17 +113,15 @@ fn each_question_starts_with_its_expected_fix() {
         let wanted = lines.find_map(|line| line.strip_prefix(question.id)?.strip_prefix(' '));
 
         for clients in [Clients::Remoting, Clients::Grpc] {
-            let mut player = asked(*question, clients);
+            let mut page = asked(*question, clients);
             let mut last = None;
-            while player.now_ms < WATCHED_MS {
-                player.wait(2_000);
-                last =
-                    player.report().board.concern.map(|concern| (concern, player.now_ms)).or(last);
+            while page.now_ms() < WATCHED_MS {
+                page.wait(2_000);
+                last = page.report().board.concern.map(|concern| (concern, page.now_ms())).or(last);
             }
 
-            let fixes = last.map(|(concern, at_ms)| {
-                find(&player.text(), concern, at_ms, player.locale).unwrap()
-            });
+            let fixes = last
+                .map(|(concern, at_ms)| find(&page.text(), concern, at_ms, page.locale()).unwrap());
             let first = fixes.as_ref().map_or("none", |fixes| &fixes[0].title);
             if Some(first) != wanted {
                 missed.push(format!(
@@ -144,10 +139,10 @@ fn each_question_starts_with_its_expected_fix() {
 fn every_question_that_ends_in_harm_has_a_fix_or_advice() {
     for question in Question::all() {
         for clients in [Clients::Remoting, Clients::Grpc] {
-            let mut player = asked(*question, clients);
-            player.wait(WATCHED_MS);
+            let mut page = asked(*question, clients);
+            page.wait(WATCHED_MS);
 
-            let report = player.report();
+            let report = page.report();
             let counters = report.counters;
             let harm = counters.out_of_order
                 + counters.duplicates
@@ -156,7 +151,7 @@ fn every_question_that_ends_in_harm_has_a_fix_or_advice() {
                 + counters.failed_sends
                 + counters.waiting;
             if harm > 0 || report.board.concern.is_some() {
-                player.try_each_fix();
+                page.try_each_fix();
             }
         }
     }
@@ -167,10 +162,10 @@ fn every_question_that_ends_in_harm_has_a_fix_or_advice() {
 fn in_seeded_runs_a_fix_has_the_figures_of_its_card_and_can_be_undone() {
     let has_fix = |seed: &u64| {
         let mut tried = None;
-        play_randomly(*seed, |player| {
-            let report = player.report();
+        play_randomly(*seed, |page| {
+            let report = page.report();
             if tried.is_none() && report.board.concern.is_some() {
-                tried = Some(player.try_each_fix());
+                tried = Some(page.try_each_fix());
             }
         });
         tried > Some(0)
@@ -180,41 +175,41 @@ fn in_seeded_runs_a_fix_has_the_figures_of_its_card_and_can_be_undone() {
 
 #[test]
 fn a_slow_call_is_found_and_bounded() {
-    let mut player = Player::starter();
-    player.send_each("A");
-    player.toggle("A1", Behaviour::Slow);
-    player.send_each("A");
-    player.wait(3_000);
+    let mut page = Page::starter();
+    page.send_each("A");
+    page.toggle("A1", Behaviour::Slow);
+    page.send_each("A");
+    page.wait(3_000);
 
-    assert_eq!(titles(&player.fixes()), ["Find and bound the slow call"]);
-    assert_eq!(player.try_each_fix(), 1);
+    assert_eq!(titles(&page.fixes()), ["Find and bound the slow call"]);
+    assert_eq!(page.try_each_fix(), 1);
 }
 
 #[test]
 fn a_tried_fix_is_described_until_its_replay_rests_and_then_gives_one_figure() {
-    let mut player = asked(Question::with_id("more-queues").unwrap(), Clients::Remoting);
-    player.wait(WATCHED_MS);
-    let fix = player.fixes().remove(0);
-    assert!(player.try_use(&Control::Fix(fix.clone().into())));
+    let mut page = asked(Question::with_id("more-queues").unwrap(), Clients::Remoting);
+    page.wait(WATCHED_MS);
+    let fix = page.fixes().remove(0);
+    assert!(page.try_use(&Control::Fix(fix.clone().into())));
 
-    player.wait(fix.from_ms - player.now_ms);
-    let headline = player.report().headline;
+    page.wait_until(fix.from_ms);
+    let headline = page.report().headline;
     assert_eq!(headline.lead, "Same actions, replayed with “Drain before resizing”.");
     assert!(headline.outcome.starts_with("Sending now pauses"), "{headline:?}");
 
-    player.wait(WATCHED_MS);
-    assert_eq!(player.report().headline.outcome, "In a run of 10 m: out of order 1 → 0.");
+    page.wait(WATCHED_MS);
+    assert_eq!(page.report().headline.outcome, "In a run of 10 m: out of order 1 → 0.");
 }
 
 #[test]
 fn a_wait_that_a_setting_brings_back_has_no_fix() {
-    let mut player = Player::starter();
-    player.set(lockstep_scenario::SetupKey::Listener, "concurrent");
-    player.send_each("AAA");
-    player.wait(10_000);
-    player.set(lockstep_scenario::SetupKey::Listener, "orderly");
+    let mut page = Page::starter();
+    page.set(lockstep_scenario::SetupKey::Listener, "concurrent");
+    page.send_each("AAA");
+    page.wait(10_000);
+    page.set(lockstep_scenario::SetupKey::Listener, "orderly");
 
-    let report = player.report();
+    let report = page.report();
     assert_eq!((report.kind, report.board.concern), ("later", None));
 }
 

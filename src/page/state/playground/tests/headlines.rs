@@ -2,7 +2,7 @@
 
 use super::super::{Behaviour, Clients, Control, Headline, Question, STARTER};
 use super::questions::asked;
-use super::Player;
+use super::Page;
 use crate::i18n::Locale;
 
 fn fit(texts: [&str; 3]) -> Headline {
@@ -36,41 +36,41 @@ fn the_sentences_that_do_not_fit_are_kept_for_why() {
 
 #[test]
 fn an_invisible_time_that_the_proxy_extends_is_a_lower_bound() {
-    let mut player = asked(Question::with_id("consumer-crash-pop").unwrap(), Clients::Grpc);
-    player.wait(11_000 - player.now_ms);
+    let mut page = asked(Question::with_id("consumer-crash-pop").unwrap(), Clients::Grpc);
+    page.wait_until(11_000);
 
-    assert!(player.report().headline.outcome.contains("at least"), "{}", player.says());
-    assert!(player.why().unwrap().cause.contains("extending"), "{:?}", player.why());
+    assert!(page.report().headline.outcome.contains("at least"), "{}", page.says());
+    assert!(page.why().unwrap().cause.contains("extending"), "{:?}", page.why());
 }
 
 #[test]
 fn why_explains_a_waiting_message_that_the_lag_does_not_count() {
-    let mut player = Player::starter();
-    player.send_each("AA");
-    player.wait(2_000);
-    player.use_control(&Control::Crash(player.client("c1")));
+    let mut page = Page::starter();
+    page.send_each("AA");
+    page.wait(2_000);
+    page.use_control(&Control::Crash(page.client("c1")));
 
-    let cause = player.why().unwrap().cause;
+    let cause = page.why().unwrap().cause;
     assert!(cause.contains("no committed offset for A1"), "{cause}");
 }
 
 #[test]
 fn why_explains_a_queue_that_a_failure_leaves_alone() {
-    let mut player = Player::starter();
-    player.send_each("AAB");
-    player.toggle("A1", Behaviour::FailAlways);
-    player.wait(5_000);
+    let mut page = Page::starter();
+    page.send_each("AAB");
+    page.toggle("A1", Behaviour::FailAlways);
+    page.wait(5_000);
 
-    let cause = player.why().unwrap().cause;
+    let cause = page.why().unwrap().cause;
     assert!(cause.contains("B1 is not held up, because it is not in q0"), "{cause}");
 }
 
 #[test]
 fn why_names_a_simple_consumer_and_explains_a_late_repeat() {
-    let mut player = asked(Question::with_id("invisible-time").unwrap(), Clients::Grpc);
-    player.wait(40_000);
+    let mut page = asked(Question::with_id("invisible-time").unwrap(), Clients::Grpc);
+    page.wait(40_000);
 
-    let cause = player.why().unwrap().cause;
+    let cause = page.why().unwrap().cause;
     assert!(cause.contains("c1 is a SimpleConsumer"), "{cause}");
     assert!(cause.contains("not as out of order"), "{cause}");
 }
@@ -78,13 +78,12 @@ fn why_names_a_simple_consumer_and_explains_a_late_repeat() {
 #[test]
 fn a_slave_that_never_copied_a_message_is_named() {
     let after = |fault: &str| {
-        let mut player = Player::starter();
-        player.reopen(format!(
+        let mut page = Page::starter_with(&format!(
             "{STARTER}add slave s1 of broker, lag 30s\nat 2.5s c1 stops\nat 2.6s c2 stops\n\
              at 3s p1 sends A1\nat 4s broker {fault}\nat 5s c3 joins billing\n"
         ));
-        player.wait(40_000);
-        player
+        page.wait(40_000);
+        page
     };
 
     let uncopied = "The slave s1 had not copied it.";

@@ -5,15 +5,15 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
 
 use super::super::{setting_values, Behaviour, Clients, Control, Question};
-use super::Player;
+use super::Page;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::message::MessageState;
 
 /// Asserts the sentence, and that "Why?" gives a cause and leads to the lesson.
 #[track_caller]
-fn assert_outcome(player: &mut Player, sentence: &str, lesson: &str) {
-    assert_eq!(player.says(), sentence);
-    let why = player.why().unwrap();
+fn assert_outcome(page: &mut Page, sentence: &str, lesson: &str) {
+    assert_eq!(page.says(), sentence);
+    let why = page.why().unwrap();
     assert!(!why.cause.contains("cannot identify"), "{}", why.cause);
     assert_eq!(why.lesson, Some(lesson));
     assert!(LessonPosition::of(lesson).is_some());
@@ -21,122 +21,122 @@ fn assert_outcome(player: &mut Player, sentence: &str, lesson: &str) {
 
 #[test]
 fn a_message_is_routed_and_processed() {
-    let mut player = Player::starter();
-    assert_eq!(player.report().kind, "invitation");
-    player.send("A");
-    assert_eq!(player.says(), "You sent A1. c1 is processing A1.");
-    player.wait(3_000);
-    assert_eq!(player.says(), "You sent A1. A1 went to q0, and c1 has processed it.");
-    assert_eq!(player.report().wait_until_ms, None);
+    let mut page = Page::starter();
+    assert_eq!(page.report().kind, "invitation");
+    page.send("A");
+    assert_eq!(page.says(), "You sent A1. c1 is processing A1.");
+    page.wait(3_000);
+    assert_eq!(page.says(), "You sent A1. A1 went to q0, and c1 has processed it.");
+    assert_eq!(page.report().wait_until_ms, None);
 }
 
 #[test]
 fn a_crash_stalls_the_queue_until_the_lock_is_taken_over() {
-    let mut player = Player::starter();
-    player.send("A");
-    player.use_control(&Control::Crash(player.client("c1")));
+    let mut page = Page::starter();
+    page.send("A");
+    page.use_control(&Control::Crash(page.client("c1")));
     let stalled = "You crashed c1. The dead process of c1 still holds the lock, so A1 must wait at least 59 s more.";
-    assert_outcome(&mut player, stalled, "core-07-consumer-crash");
-    while player.report().kind != "taken-over" {
-        player.skip();
+    assert_outcome(&mut page, stalled, "core-07-consumer-crash");
+    while page.report().kind != "taken-over" {
+        page.skip();
     }
     let taken = "You crashed c1. c2 took over the lock on q0 after the lease of c1 had expired.";
-    assert_outcome(&mut player, taken, "core-07-consumer-crash");
+    assert_outcome(&mut page, taken, "core-07-consumer-crash");
 }
 
 #[test]
 fn a_failing_message_blocks_its_queue_and_ends_as_a_dead_letter() {
-    let mut player = Player::starter();
-    player.send("A");
-    player.send("A");
-    player.toggle("A1", Behaviour::FailAlways);
-    player.wait(2_000);
+    let mut page = Page::starter();
+    page.send("A");
+    page.send("A");
+    page.toggle("A1", Behaviour::FailAlways);
+    page.wait(2_000);
     let blocked =
         "Replayed with A1 always failing. A1 has failed 1 time, and its retries block A2 in q0.";
-    assert_outcome(&mut player, blocked, "core-08-poison-message");
-    player.skip();
+    assert_outcome(&mut page, blocked, "core-08-poison-message");
+    page.skip();
     let dead =
         "Replayed with A1 always failing. A1 went to the dead-letter queue. Its retries ran out.";
-    assert_outcome(&mut player, dead, "core-09-dead-letters");
-    assert_eq!(player.report().counters.dead_letters, 1);
+    assert_outcome(&mut page, dead, "core-09-dead-letters");
+    assert_eq!(page.report().counters.dead_letters, 1);
 }
 
 #[test]
 fn a_crash_before_the_offset_is_committed_causes_a_duplicate() {
-    let mut player = Player::starter();
-    player.send("A");
-    player.wait(2_200);
-    player.use_control(&Control::Crash(player.client("c1")));
-    while player.report().counters.duplicates == 0 {
-        player.skip();
-        player.wait(2_000);
+    let mut page = Page::starter();
+    page.send("A");
+    page.wait(2_200);
+    page.use_control(&Control::Crash(page.client("c1")));
+    while page.report().counters.duplicates == 0 {
+        page.skip();
+        page.wait(2_000);
     }
     let duplicate = "You crashed c1. A1 was processed again (by c2), which is a duplicate. Cause: Consumers die before committing their offsets.";
-    assert_outcome(&mut player, duplicate, "core-10-idempotence");
+    assert_outcome(&mut page, duplicate, "core-10-idempotence");
 }
 
 #[test]
 fn the_same_actions_lose_their_order_with_a_concurrent_listener() {
-    let mut player = Player::starter();
-    player.send("A");
-    player.send("A");
-    player.toggle("A1", Behaviour::Slow);
-    player.wait(15_000);
-    player.set(SetupKey::Listener, "concurrent");
+    let mut page = Page::starter();
+    page.send("A");
+    page.send("A");
+    page.toggle("A1", Behaviour::Slow);
+    page.wait(15_000);
+    page.set(SetupKey::Listener, "concurrent");
     let disorder = "Same actions, replayed with Concurrent. A2 was processed before A1, which is out of order. Cause: A concurrent listener ignores order.";
-    assert_outcome(&mut player, disorder, "core-01-why-order-matters");
-    let (heading, rows) = player.report().earlier.unwrap();
+    assert_outcome(&mut page, disorder, "core-01-why-order-matters");
+    let (heading, rows) = page.report().earlier.unwrap();
     assert_eq!(heading, "Before, with Orderly");
     let in_order = ["A1", "A2"].map(|label| (label.to_owned(), MessageState::Acknowledged));
     assert_eq!(rows[0].entries, in_order);
 
-    player.set(SetupKey::Listener, "orderly");
-    assert_eq!(player.report().kind, "avoided");
+    page.set(SetupKey::Listener, "orderly");
+    assert_eq!(page.report().kind, "avoided");
 }
 
 #[test]
 fn a_changed_queue_count_lets_a_message_overtake() {
-    let mut player = Player::starter();
-    player.send("A");
-    player.use_control(&Control::Crash(player.client("c1")));
-    player.use_control(&Control::Queues(3));
-    player.skip();
-    player.send("A");
-    player.wait(60_000);
+    let mut page = Page::starter();
+    page.send("A");
+    page.use_control(&Control::Crash(page.client("c1")));
+    page.use_control(&Control::Queues(3));
+    page.skip();
+    page.send("A");
+    page.wait(60_000);
     let disorder = "You crashed c1. You changed the topic to 3 queues. A2 was processed before A1, which is out of order. Cause: A new queue count moves message groups.";
-    assert_outcome(&mut player, disorder, "09-3-four-to-eight");
+    assert_outcome(&mut page, disorder, "09-3-four-to-eight");
 }
 
 #[test]
 fn a_delayed_message_waits_and_is_released() {
-    let mut player = Player::starter();
-    player.send_delayed("A", 3);
+    let mut page = Page::starter();
+    page.send_delayed("A", 3);
     let held = "You sent A1 with a delay. The broker holds A1 at delay level 3 for 10 s more.";
-    assert_outcome(&mut player, held, "core-12-delay-levels");
-    player.skip();
-    assert_eq!(player.report().kind, "released");
+    assert_outcome(&mut page, held, "core-12-delay-levels");
+    page.skip();
+    assert_eq!(page.report().kind, "released");
 }
 
 #[test]
 fn a_change_without_effect_says_so() {
-    let mut player = Player::starter();
-    player.send("A");
-    player.wait(5_000);
-    player.set(SetupKey::MaxReconsumeTimes, "16");
-    assert!(player.says().contains("No difference so far: the limit matters only"));
-    assert_eq!(player.why(), None);
+    let mut page = Page::starter();
+    page.send("A");
+    page.wait(5_000);
+    page.set(SetupKey::MaxReconsumeTimes, "16");
+    assert!(page.says().contains("No difference so far: the limit matters only"));
+    assert_eq!(page.why(), None);
 }
 
 #[test]
 fn acting_in_the_past_replaces_the_later_actions() {
-    let mut player = Player::starter();
-    player.send("A");
-    player.wait(2_000);
-    player.send("B");
-    player.wait(-1_000);
-    assert_eq!(player.report().lead, "You sent A1.");
-    player.send("C");
-    let text = player.text();
+    let mut page = Page::starter();
+    page.send("A");
+    page.wait(2_000);
+    page.send("B");
+    page.wait(-1_000);
+    assert_eq!(page.report().lead, "You sent A1.");
+    page.send("C");
+    let text = page.text();
     assert!(
         text.contains("sends A1") && text.contains("sends C1") && !text.contains("sends B1"),
         "{text}"
@@ -145,13 +145,13 @@ fn acting_in_the_past_replaces_the_later_actions() {
 
 #[test]
 fn the_run_continues_beyond_its_scripted_end() {
-    let mut player = Player::starter();
-    let end_ms = player.scenario.program.until_ms;
-    player.wait(end_ms);
-    player.send("A");
-    player.wait(3_000);
-    assert!(player.scenario.program.until_ms > player.now_ms);
-    assert_eq!(player.report().counters.processed, 1);
+    let mut page = Page::starter();
+    let end_ms = page.player.scenario.program.until_ms;
+    page.wait(end_ms);
+    page.send("A");
+    page.wait(3_000);
+    assert!(page.player.scenario.program.until_ms > page.now_ms());
+    assert_eq!(page.report().counters.processed, 1);
 }
 
 #[test]
@@ -160,75 +160,74 @@ fn every_retry_limit_on_a_card_can_be_applied() {
     for (client, key) in
         [("push", SetupKey::MaxReconsumeTimes), ("grpc push", SetupKey::RetryMaxTimes)]
     {
-        let mut player = Player::starter();
-        player.try_use(&Control::Set(group.clone(), SetupKey::Client, client.into()));
-        let field =
-            |player: &Player| Setup::read(&player.text()).unwrap().field(&group, key).cloned();
-        for value in setting_values(&field(&player).unwrap()).iter().rev() {
-            player.set(key, value);
-            assert_eq!(field(&player).unwrap().value, *value);
+        let mut page = Page::starter();
+        page.try_use(&Control::Set(group.clone(), SetupKey::Client, client.into()));
+        let field = |page: &Page| Setup::read(&page.text()).unwrap().field(&group, key).cloned();
+        for value in setting_values(&field(&page).unwrap()).iter().rev() {
+            page.set(key, value);
+            assert_eq!(field(&page).unwrap().value, *value);
         }
     }
 }
 
 #[test]
 fn a_crash_is_not_blamed_for_the_disorder_of_an_earlier_resize() {
-    let [mut player, mut without_crash] = [(); 2].map(|()| {
-        let mut player = Player::starter();
-        player.use_control(&Control::Traffic(5));
-        player.wait(5_000);
-        player.use_control(&Control::Queues(3));
-        player.wait(5_000);
-        player
+    let [mut page, mut without_crash] = [(); 2].map(|()| {
+        let mut page = Page::starter();
+        page.use_control(&Control::Traffic(5));
+        page.wait(5_000);
+        page.use_control(&Control::Queues(3));
+        page.wait(5_000);
+        page
     });
-    player.use_control(&Control::Crash(player.client("c1")));
+    page.use_control(&Control::Crash(page.client("c1")));
 
-    player.wait(45_000);
+    page.wait(45_000);
     without_crash.wait(45_000);
     assert_eq!(without_crash.report().kind, "out-of-order");
 
-    let report = player.report();
+    let report = page.report();
     assert_eq!(report.kind, "out-of-order");
     assert_eq!(report.lead, "You changed the topic to 3 queues.");
     assert!(report.note.starts_with("Last change: You crashed c1."), "{}", report.note);
 
-    let index = lockstep_analysis::index::FactIndex::of(player.session.facts());
-    let summary = lockstep_analysis::summary::Summary::of(&player.session, &index, player.now_ms);
+    let index = lockstep_analysis::index::FactIndex::of(page.session().facts());
+    let summary = lockstep_analysis::summary::Summary::of(&page.session(), &index, page.now_ms());
     assert_ne!(report.counters.out_of_order, 0);
     assert_eq!(report.counters.out_of_order, summary.total().disorder.overtaken as usize);
 }
 
 #[test]
 fn a_later_send_does_not_hide_a_failed_one() {
-    let mut player = Player::starter();
-    player.send("A");
-    player.wait(30_000);
-    player.run_command(Command::StopBroker { broker: None, how: BrokerStop::Crash });
-    player.send("A");
-    player.run_command(Command::StartBroker { broker: None });
-    assert!(player.report().note.contains("keeps queue locks only in memory"));
+    let mut page = Page::starter();
+    page.send("A");
+    page.wait(30_000);
+    page.run_command(Command::StopBroker { broker: None, how: BrokerStop::Crash });
+    page.send("A");
+    page.run_command(Command::StartBroker { broker: None });
+    assert!(page.report().note.contains("keeps queue locks only in memory"));
 
-    player.send("A");
-    player.wait(60_000);
-    let sentence = player.says();
+    page.send("A");
+    page.wait(60_000);
+    let sentence = page.says();
     assert!(sentence.starts_with("You crashed broker. The send of A2 failed"), "{sentence}");
-    let outcome = player.report().headline.outcome;
+    let outcome = page.report().headline.outcome;
     assert!(outcome.ends_with("A3 was processed without that message."), "{outcome}");
-    assert_eq!(player.report().counters.failed_sends, 1);
+    assert_eq!(page.report().counters.failed_sends, 1);
 }
 
 #[test]
 fn the_wait_for_a_frozen_consumer_has_a_reason_and_an_end() {
-    let mut player = Player::starter();
-    player.send("A");
-    player.run_command(Command::StopConsumer { name: "c1".into(), how: StopKind::Hang });
-    player.send("B");
-    let sentence = player.says();
+    let mut page = Page::starter();
+    page.send("A");
+    page.run_command(Command::StopConsumer { name: "c1".into(), how: StopKind::Hang });
+    page.send("B");
+    let sentence = page.says();
     assert!(sentence.starts_with("You made c1 hang. A1 is waiting. c1 is hung"), "{sentence}");
     assert!(sentence.contains("The next delivery of A1 is in 2 m"), "{sentence}");
 
-    player.wait(180_000);
-    let note = player.report().note;
+    page.wait(180_000);
+    let note = page.report().note;
     assert!(
         note.starts_with(
             "So far, the Processed rows show no disorder, loss or duplicate. A1 finished 2 m"
@@ -274,67 +273,66 @@ fn the_ready_questions_end_with_their_answers() {
     for (id, answer) in answers {
         let question = Question::all().iter().find(|question| question.id == id).unwrap();
         let (source, at_ms) = question.scenario(Clients::Remoting).unwrap();
-        let mut player = Player::starter();
-        player.reopen(source);
-        player.wait(at_ms + 180_000);
-        unanswered.extend(Some(player.says()).filter(|sentence| !sentence.contains(answer)));
+        let mut page = Page::starter_with(&source);
+        page.wait(at_ms + 180_000);
+        unanswered.extend(Some(page.says()).filter(|sentence| !sentence.contains(answer)));
     }
     assert_eq!(unanswered, [""; 0]);
 }
 
 #[test]
 fn no_takeover_is_promised_before_the_consumer_knows_the_new_queue() {
-    let mut player = Player::starter();
-    player.run_command(Command::UpdateTopic {
+    let mut page = Page::starter();
+    page.run_command(Command::UpdateTopic {
         name: "orders".into(),
         read_queues: 8,
         write_queues: 8,
     });
-    player.wait(1_000);
-    player.send("A");
-    player.wait(5_000);
+    page.wait(1_000);
+    page.send("A");
+    page.wait(5_000);
 
-    let sentence = player.says();
+    let sentence = page.says();
     assert!(sentence.contains("after its next route refresh"), "{sentence}");
 
-    player.wait(27_000);
-    let sentence = player.says();
+    page.wait(27_000);
+    let sentence = page.says();
     assert!(sentence.contains("at its next rebalance, at 00:41.000"), "{sentence}");
 }
 
 /// Returns the shop with A1 stalled in q0, behind the lock of a crashed consumer.
-fn shop_with_a_stall() -> Player {
-    let mut player = Player::starter();
-    player.send("A");
-    player.use_control(&Control::Crash(player.client("c1")));
-    player
+fn shop_with_a_stall() -> Page {
+    let mut page = Page::starter();
+    page.send("A");
+    page.use_control(&Control::Crash(page.client("c1")));
+    page
 }
 
 #[track_caller]
-fn assert_shown_before_the_stall(player: &mut Player, words: &str) {
-    let outcome = player.report().headline.outcome;
+fn assert_shown_before_the_stall(page: &mut Page, words: &str) {
+    let outcome = page.report().headline.outcome;
     assert!(outcome.contains(words), "{outcome}");
 
-    player.wait(5_000);
-    let outcome = player.report().headline.outcome;
+    page.wait(5_000);
+    let outcome = page.report().headline.outcome;
     assert!(outcome.contains("c1 still holds the lock"), "{outcome}");
 }
 
 #[test]
 fn a_skip_that_ends_at_a_route_update_says_so_during_a_stall() {
-    let mut player = shop_with_a_stall();
-    player.use_control(&Control::Queues(3));
-    player.skip();
-    assert_shown_before_the_stall(&mut player, "which lists 3 queues");
+    let mut page = shop_with_a_stall();
+    page.use_control(&Control::Queues(3));
+    page.skip();
+    assert_shown_before_the_stall(&mut page, "which lists 3 queues");
 }
 
 #[test]
 fn a_skip_that_ends_at_a_release_says_so_during_a_stall() {
-    let mut player = shop_with_a_stall();
-    player.send_delayed("B", 3);
-    player.wait(1_000);
-    player.skip();
-    assert_shown_before_the_stall(&mut player, "has released B1");
+    let mut page = shop_with_a_stall();
+    page.send_delayed("B", 3);
+    page.wait(1_000);
+    page.skip();
+    assert_shown_before_the_stall(&mut page, "has released B1");
 }
 
 #[test]
@@ -343,7 +341,7 @@ fn later_traffic_in_another_queue_does_not_hide_a_failing_message() {
         "topic t 2 queues\ngroup g reads t orderly, handles in 10ms\nproducer p1 selects by hash\n\
                   consumer c1 in g\nat 1s A1 throws always\nat 3s p1 sends A1\n\
                   at 5s p1 sends B1..B200 every 50ms\nrun until 5m\n";
-    let report = Player::new(source, 30_000).report();
+    let report = Page::new(source, 30_000).report();
 
     let said = report.sentence.unwrap_or_default() + &report.note;
     assert!(said.contains("A1") && said.contains("fail"), "{said}");
@@ -351,14 +349,14 @@ fn later_traffic_in_another_queue_does_not_hide_a_failing_message() {
 
 #[test]
 fn a_later_send_does_not_hide_the_lock_of_a_dead_consumer() {
-    let mut player = Player::starter();
-    player.send("A");
-    player.wait(2_000);
-    player.use_control(&Control::Crash(player.client("c1")));
-    player.send("B");
-    player.wait(5_000);
+    let mut page = Page::starter();
+    page.send("A");
+    page.wait(2_000);
+    page.use_control(&Control::Crash(page.client("c1")));
+    page.send("B");
+    page.wait(5_000);
 
-    let report = player.report();
+    let report = page.report();
     assert!(report.held_lock.is_some(), "{:?} {}", report.sentence, report.note);
     assert!(report.has_why && report.board.concern.is_some());
     assert!(!report.note.contains("Every message"), "{}", report.note);
@@ -367,10 +365,10 @@ fn a_later_send_does_not_hide_the_lock_of_a_dead_consumer() {
 #[test]
 fn a_send_that_timed_out_is_not_reported_as_a_plain_success() {
     let lost = "at 2s lose next send-answer from broker to p1\n";
-    let mut player = Player::new(&format!("{}{lost}", super::STARTER), 2_500);
-    player.send("A");
-    player.wait(5_000);
+    let mut page = Page::new(&format!("{}{lost}", super::STARTER), 2_500);
+    page.send("A");
+    page.wait(5_000);
 
-    let sentence = player.says();
+    let sentence = page.says();
     assert!(sentence.contains("reported a failure, but the broker had stored it"), "{sentence}");
 }

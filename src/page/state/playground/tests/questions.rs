@@ -3,19 +3,16 @@
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::summary::Summary;
 
-use super::super::{Clients, ControlText, Question};
-use super::Player;
+use super::super::{Clients, ControlText, Question, STARTER};
+use super::Page;
 use crate::i18n::Locale;
 
 pub(super) const WATCHED_MS: i64 = 180_000;
 
-pub(super) fn asked(question: Question, clients: Clients) -> Player {
+pub(super) fn asked(question: Question, clients: Clients) -> Page {
     let (source, at_ms) =
         question.scenario(clients).unwrap_or_else(|| panic!("{} has errors", question.id));
-    let mut player = Player::starter();
-    player.now_ms = at_ms;
-    player.reopen(source);
-    player
+    Page::with_script(STARTER, &source, at_ms)
 }
 
 #[test]
@@ -25,14 +22,14 @@ fn every_question_has_its_expected_outcome_and_a_sentence() {
     let cases =
         Question::all().iter().flat_map(|one| [(one, Clients::Remoting), (one, Clients::Grpc)]);
     for (question, clients) in cases {
-        let mut player = asked(*question, clients);
-        player.wait(WATCHED_MS);
-        if !player.holds(question.value("expect").unwrap()) {
+        let mut page = asked(*question, clients);
+        page.wait(WATCHED_MS);
+        if !page.holds(question.value("expect").unwrap()) {
             missed.push((question.id, clients));
         }
 
-        let report = player.report();
-        assert!(player.session.world().shared.refusals.is_empty(), "{}", question.id);
+        let report = page.report();
+        assert!(page.session().world().shared.refusals.is_empty(), "{}", question.id);
         assert!(
             question.clients().is_some() || report.board.clients == Some(clients),
             "{}",
@@ -47,12 +44,12 @@ fn every_question_has_its_expected_outcome_and_a_sentence() {
 #[test]
 fn the_final_counters_equal_the_summary() {
     for question in Question::all() {
-        let mut player = asked(*question, Clients::Remoting);
-        player.wait(WATCHED_MS);
+        let mut page = asked(*question, Clients::Remoting);
+        page.wait(WATCHED_MS);
 
-        let counters = player.report().counters;
-        let index = FactIndex::of(player.session.facts());
-        let total = Summary::of(&player.session, &index, player.now_ms).total();
+        let counters = page.report().counters;
+        let index = FactIndex::of(page.session().facts());
+        let total = Summary::of(&page.session(), &index, page.now_ms()).total();
         for (name, counter, figure) in [
             ("processed", counters.processed, total.processed),
             ("out of order", counters.out_of_order, total.disorder.overtaken),
@@ -72,9 +69,9 @@ fn every_released_question_keeps_its_id_and_outcome() {
         let (id, outcome) = line.split_once(' ').unwrap();
         let question = Question::with_id(id).unwrap_or_else(|| panic!("{id} is missing"));
 
-        let mut player = asked(question, Clients::Remoting);
-        player.wait(WATCHED_MS);
-        assert!(player.holds(outcome), "{line}");
+        let mut page = asked(question, Clients::Remoting);
+        page.wait(WATCHED_MS);
+        assert!(page.holds(outcome), "{line}");
     }
 }
 
@@ -92,13 +89,13 @@ fn every_file_is_listed_under_a_subject_in_both_languages() {
 
 #[test]
 fn a_hot_key_lines_up_beside_an_idle_consumer() {
-    let mut player = asked(Question::with_id("hot-key").unwrap(), Clients::Remoting);
-    assert_eq!(player.says().trim(), "The next action is on the timeline.");
+    let mut page = asked(Question::with_id("hot-key").unwrap(), Clients::Remoting);
+    assert_eq!(page.says().trim(), "The next action is on the timeline.");
 
-    player.wait(2_000);
-    assert_eq!(player.report().note, "", "c2 is processing B1");
+    page.wait(2_000);
+    assert_eq!(page.report().note, "", "c2 is processing B1");
 
-    player.wait(2_000);
-    let note = player.report().note;
+    page.wait(2_000);
+    let note = page.report().note;
     assert!(note.starts_with("18 messages wait their turn in q0. c2 is idle"), "{note}");
 }

@@ -12,7 +12,7 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::{available_actions, ActionTarget};
 
 use super::super::{Addition, Behaviour, Challenge, Clients, Control, SendStyle};
-use super::{claims, start, Player};
+use super::{claims, run_until, Page};
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::LESSONS;
 
@@ -22,25 +22,24 @@ const FAULT_SEQUENCES: u64 = 300;
 const FAULTS: usize = 3;
 
 /// Opens a step of a lesson for odd seeds, and the starter or a challenge for even ones.
-fn open(random: &mut fastrand::Rng, seed: u64) -> Player {
+fn open(random: &mut fastrand::Rng, seed: u64) -> Page {
     if seed.is_multiple_of(6) {
         let challenge = Challenge::built_in(seed as usize / 6 % Challenge::COUNT + 1).unwrap();
-        return Player::new(&challenge.source, challenge.start_ms);
+        return Page::new(&challenge.source, challenge.start_ms);
     }
     if seed.is_multiple_of(2) {
-        return Player::starter();
+        return Page::starter();
     }
     let id = LESSONS[random.usize(..LESSONS.len())].id;
     let text = std::fs::read_to_string(format!("www/lessons/{id}.scn")).unwrap();
     let beats = load(&text).unwrap().beats;
-    Player::new(&text, beats[random.usize(..beats.len())].at_ms)
+    Page::new(&text, beats[random.usize(..beats.len())].at_ms)
 }
 
 /// Chooses one of the controls that the playground shows.
-fn control(random: &mut fastrand::Rng, player: &mut Player) -> Option<Control> {
-    let board =
-        player.with_present(|experiment, present| experiment.report(present, &|| true).board);
-    let world = player.session.world();
+fn control(random: &mut fastrand::Rng, page: &mut Page) -> Option<Control> {
+    let board = page.with_present(|experiment, present| experiment.report(present, &|| true).board);
+    let world = page.world();
     let group = SetupItem::Group(world.shared.names.groups.first()?.name.clone());
     let client = ClientId(random.choice(0..world.clients.len())? as u16);
     Some(match random.u8(..16) {
@@ -70,17 +69,17 @@ fn control(random: &mut fastrand::Rng, player: &mut Player) -> Option<Control> {
 }
 
 /// Plays the sequence of a seed, and calls `check` after each control and the wait behind it.
-pub(crate) fn play_randomly(seed: u64, mut check: impl FnMut(&mut Player)) {
+pub(crate) fn play_randomly(seed: u64, mut check: impl FnMut(&mut Page)) {
     let mut random = fastrand::Rng::with_seed(seed);
-    let mut player = open(&mut random, seed);
-    player.locale = Locale::ALL[random.usize(..Locale::ALL.len())];
+    let mut page = open(&mut random, seed);
+    page.controller.viewpoint.locale = Locale::ALL[random.usize(..Locale::ALL.len())];
     for _ in 0..CONTROLS {
-        if let Some(control) = control(&mut random, &mut player) {
-            player.try_use(&control);
+        if let Some(control) = control(&mut random, &mut page) {
+            page.try_use(&control);
         }
         let wait_ms = random.choice([200, 500, 2_500, 6_000, 30_000, 90_000, -1_000]).unwrap();
-        player.wait(wait_ms.max(1 - player.now_ms));
-        check(&mut player);
+        page.wait(wait_ms.max(1 - page.now_ms()));
+        check(&mut page);
     }
 }
 
@@ -104,9 +103,9 @@ fn replayed(session: &Session, until_ms: Ms) -> Session {
 
 /// Returns the ways in which the counters or the sentence disagree with the run, and adds the kind of
 /// the sentence to `kinds`.
-fn check_report(player: &mut Player, kinds: &mut BTreeSet<&'static str>) -> Vec<String> {
-    let report = player.report();
-    let why = player.with_present(|experiment, present| experiment.why(present));
+fn check_report(page: &mut Page, kinds: &mut BTreeSet<&'static str>) -> Vec<String> {
+    let report = page.report();
+    let why = page.with_present(|experiment, present| experiment.why(present));
     kinds.insert(report.kind);
 
     let mut faults = Vec::new();
@@ -114,19 +113,19 @@ fn check_report(player: &mut Player, kinds: &mut BTreeSet<&'static str>) -> Vec<
         if !holds {
             faults.push(format!(
                 "{fault} at {} ms: {} {:?} {}\n{}",
-                player.now_ms,
+                page.now_ms(),
                 report.lead,
                 report.sentence,
                 report.note,
-                player.text()
+                page.text()
             ));
         }
     };
     require(report.sentence.is_some() && report.has_why == why.is_some(), "no sentence or cause");
 
-    let session = &player.session;
+    let session = &page.session();
     let counters = report.counters;
-    let total = Summary::of(session, &FactIndex::of(session.facts()), player.now_ms).total();
+    let total = Summary::of(session, &FactIndex::of(session.facts()), page.now_ms()).total();
     let counted = [counters.processed, counters.duplicates, counters.dead_letters];
     require(
         counted.map(|count| count as u32)
@@ -152,7 +151,7 @@ fn check_report(player: &mut Player, kinds: &mut BTreeSet<&'static str>) -> Vec<
     };
     require(counter != Some(0), "its counter is 0");
 
-    let narrator = &player.experiment.narrator;
+    let narrator = &page.controller.experiment.narrator;
     let Some(statement) = &narrator.statement else { return faults };
     let baseline = narrator.baseline(session).map(|replay| &replay.session);
     let stated = || [&statement.main].into_iter().chain(&statement.other);
@@ -173,7 +172,7 @@ fn check_report(player: &mut Player, kinds: &mut BTreeSet<&'static str>) -> Vec<
         let mut journal = session.journal().to_vec();
         journal.remove(*index);
         let mut replay = Session::new(session.seed(), session.model().clone(), journal);
-        replay.run_until(player.now_ms);
+        replay.run_until(page.now_ms());
         require(claims::differs(&statement.main, session, &replay), "an action is not needed");
         kinds.insert("blame");
     }
@@ -187,22 +186,22 @@ fn check_report(player: &mut Player, kinds: &mut BTreeSet<&'static str>) -> Vec<
 }
 
 /// Opens the starter on 4.x or 5.x, with some of the nodes that Add offers.
-fn open_system(random: &mut fastrand::Rng) -> Player {
-    let mut player = Player::starter();
+fn open_system(random: &mut fastrand::Rng) -> Page {
+    let mut page = Page::starter();
     if random.u8(..3) == 0 {
-        player.use_control(&Control::Clients(Clients::Grpc));
+        page.use_control(&Control::Clients(Clients::Grpc));
     }
     for addition in [Addition::Producer, Addition::Broker, Addition::Slave, Addition::Group] {
         if random.u8(..4) == 0 {
-            player.use_control(&Control::Add(addition));
+            page.use_control(&Control::Add(addition));
         }
     }
-    player
+    page
 }
 
 /// Runs one of the actions in the menus of the nodes, the queues and the messages.
-fn use_menu(random: &mut fastrand::Rng, player: &mut Player) {
-    let command = player.with_present(|_, present| {
+fn use_menu(random: &mut fastrand::Rng, page: &mut Page) {
+    let command = page.with_present(|_, present| {
         let world = &present.run.world;
         let names = &world.shared.names;
         let target = match random.u8(..6) {
@@ -222,7 +221,7 @@ fn use_menu(random: &mut fastrand::Rng, player: &mut Player) {
         )
     });
     if let Some(command) = command {
-        player.run_command(command);
+        page.run_command(command);
     }
 }
 
@@ -233,19 +232,17 @@ fn after_several_faults_the_sentence_is_true_and_blames_only_needed_actions() {
     let mut kinds = BTreeSet::new();
     for seed in 0..FAULT_SEQUENCES {
         let mut random = fastrand::Rng::with_seed(seed);
-        let mut player = open_system(&mut random);
-        let mut check = |player: &mut Player, wait_ms| {
-            player.wait(wait_ms);
+        let mut page = open_system(&mut random);
+        let mut check = |page: &mut Page, wait_ms| {
+            page.wait(wait_ms);
             faults.extend(
-                check_report(player, &mut kinds)
-                    .iter()
-                    .map(|fault| format!("seed {seed}: {fault}")),
+                check_report(page, &mut kinds).iter().map(|fault| format!("seed {seed}: {fault}")),
             );
         };
 
         for _ in 0..FAULTS {
-            let producers = player.session.world().shared.names.producers.len();
-            player.use_control(&Control::SendFrom {
+            let producers = page.world().shared.names.producers.len();
+            page.use_control(&Control::SendFrom {
                 producer: ProducerId(random.usize(..producers) as _),
                 series: random.choice(["A", "A", "B"]).unwrap().to_owned(),
                 style: SendStyle::Level(0),
@@ -253,17 +250,17 @@ fn after_several_faults_the_sentence_is_true_and_blames_only_needed_actions() {
             // Traffic makes a sequence ten times as costly, so only some have it.
             let is_wanted =
                 |control: &Control| seed % 5 == 0 || !matches!(control, Control::Traffic(_));
-            if let Some(control) = control(&mut random, &mut player).filter(is_wanted) {
-                player.try_use(&control);
+            if let Some(control) = control(&mut random, &mut page).filter(is_wanted) {
+                page.try_use(&control);
             }
-            player.wait(300);
-            use_menu(&mut random, &mut player);
-            check(&mut player, random.choice([500, 2_500, 8_000, 35_000]).unwrap());
+            page.wait(300);
+            use_menu(&mut random, &mut page);
+            check(&mut page, random.choice([500, 2_500, 8_000, 35_000]).unwrap());
         }
 
-        player.send("A");
+        page.send("A");
         for wait_ms in [3_000, 30_000, 120_000] {
-            check(&mut player, wait_ms);
+            check(&mut page, wait_ms);
         }
     }
 
@@ -290,19 +287,19 @@ fn after_several_faults_the_sentence_is_true_and_blames_only_needed_actions() {
 fn counters_sentences_and_links_agree_with_the_run() {
     let (mut faults, mut checked_kinds) = (Vec::new(), BTreeSet::new());
     for seed in 0..SEQUENCES {
-        play_randomly(seed, |player| {
+        play_randomly(seed, |page| {
             faults.extend(
-                check_report(player, &mut checked_kinds)
+                check_report(page, &mut checked_kinds)
                     .iter()
                     .map(|fault| format!("seed {seed}: {fault}")),
             );
-            let session = &player.session;
-            let linked = start(&player.text(), player.now_ms).1;
+            let session = &page.session();
+            let linked = run_until(&page.text(), page.now_ms());
             if !outcome(&linked).eq(outcome(session)) {
                 let difference = outcome(&linked).zip(outcome(session)).find(|(a, b)| a != b);
                 faults.push(format!("seed {seed}: the source gives another run: {difference:?}"));
             }
-            if linked.hash() != replayed(session, player.now_ms).hash() {
+            if linked.hash() != replayed(session, page.now_ms()).hash() {
                 faults.push(format!("seed {seed}: the link has another hash"));
             }
         });

@@ -2,54 +2,54 @@
 
 use super::super::{replacements, Behaviour, Clients, Control, Question, Revision};
 use super::questions::asked;
-use super::Player;
+use super::Page;
 
-fn revise_last(player: &mut Player, revision: Revision) {
-    let action = player.report().marks.pop().unwrap();
-    player.use_control(&Control::Revise(action.into(), revision));
+fn revise_last(page: &mut Page, revision: Revision) {
+    let action = page.report().marks.pop().unwrap();
+    page.use_control(&Control::Revise(action.into(), revision));
 }
 
 #[test]
 fn a_crash_is_replaced_moved_and_removed_in_its_place() {
-    let mut player = Player::starter();
-    player.send_each("AA");
-    player.use_control(&Control::Crash(player.client("c1")));
-    player.expect_after(90, "A2 handled after 60s");
+    let mut page = Page::starter();
+    page.send_each("AA");
+    page.use_control(&Control::Crash(page.client("c1")));
+    page.expect_after(90, "A2 handled after 60s");
 
-    let stop = replacements(&player.report().marks[2].command).remove(0);
-    revise_last(&mut player, Revision::Replace(stop));
-    player.expect_after(0, "A1 handled twice and A2 handled before 10s");
+    let stop = replacements(&page.report().marks[2].command).remove(0);
+    revise_last(&mut page, Revision::Replace(stop));
+    page.expect_after(0, "A1 handled twice and A2 handled before 10s");
 
-    revise_last(&mut player, Revision::Move(20_000));
-    player.expect_after(0, "A1 handled once and q0 locked by c2");
+    revise_last(&mut page, Revision::Move(20_000));
+    page.expect_after(0, "A1 handled once and q0 locked by c2");
 
-    revise_last(&mut player, Revision::Remove);
-    assert_eq!(player.report().marks.len(), 2);
+    revise_last(&mut page, Revision::Remove);
+    assert_eq!(page.report().marks.len(), 2);
 }
 
 #[test]
 fn the_rules_for_a_message_go_with_its_send() {
-    let mut player = Player::starter();
-    player.wait(20_000);
-    player.send("A");
-    player.toggle("A1", Behaviour::FailOnce);
+    let mut page = Page::starter();
+    page.wait(20_000);
+    page.send("A");
+    page.toggle("A1", Behaviour::FailOnce);
 
-    revise_last(&mut player, Revision::Move(5_000));
-    player.expect_after(0, "A1 failed once and A1 handled");
+    revise_last(&mut page, Revision::Move(5_000));
+    page.expect_after(0, "A1 failed once and A1 handled");
 
-    revise_last(&mut player, Revision::Remove);
-    assert_eq!(player.report().marks, []);
+    revise_last(&mut page, Revision::Remove);
+    assert_eq!(page.report().marks, []);
 }
 
 #[test]
 fn every_action_of_a_question_can_be_moved_and_replaced() {
     for question in Question::all() {
-        let mut player = asked(*question, Clients::Remoting);
-        for action in player.report().marks {
+        let mut page = asked(*question, Clients::Remoting);
+        for action in page.report().marks {
             let others = replacements(&action.command).into_iter().map(Revision::Replace);
             for revision in others.chain([Revision::Move(action.at_ms + 100)]) {
                 assert!(
-                    revision.apply(&player.text(), &action).is_some(),
+                    revision.apply(&page.text(), &action).is_some(),
                     "{}: {revision:?}",
                     question.id
                 );

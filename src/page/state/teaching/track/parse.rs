@@ -1,4 +1,4 @@
-//! Parser of track files. `docs/teaching.md` describes the format.
+//! Parser of track files. `docs/teaching-files.md` describes the format.
 
 use lockstep_scenario::{parse_time, Text};
 
