@@ -11,4 +11,5 @@ mod explain;
 mod explore;
 mod guarantee;
 mod helpers;
+mod order;
 mod sizing;

@@ -10,7 +10,7 @@ use crate::support::files_below;
 const SIM_LAYERS: [&str; 9] =
     ["base", "model", "rules", "protocol", "runtime", "nodes", "world", "monitor", "session"];
 /// Modules of `lockstep-analysis`. Each may import only those before it.
-const ANALYSIS_LAYERS: [&str; 17] = [
+const ANALYSIS_LAYERS: [&str; 18] = [
     "work",
     "command_index",
     "index",
@@ -24,6 +24,7 @@ const ANALYSIS_LAYERS: [&str; 17] = [
     "limits",
     "guarantee",
     "counterfactual",
+    "order",
     "explain",
     "violation",
     "diagnose",

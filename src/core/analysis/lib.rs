@@ -11,6 +11,7 @@ pub mod guarantee;
 pub mod index;
 pub mod limits;
 mod measure;
+pub mod order;
 mod problem;
 pub mod processed;
 mod status;

@@ -1,7 +1,10 @@
 //! Clauses that state why a configuration does not provide a guarantee.
 
+use std::collections::BTreeMap;
+
 use lockstep_analysis::guarantee::{can_await_termination, Missing};
-use lockstep_sim::base::ids::MessageGroupId;
+use lockstep_sim::base::ids::{MessageGroupId, ProducerId};
+use lockstep_sim::protocol::command::Selector;
 
 use crate::sentence::Speaker;
 
@@ -19,6 +22,7 @@ crate::catalogue! {
         concurrent(group: &str) = "{group} uses a concurrent listener instead of MessageListenerOrderly", "{group} 使用并发监听器，而非 MessageListenerOrderly";
         unordered(group: &str) = "consumeMessageOrderly is or was off for {group}", "{group} 未开启或曾关闭 consumeMessageOrderly";
         round_robin(producer: &str) = "{producer} does not select the queue by message group", "{producer} 没有按消息组选择队列";
+        topics(producer: &str) = "{producer} sends one message group to several topics", "{producer} 把同一个消息组发往多个 Topic";
         asynchronous(producer: &str) = "{producer} sends asynchronously", "{producer} 使用异步发送";
         producers(series: &str) = "several producers send message group {series}", "消息组 {series} 由多个生产者发送";
         threads(series: &str) = "several threads send message group {series}", "消息组 {series} 由多个线程发送";
@@ -38,6 +42,21 @@ crate::catalogue! {
 }
 
 impl Speaker<'_> {
+    /// Whether a producer selects by key, but sends a message group to another topic than its first.
+    fn spans_topics(&self, producer: ProducerId) -> bool {
+        let shared = &self.world.shared;
+        if self.world.producers[producer.index()].selector == Selector::RoundRobin {
+            return false;
+        }
+
+        let mut topics = BTreeMap::new();
+        shared.messages.iter().any(|message| {
+            let Some(key) = shared.names.message_group(message.series) else { return false };
+            let is_elsewhere = *topics.entry(key).or_insert(message.topic) != message.topic;
+            is_elsewhere && message.producer == producer
+        })
+    }
+
     /// States a missing precondition as a clause.
     pub(super) fn unmet(&self, missing: Missing) -> String {
         let (text, shared) = (UnmetText(self.locale), &self.world.shared);
@@ -48,6 +67,9 @@ impl Speaker<'_> {
         match missing {
             Missing::OrderlyListener(group) => text.concurrent(self.group(group)),
             Missing::OrderlyGroup(group) => text.unordered(self.group(group)),
+            Missing::KeyedSelector(producer) if self.spans_topics(producer) => {
+                text.topics(self.producer(producer))
+            }
             Missing::KeyedSelector(producer) => text.round_robin(self.producer(producer)),
             Missing::SyncSends(producer) => text.asynchronous(self.producer(producer)),
             Missing::OneProducer(id) => text.producers(series(id)),

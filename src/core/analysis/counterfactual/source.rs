@@ -113,7 +113,9 @@ fn comment_out_invalid_checks(lines: &mut [String]) {
             continue;
         };
         let attached: &[&str] = match first.split_whitespace().next() {
-            Some("goal") => &["zh", "hint", "note", "control", "option", "solved", "allow"],
+            Some("goal") => {
+                &["zh", "hint", "note", "control", "option", "solved", "variation", "allow"]
+            }
             Some("event" | "label" | "callout") => &["zh"],
             Some("expect" | "show") => &[],
             _ => continue,

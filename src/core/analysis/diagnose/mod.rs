@@ -14,6 +14,7 @@ mod replay;
 mod report;
 mod retry_schedule;
 mod rules;
+mod run_order;
 mod run_problems;
 #[cfg(test)]
 mod scaling_tests;
@@ -28,6 +29,7 @@ pub use remedy::{Plan, Remedy, RemedyEffect, RemedyKind, RetryLimit, Unaddressed
 pub use replay::{Harm, Recurrence};
 pub use report::{Diagnosis, Issue};
 pub use rules::{causes_for, waits_for};
+pub use run_order::RunOrder;
 pub use subject::{issue_for, slow_call_remedy};
 
 use crate::counterfactual::Change;

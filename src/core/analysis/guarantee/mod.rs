@@ -15,6 +15,7 @@ use lockstep_sim::monitor::tracker::{Block, Breach, Duplicates};
 use lockstep_sim::session::Session;
 use preconditions::Promises;
 pub use preconditions::{can_await_termination, Missing, Promise};
+pub(crate) use preconditions::{resets, resized_topics, unordered_reading};
 
 /// The status of one guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

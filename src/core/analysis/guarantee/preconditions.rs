@@ -1,7 +1,7 @@
 //! Preconditions of the guarantees: whether a run's configuration provides each one, and which
 //! setting is missing if not.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_sim::base::ids::{GroupId, MessageGroupId, Ms, ProducerId, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
@@ -106,7 +106,11 @@ impl<'a> Promises<'a> {
         of_missing(match guarantee {
             Guarantee::OrderStored => self.storing,
             Guarantee::OrderHandled | Guarantee::OrderDelivered | Guarantee::OrderAcknowledged => {
-                reading(self.session, group).or_else(shared_id).or_else(resets).or_else(routing)
+                reading(self.session, group)
+                    .or_else(shared_id)
+                    .or_else(resets)
+                    .or_else(routing)
+                    .or_else(|| unchecked(self.session, &is_read))
             }
             Guarantee::QueueOrder => {
                 reading(self.session, group).or_else(|| side_by_side(world, group)).or_else(resets)
@@ -146,20 +150,52 @@ fn sent_before(world: &World, at_ms: Ms) -> bool {
     world.shared.messages.iter().any(|message| message.built_ms < at_ms)
 }
 
-/// Returns the missing precondition if a consumer group is unordered, or was while it processed
-/// messages.
 fn reading(session: &Session, group: GroupId) -> Option<Missing> {
+    unordered_reading(session, group).next()
+}
+
+/// Iterates over the missing preconditions by which a member of a consumer group is unordered, or
+/// was while it processed messages.
+pub(crate) fn unordered_reading(
+    session: &Session,
+    group: GroupId,
+) -> impl Iterator<Item = Missing> {
     let world = session.world();
-    let of = world.shared.group(group);
-    let grpc = world.clients.iter().rfind(|p| p.group() == group).map(|p| p.grpc().is_some());
-    match grpc {
-        Some(true) if worked_with(session, group, |of| !of.pop.orderly) => {
-            Some(Missing::OrderlyGroup(group))
-        }
-        Some(true) => None,
-        _ if of.listener == ListenerKind::Concurrent => Some(Missing::OrderlyListener(group)),
-        _ => None,
+    let members = || world.clients.iter().filter(|process| process.group() == group);
+    let has_grpc = members().any(|process| process.grpc().is_some());
+    let has_classic = !has_grpc || members().any(|process| process.grpc().is_none());
+
+    let is_unordered = has_grpc && worked_with(session, group, |of| !of.pop.orderly);
+    let is_concurrent =
+        has_classic && world.shared.group(group).listener == ListenerKind::Concurrent;
+
+    let unordered = is_unordered.then_some(Missing::OrderlyGroup(group));
+    unordered.into_iter().chain(is_concurrent.then_some(Missing::OrderlyListener(group)))
+}
+
+/// Returns the topics whose queue list has changed since their first message.
+pub(crate) fn resized_topics(session: &Session) -> BTreeSet<TopicId> {
+    let world = session.world();
+    let names = &world.shared.names;
+
+    let mut first_sends = BTreeMap::new();
+    for message in session.watch().kinds(&world.shared) {
+        first_sends.entry(message.topic).or_insert(message.built_ms);
     }
+
+    let mut resized = BTreeSet::new();
+    for (at_ms, command) in timed(session) {
+        let is_of_broker = names.master_count() > 1
+            && (matches!(command, Command::AddBroker { .. }) || stops_master(world, command));
+        for (topic, first_ms) in &first_sends {
+            let is_of_topic = matches!(command, Command::UpdateTopic { name, .. }
+                if names.topic(name) == Some(*topic));
+            if *first_ms <= at_ms && (is_of_broker || is_of_topic) {
+                resized.insert(*topic);
+            }
+        }
+    }
+    resized
 }
 
 /// Returns the missing precondition if message groups in one queue may overtake each other.
@@ -193,6 +229,16 @@ fn routing(session: &Session, is_read: &dyn Fn(TopicId) -> bool) -> Option<Missi
                     }
                 }
             }
+            // The client ignores the selector of a transactional send.
+            Command::SendTransaction { producer, topic, .. } => {
+                let names = &world.shared.names;
+                let Some(id) = names.producer(producer) else { continue };
+                let own = world.producers[id.index()].topic;
+                let topic = topic.as_deref().and_then(|name| names.topic(name)).or(own);
+                if topic.is_some_and(is_read) {
+                    return Some(Missing::KeyedSelector(id));
+                }
+            }
             // A broker added before the first message does not change any routing.
             Command::AddBroker { .. } if !sent_before(world, at_ms) => {}
             _ if matches!(command, Command::AddBroker { .. }) || stops_master(world, command) => {
@@ -211,6 +257,24 @@ fn routing(session: &Session, is_read: &dyn Fn(TopicId) -> bool) -> Option<Missi
     };
     let found = session.watch().kinds(&world.shared).find(unkeyed);
     found.map(|m| Missing::KeyedSelector(m.producer))
+}
+
+/// Returns the missing precondition if no message of the topics that `is_read` has a message group,
+/// or if one message group is in several of them.
+fn unchecked(session: &Session, is_read: &dyn Fn(TopicId) -> bool) -> Option<Missing> {
+    let shared = &session.world().shared;
+    let read = || session.watch().kinds(shared).filter(|message| is_read(message.topic));
+
+    let mut topics = BTreeMap::new();
+    for message in read() {
+        let Some(key) = shared.names.message_group(message.series) else { continue };
+        if *topics.entry(key).or_insert(message.topic) != message.topic {
+            return Some(Missing::KeyedSelector(message.producer));
+        }
+    }
+
+    let keyless = read().next().filter(|_| topics.is_empty())?;
+    Some(Missing::KeyedSelector(keyless.producer))
 }
 
 fn stops_master(world: &World, command: &Command) -> bool {
@@ -276,7 +340,8 @@ fn threads(session: &Session) -> Option<Missing> {
     None
 }
 
-fn resets(session: &Session, group: GroupId) -> Option<Missing> {
+/// Returns the missing precondition if the offsets of a consumer group have been reset.
+pub(crate) fn resets(session: &Session, group: GroupId) -> Option<Missing> {
     let name = &session.world().shared.group(group).name;
     let reset = |c: &Command| matches!(c, Command::ResetOffset { group, .. } if group == name);
     past(session).any(reset).then_some(Missing::NoReset(group))

@@ -1,0 +1,71 @@
+//! The consecutive messages of each message group that a consumer group reads.
+
+use std::collections::BTreeMap;
+
+use lockstep_sim::base::compact_sort::CompactSort as _;
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, MsgId};
+use lockstep_sim::protocol::event::Subscribed;
+use lockstep_sim::protocol::message::Message;
+use lockstep_sim::world::World;
+
+/// Two messages that should be processed in this order.
+pub(super) type Pair = [MsgId; 2];
+
+/// Returns the subscriptions of a consumer group and of its members.
+pub(super) fn subscriptions(world: &World, group: GroupId) -> Vec<Subscribed> {
+    let mut all = world.shared.group(group).subscriptions.clone();
+    for (index, process) in world.clients.iter().enumerate() {
+        if process.group() != group {
+            continue;
+        }
+
+        for own in world.shared.subscriptions_of(ClientId(index as u16), group).iter() {
+            if !all.contains(own) {
+                all.push(own.clone());
+            }
+        }
+    }
+    all
+}
+
+/// Returns the pairs within each message group, and within each series that has none, by the time of
+/// their earlier message. A message group in several topics has one pair across them.
+pub(super) fn pairs(world: &World, group: GroupId) -> Vec<Pair> {
+    let shared = &world.shared;
+    let subscriptions = subscriptions(world, group);
+    let is_read = |message: &Message| {
+        subscriptions.iter().any(|one| {
+            one.topic == message.topic && (one.tags.is_empty() || one.tags.contains(&message.tag))
+        })
+    };
+
+    let mut streams: BTreeMap<_, Vec<MsgId>> = BTreeMap::new();
+    for (index, message) in shared.messages.iter().enumerate().filter(|(_, one)| is_read(one)) {
+        let stream = (shared.names.order_of(message.series), message.topic);
+        streams.entry(stream).or_default().push(MsgId(index as u32));
+    }
+
+    let mut pairs = Vec::new();
+    let mut last: Option<(MessageGroupId, MsgId)> = None;
+    for ((key, _), mut messages) in streams {
+        // The numbers of different series say nothing about their order, so the sends decide.
+        let series = shared.message(messages[0]).series;
+        if messages.iter().all(|msg| shared.message(*msg).series == series) {
+            messages.order_by_key(|msg| (shared.message(*msg).number, *msg));
+        }
+
+        if let Some((_, other)) = last.replace((key, messages[0])).filter(|(of, _)| *of == key) {
+            pairs.push([other, messages[0]]);
+        }
+
+        let is_resend = |pair: &Pair| {
+            let [earlier, later] = pair.map(|msg| shared.message(msg));
+            (earlier.series, earlier.number) == (later.series, later.number)
+        };
+        let consecutive = messages.windows(2).map(|two| [two[0], two[1]]);
+        pairs.extend(consecutive.filter(|pair| !is_resend(pair)));
+    }
+
+    pairs.order();
+    pairs
+}

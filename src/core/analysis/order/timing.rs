@@ -1,0 +1,115 @@
+//! The times at which messages pass the stations of a run, and the harm that the run does.
+
+use std::collections::BTreeMap;
+
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
+use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::protocol::fact::{Fact, FactRecord};
+use lockstep_sim::protocol::pop::PopFact;
+use lockstep_sim::session::Session;
+use lockstep_sim::world::World;
+
+/// The way of one message to one consumer group.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Timing {
+    pub stored_ms: Option<Ms>,
+    /// The start of its first listener call.
+    pub started_ms: Option<Ms>,
+    /// The end of its first successful call.
+    pub processed_ms: Option<Ms>,
+    pub calls: usize,
+}
+
+/// The timings of some messages, as far as the facts have been read.
+pub(super) struct Timings {
+    group: GroupId,
+    by_message: BTreeMap<MsgId, Timing>,
+}
+
+impl Timings {
+    pub(super) fn of(session: &Session, group: GroupId, all: impl Iterator<Item = MsgId>) -> Self {
+        let by_message = all.map(|msg| (msg, Timing::default())).collect();
+        let mut timings = Self { group, by_message };
+        timings.read(session.world(), session.facts());
+        timings
+    }
+
+    pub(super) fn read(&mut self, world: &World, facts: &[FactRecord]) {
+        for &FactRecord { at_ms, fact, .. } in facts {
+            let (msg, client) = match fact {
+                Fact::MessageStored { msg, .. } => (msg, None),
+                Fact::HandlingStarted { msg, client, .. }
+                | Fact::HandlingEnded { msg, client, .. } => (msg, Some(client)),
+                _ => continue,
+            };
+            let Some(timing) = self.by_message.get_mut(&msg) else { continue };
+            if client.is_some_and(|client| world.clients[client.index()].group() != self.group) {
+                continue;
+            }
+
+            match fact {
+                Fact::MessageStored { .. } => timing.stored_ms = timing.stored_ms.or(Some(at_ms)),
+                Fact::HandlingStarted { .. } => {
+                    timing.started_ms = timing.started_ms.or(Some(at_ms));
+                    timing.calls += 1;
+                }
+                Fact::HandlingEnded { outcome: Outcome::Success | Outcome::Commit, .. } => {
+                    timing.processed_ms = timing.processed_ms.or(Some(at_ms));
+                }
+                _ => {}
+            }
+        }
+    }
+
+    pub(super) fn get(&self, msg: MsgId) -> Timing {
+        self.by_message.get(&msg).copied().unwrap_or_default()
+    }
+}
+
+/// The incidents of a run that an ordinary variation must not add to.
+pub(super) struct Incidents {
+    /// The times of timeouts, dead letters and dropped messages.
+    faults_ms: Vec<Ms>,
+    /// The number of messages that the application sends after a later one of their series.
+    reversed_sends: usize,
+}
+
+impl Incidents {
+    pub(super) fn of(session: &Session) -> Self {
+        let faults = session.facts().iter().filter(|record| is_fault(&record.fact));
+
+        let shared = &session.world().shared;
+        let mut highest = vec![0; shared.names.series.len()];
+        let mut reversed_sends = 0;
+        for message in shared.messages.iter() {
+            let highest = &mut highest[message.series.index()];
+            reversed_sends += usize::from(message.number < *highest);
+            *highest = message.number.max(*highest);
+        }
+
+        Self { faults_ms: faults.map(|record| record.at_ms).collect(), reversed_sends }
+    }
+
+    /// Whether a run up to `until_ms` has incidents that the `original` lacks.
+    pub(super) fn exceed(&self, original: &Self, until_ms: Ms) -> bool {
+        self.faults_ms.len() > original.faults_ms.partition_point(|at_ms| *at_ms <= until_ms)
+            || self.reversed_sends > original.reversed_sends
+    }
+}
+
+fn is_fault(fact: &Fact) -> bool {
+    matches!(
+        fact,
+        Fact::SendFailed { .. }
+            | Fact::RequestTimedOut { .. }
+            | Fact::ConsumeTimedOut { .. }
+            | Fact::DeadLettered { .. }
+            | Fact::SentNowhere { .. }
+            | Fact::CommandRefused { .. }
+            | Fact::Pop(
+                PopFact::SendAttemptFailed { .. }
+                    | PopFact::HandleExpired { .. }
+                    | PopFact::ActFailed { .. }
+            )
+    )
+}
