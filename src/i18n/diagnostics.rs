@@ -175,7 +175,7 @@ impl ProblemText {
                 self.needs_step(word)
             }
             DiagnosticKind::NothingAbove {
-                word: word @ ("control" | "option" | "solved" | "allow"),
+                word: word @ ("control" | "option" | "solved" | "variation" | "allow"),
             } => self.needs_goal(word),
             DiagnosticKind::NothingAbove { word: "reason" } => self.needs_question().to_owned(),
             DiagnosticKind::OutOfRange { name: "text width", most, .. } => self.too_wide(most),

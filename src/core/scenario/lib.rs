@@ -44,7 +44,8 @@ pub use focus::{Focus, StepView};
 pub use input::decode;
 pub use input::{decode_with, normalize, recognize, Encoding, InputError};
 pub use presentation::{
-    Callout, Control, ExerciseOption, Part, PlaygroundControl, Presentation, Subject,
+    Callout, Control, ExerciseOption, ExerciseVariation, Part, PlaygroundControl, Presentation,
+    Subject,
 };
 pub use print::{
     print_command, print_commands, print_rolling_restart, print_setting, say_behind,

@@ -5,11 +5,12 @@ use std::ops::Range;
 
 use lockstep_sim::base::ids::Ms;
 
+use crate::edit::hint::replace_in_statements;
 use crate::program::Text;
 use crate::syntax::value::label;
 
-/// The content of the `event`, `label`, `callout`, `control`, `option`, `solved` and `allow` lines,
-/// and the parts that `show` lines name.
+/// The content of the `event`, `label`, `callout`, `control`, `option`, `solved`, `variation` and
+/// `allow` lines, and the parts that `show` lines name.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Presentation {
     /// Disjoint label ranges, by series and first number.
@@ -28,6 +29,7 @@ pub struct Presentation {
     pub(crate) control: Option<Control>,
     pub(crate) options: Vec<ExerciseOption>,
     pub(crate) solved: Option<Text>,
+    pub(crate) variation: Option<ExerciseVariation>,
     pub(crate) allowed: Option<Vec<PlaygroundControl>>,
 }
 
@@ -107,6 +109,11 @@ impl Presentation {
     /// Returns the caption of the run that achieves the goal.
     pub fn solved(&self) -> Option<&Text> {
         self.solved.as_ref()
+    }
+
+    /// Returns the variation that a solution of the exercise has to survive.
+    pub fn variation(&self) -> Option<&ExerciseVariation> {
+        self.variation.as_ref()
     }
 
     /// Returns the controls of a challenge; `None` for any other scenario.
@@ -242,6 +249,28 @@ pub struct ExerciseOption {
     pub caption: Text,
     /// Whether it comes after the solution on the switch.
     pub follows_solution: bool,
+}
+
+/// A change of circumstances that a solution of the exercise has to survive.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ExerciseVariation {
+    pub(crate) old: String,
+    pub(crate) new: String,
+    /// Its name in Before and After.
+    pub name: Text,
+    /// The label of the button that plays it.
+    pub button: Text,
+    /// The caption of a run that it breaks.
+    pub caption: Text,
+}
+
+impl ExerciseVariation {
+    /// Returns a version of the lesson with this variation. Returns `None` if no statement has the
+    /// text that it replaces, or if the result is invalid.
+    pub fn apply(&self, source: &str) -> Option<String> {
+        replace_in_statements(source, &self.old, &self.new)
+    }
 }
 
 /// The words of an exercise's two-way switch.

@@ -7,7 +7,9 @@ use lockstep_sim::protocol::command::Label;
 use super::focus::{shows, unknown_queue};
 use super::scope::Scope;
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
-use crate::presentation::{Callout, Control, EventRange, ExerciseOption, Presentation, Subject};
+use crate::presentation::{
+    Callout, Control, EventRange, ExerciseOption, ExerciseVariation, Presentation, Subject,
+};
 use crate::program::Text;
 use crate::syntax::ast::{LineKind, Scenario, Statement};
 use crate::syntax::display::{display, translation, Keyword, Target};
@@ -43,6 +45,7 @@ pub(super) fn validate(scenario: &Scenario, scope: &Scope, problems: &mut Vec<Di
                 | Target::Answer(_)
                 | Target::Goal
                 | Target::Replacement(_)
+                | Target::Variation(..)
                 | Target::Controls(_),
                 _,
             ) => {}
@@ -203,13 +206,22 @@ fn collect(
                     follows_solution: all.solved.is_some(),
                 });
             }
+            (Target::Variation(old, new), Above::Goal) if is_first("", 0) => {
+                all.variation = Some(ExerciseVariation {
+                    old: old.value,
+                    new: new.value,
+                    name: text(),
+                    button: text(),
+                    caption: text(),
+                });
+            }
             (Target::Controls(controls), Above::Goal) if is_first("", 0) => {
                 all.allowed = Some(controls);
             }
             (Target::Callout(_), Above::Nothing | Above::Goal)
             | (Target::Answer(_), Above::Nothing | Above::Goal | Above::Step(..))
             | (
-                Target::Goal | Target::Replacement(_) | Target::Controls(_),
+                Target::Goal | Target::Replacement(_) | Target::Variation(..) | Target::Controls(_),
                 Above::Nothing | Above::Step(..),
             ) => {
                 problems.push(Diagnostic::new(head, DiagnosticKind::NothingAbove { word }));

@@ -74,6 +74,29 @@ pub fn apply_hint(source: &str, hint: &str) -> Result<String, HintError> {
     Ok(if format(source) == source { format(&edited) } else { edited })
 }
 
+/// Replaces a text in every statement that has it, however the statement is aligned. Returns `None`
+/// if none has it, or if the result is invalid.
+pub(crate) fn replace_in_statements(source: &str, old: &str, new: &str) -> Option<String> {
+    let lines = parse(&normalize(source)).scenario.lines;
+    let has_text = |line: &Line| is_editable(line) && bare(&line.text).contains(old);
+    if old.is_empty() || !lines.iter().any(has_text) {
+        return None;
+    }
+
+    let mut edited = String::new();
+    for line in &lines {
+        if has_text(line) {
+            edited += &bare(&line.text).replace(old, new);
+        } else {
+            edited += &line.text;
+        }
+        edited.push('\n');
+    }
+
+    load(&edited).ok()?;
+    Some(if format(source) == source { format(&edited) } else { edited })
+}
+
 /// Whether a line is scenario syntax rather than prose.
 fn is_editable(line: &Line) -> bool {
     match line.kind {

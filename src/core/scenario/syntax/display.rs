@@ -1,5 +1,5 @@
 //! Parser of the display lines: `event`, `label`, `callout`, `reason`, `control`, `option`,
-//! `solved` and `allow`. They do not affect the program, so the syntax tree holds them and their
+//! `solved`, `variation` and `allow`. They do not affect the program, so the syntax tree holds them and their
 //! translations as [`LineKind::Comment`](super::ast::LineKind::Comment).
 
 use lockstep_sim::protocol::command::Label;
@@ -32,11 +32,12 @@ pub(crate) enum Keyword {
     Control,
     Option,
     Solved,
+    Variation,
     Allow,
 }
 
 impl Keyword {
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
         Self::Event,
         Self::Label,
         Self::Callout,
@@ -44,6 +45,7 @@ impl Keyword {
         Self::Control,
         Self::Option,
         Self::Solved,
+        Self::Variation,
         Self::Allow,
     ];
 
@@ -62,13 +64,14 @@ impl Keyword {
             Self::Control => "control",
             Self::Option => "option",
             Self::Solved => "solved",
+            Self::Variation => "variation",
             Self::Allow => ALLOW,
         }
     }
 
     /// Whether names and a colon precede the text.
     pub fn has_subject(self) -> bool {
-        matches!(self, Self::Event | Self::Label | Self::Callout | Self::Reason | Self::Option)
+        !matches!(self, Self::Control | Self::Solved | Self::Allow)
     }
 
     /// Maximum width of the line's text with this index, in columns.
@@ -80,7 +83,8 @@ impl Keyword {
             Self::Reason => 120,
             Self::Control => 32,
             Self::Option if index == 0 => 32,
-            Self::Option | Self::Solved => 300,
+            Self::Variation if index < 2 => 24,
+            Self::Option | Self::Solved | Self::Variation => 300,
             Self::Allow => 0,
         }
     }
@@ -98,6 +102,8 @@ pub(crate) enum Target {
     Goal,
     /// The text that takes the place of the solution's, in the goal above the line.
     Replacement(Name),
+    /// A text of the source, and the one that takes its place in a variation of the goal above.
+    Variation(Name, Name),
     /// The controls with which the goal above the line may be reached.
     Controls(Vec<PlaygroundControl>),
 }
@@ -105,7 +111,7 @@ pub(crate) enum Target {
 /// A parsed display line.
 pub(crate) struct Display {
     pub target: Target,
-    /// One text, the name and the two values of a control, or an option's label and caption.
+    /// One text, or the parts of a control, an option or a variation.
     pub texts: Vec<String>,
 }
 
@@ -160,6 +166,11 @@ fn target(keyword: Keyword, cursor: &mut Cursor<'_>) -> Result<Target, Box<Diagn
     if keyword == Keyword::Option {
         return cursor.value(&["text"], name).map(Target::Replacement);
     }
+    if keyword == Keyword::Variation {
+        let old = cursor.value(&["text"], name)?;
+        cursor.keyword(&["to"], None)?;
+        return Ok(Target::Variation(old, cursor.value(&["text"], name)?));
+    }
     if keyword == Keyword::Reason {
         return cursor.value(&["count"], |text| text.parse().ok()).map(Target::Answer);
     }
@@ -212,10 +223,16 @@ fn texts(
         }
         pieces = vec![name, before, after];
     }
-    if keyword == Keyword::Option {
-        let (label, caption) =
-            whole.split_once(BARS).ok_or_else(|| missing(Some(Expected::Word("|"))))?;
-        pieces = vec![label, caption];
+    let labels = match keyword {
+        Keyword::Option => 1,
+        Keyword::Variation => 2,
+        _ => 0,
+    };
+    if labels > 0 {
+        pieces = whole.splitn(labels + 1, BARS).collect();
+        if pieces.len() <= labels {
+            return Err(missing(Some(Expected::Word("|"))));
+        }
     }
     let checked =
         pieces.into_iter().enumerate().map(|(index, piece)| match piece.trim_matches(is_blank) {

@@ -9,9 +9,29 @@ use crate::diagnostic::{Diagnostic, DiagnosticKind};
 
 /// Keywords of the statements that take free text.
 pub(crate) const PROSE: &[&str] = &[
-    "title", "about", "zh", "note", "question", "source", "watch", "beat", "ask", "goal", "hint",
-    "twist", "see", "practice", "keywords", "event", "label", "callout", "reason", "control",
-    "option", "solved",
+    "title",
+    "about",
+    "zh",
+    "note",
+    "question",
+    "source",
+    "watch",
+    "beat",
+    "ask",
+    "goal",
+    "hint",
+    "twist",
+    "see",
+    "practice",
+    "keywords",
+    "event",
+    "label",
+    "callout",
+    "reason",
+    "control",
+    "option",
+    "solved",
+    "variation",
 ];
 
 /// Ends a question that has no final question mark, or whose texts have escapes.

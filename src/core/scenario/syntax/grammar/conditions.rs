@@ -16,7 +16,7 @@ pub(super) const CONDITIONS: Section = Section {
     forms: &[
         form(
             "order kept [in <series> [, <series>]*] [in <group>]",
-            "Within each message group, no consumer group started processing a message while an earlier stored message was unfinished or not yet started. An overtaken message counts once it starts, and an offset reset may skip messages that were not started. With gRPC, a message counts as finished once its listener succeeds, whatever the result of the ack. Redeliveries do not violate the order, and messages without a message group are not checked.",
+            "Within each message group, no consumer group started processing a message while an earlier stored message was unfinished or not yet started. An overtaken message counts once it starts, and an offset reset may skip messages that were not started. With gRPC, a message counts as finished once its listener succeeds, whatever the result of the ack. Redeliveries do not violate the order, and messages without a message group are not checked. This compares with the stored order, so it also holds if sends overtook each other. To check the sending order, use `A1 A2 handled in this order`.",
             "all series, all consumer groups",
             "order kept in A, B",
             Make::Term(|c| order(c, true)),

@@ -29,7 +29,7 @@ pub(super) const TEXTS: Section = Section {
         }),
         statement(
             "zh <text>",
-            "The Chinese translation of the preceding `title`, `about`, `question`, `watch`, `note`, `beat`, `ask` (with its answers in the same order), `goal` (without its condition), `hint`, `twist`, `practice`, `event`, `label`, `callout`, `reason`, `control`, `option` or `solved`.",
+            "The Chinese translation of the preceding `title`, `about`, `question`, `watch`, `note`, `beat`, `ask` (with its answers in the same order), `goal` (without its condition), `hint`, `twist`, `practice`, `event`, `label`, `callout`, `reason`, `control`, `option`, `solved` or `variation`.",
             "the English text is shown",
             "zh 毒消息",
             |c| {
