@@ -1,6 +1,6 @@
 //! [`Simulation`]: the operations of the JavaScript API, independent of JavaScript.
 
-use lockstep_analysis::diagnose::Diagnosis;
+use lockstep_analysis::diagnose::{Diagnosis, RunOrder};
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::guarantee::verdicts_at;
 use lockstep_analysis::index::FactIndex;
@@ -14,6 +14,7 @@ use serde_json::Value;
 use crate::json::check::{check_json, failures};
 use crate::json::diagnosis::diagnosis_json;
 use crate::json::explanation::explanations_json;
+use crate::json::order::add_order;
 use crate::json::state::state_json;
 use crate::json::summary::summary_json;
 use crate::{json, statement, Issue, Scenario};
@@ -151,7 +152,9 @@ impl Simulation {
             let (index, until_ms) = (FactIndex::of(session.facts()), scenario.program.until_ms);
             let verdicts = verdicts_at(session, until_ms);
             let diagnosis = Diagnosis::of(session, &index, until_ms);
-            diagnosis_json(&diagnosis, Some(&verdicts), session, scenario)
+            let mut json = diagnosis_json(&diagnosis, Some(&verdicts), session, scenario);
+            add_order(&mut json, &RunOrder::of(&diagnosis, session, &scenario.source));
+            json
         })
     }
 

@@ -62,6 +62,7 @@ crate::catalogue! {
         option_at = "Simulation time, such as 12s or 1m30s (default: the end of the run)", "模拟时刻，例如 12s 或 1m30s（默认为运行结束时）";
         option_in = "Limit the explanation to this consumer group", "只解释对象在指定消费组中的状态";
         option_fail_on = "With cannot-tell, also exit with 1 if the run is inconclusive", "取值为 cannot-tell 时，无法判断的运行也以 1 退出";
+        option_fail_on_order = "With not-guaranteed, also exit with 1 unless every consumer group's order is guaranteed", "取值为 not-guaranteed 时，只要有消费组的顺序没有保证就以 1 退出";
         option_codes = "Print the codes in the JSON of diagnose instead", "改为输出 diagnose 的 JSON 代码表";
         option_verbose = "Print every finding with its evidence, replays and changes", "输出每个问题的证据、重放结果和修改方案";
         option_guarantees = "Also list each ordering and delivery guarantee and whether it held", "同时列出各项顺序保证和投递保证的检查结果";

@@ -32,6 +32,7 @@ pub mod log_broker;
 pub mod log_pop;
 pub mod lookup;
 pub mod offline;
+pub mod order;
 pub mod overview;
 pub mod panel;
 pub mod picker;

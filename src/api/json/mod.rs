@@ -5,6 +5,7 @@ pub mod codes;
 pub mod comparison;
 pub mod diagnosis;
 pub mod explanation;
+pub mod order;
 mod pop;
 pub(crate) mod state;
 mod store;

@@ -1,10 +1,12 @@
 //! `lockstep diagnose`: lists the symptoms of a run, with their causes, evidence and fixes.
 
-use clap::{ArgMatches, Command};
-use lockstep_analysis::diagnose::Diagnosis;
+use clap::{ArgAction, ArgMatches, Command};
+use lockstep_analysis::diagnose::{Diagnosis, RunOrder};
 use lockstep_analysis::guarantee::verdicts_at;
 use lockstep_analysis::index::FactIndex;
+use lockstep_analysis::order::OrderVerdict;
 use lockstep_api::json::diagnosis::diagnosis_json;
+use lockstep_api::json::order::add_order;
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::explain::PageText;
 use lockstep_i18n::sentence::Speaker;
@@ -16,13 +18,20 @@ use crate::input::{self, Input, Simulate};
 use crate::report::{each_file, Report};
 use crate::{options, Outcome};
 
+/// The values of `--fail-on`.
+const CANNOT_TELL: &str = "cannot-tell";
+const NOT_GUARANTEED: &str = "not-guaranteed";
+
 pub(crate) fn define(command: Command, text: CliText) -> Command {
     command.about(text.about_diagnose()).after_help(text.details_diagnose()).args([
         options::paths(text),
         options::flag("verbose", text.option_verbose()),
         options::flag("guarantees", text.option_guarantees()),
         options::valued("fail-on", "VERDICT", text.option_fail_on())
-            .value_parser(["cannot-tell"])
+            .help(format!("{}\n{}", text.option_fail_on(), text.option_fail_on_order()))
+            .value_parser([CANNOT_TELL, NOT_GUARANTEED])
+            .action(ArgAction::Append)
+            .value_delimiter(',')
             .hide_possible_values(true),
         options::json(text),
     ])
@@ -51,26 +60,35 @@ fn diagnose_file(
     let scenario = input::open(input, report, console)?;
     let until_ms = scenario.program.until_ms;
     let session = scenario.simulate(until_ms, report, console).ok()?;
-    let (diagnosis, verdicts) = console.progress(&console.text().analysing(&report.file), || {
-        let diagnosis = Diagnosis::of(&session, &FactIndex::of(session.facts()), until_ms);
-        (diagnosis, guarantees.then(|| verdicts_at(&session, until_ms)))
-    });
+    let (diagnosis, order, verdicts) =
+        console.progress(&console.text().analysing(&report.file), || {
+            let diagnosis = Diagnosis::of(&session, &FactIndex::of(session.facts()), until_ms);
+            let order = RunOrder::of(&diagnosis, &session, &scenario.source);
+            (diagnosis, order, guarantees.then(|| verdicts_at(&session, until_ms)))
+        });
     scenario.warn_about_run(&Evidence::of(&session, until_ms, true), report, console);
 
     let cannot_tell = diagnosis.summary.sent == 0 || !diagnosis.summary.is_conclusive();
-    let fails = !diagnosis.issues.is_empty() || cannot_tell && matches.contains_id("fail-on");
+    let is_guaranteed = !order.groups.is_empty()
+        && order.groups.iter().all(|group| group.verdict == OrderVerdict::Guaranteed);
+    let fails_on =
+        |value| matches.get_many::<String>("fail-on").into_iter().flatten().any(|one| one == value);
+    let fails = !diagnosis.issues.is_empty()
+        || cannot_tell && fails_on(CANNOT_TELL)
+        || !is_guaranteed && fails_on(NOT_GUARANTEED);
     let outcome = if fails { Outcome::Found } else { Outcome::Good };
     if options::is_json(matches) {
         report.result = diagnosis_json(&diagnosis, verdicts.as_deref(), &session, &scenario);
+        add_order(&mut report.result, &order);
         return Some(outcome);
     }
 
     let speaker = Speaker { world: session.world(), locale: console.locale };
     let quoted = |index| scenario.program.quote(&scenario.source, index);
     let lines = if matches.get_flag("verbose") {
-        speaker.diagnosis_report(&session, &diagnosis, &quoted)
+        speaker.report_with_order(&session, &diagnosis, &order, &quoted)
     } else {
-        speaker.diagnosis_answer(&session, &diagnosis)
+        speaker.answer_with_order(&session, &diagnosis, &order)
     };
     for line in lines {
         console.out(&line);

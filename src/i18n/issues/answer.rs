@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{
-    Cause, Diagnosis, Issue, Plan, Remedy, RemedyKind, RootFactor, SymptomKind,
+    Cause, Diagnosis, Issue, Plan, Remedy, RemedyKind, RootFactor, RunOrder, SymptomKind,
 };
+use lockstep_analysis::summary::Summary;
 use lockstep_analysis::sweep::Bottleneck;
 use lockstep_sim::base::ids::{BrokerId, Party};
 use lockstep_sim::protocol::command::Command;
@@ -14,6 +15,7 @@ use lockstep_sim::session::Session;
 use super::remedy::{is_temporary, needs_drain};
 use super::{IssueText, Length, RemedyText};
 use crate::explain::PageText;
+use crate::order::{self, OrderWords};
 use crate::sentence::Speaker;
 use crate::summary::verdict;
 
@@ -31,11 +33,22 @@ struct Unplanned {
 impl Speaker<'_> {
     /// Formats a diagnosis as lines, without its evidence, replays and alternative changes.
     pub fn diagnosis_answer(&self, session: &Session, diagnosis: &Diagnosis) -> Vec<String> {
+        self.answer_with_order(session, diagnosis, &RunOrder::default())
+    }
+
+    /// Like [`Self::diagnosis_answer`], with the order verdicts.
+    pub fn answer_with_order(
+        &self,
+        session: &Session,
+        diagnosis: &Diagnosis,
+        order: &RunOrder,
+    ) -> Vec<String> {
         let text = IssueText(self.locale);
         let page = PageText(self.locale);
         let notes = self.notes_of_run(session, diagnosis, Length::Short);
         if diagnosis.issues.is_empty() {
-            return [vec![self.without_issues(&diagnosis.summary)], notes].concat();
+            let all_clear = self.all_clear(&diagnosis.summary, order);
+            return [vec![all_clear], notes, self.order_lines(diagnosis, order)].concat();
         }
 
         let mut lines =
@@ -50,16 +63,42 @@ impl Speaker<'_> {
         }
         lines.extend(notes.iter().map(|note| format!("  {note}")));
 
-        let advice = self.short_advice(session, diagnosis);
+        let advice = self.short_advice(session, diagnosis, order);
         if !advice.is_empty() {
             lines.extend([String::new(), page.colon(text.what_to_do())]);
             lines.extend(advice.iter().map(|line| format!("  {line}")));
         }
+        lines.extend(self.order_lines(diagnosis, order));
         lines.extend([String::new(), text.see_verbose().to_owned()]);
         lines
     }
 
-    fn short_advice(&self, session: &Session, diagnosis: &Diagnosis) -> Vec<String> {
+    /// Returns the sentence for a diagnosis without issues, which promises no more than the verdicts.
+    pub(crate) fn all_clear(&self, summary: &Summary, order: &RunOrder) -> String {
+        let sentence = self.without_issues(summary);
+        let is_all_clear = sentence == PageText(self.locale).healthy();
+        match OrderWords(self.locale).no_all_clear(&order.groups) {
+            Some(doubt) if is_all_clear => doubt.to_owned(),
+            _ => sentence,
+        }
+    }
+
+    /// Formats the order verdicts that a diagnosis states, each after an empty line.
+    pub(super) fn order_lines(&self, diagnosis: &Diagnosis, order: &RunOrder) -> Vec<String> {
+        let mut lines = Vec::new();
+        for report in order::stated(diagnosis, order, self.locale) {
+            lines.push(String::new());
+            lines.extend(report.lines(self.locale));
+        }
+        lines
+    }
+
+    fn short_advice(
+        &self,
+        session: &Session,
+        diagnosis: &Diagnosis,
+        order: &RunOrder,
+    ) -> Vec<String> {
         let steps = &diagnosis.plan.steps;
         let unplanned = self.unplanned_remedies(diagnosis);
 
@@ -69,6 +108,7 @@ impl Speaker<'_> {
             lines.extend(self.advice_lines(self.step_text(steps, step, Length::Short)));
         }
         lines.extend(self.plan_results(diagnosis));
+        lines.extend(OrderWords(self.locale).plan_caveats(&order.planned));
 
         let rest = self.alternative(diagnosis).into_iter().chain(unplanned.later);
         lines.extend(rest.flat_map(|remedy| self.advice_lines(remedy)));

@@ -12,7 +12,7 @@ mod titles;
 use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{
     BadConsumer, Cause, Diagnosis, Issue, Plan, Problem, Remedy, RemedyEffect, RemedyKind,
-    RootFactor, SymptomKind, Unaddressed,
+    RootFactor, RunOrder, SymptomKind, Unaddressed,
 };
 use lockstep_analysis::guarantee::Missing;
 use lockstep_analysis::processed::Disorder;
@@ -28,6 +28,7 @@ pub use titles::cause_titles;
 use crate::code::remedy as remedy_code;
 use crate::explain::page::section;
 use crate::explain::{PageText, Quoted};
+use crate::order::OrderWords;
 use crate::sentence::Speaker;
 use crate::symptoms::ObservationText;
 use crate::{number, resolve_plurals};
@@ -444,6 +445,17 @@ impl Speaker<'_> {
         diagnosis: &Diagnosis,
         quoted: Quoted<'_>,
     ) -> Vec<String> {
+        self.report_with_order(session, diagnosis, &RunOrder::default(), quoted)
+    }
+
+    /// Like [`Self::diagnosis_report`], with the order verdicts.
+    pub fn report_with_order(
+        &self,
+        session: &Session,
+        diagnosis: &Diagnosis,
+        order: &RunOrder,
+        quoted: Quoted<'_>,
+    ) -> Vec<String> {
         let (text, page) = (IssueText(self.locale), PageText(self.locale));
         let (mut lines, mut shown) = (Vec::new(), Vec::new());
         let describe =
@@ -479,7 +491,7 @@ impl Speaker<'_> {
             );
         }
         if lines.is_empty() {
-            lines.push(self.without_issues(&diagnosis.summary));
+            lines.push(self.all_clear(&diagnosis.summary, order));
         }
 
         let plan = &diagnosis.plan;
@@ -499,10 +511,13 @@ impl Speaker<'_> {
             }
             lines.extend(own.into_iter().map(|line| format!("  {line}")));
         }
-        lines.extend(self.plan_results(diagnosis).iter().map(|line| format!("  {line}")));
+        let caveats = OrderWords(self.locale).plan_caveats(&order.planned);
+        let results = self.plan_results(diagnosis).into_iter().chain(caveats);
+        lines.extend(results.map(|line| format!("  {line}")));
         for note in self.reservations(session, diagnosis) {
             lines.extend([String::new(), note]);
         }
+        lines.extend(self.order_lines(diagnosis, order));
         lines
     }
 }

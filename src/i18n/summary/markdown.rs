@@ -22,6 +22,7 @@ impl RunReport {
         }
         self.answer.iter().for_each(|line| document.push(document.prose(line)));
         document.push(escape(self.outlook.as_deref().unwrap_or_default()));
+        self.order.iter().for_each(|order| document.push(escape(&order.paragraph(locale))));
         document.push(escape(&self.scope));
         document.push(document.prose(&self.about));
         self.changes.iter().for_each(|change| document.push(document.prose(change)));

@@ -1,6 +1,6 @@
 //! [`RunReport`] and its construction from one finished run or two.
 
-use lockstep_analysis::diagnose::Diagnosis;
+use lockstep_analysis::diagnose::{Diagnosis, RunOrder};
 use lockstep_analysis::guarantee::{verdicts, Promise, Verdict};
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::summary::Summary;
@@ -18,6 +18,7 @@ use super::verdict::{outlook, verdict};
 use super::{FindingReport, GroupReport, PlanReport, SummaryText};
 use crate::compare::CompareText;
 use crate::explain::PageText;
+use crate::order::{self, OrderReport, OrderWords};
 use crate::{number, Locale};
 
 /// Maximum number of changed statements that a comparison lists.
@@ -61,6 +62,9 @@ pub struct RunReport {
     pub without_findings: String,
     /// Whether the run got far enough for the absence of findings to mean that all is well.
     pub is_conclusive: bool,
+    /// The order verdicts that are worth stating, unless the report is a preview.
+    #[serde(default)]
+    pub order: Vec<OrderReport>,
     /// The recommended changes.
     pub plan: Option<PlanReport>,
     /// The scenario's names that contain a backtick, longest first.
@@ -110,14 +114,19 @@ impl<'a> Reporter<'a> {
     /// replayed.
     pub fn diagnosis_with_preview(&self, preview: impl FnOnce(RunReport)) -> RunReport {
         let index = FactIndex::of(self.session.facts());
-        let preview = |unverified: &Diagnosis| preview(self.diagnosed(unverified));
-        self.diagnosed(&Diagnosis::with_preview(self.session, &index, self.until_ms, preview))
+        let preview =
+            |unverified: &Diagnosis| preview(self.diagnosed(unverified, &RunOrder::default()));
+
+        let diagnosis = Diagnosis::with_preview(self.session, &index, self.until_ms, preview);
+        self.diagnosed(&diagnosis, &RunOrder::of(&diagnosis, self.session, self.source))
     }
 
-    fn diagnosed(&self, diagnosis: &Diagnosis) -> RunReport {
+    fn diagnosed(&self, diagnosis: &Diagnosis, order: &RunOrder) -> RunReport {
         let (before, text) = (&diagnosis.summary, SummaryText(self.locale));
         let mut report = self.report(before);
         report.findings = Some(self.findings(diagnosis));
+        report.without_findings = self.speaker().all_clear(before, order);
+        report.order = order::stated(diagnosis, order, self.locale);
         report.answer = self.speaker().answer_sentences(diagnosis);
         report.notes = self.speaker().reservations(self.session, diagnosis);
         if diagnosis.issues.is_empty() {
@@ -130,9 +139,10 @@ impl<'a> Reporter<'a> {
             report.groups = tables(&[before, after], self.locale);
         }
 
-        if let Some(reason) = self.speaker().unaddressed(&diagnosis.plan) {
-            let sentences: Vec<&str> =
-                report.outlook.as_deref().into_iter().chain([reason]).collect();
+        let mut sentences = Vec::from_iter(report.outlook.take());
+        sentences.extend(OrderWords(self.locale).plan_caveats(&order.planned));
+        sentences.extend(self.speaker().unaddressed(&diagnosis.plan).map(str::to_owned));
+        if !sentences.is_empty() {
             report.outlook = Some(sentences.join(self.locale.pick(" ", "")));
         }
         report
@@ -183,6 +193,7 @@ impl<'a> Reporter<'a> {
             findings: None,
             without_findings: self.speaker().without_issues(summary),
             is_conclusive: summary.is_conclusive(),
+            order: Vec::new(),
             plan: None,
             names_with_backticks: self.names_with_backticks(),
         }

@@ -245,6 +245,8 @@ export interface Diagnosis {
   findings: Finding[];
   symptoms: Symptom[];
   guarantees: Guarantee[];
+  /** The order verdict of each consumer group. */
+  order: Order[];
   /** Whether the run got far enough for the absence of findings to mean that all is well. */
   conclusive: boolean;
   /** Waits and circumstances that are no finding. */
@@ -256,11 +258,24 @@ export interface Diagnosis {
   summary: Summary;
 }
 
+/** Whether the order of a consumer group is guaranteed, or kept by luck. */
+export interface Order {
+  group: string;
+  verdict: 'broken' | 'guaranteed' | 'only-this-time' | 'not-guaranteed' | 'not-checked';
+  text: string;
+  /** The conditions of ordered messaging that fail. */
+  conditions: { code: string; subject: string; text: string; remedy: string }[];
+  /** A variation of the run in which `later` overtakes `earlier`. `source` is its whole scenario. */
+  counterexample: { earlier: string; later: string; text: string; source: string } | null;
+}
+
 /** The smallest set of changes that was found to help, replayed together. */
 export interface Plan {
   steps: { code: string; text: string; snippet: string | null; trade_off: string | null }[];
   effects: { kind: string; before: number; after: number }[];
   side_effects: { kind: string; before: number; after: number }[];
+  /** The order verdicts with these changes; empty unless they reduce disorder. */
+  order: Order[];
   /** The scenario with all of the changes. */
   source: string | null;
 }

@@ -8,9 +8,12 @@ use std::{fs, io};
 
 use clap::{value_parser, ArgAction, ArgMatches, Command, ValueHint};
 use lockstep_analysis::explore::{Counterexample, FaultKind, Goal, Options, Search};
+use lockstep_analysis::order::GroupOrder;
+use lockstep_api::json::order::order_json;
 use lockstep_api::Issue;
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::explore::ExploreText;
+use lockstep_i18n::order::OrderWords;
 use lockstep_i18n::{number, Locale};
 use serde_json::{json, Value};
 
@@ -100,19 +103,43 @@ fn explore(
     report: &mut Report,
     console: &mut Console,
 ) -> Option<Outcome> {
-    let (text, words) = (console.text(), ExploreText(console.locale));
+    let text = console.text();
+    let words = OrderWords(console.locale);
     let scenario = input::open(input, report, console)?;
     let source = &scenario.source;
     // A scenario that `check` cannot finish is an error here too.
-    scenario.simulate(scenario.program.until_ms, report, console).ok()?;
+    let session = scenario.simulate(scenario.program.until_ms, report, console).ok()?;
     let search = console
         .progress(&text.simulating(&report.file), || Search::new(source, request.options.clone()))
         .map_err(|errors| report.source_errors(source, &errors, console))
         .ok()?;
+
+    let outcome = search_schedules(&search, source, request, report, console);
+    if outcome == Outcome::Good && request.options.goals().contains(&Goal::Order) {
+        // No schedule has a slow send, so finding nothing says little about the order.
+        let groups = GroupOrder::all(&session, source);
+        if request.json {
+            report.result["order"] = order_json(&groups);
+        } else {
+            words.after_search(&groups).iter().for_each(|line| console.out(line));
+        }
+    }
+    Some(outcome)
+}
+
+fn search_schedules(
+    search: &Search,
+    source: &str,
+    request: &Request,
+    report: &mut Report,
+    console: &mut Console,
+) -> Outcome {
+    let text = console.text();
+    let words = ExploreText(console.locale);
     let runs = if search.has_activity() && search.has_goals() { request.runs } else { 1 };
     let threads = crate::threads::available();
     if request.all {
-        return Some(all::explore(&search, source, request, (runs, threads), report, console));
+        return all::explore(search, source, request, (runs, threads), report, console);
     }
     let scan = progress::counted(text.exploring(), runs, |tried| {
         parallel::scan(source, &request.options, (runs, threads), tried)
@@ -121,7 +148,7 @@ fn explore(
         .progress(text.shrinking(), || Some(search.shrink(&search.try_schedule(scan.first?)?)));
 
     let is_verified = counterexample.as_ref().is_none_or(Counterexample::is_verified);
-    warn(&search, (scan.cut_short, is_verified), source, report, console);
+    warn(search, (scan.cut_short, is_verified), source, report, console);
 
     let found = scan.first.zip(counterexample);
     let saved = match (&found, &request.out) {
@@ -142,11 +169,11 @@ fn explore(
         console.out(&format!("{}: {}", report.file, words.no_violation(&number(runs.into()))));
         console.out(words.not_proof());
     }
-    Some(match (found, saved) {
+    match (found, saved) {
         (None, _) => Outcome::Good,
         (_, Some(false)) => Outcome::Unable,
         _ => Outcome::Found,
-    })
+    }
 }
 
 /// Reports what limits the meaning of a result.

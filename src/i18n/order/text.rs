@@ -1,0 +1,55 @@
+//! The sentences of the order verdict.
+
+crate::catalogue! {
+    /// Verdicts, failing conditions, remedies and variations.
+    OrderText;
+    plain {
+        counterexample = "Counterexample", "反例";
+        no_all_clear = "This run had no problem, but that is no guarantee.", "这次运行没有出问题，但这不代表顺序有保证。";
+        limits = "That covers slow sends, slow calls and failures with a retry left, but not timeouts, dead letters, expired leases or resizes.", "发送变慢、处理变慢，或者失败后还能重试，都不影响顺序；超时、死信、锁过期和调整队列数不在保证范围内。";
+        no_consumer = "It has no consumer.", "该消费组没有消费者。";
+        no_pair = "No message group has two messages.", "每个消息组都不足两条消息。";
+    }
+    with {
+        broken(group: &str) = "Order is broken in {group}.", "{group} 出现了乱序。";
+        guaranteed(group: &str) = "Order is guaranteed in {group}.", "{group} 的顺序有保证。";
+        only_this_time(group: &str) = "Order works only this time in {group}.", "{group} 只是这次碰巧有序。";
+        not_guaranteed(group: &str) = "Order is not guaranteed in {group}.", "{group} 没有顺序保证。";
+        not_checked(group: &str) = "Order is not checked in {group}.", "未检查 {group} 的顺序。";
+        plan_is_lucky(group: &str) = "That does not yet guarantee the order in {group}.", "这样修改后，{group} 的顺序仍然没有保证。";
+
+        several_producers(key: &str) = "Several producers send message group {key}. They can overtake each other, unless the application makes one wait for the other.", "消息组 {key} 由多个生产者发送。除非应用让后者等前者发送完成，否则后发的消息可能先到。";
+        several_threads(key: &str) = "Several threads send message group {key}. They can overtake each other, unless the application makes one wait for the other.", "消息组 {key} 由多个线程发送。除非应用让后者等前者发送完成，否则后发的消息可能先到。";
+        async_sends(producer: &str) = "{producer} sends asynchronously. A later send can overtake an earlier one, unless the application waits for each result.", "{producer} 使用异步发送。除非应用等到上一条的结果再发，否则后发的消息可能先到。";
+        delay(key: &str) = "Message group {key} has delayed messages, which enter their queue by due time rather than in sending order.", "消息组 {key} 中有延迟消息，它们按到期时间进入队列，与发送顺序无关。";
+        transactions(producer: &str) = "{producer} sends transactional messages, which are not routed by message group and enter a queue only when they commit.", "{producer} 发送的是事务消息，不按消息组选择队列，而且提交后才进入队列。";
+        round_robin(producer: &str) = "{producer} does not select the queue by message group, and queues do not wait for each other.", "{producer} 没有按消息组选择队列，而队列之间不会互相等待。";
+        different_selectors(key: &str) = "The producers of message group {key} select different queues, and queues do not wait for each other.", "消息组 {key} 的各个生产者选了不同的队列，而队列之间不会互相等待。";
+        several_in_one_request(producer: &str) = "{producer} sends several messages in one request, for which the proxy ignores the message group.", "{producer} 在一个请求中发送多条消息，此时 Proxy 不按消息组选择队列。";
+        concurrent_listener(group: &str) = "{group} has a concurrent listener, which does not wait for a slow or failed message.", "{group} 使用并发监听器，不会等待处理较慢或失败的消息。";
+        unordered_group(group: &str) = "consumeMessageOrderly is or was off for {group}, so its gRPC consumers do not wait for a slow or failed message.", "{group} 未开启或曾关闭 consumeMessageOrderly，它的 gRPC 消费者不会等待处理较慢或失败的消息。";
+        queues_change(topic: &str) = "The queue list of {topic} changes. A message group that moves keeps its order only if its old queue has been drained.", "{topic} 的队列列表发生了变化。消息组换到新队列时，只有旧队列已消费完才能保持顺序。";
+        offset_reset(group: &str) = "The offsets of {group} are reset, which can skip messages or repeat them after later ones.", "{group} 的位点被重置过，可能跳过消息，或者在后续消息之后重复消费。";
+        shared_client_id(group: &str) = "Consumers in {group} share a client ID, so a queue lock does not keep them apart.", "{group} 的多个消费者使用同一个客户端 ID，队列锁无法区分它们。";
+
+        use_one_producer(key: &str) = "Send message group {key} from a single producer, or send each message only after the previous send has succeeded.", "只用一个生产者发送消息组 {key}，或者等上一条发送成功后再发下一条。";
+        avoid_delay(key: &str) = "Do not rely on a delay to order message group {key}: let the listener check the current state before it acts.", "不要靠延迟来安排消息组 {key} 的顺序，让监听器先检查当前状态再处理。";
+        avoid_transactions(producer: &str) = "Make {producer} send ordered messages without a transaction, for example from an outbox table.", "让 {producer} 不通过事务消息发送顺序消息，例如改用本地消息表。";
+        use_one_selector(key: &str) = "Make every producer of message group {key} select the queue in the same way.", "让消息组 {key} 的所有生产者用同一种方式选择队列。";
+        drain_first(topic: &str) = "Stop sending and drain {topic} before its queue count or its brokers change.", "调整队列数或 Broker 之前，先停止发送并消费完 {topic} 的存量消息。";
+        use_own_ids(group: &str) = "Give each consumer in {group} its own client ID.", "为 {group} 的每个消费者设置不同的客户端 ID。";
+
+        no_message_group(series: &str) = "The messages of {series} have no message group, so RocketMQ promises them no order.", "{series} 的消息没有消息组，RocketMQ 不保证它们的顺序。";
+        several_topics(key: &str) = "Message group {key} is sent to several topics, and RocketMQ promises no order between topics.", "消息组 {key} 被发往多个 Topic，而 RocketMQ 不保证 Topic 之间的顺序。";
+        scripted_consumer(consumer: &str) = "The scenario scripts what {consumer} receives and acknowledges, so the order depends on the application's code.", "{consumer} 的接收和确认由场景逐条指定，顺序取决于应用自己的代码。";
+
+        takes(label: &str, time: &str) = "{label} takes {time}", "{label} 耗时 {time}";
+        follows(later: &str, gap: &str, earlier: &str) = "{later} {gap} after {earlier}", "{later} 比 {earlier} 晚 {gap}";
+        closer(later: &str, gap: &str, earlier: &str) = "{later} is sent {gap} after {earlier}", "{later} 在 {earlier} 之后 {gap} 就发出";
+        slower_send(message: &str, time: &str) = "the send of {message} takes {time}", "发送 {message} 耗时 {time}";
+        slower_call(message: &str, time: &str) = "processing {message} takes {time}", "处理 {message} 耗时 {time}";
+        failure(message: &str) = "{message} fails once", "{message} 失败一次";
+        both(first: &str, second: &str) = "{first} and {second}", "{first}，并且{second}";
+        overtakes(variation: &str, later: &str, earlier: &str) = "If {variation}, {later} is processed before {earlier}.", "只要{variation}，{later} 就会先于 {earlier} 处理完。";
+    }
+}
