@@ -15,6 +15,7 @@ use super::Root;
 use crate::platform::worker::EncodedJob;
 use crate::state::focus_view;
 use crate::state::frame::Frame;
+use crate::state::lesson::verdict::Choice;
 use crate::state::playground::context::Playground;
 use crate::state::setup::Place;
 use crate::state::teaching::context as teaching;
@@ -29,6 +30,7 @@ pub(super) struct Code {
     pub playground_place: fn(&Root) -> Option<Place>,
     pub playground_context: fn(&Root) -> Option<Playground>,
     pub follow_playground: fn(&mut Root) -> bool,
+    pub follow_exercise: fn(&mut Root) -> bool,
     pub follow_track: fn(&mut Root),
     pub compare: fn(&mut Root, f64) -> bool,
     /// Runs a worker's job.
@@ -76,6 +78,7 @@ static CODE: Code = Code {
     playground_place: Root::playground_place,
     playground_context: Root::playground_context,
     follow_playground: Root::follow_playground,
+    follow_exercise: Root::follow_exercise,
     follow_track: Root::follow_track,
     compare: Root::compare_in_slice,
     work: super::worker::work,
@@ -179,7 +182,10 @@ impl Root {
         match msg {
             RootMsg::Public(msg) => return self.act_in_chunk(msg),
             RootMsg::Focus(focus_view::Request::Solve(is_solved)) => self.solve(is_solved),
-            RootMsg::Focus(focus_view::Request::TryOption(index)) => self.try_option(index),
+            RootMsg::Focus(focus_view::Request::TryOption(index)) => {
+                self.choose(Choice::Option(index))
+            }
+            RootMsg::Focus(focus_view::Request::Vary) => self.vary(),
             RootMsg::Focus(focus_view::Request::OpenPlayground) => self.open_playground(),
             RootMsg::Focus(focus_view::Request::Experiment) => self.open_experiment(),
             RootMsg::Focus(focus_view::Request::WhatIf) => self.start_playground(),

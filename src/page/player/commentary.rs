@@ -232,6 +232,7 @@ impl Commentary {
         self.is_behind = is_new && must_stay && !is_continued;
         if self.is_behind || next.is_blank() {
             report.headline = shown.clone();
+            report.doubt.clone_from(&self.report.doubt);
         } else if is_new {
             self.shown = Some(now);
         }
@@ -287,6 +288,7 @@ impl Commentary {
 /// Keeps the buttons and figures that belong to the last sentence.
 fn keep_statement(report: &mut Report, last: &Report) {
     report.has_why = last.has_why;
+    report.doubt.clone_from(&last.doubt);
     report.board.concern = last.board.concern;
     report.unfixed = last.unfixed;
 }

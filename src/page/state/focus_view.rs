@@ -11,6 +11,7 @@ use yew::prelude::*;
 use super::lesson::action::Action;
 use super::lesson::scenes::{SceneId, Welcome};
 use super::lesson::stops::Stop;
+use super::lesson::verdict::ExerciseState;
 use super::opened::Opened;
 use crate::state::lesson::scenario::Scenario;
 
@@ -64,6 +65,8 @@ pub(crate) enum Request {
     Solve(bool),
     /// Runs the lesson with the edit of its exercise's `option` line with this index.
     TryOption(usize),
+    /// Plays the variation that breaks a lucky choice.
+    Vary,
     /// Opens a scene of the first screen, by its index.
     ShowScene(usize),
     /// Plays a scene, because its control was pressed.
@@ -122,6 +125,7 @@ pub(crate) struct FocusView {
     pub has_sequel: bool,
     /// The source of the lesson before any change, if it is known.
     pub original: Option<Rc<str>>,
+    pub exercise: Rc<ExerciseState>,
     pub opened: Opened,
     pub card: Option<Card>,
     /// The user's choice to open or fold the time charts.

@@ -25,6 +25,9 @@ pub(crate) mod history;
 pub(crate) mod job;
 pub mod lesson;
 #[cfg(any(target_arch = "wasm32", test, fuzzing))]
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
+pub(crate) mod luck;
+#[cfg(any(target_arch = "wasm32", test, fuzzing))]
 pub(crate) mod message;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod motion;

@@ -103,6 +103,18 @@ pub(crate) fn code_icon() -> Html {
     of_paths(("M5.6 4.4L2 8l3.6 3.6M10.4 4.4L14 8l-3.6 3.6", ""), 16)
 }
 
+/// A rounded square with five holes, which wind the other way.
+pub(crate) const DIE: &str =
+    "M3.5 .5h9a3 3 0 0 1 3 3v9a3 3 0 0 1-3 3h-9a3 3 0 0 1-3-3v-9a3 3 0 0 1 3-3z\
+    M3.1 4.6a1.5 1.5 0 1 0 3 0a1.5 1.5 0 1 0-3 0M9.9 4.6a1.5 1.5 0 1 0 3 0a1.5 1.5 0 1 0-3 0\
+    M6.5 8a1.5 1.5 0 1 0 3 0a1.5 1.5 0 1 0-3 0M3.1 11.4a1.5 1.5 0 1 0 3 0a1.5 1.5 0 1 0-3 0\
+    M9.9 11.4a1.5 1.5 0 1 0 3 0a1.5 1.5 0 1 0-3 0";
+
+/// Renders the die that stands for a missing guarantee. Its words have to be beside it.
+pub(crate) fn die(px: u32) -> Html {
+    of_paths(("", DIE), px)
+}
+
 fn of_paths((lines, shapes): (&'static str, &'static str), px: u32) -> Html {
     html! {
         <svg class="icon" width={px.to_string()} height={px.to_string()} viewBox="0 0 16 16" aria-hidden="true" focusable="false">

@@ -1,5 +1,6 @@
 //! The app's side of the focus view: its state, its requests and its page.
 
+mod exercise;
 mod navigation;
 mod screen;
 
@@ -12,13 +13,14 @@ use super::Root;
 use crate::i18n::Locale;
 use crate::platform::embed::is_embedded;
 use crate::platform::paint::Painter;
-use crate::player::Player;
+use crate::player::{Exercise, Player};
 use crate::state::focus_view::{Card, FocusView, Request, Screen, TIMELINE_STEPS};
 use crate::state::frame::Frame;
 use crate::state::lesson::action::Action;
 use crate::state::lesson::catalogue::next_of;
 use crate::state::lesson::scenes::SceneId;
 use crate::state::lesson::stops::Stop;
+use crate::state::lesson::verdict::ExerciseState;
 use crate::state::opened::Opened;
 use crate::state::playground::context::{self as playground, Playground};
 use crate::state::setup::Setup;
@@ -37,8 +39,9 @@ pub(super) struct FocusState {
     slide_screen: Screen,
     /// The stop that the learner last moved to, and the run that it belongs to.
     visited: Option<(u32, Stop)>,
-    /// The last run of the exercise's switch.
-    attempt: Option<navigation::Attempt>,
+    /// The exercise of the last lesson that had one, and its state in the open run.
+    exercise: Option<Box<Exercise>>,
+    verdict: Rc<ExerciseState>,
     /// Whether the lesson that is being fetched was chosen in the page, and not named by a link.
     pub is_chosen: bool,
     pub opened: Opened,
@@ -60,7 +63,8 @@ impl FocusState {
             screen,
             slide_screen,
             visited: None,
-            attempt: None,
+            exercise: None,
+            verdict: Rc::default(),
             is_chosen: false,
             opened: Opened::ByStep,
             card: None,
@@ -84,6 +88,7 @@ impl Root {
             Request::ShowScene(index) => self.show_scene(SceneId::new(index), Player::enter_scene),
             Request::PlayScene(scene) => self.show_scene(scene, Player::play_scene),
             Request::EndTour => self.play.end_tour(),
+            Request::Next if self.offers_variation() => self.handle_focus(Request::Vary),
             Request::Next if is_presenting => {
                 self.send_to_chunk(RootMsg::Teaching(teaching::Request::Next));
             }
@@ -133,6 +138,7 @@ impl Root {
             Request::Resume => self.fetch_suggested(false),
             Request::Solve(_)
             | Request::TryOption(_)
+            | Request::Vary
             | Request::OpenPlayground
             | Request::WhatIf
             | Request::FixIt
@@ -196,6 +202,7 @@ impl Root {
             pointed_choice: self.focus.pointed_choice,
             has_sequel: follows || self.is_in_track(),
             original: self.original(),
+            exercise: Rc::clone(&self.focus.verdict),
             opened: self.focus.opened.clone(),
             card: self.focus.card.as_ref().map(|(card, _)| *card),
             shows_charts: self
@@ -214,12 +221,15 @@ impl Root {
         has_changed
     }
 
-    /// Lets the playground follow the run, if it is shown. Returns whether to render.
+    /// Lets the exercise follow the run, and the playground if it is shown. Returns whether to render.
     pub(super) fn update_playground(&mut self) -> bool {
         if !self.play.is_interactive() {
             self.playground = None;
         }
-        self.shows_sentence() && self.chunk.code.is_some_and(|code| (code.follow_playground)(self))
+        let Some(code) = self.chunk.code else { return false };
+
+        let has_new_verdict = (code.follow_exercise)(self);
+        self.shows_sentence() && (code.follow_playground)(self) || has_new_verdict
     }
 
     /// Renders the page of the open run.

@@ -2,29 +2,22 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{solution, solution_with};
 use lockstep_sim::base::ids::Ms;
 
 use crate::app::component::RootMsg;
 use crate::app::link::Entry;
 use crate::app::Root;
 use crate::platform::embed::is_embedded;
+use crate::player::Exercise;
 use crate::state::lesson::catalogue::{next_of, LessonPosition};
 use crate::state::lesson::resume::ResumePoint;
 use crate::state::lesson::stops::{locate, place, stops, Stop};
+use crate::state::lesson::verdict::Choice;
 use crate::state::msg::{Msg, Start};
 use crate::state::teaching::context::{Dialog, Request};
 
 /// Virtual time shown before the point at which a solved run diverges from the lesson.
 const LEAD_IN_MS: Ms = 500;
-
-/// A source that the exercise's switch made.
-pub(super) struct Attempt {
-    source: Rc<str>,
-    /// The source that it was made from.
-    original: Rc<str>,
-    is_solution: bool,
-}
 
 impl Root {
     pub(super) fn stops(&self) -> Vec<(Stop, Ms)> {
@@ -241,7 +234,7 @@ impl Root {
     }
 
     /// Returns the time from which a changed run is worth watching.
-    fn lead_in_ms(&self) -> Ms {
+    pub(super) fn lead_in_ms(&self) -> Ms {
         let manual_ms = self.play.edited().map(|written| written.from_ms);
         let diverges_ms = self.play.scenario().divergence_ms().into_iter().chain(manual_ms).min();
         diverges_ms.map_or(0, |at_ms| (at_ms - LEAD_IN_MS).max(0))
@@ -257,46 +250,20 @@ impl Root {
         }
     }
 
-    pub(in crate::app) fn solve(&mut self, is_solved: bool) {
-        if !is_solved {
-            self.restore_lesson();
-            self.go_to(Stop::Exercise);
-            return self.visit(Stop::Exercise);
-        }
-        self.attempt(solution, true);
-    }
-
-    pub(in crate::app) fn try_option(&mut self, index: usize) {
-        if let Some(option) = self.play.scenario().presentation().options().get(index).cloned() {
-            self.attempt(|source| solution_with(source, &option.replacement), false);
-        }
-    }
-
-    /// Plays the lesson with an edit of its exercise.
-    fn attempt(&mut self, edit: impl Fn(&str) -> Option<String>, is_solution: bool) {
-        let Some(original) = self.original() else { return };
-        let Some(source) = edit(&original) else { return };
-        self.focus.attempt =
-            Some(Attempt { source: source.as_str().into(), original, is_solution });
-        self.rerun(&source);
-        self.play.jump_to(self.lead_in_ms());
-        self.visit(Stop::Exercise);
-        self.play.play_to(Stop::Exercise, (Stop::Exercise, self.play.until_ms()));
-    }
-
-    fn open_attempt(&self) -> Option<&Attempt> {
-        self.focus.attempt.as_ref().filter(|attempt| attempt.source == self.play.scenario().text)
+    /// Returns the exercise, if it has made the open source.
+    fn open_attempt(&self) -> Option<&Exercise> {
+        self.focus.exercise.as_deref().filter(|exercise| exercise.has_made(self.play.scenario()))
     }
 
     /// Whether the open source is the solution that the exercise's switch made.
     pub(in crate::app) fn runs_solution(&self) -> bool {
-        self.open_attempt().is_some_and(|attempt| attempt.is_solution)
+        self.open_attempt().is_some_and(|exercise| exercise.choice() == Some(Choice::Solution))
     }
 
     /// Returns the source of the lesson before any change. A user's own lesson is not in the
     /// catalogue, so only its exercise knows that.
     pub(super) fn original(&self) -> Option<Rc<str>> {
-        let original = self.open_attempt().map(|attempt| Rc::clone(&attempt.original));
+        let original = self.open_attempt().map(|exercise| Rc::clone(exercise.original()));
         original.or_else(|| self.play.scenario().lesson_text())
     }
 

@@ -65,6 +65,9 @@ impl Root {
         if self.finish_passage() {
             return;
         }
+        if self.offers_variation() {
+            return self.vary();
+        }
 
         let position = self.position();
         if position.awaits_fix {

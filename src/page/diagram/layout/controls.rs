@@ -1,11 +1,13 @@
 //! The places of the controls. The controls themselves are HTML elements over the picture.
 
+use lockstep_analysis::order::Link;
 use lockstep_scenario::PlaygroundControl;
 use lockstep_sim::base::ids::{ClientId, ProducerId};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 
 use super::boxes::Area as _;
+use super::dice;
 use super::picture::{Align, Anchor, Picture, Style};
 use super::{Context, Metrics};
 use crate::diagram::geometry::Rect;
@@ -42,6 +44,8 @@ pub(crate) enum Slot {
     },
     /// The button that opens a node, with its name.
     Open(ActionTarget, String),
+    /// The transparent button on the die of a link.
+    Die(lockstep_analysis::order::Link),
     /// The button of a lesson's next action.
     Action,
     /// The control of a scene on the first screen.
@@ -130,7 +134,13 @@ impl Context<'_> {
         let stepper_w = if self.allows(control) { metrics.stepper_width() } else { 0.0 };
         (picture.subject, picture.is_dim) = (None, false);
         let room = Rect { w: band.w - stepper_w - metrics.gap(), ..band };
-        let used = picture.label(room, Style::Heading, Align::Start, title);
+        let mut used = picture.label(room, Style::Heading, Align::Start, title);
+
+        // The stepper stays in its place when the die appears.
+        if slot == Slot::Consumers && used + dice::width(metrics) <= room.w + metrics.gap() {
+            self.mark_heading(picture, Link::Consumer, band, used);
+            used += dice::width(metrics) - metrics.gap() + 2.0;
+        }
         band.take_left(used + metrics.gap());
         if self.allows(control) {
             let stepper = band.take_left(stepper_w);

@@ -5,6 +5,7 @@ mod callout;
 mod contents;
 mod controls;
 mod detour;
+mod dice;
 mod host;
 mod invitations;
 mod metrics;
@@ -126,6 +127,7 @@ impl Picture {
 
         transit::draw(context, &mut picture);
         invitations::place(context, &mut picture);
+        dice::draw_remaining(context, &mut picture);
         callout::draw(context, &mut picture);
         picture
     }

@@ -82,6 +82,7 @@ pub(crate) fn verdict(picture: &mut Picture, mut line: Rect, align: Align, statu
             return;
         }
         Tone::Good => Glyph::Check,
+        Tone::Luck => Glyph::Die,
         Tone::Waiting => Glyph::Hourglass,
         Tone::Alert => Glyph::Alert,
     };

@@ -1,5 +1,6 @@
 //! The picture: positioned shapes, and the anchors that wires, callouts and travelling tokens use.
 
+use lockstep_analysis::order;
 use lockstep_sim::base::ids::{
     BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId, RecordId, TopicId,
 };
@@ -111,6 +112,7 @@ pub(crate) enum Glyph {
     Cross,
     Alert,
     FastForward,
+    Die,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -150,7 +152,7 @@ impl From<Tone> for Style {
     fn from(tone: Tone) -> Self {
         match tone {
             Tone::Quiet => Self::Note,
-            Tone::Good | Tone::Waiting => Self::Strong,
+            Tone::Good | Tone::Luck | Tone::Waiting => Self::Strong,
             Tone::Alert => Self::Alert,
         }
     }
@@ -211,6 +213,8 @@ pub(crate) enum Anchor {
     Entries(usize),
     /// The place of one of the playground's controls.
     Control(Slot),
+    /// The mark of a link without a guarantee.
+    Die(order::Link),
     /// The tokens of a message.
     Sending(MsgId),
     Held(ClientId, MsgId),

@@ -14,6 +14,7 @@ use crate::i18n::Locale;
 use crate::state::lesson::focus;
 use crate::state::lesson::scenario::{lang, Scenario};
 use crate::state::lesson::stops::Stop;
+use crate::state::luck::OrderMarks;
 use crate::state::opened::Opened;
 use crate::state::playground::{Allowed, EarlierRow, Report};
 
@@ -189,6 +190,7 @@ pub(crate) struct Cue {
     /// The name of the node whose inside is drawn.
     pub open: Option<Rc<str>>,
     pub chart: Option<ChartCue>,
+    pub order_marks: OrderMarks,
     pub invitation: Invitation,
     pub control: Option<SceneControl>,
     /// `None` outside the playground.
@@ -252,6 +254,7 @@ pub(crate) struct PlaygroundCue {
     pub distant_message: Option<MsgId>,
     /// The lock that the sentence is about, and its callout.
     pub held_lock: Option<(MessageQueue, String)>,
+    pub order_marks: OrderMarks,
     /// The stop of the lesson that the run continues.
     pub lesson_stop: Option<Stop>,
 }
@@ -269,6 +272,7 @@ impl PlaygroundCue {
             earlier: report.earlier.clone(),
             distant_message: report.distant_message,
             held_lock: report.held_lock.clone(),
+            order_marks: report.order_marks.clone(),
             lesson_stop: None,
         }
     }
@@ -293,6 +297,7 @@ impl Cue {
             targets,
             parts,
             reserved: parts,
+            order_marks: playground.order_marks.clone(),
             playground: Some(playground.clone()),
             ..Self::default()
         }
@@ -499,7 +504,11 @@ pub(super) fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| !(c.is_alphanumeric() || c == '-' || c == '_'))
 }
 
-fn resolve(declared: &Declared, world: &World, topic: Option<TopicId>) -> Option<Target> {
+pub(super) fn resolve(
+    declared: &Declared,
+    world: &World,
+    topic: Option<TopicId>,
+) -> Option<Target> {
     let names = &world.shared.names;
     Some(Target::Entity(match declared {
         Declared::Processed(label) => return message(label, world).map(Target::Processed),

@@ -6,6 +6,7 @@ mod broker;
 mod caches;
 mod consumers;
 mod cue;
+mod exercise;
 mod extent;
 mod flag;
 mod gaps;
@@ -150,6 +151,10 @@ impl Scene {
             dead_letters: shelves::dead_letters(source, &views),
             slaves: slaves::slaves(source, &lanes),
             rows: rows::rows(source, &views, &lanes, &unstored),
+            weak_links: groups
+                .iter()
+                .flat_map(|group| source.cue.order_marks.links(*group))
+                .collect(),
             delaying_producer: source.outline.shelf_senders.first().map(|(_, producer)| *producer),
             can_lock: source
                 .outline

@@ -1,7 +1,9 @@
 //! The content of the diagram, in words and states and without positions.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use lockstep_analysis::order;
 use lockstep_sim::base::ids::{
     BrokerId, ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, ProducerId, ProxyId,
     TopicId,
@@ -57,6 +59,8 @@ pub(crate) struct Scene {
     pub slaves: Vec<Shelf>,
     pub consumers: Vec<Consumer>,
     pub rows: Vec<Row>,
+    /// The links on which the order of a shown consumer group has no guarantee.
+    pub weak_links: BTreeSet<order::Link>,
     /// A producer that sends delayed or transactional messages.
     pub delaying_producer: Option<ProducerId>,
     /// Whether a consumer group has locks or an order block.
@@ -123,6 +127,8 @@ pub(crate) enum Tone {
     #[default]
     Quiet,
     Good,
+    /// Good, but without a guarantee.
+    Luck,
     Waiting,
     Alert,
 }

@@ -16,6 +16,7 @@ use super::{
 use crate::diagram::outline::Stream;
 use crate::i18n::processed::ProcessedText;
 use crate::state::activity::Unstored;
+use crate::state::luck::{LuckText, RowMark};
 use crate::state::message::MessageState;
 use crate::state::playground::order_title;
 
@@ -337,6 +338,19 @@ fn fill(
     if let Some(chip) = discarded.filter(|_| row.status.tone == Tone::Good) {
         let words = text.about(&chip.name.label, source.diagram_text().not_acknowledged());
         row.status = Status::new(Tone::Waiting, [words]);
+    }
+
+    if row.status.tone == Tone::Good {
+        let luck = LuckText(source.locale);
+        match source.cue.order_marks.row(group, found.series_id, found.processed) {
+            RowMark::Tick => {}
+            RowMark::Die => {
+                row.status = Status::new(Tone::Luck, [luck.in_order_this_time(), luck.this_time()]);
+            }
+            RowMark::Plain => {
+                row.status = Status::new(Tone::Quiet, [text.processed_count(found.processed)]);
+            }
+        }
     }
 }
 

@@ -101,9 +101,10 @@ impl Controller {
             return;
         }
 
+        let report = Rc::clone(self.report());
         let why = self.with_present(player, |experiment, present| {
             let only_omitted = || Why { cause: String::new(), lesson: None, group: present.group };
-            experiment.why(present).unwrap_or_else(only_omitted)
+            experiment.why(present, &report).unwrap_or_else(only_omitted)
         });
         if why.group.index() != self.viewpoint.group {
             self.show_group(player, why.group.index());

@@ -6,6 +6,7 @@ mod auto_pause;
 mod caches;
 mod commentary;
 mod controller;
+mod exercises;
 mod film;
 mod frames;
 mod invariants;

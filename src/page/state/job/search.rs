@@ -1,11 +1,14 @@
 //! The fault search job.
 
-use lockstep_analysis::explore::{Causes, DistinctCause, Options, Search};
+use lockstep_analysis::explore::{Causes, DistinctCause, Goal, Options, Search};
+use lockstep_analysis::order::GroupOrder;
+use lockstep_scenario::{load, play};
 
 use super::{Job, Report, SearchSettings};
 use crate::i18n::diagnostics::ProblemText;
 use crate::i18n::explore::ExploreText;
 use crate::i18n::number;
+use crate::i18n::order::OrderWords;
 use crate::i18n::tools::ToolsText;
 
 /// Reports the list of distinct causes whenever it changes, and returns the closing sentences.
@@ -47,7 +50,16 @@ pub(super) fn run(job: &Job, settings: &SearchSettings, report: &mut dyn FnMut(R
     ];
     sentences
         .extend(caveats.into_iter().find(|(applies, _)| *applies).map(|(_, text)| text.into()));
+    if found.is_empty() && goals.contains(&Goal::Order) {
+        sentences.extend(order_doubts(job).unwrap_or_default());
+    }
     sentences.join(job.locale.pick(" ", ""))
+}
+
+/// Names the consumer groups whose order is not guaranteed, which no schedule may have shown.
+fn order_doubts(job: &Job) -> Option<Vec<String>> {
+    let session = play(&load(&job.source).ok()?);
+    Some(OrderWords(job.locale).after_search(&GroupOrder::all(&session, &job.source)))
 }
 
 fn report_cause(cause: &DistinctCause, words: ExploreText, report: &mut dyn FnMut(Report)) {

@@ -279,10 +279,34 @@ impl Scenario {
 }
 
 /// Keywords of narrative lines, which do not affect the run.
-const NARRATIVE_KEYWORDS: [&str; 26] = [
-    "title", "zh", "about", "question", "source", "watch", "beat", "note", "ask", "goal", "hint",
-    "twist", "repaired", "see", "show", "practice", "code", "keywords", "event", "label",
-    "callout", "reason", "control", "option", "solved", "allow",
+const NARRATIVE_KEYWORDS: [&str; 27] = [
+    "title",
+    "zh",
+    "about",
+    "question",
+    "source",
+    "watch",
+    "beat",
+    "note",
+    "ask",
+    "goal",
+    "hint",
+    "twist",
+    "repaired",
+    "see",
+    "show",
+    "practice",
+    "code",
+    "keywords",
+    "event",
+    "label",
+    "callout",
+    "reason",
+    "control",
+    "option",
+    "solved",
+    "variation",
+    "allow",
 ];
 
 /// Whether a source line is narrative, as opposed to a command or an expectation.

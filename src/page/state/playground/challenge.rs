@@ -152,11 +152,14 @@ pub(crate) enum GoalState {
     Open,
     /// What has already happened contradicts it.
     Missed,
+    /// Its condition holds, but the order that it asks for has no guarantee.
+    Lucky,
     Reached,
 }
 
 impl GoalState {
-    /// Returns `None` unless the scenario is a challenge.
+    /// Evaluates the goal's condition, without regard to luck. Returns `None` unless the scenario is a
+    /// challenge.
     pub(super) fn of(scenario: &Scenario, run: &Observed<'_>) -> Option<Self> {
         scenario.presentation().allowed_controls()?;
         let goal = scenario.program.goals.first()?;

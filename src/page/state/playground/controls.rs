@@ -21,6 +21,7 @@ use super::fix::Fix;
 use super::{board, orders, Addition, Clients, Conversion, SendStyle};
 use super::{is_shop, Replay, Tuning, STEP_TIMES};
 use super::{Mark, Revision};
+use crate::state::luck::Variation;
 use crate::state::message::is_failure;
 
 /// The least processing time of a slow message.
@@ -63,6 +64,8 @@ pub(crate) enum Control {
     Tune(Tuning, Ms),
     /// Replays the run with a remedy.
     Fix(Rc<Fix>),
+    /// Replays the run with a variation that breaks its order.
+    Vary(Rc<Variation>),
     /// Replays the run with an edited action.
     Revise(Box<Mark>, Revision),
 }
@@ -104,6 +107,7 @@ pub(super) enum Change {
     TrafficStopped,
     Tuning(Tuning, Ms),
     Fix(Rc<Fix>),
+    Variation(Rc<Variation>),
     Revision(Box<Mark>, Revision),
 }
 
@@ -163,6 +167,10 @@ impl Situation<'_> {
             Control::Set(item, key, value) => return self.set(item, *key, value),
             Control::Fix(fix) => {
                 return Ok((Edit::Rewrite(fix.source.clone()), Some(Change::Fix(Rc::clone(fix)))))
+            }
+            Control::Vary(variation) => {
+                let text = variation.apply(self.text).ok_or(SetupError::NotFound)?;
+                return Ok((Edit::Rewrite(text), Some(Change::Variation(Rc::clone(variation)))));
             }
             Control::Revise(action, revision) => {
                 let text = revision.apply(self.text, action).ok_or(SetupError::NotFound)?;

@@ -14,13 +14,15 @@ use super::actions::{source_with, Script};
 use super::challenge::outlook::{Attempts, Outlook};
 use super::controls::{Change, Situation};
 use super::fix::{self, Fix, TriedFix};
+use super::luck::{self, LuckWatch};
 use super::sentence::{LastChange, Narrator, Without};
 use super::{
-    board, skip, Allowed, Board, Control, Counters, EarlierRow, Edit, GoalState, Headline,
+    board, skip, Allowed, Board, Concern, Control, Counters, EarlierRow, Edit, GoalState, Headline,
     Observed, Replay, Why,
 };
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::Scenario;
+use crate::state::luck::{Doubt, OrderMarks, Variation};
 
 /// The run is extended when less than this is left of it.
 const MIN_REMAINING_MS: Ms = 120_000;
@@ -39,6 +41,7 @@ pub(crate) struct Experiment {
     pub is_replaying: bool,
     wait: Option<Wait>,
     attempts: Attempts,
+    luck: LuckWatch,
     pub(super) narrator: Narrator,
 }
 
@@ -125,6 +128,9 @@ pub(crate) struct Report {
     /// The fix that was the last change, and the counters of the run without it.
     pub fix: Option<Rc<Fix>>,
     pub unfixed: Option<Counters>,
+    /// The links without a guarantee, and the doubt that the sentence states.
+    pub order_marks: OrderMarks,
+    pub doubt: Option<Doubt>,
     /// The end of the wait, if there is one to skip.
     pub wait_until_ms: Option<Ms>,
     pub marks: Vec<Mark>,
@@ -132,6 +138,11 @@ pub(crate) struct Report {
 }
 
 impl Report {
+    /// Returns the variation that the button beside the sentence plays.
+    pub(crate) fn offer(&self) -> Option<&Rc<Variation>> {
+        self.doubt.as_ref().filter(|_| self.headline.kind == Headline::LUCK)?.variation.as_ref()
+    }
+
     /// Whether the headline says what a fix does, which is true at any time of its replay.
     pub(crate) fn is_describing_fix(&self) -> bool {
         self.headline.kind == Headline::FIX_EFFECT
@@ -176,6 +187,7 @@ impl Experiment {
             is_replaying: false,
             wait: None,
             attempts,
+            luck: LuckWatch::default(),
             narrator: Narrator::default(),
         }
     }
@@ -217,10 +229,15 @@ impl Experiment {
         Ok(edit)
     }
 
-    /// Returns the time from which to play the source of the last edit, if that has moved a switch
-    /// and differs from the present run. Under traffic, the run goes on from the present.
+    /// Returns the time from which to play the source of the last edit, if that is a variation, or has
+    /// moved a switch and differs from the present run. Under traffic, a switch keeps the present.
     pub(crate) fn begin_replay(&mut self, present: &Present<'_>) -> Option<Ms> {
         let (run, rewrite) = (&present.run, self.rewrite.as_ref()?);
+        if let Change::Variation(variation) = &rewrite.change {
+            self.is_replaying = true;
+            return Some(fix::replay_start_ms(variation.start_ms()));
+        }
+
         let is_switch = matches!(
             rewrite.change,
             Change::Setting { key: SetupKey::Listener | SetupKey::Client, .. }
@@ -346,15 +363,36 @@ impl Experiment {
         let past = &actions[..actions.partition_point(|index| journal[*index].0 <= now_ms)];
         let last = last_change(self.rewrite.as_ref(), run, past);
         self.narrator.narrate(present, past, last.as_ref(), is_late, &mut report);
+
+        // A doubt replaces only a sentence that has nothing else to report.
+        let is_routine = self.narrator.is_routine(last.as_ref());
+        if !self.luck.report(present, is_late, &mut report) {
+            report.sentence = None;
+            report.headline = Headline::default();
+        } else if report.sentence.is_some() && (is_routine || report.goal.is_some()) {
+            luck::state_doubt(present, &mut report);
+        }
+        report.has_why |= !report.order_marks.flaws(present.group).is_empty();
+
         if let Some(account) = fix::account(&report, now_ms, present.locale) {
             report.headline = account;
         }
         report
     }
 
-    /// Explains the consequence of the last report, which must describe `present`.
-    pub(crate) fn why(&self, present: &Present<'_>) -> Option<Why> {
-        self.narrator.why(present)
+    /// Explains the last report, which must describe `present`: its consequence, and its marks.
+    pub(crate) fn why(&self, present: &Present<'_>, report: &Report) -> Option<Why> {
+        let of_outcome = self.narrator.why(present).filter(|_| report.kind != Headline::LUCK);
+        match of_outcome {
+            // The cause of a disorder is the very link that is marked.
+            Some(why) if report.board.concern == Some(Concern::Disorder) => Some(why),
+            Some(why) => {
+                let Some(marks) = luck::why(present, report, why.group) else { return Some(why) };
+                let cause = [why.cause, marks.cause].join(present.locale.pick(" ", ""));
+                Some(Why { cause, ..why })
+            }
+            None => luck::why(present, report, present.group),
+        }
     }
 
     fn board(&mut self, present: &Present<'_>) -> Board {

@@ -26,6 +26,8 @@ pub(crate) struct Headline {
 impl Headline {
     /// The kind of a headline that describes a passage.
     pub(crate) const MOTION: &str = "motion";
+    /// The kind of a headline about an order that has no guarantee.
+    pub(crate) const LUCK: &str = "luck";
     /// The kinds of a headline about the fix that is being tried.
     pub(super) const FIX_EFFECT: &str = "fix-effect";
     pub(super) const FIX_RESULT: &str = "fix-result";

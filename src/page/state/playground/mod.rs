@@ -19,6 +19,7 @@ mod counters;
 mod experiment;
 pub(crate) mod fix;
 mod headline;
+mod luck;
 mod manual_run;
 mod notice;
 mod observed;

@@ -29,6 +29,7 @@ use crate::i18n::sentence::Speaker;
 use crate::i18n::setup::SetupText;
 use crate::i18n::{left, number, span};
 use crate::state::lesson::scenario::{lang, Scenario};
+use crate::state::luck::LuckText;
 use lockstep_i18n::clock;
 pub(super) use narrator::{LastChange, Narrator, Without};
 use text::OutcomeText;
@@ -95,6 +96,7 @@ impl<'a> Writer<'a> {
                 }
             }
             Change::Fix(fix) => FixText(text.0).replayed(&fix.title),
+            Change::Variation(variation) => LuckText(text.0).replayed(&variation.clause(text.0)),
             Change::Revision(action, revision) => {
                 let old = action_name(&self.speaker, &action.command);
                 match revision {

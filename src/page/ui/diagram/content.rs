@@ -56,6 +56,9 @@ pub(super) fn use_content(props: &Props, view: &FocusView, expansions: usize) ->
             None => Cue::new(&frame.scenario, &outline, (stop, is_settled), topic, frame.locale),
         };
         cue.apply(&view.opened);
+        if playground.is_none() && Stop::is_closing(stop) {
+            cue.mark_exercise(&view.exercise, &outline.world, frame.locale);
+        }
 
         // A comparison draws the queues that diverge, and dims nothing else for them.
         cue.targets
@@ -68,6 +71,7 @@ pub(super) fn use_content(props: &Props, view: &FocusView, expansions: usize) ->
     let invitation = invitation(frame, view, &outline.world, topic);
     let key = (version, stop, is_settled, topic, frame.locale, playground.clone(), *needs_rows);
     let key = (key, selected, expansions, view.opened.clone(), Rc::clone(&frame.parting));
+    let key = (key, Rc::clone(&view.exercise));
     let cue = use_memo((key, invitation), |(_, invitation)| Cue {
         invitation: invitation.clone(),
         ..cue_at(stop, is_settled)

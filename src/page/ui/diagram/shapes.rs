@@ -192,6 +192,7 @@ fn glyph(draw: &mut Draw, kind: Glyph, tone: Tone, rect: Rect) {
         Glyph::Clock => Icon::Clock.paths(),
         Glyph::Hourglass => Icon::Hourglass.paths(),
         Glyph::Check => Icon::Check.paths(),
+        Glyph::Die => ("", crate::ui::icon::DIE),
         Glyph::Cross => ("M2 2l12 12M14 2L2 14", ""),
         Glyph::Alert => (Icon::Octagon.paths().0, "M5 .4h6L15.6 5v6L11 15.6H5L.4 11V5z"),
     };
@@ -199,7 +200,7 @@ fn glyph(draw: &mut Draw, kind: Glyph, tone: Tone, rect: Rect) {
         Tone::Quiet => "glyph is-note",
         Tone::Alert if shapes.is_empty() => "glyph is-plain-alert",
         Tone::Alert => "glyph is-alert",
-        Tone::Good | Tone::Waiting => "glyph",
+        Tone::Good | Tone::Luck | Tone::Waiting => "glyph",
     };
     // Large glyphs keep a thin line.
     let scale = rect.w / 16.0;

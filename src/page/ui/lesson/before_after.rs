@@ -12,6 +12,7 @@ use crate::i18n::span;
 use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::Scenario;
+use crate::state::luck::LuckText;
 use crate::ui::labels;
 use crate::ui::prose::label_hue;
 use crate::ui::token::{Face, Hue};
@@ -23,28 +24,42 @@ pub(super) struct Props {
     pub frame: Rc<Frame>,
     /// The changed source. Without one, the change is the solution of the exercise.
     pub changed: Option<Rc<str>>,
+    /// The name of the variation that `changed` has, and that source without it.
+    #[prop_or_default]
+    pub varied: Option<(String, Rc<str>)>,
     pub shows_after: bool,
 }
 
 #[component]
-pub(super) fn BeforeAfter(Props { frame, changed, shows_after }: &Props) -> Html {
+pub(super) fn BeforeAfter(Props { frame, changed, varied, shows_after }: &Props) -> Html {
     let text = FocusText(frame.locale);
-    let sources = (use_focus_view().original, changed.clone());
-    let contrast = use_memo(sources, |(lesson, changed)| {
-        contrast(&frame.scenario, lesson.as_deref()?, changed.as_deref())
+    let plain = varied.as_ref().map(|(_, plain)| Rc::clone(plain));
+    let sources = (use_focus_view().original, plain, changed.clone());
+    let contrast = use_memo(sources, |(lesson, plain, changed)| {
+        contrast(&frame.scenario, lesson.as_deref()?, plain.as_deref(), changed.as_deref())
     });
 
+    let names = match varied {
+        Some((name, _)) => [LuckText(frame.locale).first_run(), name],
+        None => [text.before(), text.after()],
+    };
     let rows = contrast.as_ref().as_ref().map(|contrast| {
         let time = |index: usize| contrast.times.map(|times| times[index]);
         html! {<>
-            { row(frame, text.before(), [contrast.is_excerpt, contrast.continues[0]], Some((&contrast.before, time(0)))) }
-            { row(frame, text.after(), [contrast.is_excerpt, contrast.continues[1]], shows_after.then(|| (&contrast.after[..], time(1)))) }
+            { row(frame, names[0], [contrast.is_excerpt, contrast.continues[0]], Some((&contrast.before, time(0)))) }
+            { row(frame, names[1], [contrast.is_excerpt, contrast.continues[1]], shows_after.then(|| (&contrast.after[..], time(1)))) }
         </>}
     });
     html! { <dl class="exercise-orders">{ rows }</dl> }
 }
 
-fn contrast(scenario: &Scenario, lesson: &str, changed: Option<&str>) -> Option<Contrast> {
+/// Contrasts a change with the lesson or, under a variation, with its own `plain` run.
+fn contrast(
+    scenario: &Scenario,
+    lesson: &str,
+    plain: Option<&str>,
+    changed: Option<&str>,
+) -> Option<Contrast> {
     let program = &scenario.program;
     let shows_repeats = |line| scenario.presentation().part(line, Part::Repeats) == Some(true);
     let is_merged = program.beats.iter().any(|step| shows_repeats(step.line));
@@ -61,6 +76,14 @@ fn contrast(scenario: &Scenario, lesson: &str, changed: Option<&str>) -> Option<
     // If a change has no effect, the solution decides which part is worth showing.
     let Some(changed) = changed else { return of_solution() };
     let after = outcomes(changed)?;
+    if let Some(plain) = plain {
+        // A choice that survives has the same order twice. Its times are not the point.
+        let plain = outcomes(plain)?;
+        let differing = Contrast::of(&plain, &after, series).filter(|own| own.times.is_none());
+        return differing
+            .or_else(|| Contrast::of(&after, &before, series).map(Contrast::unchanged));
+    }
+
     let is_same = after.has_rows_of(&before);
     Contrast::of(&before, &after, series)
         .or_else(|| of_solution().filter(|_| is_same).map(Contrast::unchanged))
@@ -70,7 +93,7 @@ fn contrast(scenario: &Scenario, lesson: &str, changed: Option<&str>) -> Option<
 /// there are more before and after them.
 fn row(
     frame: &Frame,
-    name: &'static str,
+    name: &str,
     is_cut: [bool; 2],
     known: Option<(&[Outcome], Option<Ms>)>,
 ) -> Html {
@@ -92,5 +115,5 @@ fn row(
             { at_ms.map(|at_ms| html! { <i>{ span(at_ms) }</i> }) }
         </>},
     };
-    html! { <><dt>{ name }</dt><dd>{ content }</dd></> }
+    html! { <><dt>{ name.to_owned() }</dt><dd>{ content }</dd></> }
 }

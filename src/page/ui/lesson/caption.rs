@@ -119,7 +119,8 @@ fn room(frame: &Frame, view: &FocusView) -> Html {
     let presentation = frame.scenario.presentation();
     let verdicts = presentation.options().iter().map(|option| &option.caption);
     let goals = program.goals.first().map(|goal| &goal.text).into_iter();
-    let exercise = goals.chain(presentation.solved()).chain(verdicts);
+    let variation = presentation.variation().map(|variation| &variation.caption);
+    let exercise = goals.chain(presentation.solved()).chain(verdicts).chain(variation);
     let exercise = exercise.filter(|_| !view.is_workbench);
     let exercise = exercise.map(|text| (Some("has-options has-orders"), text.get(language), ""));
 

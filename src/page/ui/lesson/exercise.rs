@@ -11,10 +11,11 @@ use crate::i18n::focus_view::FocusText;
 use crate::state::focus_view::{use_focus_view, FocusView, Request};
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
-use crate::ui::icon::{sized, Icon};
+use crate::state::lesson::verdict::{Choice, ExerciseState, Verdict};
+use crate::state::luck::LuckText;
+use crate::ui::icon::{die, sized, Icon};
 use crate::ui::prose::with_code;
 use crate::ui::storage::use_record_solved;
-use crate::ui::workbench::panel::goals_reached;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -31,43 +32,79 @@ pub(crate) fn Exercise(Props { frame }: &Props) -> Html {
         let options = presentation.options().iter();
         Vec::from_iter(options.map(|option| solution_with(lesson.as_ref()?, &option.replacement)))
     });
-    let is_open = |source: &Option<String>| source.as_deref() == Some(&**frame.text());
-    let tried = option_sources.iter().position(is_open);
+    let state = &view.exercise;
+    use_record_solved(frame, state.verdict.is_solved());
+    let Some(goal) = frame.scenario.program.goals.first() else { return html! { <p></p> } };
+
     let is_changed = lesson.as_ref() != Some(frame.text());
-    let goal = frame.scenario.program.goals.first();
-    let is_at_rest = is_changed && !view.is_moving;
-    let is_reached = is_at_rest && goals_reached(frame);
-    use_record_solved(frame, is_reached);
-    let Some(goal) = goal else { return html! { <p></p> } };
-    let has_ended = is_at_rest && frame.now_ms >= frame.until_ms;
-    let own_caption = tried.and_then(|index| Some(&presentation.options().get(index)?.caption));
-    let verdict = |sign, words: &'static str, id: &'static str, caption: &Text| {
-        html! {<>
-            <b class="caption-feedback" data-testid={id}>{ sized(sign, 20) }{ words }{ " " }</b>
-            <span class="exercise-solved">{ with_code(frame, caption.get(language), false) }</span>
-        </>}
-    };
-    let heading = if is_reached {
-        let caption = own_caption.or(presentation.solved().filter(|_| is_open(&solved)));
-        verdict(Icon::Check, text.goal_reached(), "reached", caption.unwrap_or(&goal.text))
-    } else if let Some(caption) = own_caption.filter(|_| has_ended) {
-        verdict(Icon::Cross, text.goal_missed(), "missed", caption)
-    } else {
-        with_code(frame, &text.goal(goal.text.get(language)), false)
-    };
-    let pressed = match tried {
-        Some(index) => Some(Request::TryOption(index)),
-        None if is_changed => is_open(&solved).then_some(Request::Solve(true)),
-        None => Some(Request::Solve(false)),
+    let has_ended = is_changed && !view.is_moving && frame.now_ms >= frame.until_ms;
+    let heading = verdict(frame, state, &goal.text)
+        .unwrap_or_else(|| with_code(frame, &text.goal(goal.text.get(language)), false));
+    let pressed = match state.choice {
+        _ if !is_changed => Some(Request::Solve(false)),
+        Some(Choice::Solution) => Some(Request::Solve(true)),
+        Some(Choice::Option(index)) => Some(Request::TryOption(index)),
+        None => None,
     };
     let changed = is_changed.then(|| frame.text().clone());
+    let varied = state
+        .varied
+        .as_ref()
+        .map(|(variation, plain)| (variation.name(frame.locale), Rc::clone(plain)));
+
     html! {<>
         <h2 class="caption-heading">{ heading }</h2>
         <div class="exercise">
             { solved.is_some().then(|| switch(frame, &view, &option_sources, pressed)) }
-            <BeforeAfter frame={frame.clone()} {changed} shows_after={has_ended} />
+            <BeforeAfter frame={frame.clone()} {changed} {varied} shows_after={has_ended} />
         </div>
     </>}
+}
+
+/// Renders the verdict with its reason; `None` while the goal is all there is to say.
+fn verdict(frame: &Frame, state: &ExerciseState, goal: &Text) -> Option<Html> {
+    let locale = frame.locale;
+    let text = FocusText(locale);
+    let luck = LuckText(locale);
+    let presentation = frame.scenario.presentation();
+
+    let words = |own: &Text| own.get(lang(locale)).to_owned();
+    let of_option = match state.choice {
+        Some(Choice::Option(index)) => {
+            presentation.options().get(index).map(|one| words(&one.caption))
+        }
+        _ => None,
+    };
+    let of_success = || {
+        let solved = presentation.solved().filter(|_| state.choice == Some(Choice::Solution));
+        of_option.clone().unwrap_or_else(|| words(solved.unwrap_or(goal)))
+    };
+
+    let (id, sign, heading, reason) = match &state.verdict {
+        Verdict::Open => return None,
+        Verdict::Reached => ("reached", sized(Icon::Check, 20), text.goal_reached(), of_success()),
+        Verdict::Guaranteed => ("reached", sized(Icon::Check, 20), luck.guaranteed(), of_success()),
+        Verdict::Missed => ("missed", sized(Icon::Cross, 20), text.goal_missed(), of_option?),
+        Verdict::Broken(variation) => {
+            let reason = [&variation.effect(locale), luck.try_another()].join(locale.pick(" ", ""));
+            ("missed", sized(Icon::Cross, 20), text.goal_missed(), reason)
+        }
+        Verdict::Lucky(doubt) => {
+            let heading = if doubt.variation.is_some() {
+                luck.only_this_time()
+            } else {
+                luck.not_guaranteed()
+            };
+            let reason = of_option
+                .unwrap_or_else(|| frame.scenario.with_labels(&doubt.risk(locale), locale));
+            ("lucky", die(20), heading, reason)
+        }
+    };
+
+    Some(html! {<>
+        <b class="caption-feedback" data-testid={id}>{ sign }{ heading }{ " " }</b>
+        <span class="exercise-solved">{ with_code(frame, &reason, false) }</span>
+    </>})
 }
 
 /// Renders the switch. Without words of its own, it has a hint: the exact edit once that is made, and

@@ -18,6 +18,7 @@ use crate::state::focus_view::{use_focus_view, FocusView, Request};
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::stops::Stop;
+use crate::state::lesson::verdict::Verdict;
 use crate::state::msg::{Msg, StepSize};
 use crate::state::teaching::context::use_teaching;
 use crate::state::teaching::slides::SlideKind;
@@ -50,6 +51,9 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
         frame.presenting && position.as_ref().is_some_and(|position| position.awaits_fix);
     let is_interlude = frame.presenting
         && position.as_ref().is_some_and(|position| position.interlude().is_some());
+    let verdict = Some(&view.exercise.verdict).filter(|_| view.stop == Stop::Exercise);
+    let offer = verdict.and_then(Verdict::offer);
+
     // A run without steps is played like a video.
     let (back, second, primary) = match has_steps {
         true => {
@@ -61,9 +65,12 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
             } else {
                 onward(frame, &view)
             };
-            let content = match &view.action {
-                Some(action) => action_label(action, action.label(&frame.scenario, frame.locale)),
-                None => labelled(label, Icon::Right),
+            let content = match (&view.action, offer) {
+                (Some(action), _) => {
+                    action_label(action, action.label(&frame.scenario, frame.locale))
+                }
+                (_, Some(variation)) => labelled(&variation.button(frame.locale), Icon::Right),
+                _ => labelled(label, Icon::Right),
             };
             let primary = (content, view.on(Request::Next));
             ((shell.previous_beat(), view.on(Request::Back)), second, primary)
@@ -83,14 +90,19 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
     let slide = is_fix.then(|| PresenterText(frame.locale).fix().to_owned());
     let is_first =
         frame.now_ms == 0 && view.index() == Some(0) && !view.is_moving && !frame.presenting;
-    let is_primary = view.stop != Stop::Takeaway || frame.presenting || experiment(frame).is_none();
+    let is_primary = match verdict {
+        _ if frame.presenting => true,
+        Some(verdict) => verdict.is_solved() || offer.is_some(),
+        None => view.stop != Stop::Takeaway || experiment(frame).is_none(),
+    };
+    let is_action = view.action.is_some() || offer.is_some();
     html! {<>
         <nav class="caption-nav" aria-label={shell.beats()}>
             <button class="button caption-back" aria-label={back.0} title={back.0} aria-disabled={is_first.to_string()} onclick={back.1}>{ sized(Icon::Left, 18) }</button>
             <button class="button caption-replay" aria-label={second.1} title={second.1} onclick={second.2}>
                 { second.0 }
             </button>
-            <button class={classes!("button", "caption-next", is_primary.then_some("primary"), view.action.is_some().then_some("is-action"))} onclick={primary.1} data-testid="next">{ primary.0 }</button>
+            <button class={classes!("button", "caption-next", is_primary.then_some("primary"), is_action.then_some("is-action"))} onclick={primary.1} data-testid="next">{ primary.0 }</button>
         </nav>
         <div class="caption-place">
             if has_steps {
@@ -107,8 +119,8 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
     </>}
 }
 
-fn labelled(label: &'static str, icon: Icon) -> Html {
-    html! { <><span>{ label }</span>{ sized(icon, 18) }</> }
+fn labelled(label: &str, icon: Icon) -> Html {
+    html! { <><span>{ label.to_owned() }</span>{ sized(icon, 18) }</> }
 }
 
 /// Renders the disclosure of the time chart. It keeps its place during a step that has none.

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use lockstep_scenario::Goal;
-use lockstep_sim::base::ids::Ms;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
@@ -18,6 +17,7 @@ use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::recorded;
 use crate::state::lesson::scenario::lang;
+use crate::state::lesson::verdict::Verdict;
 use crate::state::msg::{Msg, Tab};
 use crate::ui::focus;
 use crate::ui::glossary::Reader;
@@ -25,12 +25,10 @@ use crate::ui::icon::{sized, Icon};
 use crate::ui::prose::prose;
 use crate::ui::setup::SetupButton;
 use crate::ui::storage::use_record_solved;
-use crate::ui::workbench::panel::{goal_states, goals_reached, GoalState};
+use crate::ui::workbench::panel::{goal_states, GoalState};
 use crate::ui::workbench::WorkbenchText;
 
 const POPOVER: &str = "lesson-notes";
-/// The simulated time between two checks of the goals.
-const GOAL_CHECK_MS: Ms = 100;
 
 /// The button in the play bar, and its popover. The playground has it too while it continues a
 /// lesson, because a manual action can solve the exercise.
@@ -41,12 +39,7 @@ pub(crate) fn Notes(Props { frame, on }: &Props) -> Html {
     let popover = use_node_ref();
     let is_open = use_state_eq(|| false);
 
-    let inputs = (frame.generation, frame.now_ms / GOAL_CHECK_MS, frame.playing);
-    let is_solved = *use_memo(inputs, |_| {
-        frame.changed().is_some()
-            && !frame.scenario.program.goals.is_empty()
-            && goals_reached(frame)
-    });
+    let is_solved = view.exercise.verdict.is_solved();
     use_record_solved(frame, is_solved);
     let (sign, label) = if is_solved {
         (Icon::Check, PanelText(frame.locale).goal_reached())
@@ -79,7 +72,7 @@ pub(crate) fn Notes(Props { frame, on }: &Props) -> Html {
         <div id={POPOVER} ref={popover} class="lesson-notes" popover="auto" role="group" aria-label={name} {ontoggle}>
             if *is_open {
                 <>{ change(frame, &on) }</>
-                <>{ exercise(frame, &on, close) }</>
+                <>{ exercise(frame, matches!(view.exercise.verdict, Verdict::Lucky(_)), &on, close) }</>
                 <>{ answers(frame, &view, &on) }</>
                 { background(frame, &on) }
             }
@@ -106,11 +99,11 @@ fn change(frame: &Frame, on: &Callback<Msg>) -> Option<Html> {
     })
 }
 
-fn exercise(frame: &Frame, on: &Callback<Msg>, close: Callback<()>) -> Html {
+fn exercise(frame: &Frame, is_lucky: bool, on: &Callback<Msg>, close: Callback<()>) -> Html {
     let text = PanelText(frame.locale);
     let all = &frame.scenario.program.goals;
     let goals = all.iter().zip(goal_states(frame)).enumerate().map(|(index, (goal, state))| {
-        let is_reached = state == GoalState::Reached;
+        let is_reached = state == GoalState::Reached && !is_lucky;
         let label = if is_reached { text.goal_done() } else { text.goal_open() };
         html! {
             <li class={classes!("goal", is_reached.then_some("is-reached"))}>

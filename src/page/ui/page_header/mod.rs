@@ -56,8 +56,14 @@ pub(crate) fn PageHeader(props: &Props) -> Html {
     let is_slide = frame.presenting && setup.place.is_none();
     let has_views = *has_run && !frame.presenting;
     let content = if setup.shows_results { "#results" } else { "#stage" };
-    let title =
-        has_run.then(|| title::heading(frame, setup.place.as_ref(), props.heading.as_deref()));
+    let title = has_run.then(|| {
+        title::heading(
+            frame,
+            setup.place.as_ref(),
+            props.heading.as_deref(),
+            view.exercise.choice.is_some(),
+        )
+    });
 
     html! {
         <header class={classes!("page-header", *class)} hidden={is_embedded()}>

@@ -16,22 +16,28 @@ use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
 
 /// Returns the title of the open scenario, with its lesson number.
-pub(crate) fn title(frame: &Frame) -> String {
+pub(crate) fn title(frame: &Frame, is_choice: bool) -> String {
     let number =
         LessonPosition::of_scenario(&frame.scenario).map(|place| place.number_text() + " ");
-    number.unwrap_or_default() + &unnumbered_title(frame)
+    number.unwrap_or_default() + &unnumbered_title(frame, is_choice)
 }
 
-fn unnumbered_title(frame: &Frame) -> String {
+/// `is_choice` is true if the exercise's switch has changed the lesson, which is no edit.
+fn unnumbered_title(frame: &Frame, is_choice: bool) -> String {
     let title = frame.scenario.title(frame.locale);
-    match frame.changed() {
+    match frame.changed().filter(|_| !is_choice) {
         Some(_) => PanelText(frame.locale).changed(title),
         None if title.is_empty() => PanelText(frame.locale).own_text().to_owned(),
         None => title.to_owned(),
     }
 }
 
-pub(super) fn heading(frame: &Frame, place: Option<&Place>, other: Option<&str>) -> Html {
+pub(super) fn heading(
+    frame: &Frame,
+    place: Option<&Place>,
+    other: Option<&str>,
+    is_choice: bool,
+) -> Html {
     let core = LessonPosition::of_scenario(&frame.scenario).filter(LessonPosition::is_core);
     let mut short = None;
     let (number, name) = match (place, other, core) {
@@ -39,9 +45,12 @@ pub(super) fn heading(frame: &Frame, place: Option<&Place>, other: Option<&str>)
         (_, Some(other), _) => (None, other.to_owned()),
         (.., Some(LessonPosition { nth, count, .. })) if !frame.presenting => {
             short = Some(HeaderText(frame.locale).numbered_lesson(&nth.to_string()));
-            (Some(CourseText(frame.locale).lesson_of(nth, count)), unnumbered_title(frame))
+            (
+                Some(CourseText(frame.locale).lesson_of(nth, count)),
+                unnumbered_title(frame, is_choice),
+            )
         }
-        _ => (None, title(frame)),
+        _ => (None, title(frame, is_choice)),
     };
 
     html! {<>

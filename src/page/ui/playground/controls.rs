@@ -19,6 +19,7 @@ use crate::i18n::setup::SetupText;
 use crate::i18n::stage::StageText;
 use crate::state::focus_view::{use_focus_view, FocusView};
 use crate::state::frame::Frame;
+use crate::state::luck::LuckText;
 use crate::state::msg::Msg;
 use crate::state::playground::context::{use_playground, Playground, Request};
 use crate::state::playground::{Control, ControlText, MAX_CONSUMERS, MAX_QUEUES};
@@ -101,6 +102,12 @@ fn control(
             ("consumers".into(), stepper.view(playground))
         }
         Slot::Listener => ("listener".into(), listener_switch(frame, playground)),
+        Slot::Die(link) => {
+            let name = LuckText(frame.locale).no_guarantee();
+            let onclick = playground.on(Request::ShowWhy(true));
+            let button = html! { <button class="diagram-more" aria-label={name} title={name} {onclick} data-testid="die" /> };
+            (format!("die {link:?}"), button)
+        }
         Slot::Action => ("action".into(), action_button(frame, view)),
         // A scene that has left the first screen keeps only the room.
         Slot::Scene => ("scene".into(), Html::default()),

@@ -23,10 +23,10 @@ use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::msg::Msg;
 use crate::state::playground::context::{use_playground, Playground, Request};
 use crate::state::playground::fix::FixText;
-use crate::state::playground::{Counters, Headline, OutcomeText, Why};
+use crate::state::playground::{Control, Counters, Headline, OutcomeText, Why};
 use crate::state::setup::use_setup;
 use crate::ui::focus;
-use crate::ui::icon::{icon, sized, Icon};
+use crate::ui::icon::{die, icon, sized, Icon};
 use crate::ui::keys::on_escape;
 use crate::ui::lesson::{replay_icon, Notes};
 use crate::ui::select::{Choice, Select};
@@ -61,6 +61,7 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
     // A phone has no room for the events behind the labels.
     let has_events = !has_sending && headline.has_room_for_events();
     let has_why = report.has_why || !headline.omitted.is_empty();
+    let is_lucky = kind == Headline::LUCK && playground.error.is_none();
     let can_undo = use_setup().can_undo;
     let has_notes =
         use_focus_view().is_workbench && playground.lesson_stop.is_some() && !frame.presenting;
@@ -68,7 +69,7 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
         <section class={classes!("playground-footer", fixes.is_open.then_some("has-fixes"))} onkeydown={playground.why.is_some().then(|| on_escape(close_why(&playground))).or_else(|| fixes.on_escape())} aria-label={text.consequence()}>
             <p key="sentence" class={classes!("playground-sentence", size)} tabindex={if size.is_some() { "0" } else { "-1" }} data-kind={kind} data-testid="sentence">
                 if frame.pair.is_some() { { sign(Side::First) }{ " " } }
-                <b>{ with_code(frame, lead, has_events) }</b>{ " " }<span>{ with_code(frame, sentence, has_events && kind != Headline::MOTION) }</span>{ " " }
+                <b>if is_lucky { { die(20) } }{ with_code(frame, lead, has_events) }</b>{ " " }<span>{ with_code(frame, sentence, has_events && kind != Headline::MOTION && !is_lucky) }</span>{ " " }
                 <small>{ " " }{ with_code(frame, note, false) }if let Some(fix) = &report.fix { { " " }{ details_button(fix, FixText(frame.locale)) } }</small>
             </p>
             <p key="status" class="visually-hidden" role="status">{ (*announced).clone() }</p>
@@ -76,6 +77,7 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
             <div key="buttons" class="playground-answers">
                 <button class="button" hidden={!has_why} aria-expanded={playground.why.is_some().to_string()} onclick={playground.on(Request::ShowWhy(playground.why.is_none()))}>{ text.why() }</button>
                 { fixes.button(frame, &playground) }
+                { variation_button(frame, &playground) }
             </div>
             { counters(report.counters, report.unfixed, text) }
             <key="fixes">{ fixes.panel(frame, &playground) }</>
@@ -88,6 +90,20 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
             </div>
         </section>
     }
+}
+
+/// Renders the button that plays the counterexample of a lucky run.
+fn variation_button(frame: &Frame, playground: &Playground) -> Html {
+    let offer = playground.report.offer().cloned();
+    let label = offer.as_ref().map(|variation| variation.button(frame.locale));
+    let onclick = offer.map(|variation| {
+        playground.send.reform(move |_: MouseEvent| {
+            // The button disappears.
+            focus::first_seen(&["[data-testid=play]"]);
+            Request::Use(Control::Vary(Rc::clone(&variation)))
+        })
+    });
+    html! { <button class="button primary" hidden={label.is_none()} {onclick} data-testid="counterexample">{ label }</button> }
 }
 
 /// Returns the class that makes long text fit the footer, whose height is fixed.

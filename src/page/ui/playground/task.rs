@@ -15,6 +15,7 @@ use crate::platform::embed::is_embedded;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
 use crate::state::lesson::solved::SolvedExercises;
+use crate::state::luck::LuckText;
 use crate::state::msg::Msg;
 use crate::state::playground::context::use_playground;
 use crate::state::playground::{Challenge, GoalState, OutcomeText, Outlook, Report};
@@ -113,12 +114,15 @@ fn progress(report: &Report, locale: Locale) -> Option<String> {
     let text = OutcomeText(locale);
     Some(match (report.goal?, report.outlook) {
         (GoalState::Reached, _) => return None,
+        (GoalState::Lucky, _) | (GoalState::Open, Some(Outlook::Lucky)) => {
+            LuckText(locale).would_be_luck().to_owned()
+        }
         (_, Some(Outlook::NeedsSetting)) => text.needs_setting(),
         (GoalState::Missed, outlook) if outlook.is_some() || !report.last_change.is_empty() => {
             ChallengeText(locale).missed().to_owned()
         }
         (_, Some(Outlook::Succeeds(_))) => text.succeeds(),
-        (_, Some(Outlook::Fails)) => text.fails(),
+        (_, Some(Outlook::Fails | Outlook::Lucky)) => text.fails(),
         (_, Some(Outlook::Closer)) => text.closer(),
         (_, Some(Outlook::Insufficient)) => text.insufficient(),
         (_, None) => return None,

@@ -3,6 +3,7 @@
 mod chart;
 mod figures;
 mod finding;
+mod order;
 mod search;
 mod sizing;
 mod view;

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::figures::Figures;
 use super::finding::{finding, plan};
+use super::order::OrderCard;
 use super::search::use_search;
 use super::sizing::{Sizing, SizingInput};
 use super::{use_results, Results};
@@ -77,6 +78,7 @@ pub(crate) fn ResultsView(props: &Props) -> Html {
                     { report.filter(|_| is_complete).map(|report| export_button(report, frame.locale)) }
                 </header>
                 <div key="status" class="results-status">{ status(&results, frame.locale) }</div>
+                <key="order">{ report.map(|report| order(report, frame, on)) }</>
                 <key="plan">{ report.map(|report| plan(report, frame, on)) }</>
                 <key="figures">{ report.map(|report| html! { <Figures report={report.clone()} locale={frame.locale} /> }) }</>
                 <key="findings">{ report.map(|report| findings(report, frame, on)) }</>
@@ -94,6 +96,11 @@ pub(crate) fn ResultsView(props: &Props) -> Html {
             </div>
         </main>
     }
+}
+
+fn order(report: &RunReport, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
+    let cards = report.order.iter().cloned();
+    cards.map(|report| html! { <OrderCard {report} frame={frame.clone()} {on} /> }).collect()
 }
 
 fn head(report: &RunReport) -> Html {
@@ -156,7 +163,8 @@ fn status(results: &Results, locale: Locale) -> Html {
 fn findings(report: &RunReport, frame: &Frame, on: &Callback<Msg>) -> Html {
     let Some(findings) = &report.findings else { return Html::default() };
     if findings.is_empty() {
-        let sign = if report.is_conclusive { Icon::Check } else { Icon::Help };
+        let has_doubt = report.order.iter().any(|order| !order.remedies.is_empty());
+        let sign = if report.is_conclusive && !has_doubt { Icon::Check } else { Icon::Help };
         return html! { <p class="results-card results-healthy">{ icon(sign) }{ report.without_findings.clone() }</p> };
     }
     html! {

@@ -1,5 +1,7 @@
 //! The tabs and the headings above the columns.
 
+use lockstep_analysis::order::Link;
+
 use super::queue::lock_width;
 use super::sizes::{Columns, SECTION_GAP};
 use crate::diagram::geometry::Rect;
@@ -123,7 +125,12 @@ fn column_headings(context: &Context<'_>, picture: &mut Picture, columns: &Colum
     let title =
         if scene.producers.len() > 1 { context.stage.producers() } else { context.text.producer() };
     let producers = Rect { w: columns.brokers.x - columns.producers.x, ..columns.producers };
-    picture.label(above(producers), Style::Heading, Align::Start, title);
+    let used = picture.label(above(producers), Style::Heading, Align::Start, title);
+    for link in [Link::Producer, Link::Routing] {
+        if picture.find(|anchor| matches!(anchor, Anchor::Die(_))).is_none() {
+            context.mark_heading(picture, link, above(producers), used);
+        }
+    }
 
     let mut queues = above(columns.brokers);
     if let Some(lock) = scene.lanes.iter().find_map(|lane| lane.lock()) {

@@ -1,5 +1,7 @@
 //! The headings above the columns of a wide diagram, with the playground's tabs and switch.
 
+use lockstep_analysis::order::Link;
+
 use super::columns::{Columns, ROOMY_WIDTH};
 use super::hosts;
 use crate::diagram::geometry::Rect;
@@ -100,19 +102,22 @@ pub(super) fn draw(context: &Context<'_>, picture: &mut Picture, columns: &Colum
     let routing =
         if has_room && !scene.routes.is_empty() { one(stage.routing()) } else { Vec::new() };
     let all = [
-        (columns.producers, one(text.producer())),
-        (routing_column, routing),
-        (broker, queue_headings),
-        (locks, lock_headings),
-        (columns.consumers, one(consumers)),
-        (columns.rows, one(ProcessedText(text.0).title())),
+        (columns.producers, one(text.producer()), Some(Link::Producer)),
+        (routing_column, routing, Some(Link::Routing)),
+        (broker, queue_headings, None),
+        (locks, lock_headings, None),
+        (columns.consumers, one(consumers), Some(Link::Consumer)),
+        (columns.rows, one(ProcessedText(text.0).title()), None),
     ];
 
     picture.start_decoration();
     let y = top - height(context, metrics);
-    for (column, names) in all.into_iter().filter(|(_, names)| !names.is_empty()) {
+    for (column, names, link) in all.into_iter().filter(|(_, names, _)| !names.is_empty()) {
         let line = Rect { y, h: metrics.line(), ..column };
-        picture.text(line, Style::Heading, Align::Start, &names);
+        let used = picture.text(line, Style::Heading, Align::Start, &names);
+        if let Some(link) = link {
+            context.mark_heading(picture, link, line, used);
+        }
         if metrics.height >= ROOMY_HEIGHT {
             picture.add(Shape::Panel("rule", 0.0), Rect { y: line.bottom() + 3.0, h: 1.0, ..line });
         }
@@ -137,8 +142,12 @@ pub(super) fn draw_with_controls(context: &Context<'_>, picture: &mut Picture, c
 
     let mut producers = heading(columns.producers);
     let cells = producers.take_right(context.cells_width(metrics));
-    picture.label(producers, Style::Heading, Align::Start, text.producer());
-    picture.optional_text(cells, Style::Heading, Align::Start, &[stage.routing().into()]);
+    let used = picture.label(producers, Style::Heading, Align::Start, text.producer());
+    context.mark_heading(picture, Link::Producer, producers, used);
+    let used =
+        picture.optional_text(cells, Style::Heading, Align::Start, &[stage.routing().into()]);
+    context.mark_heading(picture, Link::Routing, cells, used);
+
     picture.label(
         heading(columns.rows),
         Style::Heading,

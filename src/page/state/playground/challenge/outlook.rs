@@ -2,12 +2,14 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{achieved, evaluate, load, Condition, Evidence, Setup, SetupEdit, State};
+use lockstep_scenario::{achieved, evaluate, Condition, Evidence, Setup, SetupEdit, State};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 
 use super::identity::changed_settings;
 use super::Allowed;
+use crate::state::lesson::scenario::Scenario;
+use crate::state::luck::{GoalCheck, Standing};
 use crate::state::playground::{setting_control, setting_values, Present};
 
 /// An attempt is followed for this long after its last command, unless it needs more events.
@@ -21,6 +23,8 @@ const STEP_MS: Ms = 1_000;
 pub(crate) enum Outlook {
     /// It reaches the goal by this time.
     Succeeds(Ms),
+    /// It meets the goal's condition only by luck.
+    Lucky,
     /// One more setting would reach the goal or end its contradiction, and alone does less.
     NeedsSetting,
     /// It contradicts the goal.
@@ -66,6 +70,10 @@ fn judge(original: &str, present: &Present<'_>, has_actions: bool) -> Option<Out
         return Some(Outlook::Succeeds(at_ms));
     }
 
+    if forecast.is_lucky {
+        return Some(Outlook::Lucky);
+    }
+
     let allowed = Allowed::of(present.scenario);
     Some(
         if (has_settings || forecast.is_contradicted)
@@ -99,7 +107,7 @@ fn needs_one_setting(original: &str, text: &str, allowed: &Allowed, is_contradic
 
     let progress = |edit: &SetupEdit, source| {
         let forecast = Forecast::of(&edit.apply(source).ok()?, HORIZON_MS)?;
-        (!forecast.is_contradicted)
+        (!forecast.is_contradicted && !forecast.is_lucky)
             .then_some((forecast.reached_ms.is_some(), forecast.conditions_met))
     };
     edits.iter().any(|edit| {
@@ -112,6 +120,7 @@ fn needs_one_setting(original: &str, text: &str, allowed: &Allowed, is_contradic
 #[derive(Default)]
 struct Forecast {
     reached_ms: Option<Ms>,
+    is_lucky: bool,
     is_contradicted: bool,
     conditions_met: usize,
 }
@@ -119,7 +128,8 @@ struct Forecast {
 impl Forecast {
     /// Runs a source, and tests its goal every `step_ms` from its last command on.
     fn of(text: &str, step_ms: Ms) -> Option<Self> {
-        let program = load(text).ok()?;
+        let scenario = Scenario::read("", text).ok()?;
+        let program = &scenario.program;
         let goal = program.goals.first()?;
         let mut session = Session::new(program.seed, program.model.clone(), program.journal())
             .with_event_limit(MAX_EVENTS);
@@ -134,7 +144,10 @@ impl Forecast {
 
             let evidence = Evidence::of(&session, at_ms, false);
             if achieved(goal, &evidence) {
-                return Some(Self { reached_ms: Some(at_ms), ..Self::default() });
+                let mut check = GoalCheck::new(&session, &scenario, text);
+                let is_lucky = matches!(check.advance(&|| false), Some(Standing::Lucky(_)));
+                let reached_ms = (!is_lucky).then_some(at_ms);
+                return Some(Self { reached_ms, is_lucky, ..Self::default() });
             }
             if evaluate(&goal.when, &evidence).state == State::Fails {
                 return Some(Self {

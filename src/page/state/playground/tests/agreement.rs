@@ -28,8 +28,9 @@ fn of_equal_problems_the_sentence_states_that_of_the_shown_group() {
         page.with_present(|experiment, present| {
             let run = Observed { world: present.run.world.clone(), ..present.run };
             let present = Present { run, group, text: present.text.clone(), ..*present };
-            assert!(experiment.report(&present, &|| false).sentence.unwrap().contains(name));
-            assert_eq!(experiment.why(&present).unwrap().group, group);
+            let report = experiment.report(&present, &|| false);
+            assert_eq!(experiment.why(&present, &report).unwrap().group, group);
+            assert!(report.sentence.unwrap().contains(name));
         });
     }
 }

@@ -13,8 +13,8 @@ use super::super::{
 };
 use super::Page;
 use Step::{
-    Crash, Delayed, Queues, RemoveConsumer, Restart, Rewind, Selector, Send, Set, SkipUntil,
-    StartBroker, SyncFlush, Toggle,
+    AddConsumer, Crash, Delayed, Queues, RemoveConsumer, Restart, Rewind, Selector, Send, Set,
+    SkipUntil, StartBroker, SyncFlush, Toggle, WaitUntil,
 };
 
 #[derive(Clone, Copy, Debug)]
@@ -35,6 +35,8 @@ enum Step {
     Queues(u16),
     /// Skips waits until so many messages have been processed.
     SkipUntil(usize),
+    WaitUntil(Ms),
+    AddConsumer,
 }
 
 const FAIL_A2: Step = Toggle("A2", Behaviour::FailAlways);
@@ -95,6 +97,16 @@ const DETOURS: &[(usize, &[Step])] = &[
     (13, &[Rewind("A2"), SkipUntil(4), Send("A")]),
 ];
 
+/// Attempts that satisfy the goal's condition, but only in this run.
+const LUCKY: &[(usize, &[Step])] = &[
+    (6, &[WaitUntil(5_000), RemoveConsumer, RemoveConsumer, WaitUntil(11_000), AddConsumer]),
+    (8, &[IDEMPOTENT, CONCURRENT]),
+    (10, &[WaitUntil(41_000), Delayed(2)]),
+    (11, &[PUSH, Toggle("A3", Behaviour::FailOnce)]),
+    (12, &[SyncFlush, CONCURRENT, StartBroker, SkipUntil(2), Send("A")]),
+    (13, &[IDEMPOTENT, CONCURRENT, Rewind("A2"), SkipUntil(4), Send("A")]),
+];
+
 /// Takes a step with a control that the challenge allows.
 fn take(page: &mut Page, step: Step) {
     let control = match step {
@@ -127,6 +139,11 @@ fn take(page: &mut Page, step: Step) {
             page.use_control(&Control::RemoveConsumer);
             PlaygroundControl::Consumers
         }
+        AddConsumer => {
+            page.use_control(&Control::AddConsumer);
+            PlaygroundControl::Consumers
+        }
+        WaitUntil(at_ms) => return page.wait_until(at_ms),
         Queues(count) => {
             page.use_control(&Control::Queues(count));
             PlaygroundControl::Queues
@@ -183,16 +200,19 @@ fn reaches_goal(number: usize, steps: &[Step], pause_ms: Ms, watch_ms: Ms) -> bo
 }
 
 fn watch(mut page: Page, watch_ms: Ms) -> bool {
+    outcome(&mut page, watch_ms) == Some(GoalState::Reached)
+}
+
+/// Returns the page's verdict as soon as the goal's condition holds.
+fn outcome(page: &mut Page, watch_ms: Ms) -> Option<GoalState> {
     let end_ms = page.now_ms() + watch_ms;
     while page.with_present(|_, now| GoalState::of(now.scenario, &now.run))
         != Some(GoalState::Reached)
     {
-        let Some(next_ms) = page.session().next_event_at().filter(|at_ms| *at_ms <= end_ms) else {
-            return false;
-        };
+        let next_ms = page.session().next_event_at().filter(|at_ms| *at_ms <= end_ms)?;
         page.wait_until(next_ms);
     }
-    true
+    page.report().goal
 }
 
 #[test]
@@ -216,6 +236,24 @@ fn a_detour_does_not_count() {
     let counted =
         DETOURS.iter().filter(|(number, steps)| reaches_goal(*number, steps, 300, 180_000));
     assert_eq!(format!("{:?}", counted.collect::<Vec<_>>()), "[]");
+}
+
+#[test]
+fn luck_solves_no_challenge() {
+    for (number, steps) in LUCKY {
+        let mut page = attempt(&Challenge::built_in(*number).unwrap(), steps, 300);
+        assert_eq!(outcome(&mut page, 180_000), Some(GoalState::Lucky), "{number}");
+
+        let says = page.says();
+        assert!(says.starts_with("Works only this time.") || says.starts_with("Not guaranteed."));
+        assert!(!matches!(page.report().outlook, Some(Outlook::Succeeds(_))), "{number}");
+    }
+}
+
+#[test]
+fn a_lucky_attempt_is_not_on_track() {
+    let mut page = attempt(&Challenge::built_in(8).unwrap(), &[IDEMPOTENT, CONCURRENT], 300);
+    assert_eq!(page.report().outlook, Some(Outlook::Lucky));
 }
 
 #[test]

@@ -12,6 +12,7 @@ mod controls;
 mod experiments;
 mod fixes;
 mod headlines;
+mod luck;
 mod outcomes;
 mod questions;
 mod random;
@@ -47,8 +48,8 @@ impl Page {
     }
 
     fn why(&mut self) -> Option<Why> {
-        self.report();
-        self.with_present(|experiment, present| experiment.why(present))
+        let report = self.report();
+        self.with_present(|experiment, present| experiment.why(present, &report))
     }
 
     /// Runs a command of a menu, and waits until the user's next action.

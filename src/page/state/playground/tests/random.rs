@@ -105,7 +105,7 @@ fn replayed(session: &Session, until_ms: Ms) -> Session {
 /// the sentence to `kinds`.
 fn check_report(page: &mut Page, kinds: &mut BTreeSet<&'static str>) -> Vec<String> {
     let report = page.report();
-    let why = page.with_present(|experiment, present| experiment.why(present));
+    let why = page.with_present(|experiment, present| experiment.why(present, &report));
     kinds.insert(report.kind);
 
     let mut faults = Vec::new();

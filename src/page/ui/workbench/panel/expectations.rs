@@ -118,11 +118,6 @@ pub enum GoalState {
     Open,
 }
 
-/// Whether every goal is reached at the current time.
-pub fn goals_reached(frame: &Frame) -> bool {
-    goal_states(frame).iter().all(|state| *state == GoalState::Reached)
-}
-
 /// Evaluates the scenario's goals at the current time.
 pub fn goal_states(frame: &Frame) -> Vec<GoalState> {
     let core = frame.core.read();

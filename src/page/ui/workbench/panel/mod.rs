@@ -55,7 +55,7 @@ pub use editor::Draft;
 pub use log::Filter;
 pub use routing::Bench;
 pub(crate) use {
-    expectations::{goal_states, goals_reached, GoalState},
+    expectations::{goal_states, GoalState},
     setup::Field,
     why::summary,
 };

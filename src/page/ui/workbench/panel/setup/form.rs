@@ -12,7 +12,6 @@ use super::traffic::TrafficCard;
 use super::{submit, Props};
 use crate::i18n::setup::{presets, SetupText};
 use crate::state::focus_view::use_focus_view;
-use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::playground::source_with;
 use crate::state::setup::{use_setup, Request};
@@ -20,11 +19,9 @@ use crate::state::setup_form::{Preview, TrafficFields};
 use crate::ui::diagram::select;
 use crate::ui::focus;
 use crate::ui::icon::{sized, Icon};
-use crate::ui::workbench::panel::expectations::{goal_states, GoalState};
 use crate::ui::workbench::panel::goal::last_hint;
 use crate::ui::workbench::panel::prose;
 use crate::ui::workbench::panel::recent::Recent;
-use crate::ui::workbench::panel::throttle::use_throttled_frame;
 
 /// Id of the form element, for the buttons outside it.
 const FORM: &str = "setup-form";
@@ -37,8 +34,8 @@ pub(super) fn SetupForm(props: &Props) -> Html {
     let preview = use_memo(key, |(running, edits)| Preview::of(running, edits));
     // The error of the last button press, as opposed to that of a field.
     let rejected = use_state_eq(|| None::<SetupError>);
-    let is_reached = use_goals_reached(frame);
     let view = use_focus_view();
+    let is_reached = view.exercise.verdict.is_solved();
     let onselect = use_callback(
         (frame.side, on.clone(), view.send),
         |subject: Option<Subject>, (side, on, send)| {
@@ -185,16 +182,6 @@ pub(super) fn SetupForm(props: &Props) -> Html {
             <button class="button small quiet" aria-disabled={(!is_edited && rejected.is_none()).to_string()} onclick={clear.reform(|_| ())}>{ text.discard() }</button>
         </div>
     </>}
-}
-
-/// Whether the user's changes have reached all goals of the lesson.
-#[hook]
-fn use_goals_reached(frame: &std::rc::Rc<Frame>) -> bool {
-    let frame = use_throttled_frame(frame);
-    *use_memo(frame, |frame| {
-        let has_goals = frame.changed().is_some() && !frame.scenario.program.goals.is_empty();
-        has_goals && goal_states(frame).iter().all(|state| *state == GoalState::Reached)
-    })
 }
 
 /// Moves the focus to the first invalid field, which may be behind "More".
