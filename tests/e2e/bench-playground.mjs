@@ -4,6 +4,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import { at, checkGrowth, floor, frames, line, link, medianAndRange, ms, pageOf, stands, verdict } from './bench-frames.mjs';
 import { baseURL, launchOptions } from './browser.mjs';
+import { skipToNext } from './focus-view.mjs';
 
 const VIEWPORT = { width: 1440, height: 900 };
 const STARTER = readFileSync(new URL('../../src/page/state/playground/starter.scn', import.meta.url), 'utf8');
@@ -20,6 +21,7 @@ const REPLAYED_SECONDS = 600;
 const CLICK_TARGET_MS = 100;
 const REPLAY_TARGET_MS = 300;
 const FIX_TARGET_MS = 500;
+const VERDICT_TARGET_MS = 100;
 /** In multiples of the floor. A median above its limit fails the benchmark. */
 const MEDIAN_FRAME_LIMIT = 1.6;
 
@@ -178,6 +180,49 @@ async function fixes(browser) {
   report('Fix it', `p50 ${ms(at(times, 0.5))}, longest ${ms(longest)}; target ${FIX_TARGET_MS} ms ${verdict(longest, FIX_TARGET_MS)} (${times.length} questions)`);
 }
 
+/** Each opens a lucky run before its end, and measures from the jump to its end to the verdict. */
+const LUCKY_RUNS = {
+  async shop(browser) {
+    const source = `${STARTER.replace('orders orderly', 'orders concurrent')}at 3s p1 sends A1 A2 A3, every 6s\n`;
+    const page = await open(browser, link(source, 4_000, 'playground'));
+    await stands(page);
+
+    const time = await page.locator('.playground-timeline input[type=range]').evaluate((slider) => {
+      const click = () => {
+        slider.value = '20000';
+        slider.dispatchEvent(new Event('input', { bubbles: true }));
+      };
+      return window.timeClick({ click }, () => document.querySelector('[data-testid=counterexample]:not([hidden])'));
+    });
+    return { page, time };
+  },
+
+  async lesson(browser) {
+    const page = await pageOf(browser, VIEWPORT);
+    await page.addInitScript(instrument);
+    await page.goto(new URL('./#s=core-03-sending-in-order&b=4', baseURL).href);
+    await stands(page);
+    await skipToNext(page);
+    await page.getByTestId('try-option').last().click();
+    await page.waitForTimeout(500);
+
+    const time = await page.getByTestId('next').evaluate((button) => window.timeClick(button, () => document.querySelector('[data-testid=lucky]')));
+    return { page, time };
+  },
+};
+
+async function orderVerdict(browser, name, measure) {
+  const times = [];
+  for (let round = 0; round < 5; round += 1) {
+    const { page, time } = await measure(browser);
+    times.push(time);
+    await page.close();
+  }
+
+  const median = at(times, 0.5);
+  report('order verdict', `p50 ${ms(median)}, longest ${ms(at(times, 1))}; target ${VERDICT_TARGET_MS} ms ${verdict(median, VERDICT_TARGET_MS)} (${name})`);
+}
+
 async function memory(browser, name, play) {
   const page = await openAfter(browser, play, 3_600);
   await replay(page);
@@ -194,6 +239,7 @@ try {
   for (const frameCase of FRAME_CASES) await frameRatios(browser, frameCase);
   await clickToMotion(browser);
   await fixes(browser);
+  for (const [name, measure] of Object.entries(LUCKY_RUNS)) await orderVerdict(browser, name, measure);
   for (const [name, play] of Object.entries(PLAYS)) {
     await replays(browser, name, play);
     await memory(browser, name, play);

@@ -4,9 +4,44 @@
 
 use std::time::Instant;
 
+use lockstep_core::analysis::order::{OrderCheck, OrderVerdict};
+use lockstep_core::analysis::processed::Processed;
+use lockstep_core::{load, play};
+
+const ORDERED: &str = "topic t 8 queues
+group g reads t orderly, handles in 5ms, from first
+producer p selects by hash
+consumer c1 in g
+at 30s p sends 10000 messages over 100 groups, 200 a second
+run until 100s
+";
+
 fn main() {
     let begin = Instant::now();
     let now_ms = || begin.elapsed().as_secs_f64() * 1e3;
     println!("{}", lockstep_core::bench::run(&now_ms));
     println!("{}", lockstep_core::bench::search::run(&now_ms));
+
+    let guaranteed = order_verdict(ORDERED);
+    assert_eq!(guaranteed, (OrderVerdict::Guaranteed, 0), "a guarantee needs no replay");
+    order_verdict(&ORDERED.replace("by hash", "by hash, async"));
+}
+
+/// Prints the cost of a run's order verdict. Returns the verdict and its number of replays.
+fn order_verdict(source: &str) -> (OrderVerdict, usize) {
+    let program = load(source).expect("the scenario is valid");
+    let begin = Instant::now();
+    let session = play(&program);
+    let run_time = begin.elapsed();
+    let processed = Processed::of(&session);
+
+    let begin = Instant::now();
+    let mut check = OrderCheck::new(&session, &processed, source);
+    check.advance(&|| false);
+    let ratio = begin.elapsed().as_secs_f64() / run_time.as_secs_f64();
+
+    let verdict = check.groups()[0].verdict;
+    let replays = check.replays();
+    println!("order verdict {}: {replays} replays, {ratio:.2} times the run", verdict.code());
+    (verdict, replays)
 }

@@ -24,7 +24,7 @@ const ROUNDS: u32 = 2;
 pub(super) const MAX_GROWTH: f64 = 15.0;
 /// Maximum ratio of `diagnose` to `check` on a healthy run.
 const MAX_DIAGNOSE_RATIO: f64 = 5.0;
-/// Maximum ratio of `diagnose` to `summary` on [`OVERLOAD`].
+/// Maximum ratio of `diagnose` to `summary` on [`OVERLOAD`] and [`LUCKY`].
 const MAX_REPLAY_RATIO: f64 = 15.0;
 
 /// A large run with many candidate remedies: an overload and a crash.
@@ -37,6 +37,16 @@ consumer c2 in g grpc push
 at 3s p sends 100000 messages over 50 groups, 200 a second
 at 20s c1 crashes
 run until 620s
+";
+
+/// A large run that is in order, although its sends are asynchronous.
+const LUCKY: &str = "topic t 8 queues
+group g reads t orderly, handles in 5ms, from first
+producer p selects by hash, async
+consumer c1 in g
+consumer c2 in g
+at 30s p sends 100000 messages over 100 groups, 200 a second
+run until 650s
 ";
 
 /// Each command with the arguments after the file.
@@ -95,7 +105,9 @@ pub fn scaling() -> Result {
             missed.extend(misses(case, &rows).iter().map(|miss| format!("{stack} {case}: {miss}")));
         }
     }
-    missed.extend(measure_replays(&program, &dir)?);
+    for run in [("overload", OVERLOAD), ("lucky", LUCKY)] {
+        missed.extend(measure_replays(&program, &dir, run)?);
+    }
     missed.extend(super::directions::measure_all(&program, &dir)?);
     missed.extend(super::project::measure_import(&program, &dir)?);
     match missed.is_empty() {
@@ -104,22 +116,26 @@ pub fn scaling() -> Result {
     }
 }
 
-/// Compares `diagnose` with `summary` on [`OVERLOAD`], and describes a missed target.
-fn measure_replays(program: &Path, dir: &Path) -> Result<Option<String>> {
-    let file = dir.join("overload.scn");
-    fs::write(&file, OVERLOAD)?;
+/// Compares `diagnose` with `summary` on a named source, and describes a missed target.
+fn measure_replays(
+    program: &Path,
+    dir: &Path,
+    (name, source): (&str, &str),
+) -> Result<Option<String>> {
+    let file = dir.join(format!("{name}.scn"));
+    fs::write(&file, source)?;
     let summary = measure(program, "summary", &file, &[], 1)?;
     let diagnose = measure(program, "diagnose", &file, &[], 1)?;
 
     let ratio = diagnose.user_seconds / summary.user_seconds;
     println!(
         "{:<26}{}{}{ratio:>8.1}",
-        "overload: summary, diagnose",
+        format!("{name}: summary, diagnose"),
         cell(summary),
         cell(diagnose)
     );
     Ok((ratio > MAX_REPLAY_RATIO).then(|| {
-        format!("overload: diagnose costs {ratio:.1} times summary, above {MAX_REPLAY_RATIO}")
+        format!("{name}: diagnose costs {ratio:.1} times summary, above {MAX_REPLAY_RATIO}")
     }))
 }
 
