@@ -51,6 +51,15 @@ const TASKS = {
     while (!(await page.locator('.caption[data-kind=question]').isVisible())) await skipToNext(page);
   },
 
+  async counterexample(page) {
+    await openAt(page, 'core-03-sending-in-order', 'b=4');
+    await skipToNext(page);
+    await page.getByTestId('try-option').last().click();
+    await expect(page.getByTestId('lucky')).toBeVisible({ timeout: 40_000 });
+    await skipToNext(page);
+    await expect(page.getByTestId('missed')).toBeVisible();
+  },
+
   async waiting(page) {
     await openAt(page, 'core-08-poison-message', 'b=3');
     await token(page, 'A3', 'q').click();
