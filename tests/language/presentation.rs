@@ -153,6 +153,9 @@ fn errors_have_a_position_and_a_suggestion() {
         (&below_goal("solved Done.\nsolved Again."), "twice", (9, 1), None),
         ("option \"2\": Two | Enough.", "nothing-above", (7, 1), None),
         (&below_goal("option \"2\": Two"), "unfinished", (8, 16), None),
+        ("variation \"1\" to \"2\": A | B | C.", "nothing-above", (7, 1), None),
+        (&below_goal("variation \"1\" to \"2\": A | B"), "unfinished", (8, 28), None),
+        (&below_goal("variation \"1\" \"2\": A | B | C."), "expected", (8, 15), None),
         (&below_goal("option 2 queues: Two | Enough."), "expected", (8, 10), None),
         (&below_goal("option 2: Two | Yes.\noption 2: Both | No."), "twice", (9, 1), None),
         ("allow send", "nothing-above", (7, 1), None),
@@ -311,6 +314,26 @@ option \"many queues\": Many | Invalid.
     let edited = lockstep_scenario::solution_with(text, &few.replacement).expect("valid");
     assert!(edited.starts_with("topic") && edited.contains("t FIFO 2 queues\n"), "{edited}");
     assert_eq!(lockstep_scenario::solution_with(text, &many.replacement), None);
+}
+
+#[test]
+fn a_variation_edits_statements_and_leaves_prose_alone() {
+    let text = "\
+topic t FIFO 1 queue
+producer p
+at 40s   p sends A1
+beat 41s It is sent at 40s.
+goal Send it.  when A1 stored
+variation \"at 40s p\" to \"at 50s p\": Later | Send later | Too late.
+zh 更晚 | 晚点发送 | 太迟了。
+";
+    let all = presentation(&parse(text).scenario);
+    let variation = all.variation().expect("declared");
+    assert_eq!(both(Some(&variation.button)), Some(("Send later", "晚点发送")));
+
+    let varied = variation.apply(text).expect("it applies");
+    assert_eq!(varied, text.replace("at 40s   p sends", "at 50s p sends"));
+    assert_eq!(variation.apply(&varied), None);
 }
 
 #[test]

@@ -4,7 +4,7 @@ use lockstep_scenario::{parse, presentation, solution_with};
 
 use crate::support;
 
-/// Each option, whether it reaches the goal, and the facts behind its caption.
+/// Each option, whether its own run meets the goal's condition, and the facts behind its caption.
 const OPTIONS: &[(&str, &str, bool, &[&str])] = &[
     (
         "core-01",
@@ -60,10 +60,10 @@ const OPTIONS: &[(&str, &str, bool, &[&str])] = &[
         false,
         &["A2 not failed", "A2 handled twice"],
     ),
-    ("core-10", "set persistConsumerOffsetInterval 1s", false, &["A2 delivered once"]),
-    ("core-11", "invisible-duration 14s", false, &["A1 handled twice", "A2 handled once"]),
+    ("core-10", "set persistConsumerOffsetInterval 1s", true, &["A2 delivered once"]),
+    ("core-11", "invisible-duration 17s", true, &["A1 handled once"]),
     ("core-11", "invisible-duration 5m", false, &["A1 handled once", "A3 not received by c2"]),
-    ("core-12", "level 5", false, &["handled exactly A1 A2 A3", "A3 delivered before 70s"]),
+    ("core-12", "level 5", true, &["handled exactly A1 A2 A3", "A3 delivered before 70s"]),
     ("core-12", "level 9", false, &["A2 handled", "A3 not delivered"]),
 ];
 

@@ -126,6 +126,10 @@ impl<'a> Reporter<'a> {
         let mut report = self.report(before);
         report.findings = Some(self.findings(diagnosis));
         report.without_findings = self.speaker().all_clear(before, order);
+        let doubt = OrderWords(self.locale).no_all_clear(&order.groups);
+        if diagnosis.issues.is_empty() && doubt == Some(&report.without_findings) {
+            report.verdicts = vec![report.without_findings.clone()];
+        }
         report.order = order::stated(diagnosis, order, self.locale);
         report.answer = self.speaker().answer_sentences(diagnosis);
         report.notes = self.speaker().reservations(self.session, diagnosis);

@@ -218,7 +218,7 @@ impl Exercise {
 fn marks(player: &Player, verdict: &Verdict) -> OrderMarks {
     let of_links = || OrderMarks::of(&player.data().session).with_rows(RowMark::Plain);
     match verdict {
-        Verdict::Lucky(doubt) if doubt.flaw.is_none() => OrderMarks::of_rows(RowMark::Die),
+        Verdict::Lucky(doubt) if doubt.flaw.is_none() => OrderMarks::of_rows(RowMark::OtherDie),
         Verdict::Lucky(_) => of_links(),
         Verdict::Broken(variation) if matches!(**variation, Variation::Found(_)) => of_links(),
         Verdict::Broken(_) | Verdict::Missed => OrderMarks::of_rows(RowMark::Plain),

@@ -43,13 +43,14 @@ fn the_answer_is_the_verdict_the_cause_and_the_advice() {
 fn a_healthy_run_has_no_findings_and_meets_its_guarantees() {
     let folder = Folder::new(&[("a.scn", GOOD)]);
     let healthy = PageText(Locale::En).healthy();
-    assert_eq!(folder.run("diagnose a.scn").exits(0).out, format!("{healthy}\n"));
+    let order = "Order is not checked in billing. No message group has two messages.";
+    assert_eq!(folder.run("diagnose a.scn").exits(0).out, format!("{healthy}\n\n{order}\n"));
     let result = folder.run("diagnose --guarantees --json a.scn").exits(0).result();
     assert_eq!(result["findings"], json!([]));
     assert_eq!(result["symptoms"], json!([]));
     assert_eq!(column(&result["guarantees"], "violations"), json!(vec![0; 10]));
     let text = folder.run("diagnose --guarantees a.scn").exits(0).out;
-    assert_eq!(text.lines().skip(2).count(), 10, "{text}");
+    assert_eq!(text.lines().skip(4).count(), 10, "{text}");
     assert_contains(&text, "\nbilling: ");
 }
 

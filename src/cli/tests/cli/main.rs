@@ -16,6 +16,7 @@ mod fmt;
 mod help;
 mod import;
 mod input;
+mod order;
 mod output;
 mod remedies;
 mod spelling;

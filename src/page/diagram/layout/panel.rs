@@ -43,7 +43,7 @@ impl Context<'_> {
         rank: u32,
     ) {
         // Items that follow from a target rank just behind it.
-        let has_subject = self.cue.is_settled && !self.cue.targets.is_empty();
+        let has_subject = self.cue.is_settled && !self.cue.is_aside && !self.cue.targets.is_empty();
         picture.is_dim = has_subject && rank >= TROUBLED;
         picture.subject = subject;
         picture.add(Shape::Panel(class, (picture.metrics.px * 0.8).min(rect.h / 3.0)), rect);

@@ -177,6 +177,8 @@ pub(crate) struct Cue {
     pub callout: Option<Callout>,
     /// Whether the picture is at rest at this stop, so that its targets are marked.
     pub is_settled: bool,
+    /// Whether the targets are only an aside, so that the rest of the picture is not dimmed.
+    pub is_aside: bool,
     pub parts: Parts,
     /// The parts that any step shows. They have their room from the start.
     pub reserved: Parts,

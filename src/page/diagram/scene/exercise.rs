@@ -25,8 +25,12 @@ impl Cue {
         };
         let Some(target) = resolve(&subject, world, None) else { return };
 
-        let text =
-            LuckText(locale).mark(&variation.name(locale), &OrderWords(locale).briefly(found));
+        let mut text = OrderWords(locale).briefly(found);
+        if found.gap_ms.is_some() || found.slowdown != Some(Slowdown::Failure) {
+            text = LuckText(locale).mark(&variation.name(locale), &text);
+        }
+
+        self.is_aside = self.targets.is_empty();
         self.targets.insert(0, target);
         self.callout = Some(Callout { with_name: text.clone(), text });
     }

@@ -347,6 +347,9 @@ fn fill(
             RowMark::Die => {
                 row.status = Status::new(Tone::Luck, [luck.in_order_this_time(), luck.this_time()]);
             }
+            RowMark::OtherDie => {
+                row.status = Status::new(Tone::Luck, [luck.just_this_time(), luck.this_time()]);
+            }
             RowMark::Plain => {
                 row.status = Status::new(Tone::Quiet, [text.processed_count(found.processed)]);
             }

@@ -75,7 +75,10 @@ pub(crate) struct OrderMarks {
 pub(crate) enum RowMark {
     #[default]
     Tick,
+    /// Its order is luck.
     Die,
+    /// The luck is in something else, such as the absence of a duplicate.
+    OtherDie,
     /// The caption warns, so a tick would contradict it.
     Plain,
 }

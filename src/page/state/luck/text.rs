@@ -15,6 +15,7 @@ catalogue! {
         guarantee_covers = "A guarantee covers slow sends, slow calls and failures with a retry left, but not timeouts, dead letters, expired leases or resizes.", "顺序有保证，是指发送变慢、处理变慢或失败后重试都不会乱序；超时、死信、锁过期和调整队列数不在此列。";
         no_guarantee = "No guarantee", "没有顺序保证";
         in_order_this_time = "in order this time", "只是这次有序";
+        just_this_time = "only this time", "只是这次碰巧";
         this_time = "this time", "仅这次";
 
         // Variations

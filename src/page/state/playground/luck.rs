@@ -71,7 +71,7 @@ impl LuckWatch {
             return false;
         };
         if let Standing::Lucky(doubt) = standing {
-            let rows = if doubt.flaw.is_some() { RowMark::Plain } else { RowMark::Die };
+            let rows = if doubt.flaw.is_some() { RowMark::Plain } else { RowMark::OtherDie };
             report.order_marks = self.marks(present).clone().with_rows(rows);
             report.goal = Some(GoalState::Lucky);
             report.doubt = Some(doubt);

@@ -60,7 +60,7 @@ pub(super) fn OrderCard(Props { report, frame, on }: &Props) -> Html {
     html! {
         <section class="results-card finding-card" data-testid="order" data-verdict={report.verdict.clone()}>
             <header class="results-order">{ die(20) }<h2>{ report.heading.clone() }</h2></header>
-            <dl class="finding-rows has-long-labels">{ for sections }</dl>
+            <dl class="finding-rows">{ for sections }</dl>
             <>{ play }</>
         </section>
     }

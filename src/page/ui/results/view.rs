@@ -163,8 +163,12 @@ fn status(results: &Results, locale: Locale) -> Html {
 fn findings(report: &RunReport, frame: &Frame, on: &Callback<Msg>) -> Html {
     let Some(findings) = &report.findings else { return Html::default() };
     if findings.is_empty() {
-        let has_doubt = report.order.iter().any(|order| !order.remedies.is_empty());
-        let sign = if report.is_conclusive && !has_doubt { Icon::Check } else { Icon::Help };
+        // The heading has said it, and an order verdict has the reason.
+        if report.verdicts.contains(&report.without_findings) {
+            return Html::default();
+        }
+
+        let sign = if report.is_conclusive { Icon::Check } else { Icon::Help };
         return html! { <p class="results-card results-healthy">{ icon(sign) }{ report.without_findings.clone() }</p> };
     }
     html! {

@@ -83,7 +83,7 @@ pub const PRESENTATION_SYNTAX: Section = Section {
             "variation \"<text>\" to \"<text>\": <text> | <text> | <text>",
             "A change of circumstances that a solution of the preceding goal has to survive: the first text, in quotes, becomes the second in every statement that has it. Then come its name and the label of its button, of up to 24 characters each, and the caption of a run that it breaks, of up to 300. A choice that reaches the goal only without it works only this time.",
             "only the variations that Lockstep finds for the goal's order",
-            "variation \"at 40s\" to \"at 70s\": Later payment | Try a later payment | The timeout comes first.",
+            "variation \"at 40s\" to \"at 70s\": Later payment | Pay later | The timeout comes first.",
             Make::Sentence,
         ),
         form(
