@@ -139,3 +139,21 @@ fn a_reset_is_counted_only_for_the_messages_that_it_replays() {
 
     assert!(text.contains("restarted queue owner, 2 after offset resets"), "{text}");
 }
+
+#[test]
+fn a_stall_from_auto_commit_is_not_called_unavoidable() {
+    let source = "\
+topic orders FIFO 4 queues
+group billing reads orders orderly, handles in 200ms, from first, autocommit off
+producer p1 selects by hash
+consumer c1 in billing
+at 0s A1 fails once
+at 3s p1 sends A1 A2 A3
+";
+    let folder = Folder::new(&[("a.scn", source)]);
+    let result = folder.run("diagnose --json a.scn").exits(1).result();
+    let remedy = result["findings"][0]["remedies"][0]["text"].as_str().unwrap();
+
+    assert!(remedy.contains("autoCommit"), "{remedy}");
+    assert!(folder.run("diagnose a.scn").out.contains(remedy));
+}

@@ -52,7 +52,7 @@ impl Scope<'_> {
             Cause::ConsumerCrashed { .. } => self.idempotence_and(self.graceful_shutdown()),
             Cause::QueueReassigned { .. } => self.idempotence_and(self.shorter(&[SHORT_CALL_MS])),
             Cause::NotCommitted { .. } => {
-                vec![Kind::AutoCommit.by([self.set(GroupSetting::AutoCommit(true))])]
+                vec![Kind::AutoCommit.by([self.set(GroupSetting::AutoCommit(true))]).or_advice()]
             }
             Cause::NotRenewed { invisible_ms, .. } => {
                 let longer_ms = with_margin(self.longest_call_ms().max(invisible_ms));

@@ -44,7 +44,7 @@ impl Scope<'_> {
             }
             Problem::Uncommitted { .. }
             | Problem::Stands { reason: Reason::Uncommitted { .. }, .. } => {
-                vec![Kind::AutoCommit.by([self.set(GroupSetting::AutoCommit(true))])]
+                vec![Kind::AutoCommit.by([self.set(GroupSetting::AutoCommit(true))]).or_advice()]
             }
             Problem::InvisibleTooShort { .. } => vec![
                 self.longer_invisible(),
