@@ -29,6 +29,8 @@ pub(crate) struct Exercise {
 /// One changed source.
 struct Attempt {
     choice: Option<Choice>,
+    /// False if the source has come from the editor or a link.
+    is_switched: bool,
     /// The source without the variations, and the one that is played.
     plain: Rc<str>,
     played: Rc<str>,
@@ -41,7 +43,15 @@ struct Attempt {
 
 impl Attempt {
     fn new(choice: Option<Choice>, plain: Rc<str>, played: Rc<str>) -> Self {
-        Self { choice, plain, played, check: None, plain_run: None, judged: None }
+        Self {
+            choice,
+            is_switched: choice.is_some(),
+            plain,
+            played,
+            check: None,
+            plain_run: None,
+            judged: None,
+        }
     }
 }
 
@@ -152,12 +162,14 @@ impl Exercise {
             player.edited().is_none() && self.source_of(scenario, *choice).as_deref() == Some(&text)
         };
         let choice = choices.find(is_its_source);
-        self.attempt = Attempt::new(choice, Rc::clone(&text), text);
+        self.attempt =
+            Attempt { is_switched: false, ..Attempt::new(choice, Rc::clone(&text), text) };
     }
 
     fn state(&self, verdict: Verdict, marks: OrderMarks) -> ExerciseState {
         let varied = self.variation().map(|last| (Rc::clone(last), Rc::clone(&self.attempt.plain)));
-        ExerciseState { choice: self.attempt.choice, verdict, varied, marks }
+        let Attempt { choice, is_switched, .. } = self.attempt;
+        ExerciseState { choice, is_switched, verdict, varied, marks }
     }
 
     /// Returns the latest variation that the open attempt plays under.

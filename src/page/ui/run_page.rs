@@ -82,7 +82,7 @@ pub(crate) fn RunPage(props: &Props) -> Html {
                     if throttled.pair.is_some() {
                         { lazy(Part::Comparison { throttled: throttled.clone(), on_second: on_second.clone() }, frame, on) }
                     } else {
-                        <h1 key="title" class="visually-hidden" hidden={view.welcome.is_some()}>{ title(throttled, view.exercise.choice.is_some()) }</h1>
+                        <h1 key="title" class="visually-hidden" hidden={view.welcome.is_some()}>{ title(throttled, view.exercise.is_switched) }</h1>
                         <Diagram {key} frame={frame.clone()} throttled={throttled.clone()} {stop} {heading} {playground} on={on.clone()} />
                     }
                 </div>

@@ -70,6 +70,15 @@ test("without a hint, the editor opens at the lesson's first action", async ({ p
   await expect(page.locator('.editor-gutter li').nth(first)).toBeInViewport();
 });
 
+test('an edit that keeps the order by luck does not achieve the goal', async ({ page }) => {
+  await openAt(page, 'core-03-sending-in-order', 'b=1&view=workbench');
+  await openNotes(page);
+  await runEdited(page, (source) => source.replace(/^at 3\.5s/m, 'at 7s'));
+
+  await expect(page.locator('.reached-card')).toContainText('Works only this time.');
+  await expect(page.locator('.reached-card [data-opens]')).toHaveCount(0);
+});
+
 test('following the last hint reaches the goal, and keeps the lesson and its hints', async ({ page }) => {
   await openAt(page, NEIGHBOUR, 'b=1');
   const notes = await revealHints(page);

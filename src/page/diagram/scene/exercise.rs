@@ -21,7 +21,7 @@ impl Cue {
         let Variation::Found(found) = &**variation else { return };
         let subject = match found.slowdown {
             Some(Slowdown::Send(_)) | None => Declared::Producer(found.producers[0].clone()),
-            Some(_) => Declared::Message(found.earlier.to_string()),
+            Some(_) => Declared::Processed(found.earlier.to_string()),
         };
         let Some(target) = resolve(&subject, world, None) else { return };
 

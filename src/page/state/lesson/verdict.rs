@@ -44,6 +44,8 @@ impl Verdict {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct ExerciseState {
     pub choice: Option<Choice>,
+    /// Whether the switch has made the source, which is then no edit.
+    pub is_switched: bool,
     pub verdict: Verdict,
     /// The latest variation that the run is played under, and the run's source without any.
     pub varied: Option<(Rc<Variation>, Rc<str>)>,

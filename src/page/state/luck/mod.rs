@@ -38,6 +38,15 @@ impl Doubt {
         })
     }
 
+    pub(crate) fn heading(&self, locale: Locale) -> &'static str {
+        let text = LuckText(locale);
+        if self.variation.is_some() {
+            text.only_this_time()
+        } else {
+            text.not_guaranteed()
+        }
+    }
+
     /// Says what can happen.
     pub(crate) fn risk(&self, locale: Locale) -> String {
         let text = LuckText(locale);

@@ -360,6 +360,10 @@ impl Experiment {
 
         self.rewrite.take_if(|rewrite| *rewrite.after != *present.text);
         report.fix = self.rewrite.as_ref().and_then(Rewrite::fix);
+        if self.rewrite.as_ref().is_some_and(|last| matches!(last.change, Change::Variation(_))) {
+            // A variation is no attempt, so it cannot be said to help.
+            report.outlook = report.outlook.map(|_| Outlook::Fails);
+        }
         let past = &actions[..actions.partition_point(|index| journal[*index].0 <= now_ms)];
         let last = last_change(self.rewrite.as_ref(), run, past);
         self.narrator.narrate(present, past, last.as_ref(), is_late, &mut report);

@@ -122,12 +122,11 @@ fn is_at_rest(present: &Present<'_>) -> bool {
 pub(super) fn state_doubt(present: &Present<'_>, report: &mut Report) {
     let Some(doubt) = &report.doubt else { return };
     let locale = present.locale;
-    let text = LuckText(locale);
 
-    let lead = match (&doubt.variation, report.goal) {
-        (None, _) => text.not_guaranteed(),
-        (Some(_), Some(_)) => text.only_this_time(),
-        (Some(_), None) => text.in_order_only_this_time(),
+    let lead = if doubt.variation.is_some() && report.goal.is_none() {
+        LuckText(locale).in_order_only_this_time()
+    } else {
+        doubt.heading(locale)
     };
     let sentence = present.scenario.with_labels(&doubt.risk(locale), locale);
 

@@ -50,6 +50,7 @@ pub(crate) fn Exercise(Props { frame }: &Props) -> Html {
     let varied = state
         .varied
         .as_ref()
+        .filter(|_| state.verdict != Verdict::Missed)
         .map(|(variation, plain)| (variation.name(frame.locale), Rc::clone(plain)));
 
     html! {<>
@@ -90,14 +91,9 @@ fn verdict(frame: &Frame, state: &ExerciseState, goal: &Text) -> Option<Html> {
             ("missed", sized(Icon::Cross, 20), text.goal_missed(), reason)
         }
         Verdict::Lucky(doubt) => {
-            let heading = if doubt.variation.is_some() {
-                luck.only_this_time()
-            } else {
-                luck.not_guaranteed()
-            };
             let reason = of_option
                 .unwrap_or_else(|| frame.scenario.with_labels(&doubt.risk(locale), locale));
-            ("lucky", die(20), heading, reason)
+            ("lucky", die(20), doubt.heading(locale), reason)
         }
     };
 

@@ -61,7 +61,7 @@ pub(crate) fn PageHeader(props: &Props) -> Html {
             frame,
             setup.place.as_ref(),
             props.heading.as_deref(),
-            view.exercise.choice.is_some(),
+            view.exercise.is_switched,
         )
     });
 

@@ -251,9 +251,14 @@ fn luck_solves_no_challenge() {
 }
 
 #[test]
-fn a_lucky_attempt_is_not_on_track() {
+fn a_lucky_attempt_is_not_on_track_and_its_counterexample_is_no_help() {
     let mut page = attempt(&Challenge::built_in(8).unwrap(), &[IDEMPOTENT, CONCURRENT], 300);
     assert_eq!(page.report().outlook, Some(Outlook::Lucky));
+
+    outcome(&mut page, 180_000);
+    let variation = page.report().offer().cloned().unwrap();
+    page.use_control(&Control::Vary(variation));
+    assert_eq!(page.report().outlook, Some(Outlook::Fails));
 }
 
 #[test]

@@ -13,7 +13,7 @@ use super::diagnostics::{problem_card, DiagnosticCallbacks};
 use super::drafts::{self, Change};
 use super::editor_bar::{bar, Edited};
 use super::expectations::{verdict_list, Checked};
-use super::goal::reached_card;
+use super::goal::{lucky_card, reached_card};
 use super::source_check::{use_source_check, SourceCheck};
 use super::syntax_highlight::{code_line, hues, wrong};
 use crate::i18n::panel::EditorText;
@@ -63,7 +63,8 @@ pub fn Editor(props: &Props) -> Html {
     let texts = EditorText(locale);
     let text = (**draft).as_ref().map_or_else(|| running.clone(), |d| d.text.clone());
     let picker = use_node_ref();
-    let SourceCheck { checked, status, check_now } = use_source_check(&text, scenario, locale);
+    let SourceCheck { checked, doubt, status, check_now } =
+        use_source_check(&text, scenario, locale);
     let index = use_state_eq(|| 0_usize);
     let chosen = use_state(|| None);
     let field = use_node_ref();
@@ -192,6 +193,10 @@ pub fn Editor(props: &Props) -> Html {
     // For an unedited lesson, a reached goal is reported only in its notes.
     let own = scenario.changed.is_some() || draft.is_some() || *running != scenario.text;
     let reached = own && known.as_ref().is_some_and(|checked| checked.reached);
+    let goal_card = reached.then(|| match &doubt {
+        Some(doubt) => lucky_card(doubt, locale),
+        None => reached_card(scenario, draft.is_none(), locale, on),
+    });
     let judged = shown.as_ref().filter(|c| c.problems.is_empty());
     html! {<>
         <div key="bar" class="editor-bar">{ bar(&edited, texts, &picker, &change, &run, on) }</div>
@@ -199,7 +204,7 @@ pub fn Editor(props: &Props) -> Html {
         <div key="field" class="editor-scroll">{ field_sheet(core, texts, &text, shown.as_ref(), (&field, &completer), &set, &run, &onnext) }</div>
         <div key="problem">{ problem_card(&problems, *index, line.unwrap_or_default(), shown.as_ref().and_then(|c| c.foreign), locale, &callbacks) }</div>
         <div key="verdicts" class="verdict-holder">
-            <div role="status">{ reached.then(|| reached_card(scenario, draft.is_none(), locale, on)) }</div>
+            <div role="status">{ goal_card }</div>
             { status }
             { warning_list(judged.map_or(&[], |c| &c.warnings), locale, &online, &onwarningfix) }
             { verdict_list(judged, locale, &online, onseek.as_ref()) }

@@ -2,14 +2,16 @@
 
 use yew::prelude::*;
 
+use crate::i18n::order::OrderWords;
 use crate::i18n::panel::PanelText;
 use crate::i18n::Locale;
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::next_of;
 use crate::state::lesson::scenario::{lang, Scenario};
+use crate::state::luck::Doubt;
 use crate::state::msg::Msg;
 use crate::ui::focus;
-use crate::ui::icon::{sized, Icon};
+use crate::ui::icon::{die, sized, Icon};
 
 /// Renders the "goal reached" card with a link to the next lesson. `runs` is false for a draft that
 /// has not been run.
@@ -37,6 +39,21 @@ pub fn reached_card(scenario: &Scenario, runs: bool, locale: Locale, on: &Callba
                     </button>
                 }
             }) }
+        </div>
+    }
+}
+
+/// Renders the card of a source that reaches its goal by luck.
+pub(super) fn lucky_card(doubt: &Doubt, locale: Locale) -> Html {
+    let words = OrderWords(locale);
+    let reason = doubt.flaw.as_ref().map(|flaw| words.reason(flaw));
+    let effect = doubt.variation.as_ref().map(|variation| variation.effect(locale));
+    let sentences = Vec::from_iter(reason.into_iter().chain(effect));
+
+    html! {
+        <div class="reached-card" data-testid="lucky-edit">
+            <p class="reached-head">{ die(18) }<b>{ doubt.heading(locale) }</b></p>
+            <p class="small">{ sentences.join(locale.pick(" ", "")) }</p>
         </div>
     }
 }

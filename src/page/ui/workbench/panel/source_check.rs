@@ -16,6 +16,7 @@ use crate::i18n::progress::ProgressText;
 use crate::i18n::{clock, number, Locale};
 use crate::platform::real_time;
 use crate::state::lesson::scenario::Scenario;
+use crate::state::luck::{Doubt, GoalCheck, Standing};
 use crate::state::slice::{percent, Slice, Status, EVENTS_PER_UNIT, FIRST_SLICE_MS, SLICE_MS};
 use crate::ui::progress::{Progress, Task, TaskProgress};
 
@@ -28,6 +29,7 @@ enum Phase {
     Run,
     Expectation(usize),
     Goal(usize),
+    Luck,
     Refusals,
     Warnings,
 }
@@ -42,7 +44,9 @@ struct Check {
     session: Session,
     phase: Phase,
     verdicts: Vec<Verdict>,
-    is_reached: bool,
+    /// The test for luck, once all goals are reached, and its result.
+    luck: Option<GoalCheck>,
+    standing: Option<Standing>,
     warnings: Rc<Vec<Warning>>,
 }
 
@@ -53,7 +57,8 @@ impl Check {
             session: Session::new(program.seed, program.model.clone(), program.journal()),
             phase: Phase::Run,
             verdicts: Vec::new(),
-            is_reached: false,
+            luck: None,
+            standing: None,
             warnings: Rc::new(lockstep_scenario::warnings(&text, None)),
             text,
             program,
@@ -86,11 +91,20 @@ impl Check {
             Phase::Run | Phase::Expectation(_) => Phase::Goal(0),
             Phase::Goal(index) => match program.goals.get(index) {
                 Some(goal) if has_ended && achieved(goal, &evidence) => Phase::Goal(index + 1),
-                goal => {
-                    self.is_reached = goal.is_none() && index > 0;
-                    Phase::Refusals
+                None if index > 0 => {
+                    let scenario = Scenario::read("", &self.text).ok();
+                    self.luck = scenario.map(|own| GoalCheck::new(session, &own, &self.text));
+                    Phase::Luck
                 }
+                _ => Phase::Refusals,
             },
+            Phase::Luck => {
+                if let Some(luck) = &mut self.luck {
+                    let Some(standing) = luck.advance(&|| true) else { return Status::Pending };
+                    self.standing = Some(standing.clone());
+                }
+                Phase::Refusals
+            }
             Phase::Refusals => {
                 self.verdicts.extend(lockstep_scenario::unexpected_refusals(program, &evidence));
                 self.verdicts.order_by_key(|verdict| verdict.line);
@@ -120,7 +134,7 @@ impl Check {
             text: Rc::clone(&self.text),
             problems: Rc::default(),
             verdicts,
-            reached: is_done && self.is_reached,
+            reached: is_done && self.standing.is_some(),
             warnings: Rc::clone(&self.warnings),
             foreign: None,
         };
@@ -129,7 +143,11 @@ impl Check {
             _ if session.is_cut_short(until_ms) => CheckState::CutShort(session.event(), now_ms),
             Status::Done => CheckState::Complete,
         };
-        Report { checked, state }
+        let doubt = match &self.standing {
+            Some(Standing::Lucky(doubt)) => Some(doubt.clone()),
+            _ => None,
+        };
+        Report { checked, doubt, state }
     }
 }
 
@@ -146,6 +164,7 @@ enum CheckState {
 #[derive(Clone, PartialEq)]
 struct Report {
     checked: Checked,
+    doubt: Option<Doubt>,
     state: CheckState,
 }
 
@@ -172,7 +191,7 @@ impl Runner {
             Ok(program) => self.run(Check::new(text, program, open, locale), FIRST_SLICE_MS),
             Err(problems) => {
                 let checked = Checked::invalid(text, problems);
-                self.report.set(Some(Report { checked, state: CheckState::Complete }));
+                self.report.set(Some(Report { checked, doubt: None, state: CheckState::Complete }));
             }
         }
     }
@@ -193,6 +212,8 @@ impl Runner {
 pub(super) struct SourceCheck {
     /// The latest result, which may be for an earlier source; `None` before the first.
     pub checked: Option<Checked>,
+    /// The reason why the goals that it reaches do not count.
+    pub doubt: Option<Doubt>,
     /// The progress indicator, or the reason why the result is incomplete.
     pub status: Html,
     /// Checks a source without the debounce delay.
@@ -223,7 +244,7 @@ pub(super) fn use_source_check(text: &Rc<str>, open: &Rc<Scenario>, locale: Loca
         let checked = checked.clone();
         Callback::from(move |()| {
             runner.stop();
-            let cancelled = |checked| Report { checked, state: CheckState::Cancelled };
+            let cancelled = |checked| Report { checked, doubt: None, state: CheckState::Cancelled };
             runner.report.set(checked.clone().map(cancelled));
         })
     };
@@ -248,5 +269,6 @@ pub(super) fn use_source_check(text: &Rc<str>, open: &Rc<Scenario>, locale: Loca
             <p key="note" class="check-note small muted" hidden={note.is_none()}>{ note }</p>
         </div>
     };
-    SourceCheck { checked, status, check_now }
+    let doubt = report.as_ref().and_then(|report| report.doubt.clone());
+    SourceCheck { checked, doubt, status, check_now }
 }
