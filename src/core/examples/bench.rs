@@ -33,7 +33,9 @@ fn order_verdict(source: &str) -> (OrderVerdict, usize) {
     let begin = Instant::now();
     let session = play(&program);
     let run_time = begin.elapsed();
-    let processed = Processed::of(&session);
+
+    let mut processed = Processed::default();
+    processed.feed(&session);
 
     let begin = Instant::now();
     let mut check = OrderCheck::new(&session, &processed, source);

@@ -155,6 +155,12 @@ fn against_moved_keys(
     breach: &Breach,
     text: IssueText,
 ) -> Vec<&'static str> {
+    // No selector routes a transaction. The order verdict has its remedy.
+    let mut pair = breach.earlier.into_iter().chain([breach.msg]);
+    if pair.any(|msg| session.world().shared.message(msg).transaction) {
+        return Vec::new();
+    }
+
     let has_masters = session.world().masters().count() > 1;
     let mut remedies = diagnosis.issues.iter().flat_map(|issue| &issue.remedies);
     let has_drain = remedies.any(|one| one.kind == RemedyKind::DrainBeforeMaintenance);

@@ -129,6 +129,8 @@ impl OrderWords {
             FlawKind::UnorderedGroup => text.unordered_group(subject),
             FlawKind::QueuesChange => text.queues_change(subject),
             FlawKind::OffsetReset => text.offset_reset(subject),
+            FlawKind::MixedClients => text.mixed_clients(subject),
+            FlawKind::DifferentSubscriptions => text.different_subscriptions(subject),
             _ => text.shared_client_id(subject),
         }
     }
@@ -151,6 +153,8 @@ impl OrderWords {
             FlawKind::UnorderedGroup => advice.orderly_group(subject),
             FlawKind::QueuesChange => text.drain_first(subject),
             FlawKind::OffsetReset => advice.no_reset(subject),
+            FlawKind::MixedClients => text.use_one_client(subject),
+            FlawKind::DifferentSubscriptions => text.subscribe_alike(subject),
             _ => text.use_own_ids(subject),
         }
     }

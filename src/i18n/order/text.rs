@@ -6,7 +6,7 @@ crate::catalogue! {
     plain {
         counterexample = "Counterexample", "反例";
         no_all_clear = "This run had no problem, but that is no guarantee.", "这次运行没有出问题，但这不代表顺序有保证。";
-        limits = "That covers slow sends, slow calls and failures with a retry left, but not timeouts, dead letters, expired leases or resizes.", "发送变慢、处理变慢，或者失败后还能重试，都不影响顺序；超时、死信、锁过期和调整队列数不在保证范围内。";
+        limits = "That covers slow sends, slow calls and failures with a retry left, but not timeouts, dead letters, expired leases or resizes. The application must finish each message before it starts the next.", "发送变慢、处理变慢，或者失败后还能重试，都不影响顺序；超时、死信、锁过期和调整队列数不在保证范围内。应用必须处理完一条消息，再处理下一条。";
         no_consumer = "It has no consumer.", "该消费组没有消费者。";
         no_pair = "No message group has two messages.", "每个消息组都不足两条消息。";
     }
@@ -31,15 +31,19 @@ crate::catalogue! {
         queues_change(topic: &str) = "The queue list of {topic} changes. A message group that moves keeps its order only if its old queue has been drained.", "{topic} 的队列列表发生了变化。消息组换到新队列时，只有旧队列已消费完才能保持顺序。";
         offset_reset(group: &str) = "The offsets of {group} are reset, which can skip messages or repeat them after later ones.", "{group} 的位点被重置过，可能跳过消息，或者在后续消息之后重复消费。";
         shared_client_id(group: &str) = "Consumers in {group} share a client ID, so a queue lock does not keep them apart.", "{group} 的多个消费者使用同一个客户端 ID，队列锁无法区分它们。";
+        mixed_clients(group: &str) = "{group} runs 4.x and gRPC consumers at the same time. POP ignores the queue locks, so both can process one queue.", "{group} 中同时运行着 4.x 和 gRPC 消费者。POP 不理会队列锁，两者可能同时处理同一个队列。";
+        different_subscriptions(group: &str) = "The consumers in {group} subscribe differently, which can skip messages.", "{group} 的各个消费者订阅不一致，消息可能被跳过。";
 
         use_one_producer(key: &str) = "Send message group {key} from a single producer, or send each message only after the previous send has succeeded.", "只用一个生产者发送消息组 {key}，或者等上一条发送成功后再发下一条。";
         avoid_delay(key: &str) = "Do not rely on a delay to order message group {key}: let the listener check the current state before it acts.", "不要靠延迟来安排消息组 {key} 的顺序，让监听器先检查当前状态再处理。";
         avoid_transactions(producer: &str) = "Make {producer} send ordered messages without a transaction, for example from an outbox table.", "让 {producer} 不通过事务消息发送顺序消息，例如改用本地消息表。";
         use_one_selector(key: &str) = "Make every producer of message group {key} select the queue in the same way.", "让消息组 {key} 的所有生产者用同一种方式选择队列。";
         drain_first(topic: &str) = "Stop sending and drain {topic} before its queue count or its brokers change.", "调整队列数或 Broker 之前，先停止发送并消费完 {topic} 的存量消息。";
+        use_one_client(group: &str) = "Run only one type of client in {group}. To migrate, stop all old consumers first.", "{group} 中只运行一种客户端。迁移时，先停止所有旧的消费者。";
+        subscribe_alike(group: &str) = "Give every consumer in {group} the same topics and tags.", "让 {group} 的所有消费者订阅相同的主题和标签。";
         use_own_ids(group: &str) = "Give each consumer in {group} its own client ID.", "为 {group} 的每个消费者设置不同的客户端 ID。";
 
-        no_message_group(series: &str) = "The messages of {series} have no message group, so RocketMQ promises them no order.", "{series} 的消息没有消息组，RocketMQ 不保证它们的顺序。";
+        no_message_group(series: &str) = "The messages of {series} have no message group, so Lockstep cannot tell which of them belong in order.", "{series} 的消息没有消息组，Lockstep 无法判断其中哪些需要保持顺序。";
         several_topics(key: &str) = "Message group {key} is sent to several topics, and RocketMQ promises no order between topics.", "消息组 {key} 被发往多个 Topic，而 RocketMQ 不保证 Topic 之间的顺序。";
         scripted_consumer(consumer: &str) = "The scenario scripts what {consumer} receives and acknowledges, so the order depends on the application's code.", "{consumer} 的接收和确认由场景逐条指定，顺序取决于应用自己的代码。";
 

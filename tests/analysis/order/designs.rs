@@ -97,6 +97,35 @@ fn a_timed_design_is_not_guaranteed_but_not_called_lucky() {
 }
 
 #[test]
+fn members_that_differ_have_no_guarantee_while_they_run_together() {
+    let flaws = |lines: &str| {
+        let source = format!(
+            "topic orders FIFO 1 queue
+group billing reads orders fifo, handles in 200ms, from first
+producer p1
+consumer c1 in billing
+at 3s p1 sends A1 A2
+{lines}
+run until 60s"
+        );
+        Vec::from_iter(verdicts(&source)[0].flaws.iter().map(|flaw| flaw.kind))
+    };
+
+    assert_eq!(flaws("at 50s c2 joins billing grpc push"), [FlawKind::MixedClients]);
+    assert_eq!(flaws("at 40s c1 stops\nat 50s c2 joins billing grpc push"), []);
+    assert_eq!(
+        flaws("consumer c2 in billing reads orders tagged x"),
+        [FlawKind::DifferentSubscriptions]
+    );
+}
+
+#[test]
+fn a_resize_does_not_move_a_fixed_queue() {
+    let source = design("more-queues").replace("selects by hash", "selects queue 0");
+    assert_eq!(verdicts(&source)[0].verdict, OrderVerdict::Guaranteed);
+}
+
+#[test]
 fn messages_that_are_not_checked_are_never_guaranteed() {
     let classic = design("safe-classic");
     let cases = [

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lockstep_sim::base::ids::{GroupId, MessageGroupId, Ms, ProducerId, TopicId};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, Ms, ProducerId, TopicId};
 use lockstep_sim::protocol::command::{Command, MessageSpec, Selector, SendMode};
-use lockstep_sim::protocol::fact::{Fact, StoredKind};
+use lockstep_sim::protocol::fact::{Fact, StopKind, StoredKind};
 use lockstep_sim::protocol::message::Message;
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
 use lockstep_sim::session::Session;
@@ -131,7 +131,37 @@ fn flaws_of_group(session: &Session, group: GroupId) -> Vec<FlawKind> {
     });
     let reset = guarantee::resets(session, group).map(|_| FlawKind::OffsetReset);
     let shared_id = session.world().same_client_id(group).map(|_| FlawKind::SharedClientId);
-    listeners.chain(reset).chain(shared_id).collect()
+    listeners.chain(reset).chain(shared_id).chain(flaws_of_members(session, group)).collect()
+}
+
+/// Returns the ways in which members that run at the same time differ.
+fn flaws_of_members(session: &Session, group: GroupId) -> BTreeSet<FlawKind> {
+    let world = session.world();
+    let is_grpc = |client: ClientId| world.clients[client.index()].grpc().is_some();
+    let subscriptions = |client| world.shared.subscriptions_of(client, group);
+
+    let mut flaws = BTreeSet::new();
+    let mut running = BTreeSet::new();
+    for record in session.facts() {
+        match record.fact {
+            Fact::ConsumerStarted { client } if world.clients[client.index()].group() == group => {
+                // Until there is a flaw, the running members are alike, so one stands for all.
+                if let Some(&other) = running.first() {
+                    if is_grpc(client) != is_grpc(other) {
+                        flaws.insert(FlawKind::MixedClients);
+                    } else if subscriptions(client) != subscriptions(other) {
+                        flaws.insert(FlawKind::DifferentSubscriptions);
+                    }
+                }
+                running.insert(client);
+            }
+            Fact::ConsumerStopped { client, how } if how != StopKind::Hang => {
+                running.remove(&client);
+            }
+            _ => {}
+        }
+    }
+    flaws
 }
 
 /// Returns the flaws that any pair would have, by the settings of the group's producers.
@@ -269,9 +299,14 @@ impl<'a> Sends<'a> {
             [Some(first), Some(second)] => first != second,
             _ => false,
         };
+
+        // On one broker, a resize does not move a queue that is selected by its id.
+        let is_fixed = self.world.shared.names.master_count() == 1
+            && messages.iter().all(|message| matches!(selector(message), Selector::Queue(_)));
+
         if is_spread && selector(messages[0]) != selector(messages[1]) {
             Some((FlawKind::DifferentSelectors, self.message_group(messages[0])))
-        } else if is_spread || self.resized.contains(&topic) {
+        } else if is_spread || !is_fixed && self.resized.contains(&topic) {
             Some((FlawKind::QueuesChange, &self.world.shared.names.topics[topic.index()].name))
         } else {
             None

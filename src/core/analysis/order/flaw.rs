@@ -40,6 +40,10 @@ pub enum FlawKind {
     OffsetReset,
     /// Members of the consumer group share a client ID.
     SharedClientId,
+    /// 4.x and gRPC members of the consumer group run at the same time.
+    MixedClients,
+    /// Members of the consumer group subscribe to different topics or tags.
+    DifferentSubscriptions,
 }
 
 /// A part of a message's way at which an ordinary variation can change the order.
@@ -71,6 +75,8 @@ impl FlawKind {
             Self::QueuesChange => "queues-change",
             Self::OffsetReset => "offset-reset",
             Self::SharedClientId => "shared-client-id",
+            Self::MixedClients => "mixed-clients",
+            Self::DifferentSubscriptions => "different-subscriptions",
         }
     }
 
@@ -85,7 +91,11 @@ impl FlawKind {
             | Self::DifferentSelectors
             | Self::SeveralInOneRequest => Some(Link::Routing),
             Self::ConcurrentListener | Self::UnorderedGroup => Some(Link::Consumer),
-            Self::QueuesChange | Self::OffsetReset | Self::SharedClientId => None,
+            Self::QueuesChange
+            | Self::OffsetReset
+            | Self::SharedClientId
+            | Self::MixedClients
+            | Self::DifferentSubscriptions => None,
         }
     }
 
