@@ -44,7 +44,7 @@ impl Root {
             }
             Effect::Acted { action, kept_events } => {
                 self.deselect_violation_after(action.side, kept_events);
-                self.state.done = Some(Rc::new(action));
+                self.state.done = Some(action);
             }
             Effect::Edited { replaced } => self.add_to_recent(Some(&replaced)),
             Effect::ShowGroup(group) => self.state.group = group,

@@ -17,7 +17,7 @@ pub(crate) enum Effect {
     /// The address has to name the run at this time.
     Address { at_ms: Ms, is_new_entry: bool },
     /// An action was added or undone. The events after `kept_events` may differ from before.
-    Acted { action: LastAction, kept_events: u32 },
+    Acted { action: Rc<LastAction>, kept_events: u32 },
     /// The user's change has made a new version of the source `replaced`.
     Edited { replaced: Rc<str> },
     /// The diagram has to show the consumer group with this index.

@@ -84,7 +84,7 @@ impl Player {
         let Some(action) = self.act(side, commands) else { return };
 
         self.effects.push(Effect::Address { at_ms: action.at_ms, is_new_entry });
-        self.effects.push(Effect::Acted { action, kept_events });
+        self.effects.push(Effect::Acted { action: Rc::new(action), kept_events });
     }
 
     /// Removes the last manual action of a run. Returns false if there is none, or if the run has
@@ -128,6 +128,6 @@ impl Player {
     fn report_undo(&mut self, side: Side) {
         let action = LastAction { side, at_ms: self.now(), command: None, refusal: None };
         let kept_events = self.owner(side).read().session.event();
-        self.effects.push(Effect::Acted { action, kept_events });
+        self.effects.push(Effect::Acted { action: Rc::new(action), kept_events });
     }
 }

@@ -8,9 +8,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::{available_actions, ActionTarget};
 
-use super::super::{
-    setting_control, Behaviour, Challenge, Control, Experiment, GoalState, Outlook,
-};
+use super::super::{setting_control, Behaviour, Challenge, Control, GoalState, Outlook};
 use super::Page;
 use Step::{
     AddConsumer, Crash, Delayed, Queues, RemoveConsumer, Restart, Rewind, Selector, Send, Set,
