@@ -42,7 +42,7 @@ crate::catalogue! {
         no_ordered_messages = "This expectation passes only because the delivered messages have no message group, so no ordering applies. Assign message groups, for example with `over 10 groups`", "该预期之所以通过，只是因为已投递的消息均未设置消息组，没有顺序要求。请为它们指定消息组，例如 `over 10 groups`";
         suspicious = "This line may not do what you intend", "这一行的效果可能与预期不符";
         bars_in_question = "This `||` is read as the end of the question. Write each literal bar as `\\|`, and end the question with `||`", "这里的 `||` 被视为问题的结尾。普通的竖线请写成 `\\|`，并用 `||` 结束问题";
-        orderly_with_grpc = "`orderly` is the listener of the 4.x client, so these gRPC consumers get their messages in no order. Write `fifo`", "`orderly` 指 4.x 客户端的监听器，因此这些 gRPC 消费者收到的消息没有顺序。请改为 `fifo`";
+        orderly_with_grpc = "`orderly` is the listener of the 4.x client, so these gRPC consumers get their messages in no guaranteed order. Write `fifo`", "`orderly` 指 4.x 客户端的监听器，因此这些 gRPC 消费者收到的消息没有顺序保证。请改为 `fifo`";
     }
     with {
         unknown_encoding(line: u32) = "Line {line} is not valid UTF-8, and the file is not UTF-16 or GBK. Save it as UTF-8", "第 {line} 行不是有效的 UTF-8，文件也不是 UTF-16 或 GBK 编码。请另存为 UTF-8";

@@ -218,7 +218,11 @@ impl OrderWords {
 
     /// Returns the sentence that takes the place of the all-clear, if an order is not guaranteed.
     pub(crate) fn no_all_clear(self, groups: &[GroupOrder]) -> Option<&'static str> {
-        groups.iter().any(is_in_doubt).then(|| OrderText(self.0).no_all_clear())
+        let text = OrderText(self.0);
+        if groups.iter().any(|order| order.verdict == OrderVerdict::Broken) {
+            return Some(text.overtaken());
+        }
+        groups.iter().any(is_in_doubt).then(|| text.no_all_clear())
     }
 
     /// Returns a paragraph for each consumer group whose order a plan restores only by luck.

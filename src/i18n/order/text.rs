@@ -6,7 +6,8 @@ crate::catalogue! {
     plain {
         counterexample = "Counterexample", "反例";
         no_all_clear = "This run had no problem, but that is no guarantee.", "这次运行没有出问题，但这不代表顺序有保证。";
-        limits = "That covers slow sends, slow calls and failures with a retry left, but not timeouts, dead letters, expired leases or resizes. The application must finish each message before it starts the next.", "发送变慢、处理变慢，或者失败后还能重试，都不影响顺序；超时、死信、锁过期和调整队列数不在保证范围内。应用必须处理完一条消息，再处理下一条。";
+        overtaken = "A message was processed before one that was sent earlier.", "有消息先于更早发送的消息处理完。";
+        limits = "That covers slow sends, slow calls and failures with a retry left, but not timeouts, dead letters, resizes, or an expired lease or invisible time. The application must finish each message before it starts the next.", "发送变慢、处理变慢，或者失败后还能重试，都不影响顺序；超时、死信、调整队列数，以及锁或不可见时间到期，都不在保证范围内。应用必须处理完一条消息，再处理下一条。";
         no_consumer = "It has no consumer.", "该消费组没有消费者。";
         no_pair = "No message group has two messages.", "每个消息组都不足两条消息。";
     }
@@ -26,7 +27,7 @@ crate::catalogue! {
         round_robin(producer: &str) = "{producer} does not select the queue by message group, and queues do not wait for each other.", "{producer} 没有按消息组选择队列，而队列之间不会互相等待。";
         different_selectors(key: &str) = "The producers of message group {key} select different queues, and queues do not wait for each other.", "消息组 {key} 的各个生产者选了不同的队列，而队列之间不会互相等待。";
         several_in_one_request(producer: &str) = "{producer} sends several messages in one request, for which the proxy ignores the message group.", "{producer} 在一个请求中发送多条消息，此时 Proxy 不按消息组选择队列。";
-        concurrent_listener(group: &str) = "{group} has a concurrent listener, which does not wait for a slow or failed message.", "{group} 使用并发监听器，不会等待处理较慢或失败的消息。";
+        concurrent_listener(group: &str) = "{group} has a concurrent listener, which can go on to a later message before an earlier one has succeeded.", "{group} 使用并发监听器，前一条消息还没处理成功，就可能开始处理后一条。";
         unordered_group(group: &str) = "consumeMessageOrderly is or was off for {group}, so its gRPC consumers do not wait for a slow or failed message.", "{group} 未开启或曾关闭 consumeMessageOrderly，它的 gRPC 消费者不会等待处理较慢或失败的消息。";
         queues_change(topic: &str) = "The queue list of {topic} changes. A message group that moves keeps its order only if its old queue has been drained.", "{topic} 的队列列表发生了变化。消息组换到新队列时，只有旧队列已消费完才能保持顺序。";
         offset_reset(group: &str) = "The offsets of {group} are reset, which can skip messages or repeat them after later ones.", "{group} 的位点被重置过，可能跳过消息，或者在后续消息之后重复消费。";

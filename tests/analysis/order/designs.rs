@@ -120,6 +120,20 @@ run until 60s"
 }
 
 #[test]
+fn an_overtaking_between_two_series_of_one_message_group_breaks_the_order() {
+    let source = "topic orders FIFO 4 queues
+series A message-group k
+series B message-group k
+group billing reads orders orderly, handles in 200ms, from first
+producer p1 selects by hash
+producer p2 selects by hash
+consumer c1 in billing
+at 3s p1 sends A1, travel 2s
+at 3.5s p2 sends B1";
+    assert_eq!(verdicts(source)[0].verdict, OrderVerdict::Broken);
+}
+
+#[test]
 fn a_resize_does_not_move_a_fixed_queue() {
     let source = design("more-queues").replace("selects by hash", "selects queue 0");
     assert_eq!(verdicts(&source)[0].verdict, OrderVerdict::Guaranteed);

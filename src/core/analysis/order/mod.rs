@@ -169,11 +169,15 @@ impl OrderCheck {
             }
 
             let conditions = Conditions::of(session, group, scope);
-            let verdict =
+            let mut verdict =
                 if is_broken(group) { OrderVerdict::Broken } else { conditions.verdict() };
             if verdict == OrderVerdict::NotGuaranteed {
                 let search = Search::new(session, source, group, &conditions.suspects);
-                check.searches.push((check.groups.len(), search));
+                if search.is_broken {
+                    verdict = OrderVerdict::Broken;
+                } else {
+                    check.searches.push((check.groups.len(), search));
+                }
             }
 
             let has_pair = conditions.has_pair();

@@ -52,6 +52,8 @@ pub(super) struct Search {
     original: Incidents,
     candidates: VecDeque<Candidate>,
     replay: Option<Replay>,
+    /// Whether a message has overtaken one of another series, which the counts of disorder miss.
+    pub is_broken: bool,
     pub replays: usize,
     pub found: Option<Counterexample>,
 }
@@ -65,11 +67,20 @@ impl Search {
             later - earlier
         };
 
-        let mut ordered = suspects.to_vec();
-        ordered.retain(|(pair, _)| match pair.map(|msg| timings.get(msg).processed_ms) {
-            [Some(earlier_ms), Some(later_ms)] => earlier_ms <= later_ms,
-            _ => false,
+        let is_in_order = |pair: &Pair| {
+            let [earlier_ms, later_ms] = pair.map(|msg| timings.get(msg).processed_ms);
+            Some(earlier_ms? <= later_ms?)
+        };
+
+        // A delay reorders on purpose.
+        let is_broken = suspects.iter().any(|(pair, _)| {
+            let [earlier, later] = pair.map(|msg| world.shared.message(msg));
+            let is_delayed = earlier.delay_level > 0 || earlier.timer_delay_ms > 0;
+            earlier.series != later.series && !is_delayed && is_in_order(pair) == Some(false)
         });
+
+        let mut ordered = suspects.to_vec();
+        ordered.retain(|(pair, _)| is_in_order(pair) == Some(true));
         ordered.order_by_key(|(pair, flaw)| (flaw.kind.link(), gap_ms(pair).abs()));
 
         let mut singles = Vec::new();
@@ -93,6 +104,7 @@ impl Search {
             original: Incidents::of(run),
             candidates: singles.into_iter().chain(closer).collect(),
             replay: None,
+            is_broken,
             replays: 0,
             found: None,
         }

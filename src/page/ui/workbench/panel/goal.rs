@@ -48,7 +48,8 @@ pub(super) fn lucky_card(doubt: &Doubt, locale: Locale) -> Html {
     let words = OrderWords(locale);
     let reason = doubt.flaw.as_ref().map(|flaw| words.reason(flaw));
     let effect = doubt.variation.as_ref().map(|variation| variation.effect(locale));
-    let sentences = Vec::from_iter(reason.into_iter().chain(effect));
+    let remedy = doubt.flaw.as_ref().map(|flaw| words.remedy(flaw));
+    let sentences = Vec::from_iter([reason, effect, remedy].into_iter().flatten());
 
     html! {
         <div class="reached-card" data-testid="lucky-edit">
