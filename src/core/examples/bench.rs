@@ -4,9 +4,9 @@
 
 use std::time::Instant;
 
-use lockstep_core::analysis::order::{OrderCheck, OrderVerdict};
-use lockstep_core::analysis::processed::Processed;
-use lockstep_core::{load, play};
+use lockstep_analysis::order::{OrderCheck, OrderVerdict};
+use lockstep_analysis::processed::Processed;
+use lockstep_scenario::{load, play};
 
 const ORDERED: &str = "topic t 8 queues
 group g reads t orderly, handles in 5ms, from first
