@@ -18,7 +18,7 @@ use crate::i18n::processed::ProcessedText;
 /// The part of a phone's width that the queues' stepper takes; the consumers have a longer name.
 const QUEUE_STEPPER_FRACTION: f64 = 0.47;
 const CONTROL_GAP: f64 = 8.0;
-const POINTER_TARGET: f64 = 24.0;
+pub(super) const POINTER_TARGET: f64 = 24.0;
 const PHONE_SWITCH_EM: f64 = 12.5;
 /// The width that a scene's control needs beside each of its labels.
 const BUTTON_EXTRA_EM: f64 = 2.8;

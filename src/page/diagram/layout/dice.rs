@@ -2,7 +2,7 @@
 
 use lockstep_analysis::order::Link;
 
-use super::controls::Slot;
+use super::controls::{Slot, POINTER_TARGET};
 use super::picture::{Anchor, Glyph, Picture, Shape};
 use super::{signs, Area as _, Context, Metrics};
 use crate::diagram::geometry::Rect;
@@ -38,8 +38,11 @@ impl Context<'_> {
         picture.start_decoration();
         picture.add(Shape::Glyph(Glyph::Die, Tone::Luck), place.grown(-MARGIN));
         picture.anchor(Anchor::Die(link), place);
-        if self.cue.playground.is_some() {
-            picture.anchor(Anchor::Control(Slot::Die(link)), place);
+
+        // A phone has no room for a touch target here. The sentence has the same button.
+        if self.cue.playground.is_some() && !picture.metrics.is_vertical {
+            let side = place.w.max(POINTER_TARGET);
+            picture.anchor(Anchor::Control(Slot::Die(link)), place.centred(side, side));
         }
     }
 }
