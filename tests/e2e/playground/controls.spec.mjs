@@ -77,7 +77,12 @@ test('a card has the recovery of its fault, and Escape closes it from a setting'
   await expect(card(page).locator('.playground-actions > button').first()).toHaveText('Resume c1');
 
   for (const node of [/^Consumer c1/, /^broker/]) {
-    await select(page, node);
+    // The focus and the key are two steps, and the page moves the focus on timers of its own.
+    await expect(async () => {
+      await select(page, node);
+      await expect(card(page)).toBeVisible({ timeout: 5_000 });
+    }).toPass({ timeout: 30_000 });
+
     await card(page).getByRole('combobox').first().press('Escape');
     await expect(card(page)).toBeHidden();
   }
