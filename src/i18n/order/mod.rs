@@ -41,7 +41,7 @@ impl OrderReport {
         let mut reasons = Vec::from_iter(order.flaws.iter().map(|flaw| words.reason(flaw)));
         reasons.extend(order.unchecked.as_ref().map(|unchecked| words.unchecked(unchecked)));
         if order.verdict == OrderVerdict::Guaranteed {
-            reasons.push(words.limits().to_owned());
+            reasons.push(OrderText(locale).limits().to_owned());
         }
 
         Self {
@@ -66,7 +66,7 @@ impl OrderReport {
     }
 
     /// Formats the report as lines. One without a remedy is a single paragraph.
-    pub fn lines(&self, locale: Locale) -> Vec<String> {
+    pub(crate) fn lines(&self, locale: Locale) -> Vec<String> {
         if self.remedies.is_empty() {
             return vec![self.paragraph(locale)];
         }
@@ -105,11 +105,6 @@ impl OrderWords {
             OrderVerdict::NotGuaranteed => text.not_guaranteed(&order.group),
             _ => text.not_checked(&order.group),
         }
-    }
-
-    /// Says what a guarantee covers, and what it does not.
-    pub fn limits(self) -> &'static str {
-        OrderText(self.0).limits()
     }
 
     /// States a failing condition.

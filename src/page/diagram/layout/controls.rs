@@ -45,7 +45,7 @@ pub(crate) enum Slot {
     /// The button that opens a node, with its name.
     Open(ActionTarget, String),
     /// The transparent button on the die of a link.
-    Die(lockstep_analysis::order::Link),
+    Die(Link),
     /// The button of a lesson's next action.
     Action,
     /// The control of a scene on the first screen.
