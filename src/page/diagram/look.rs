@@ -98,7 +98,7 @@ fn entry(state: MessageState, locale: Locale) -> (Look, [&'static str; 2]) {
         }
         State::Stored(commits) => ("is-stored", Body::Thin(commits), None, text.stored()),
         State::Acknowledged => ("is-acknowledged", Body::Tinted, None, stage.acknowledged()),
-        State::Ignored => ("is-ignored", Body::Tinted, reason(Sign::Copy), scene.ignored()),
+        State::Ignored => ("is-ignored", Body::Dotted, reason(Sign::Copy), scene.ignored()),
         State::Unacknowledged => {
             ("is-unacknowledged", Body::Tinted, reason(Sign::Hourglass), text.not_acknowledged())
         }

@@ -79,6 +79,9 @@ catalogue! {
         dlq = "DLQ", "死信";
     }
     with {
+        timer_checks_head(label: &str) = "timer checks {label}", "定时任务检查 {label}";
+        checks(label: &str) = "checks {label}", "检查 {label}";
+        after_delay(delay: &str) = "after {delay}", "{delay} 后";
         own_offset(offset: i64) = "own offset {offset}", "自己的位点 {offset}";
         locked_by(consumer: &str) = "locked by {consumer}", "仍被 {consumer} 锁定";
         ordered(kind: &str) = "ordered {kind}", "顺序 {kind}";

@@ -1,7 +1,7 @@
 //! The table of delay levels.
 
 use super::boxes::Area as _;
-use super::picture::{Align, Picture, Shape, Style};
+use super::picture::{Align, Anchor, Picture, Shape, Style};
 use super::text::width;
 use super::Metrics;
 use crate::diagram::geometry::Rect;
@@ -70,11 +70,12 @@ pub(crate) fn draw(picture: &mut Picture, levels: &[Level], mut band: Rect) {
         let mut line = band.take_top(row_height(metrics));
         for (level, least_w) in row.iter().zip(&widths) {
             let mut cell = Rect { h: 2.0 * metrics.line(), ..line.take_left(least_w + extra) };
-            let style = if level.is_used { Style::Strong } else { Style::Note };
+            let style = if level.has_queue { Style::Strong } else { Style::Note };
             picture.add(
-                Shape::Panel(if level.is_used { "level is-used" } else { "level" }, 5.0),
+                Shape::Panel(if level.has_queue { "level is-used" } else { "level" }, 5.0),
                 cell.inner(1.0, 0.0),
             );
+            picture.anchor(Anchor::Level(level.number), cell);
             let number = level.number.to_string();
             picture.label(cell.take_top(metrics.line()), style, Align::Middle, &number);
             picture.label(cell, style, Align::Middle, &level.delay);

@@ -125,65 +125,31 @@ impl SignBuilder<'_> {
         let picture = &self.drawing.picture;
         let metrics = picture.metrics;
 
-        // Tokens and labels change during the wait, so its signs stay on the edges of nodes.
-        let add = |look: Look, node: Rect, y: f64, is_solid| {
-            let (x, y) = signs::within(metrics, (node.centre().0, y), look[0].rect);
-            let place = Rect { x, y, w: 0.0, h: 0.0 }.centred(look[0].rect.w, look[0].rect.h);
-            Animation { cause: Cause::Wait, effect: Effect::Badge { place, look, is_solid } }
-        };
-
-        let about = wait.repeated.map(|(decision, _)| decision).or(wait.until);
-        let clock = about.filter(|_| metrics.has_wide_tiles()).and_then(|one| self.countdown(one));
         // A bare duration would read like another countdown.
         let time = self.text.skipped(skipped_ms);
         let words = if skipped_ms > 0 { self.text.later(&time) } else { time };
         let look: Look = signs::pill(metrics, Some(Glyph::FastForward), &words).into();
-        self.animations.push(match clock {
-            Some(clock) => add(look, clock, clock.y - metrics.title(), false),
-            None => {
-                let top = Rect { h: metrics.title(), ..metrics.whole() };
-                let place = signs::place_free(picture, top, look[0].rect);
-                Animation {
-                    cause: Cause::Wait,
-                    effect: Effect::Badge { place, look, is_solid: false },
-                }
-            }
-        });
+
+        // Tokens and labels change during the wait, so its signs stay on the edges.
+        let top = Rect { h: metrics.title(), ..metrics.whole() };
+        let place = signs::place_free(picture, top, look[0].rect);
+        let effect = Effect::Badge { place, look, is_solid: false };
+        self.animations.push(Animation { cause: Cause::Wait, effect });
 
         // The token of a failing message has its own count.
         if let Some((decision, count @ 1..)) =
             wait.repeated.filter(|(one, _)| !matches!(one.kind, Kind::Failed | Kind::Retried))
         {
             if let Some(card) = decision.client.and_then(|id| picture.at(&Anchor::Consumer(id))) {
-                self.animations.push(add(
-                    self.result(decision, Some(count)),
-                    card,
-                    card.bottom() - metrics.pad(),
-                    true,
-                ));
-            }
-        }
-    }
+                let look = self.result(decision, Some(count));
+                let sign = look[0].rect;
+                let edge = (card.centre().0, card.bottom() - metrics.pad());
+                let (x, y) = signs::within(metrics, edge, sign);
 
-    /// Returns the place in a tile above which the wait for a decision is marked.
-    fn countdown(&self, decision: Decision) -> Option<Rect> {
-        let drawing = self.drawing;
-        match decision.kind {
-            Kind::Failed | Kind::Retried => self.task(decision.client?, decision.queue?),
-            Kind::Due => {
-                let msg = decision.msg?;
-                let shelf = drawing
-                    .scene
-                    .shelves
-                    .iter()
-                    .find(|shelf| shelf.strip.position(msg).is_some())?;
-                let tile = drawing.at(Anchor::Shelf(shelf.kind))?;
-                Some(tile.below(tile.bottom() + drawing.picture.metrics.title()))
+                let place = Rect { x, y, w: 0.0, h: 0.0 }.centred(sign.w, sign.h);
+                let effect = Effect::Badge { place, look, is_solid: true };
+                self.animations.push(Animation { cause: Cause::Wait, effect });
             }
-            kind if kind.is_about_lock() || kind == Kind::InvisibleTimeExpired => {
-                self.lock(decision)
-            }
-            _ => None,
         }
     }
 

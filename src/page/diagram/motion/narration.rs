@@ -26,10 +26,13 @@ pub(crate) struct Narrator<'a> {
 }
 
 impl Narrator<'_> {
-    /// Returns the latest line that has begun. Before the first, the previous heading stays.
+    /// Returns the latest line that has begun. Before the first, the previous heading stays. Once a line
+    /// is out of date, the lesson's question takes its place.
     pub(crate) fn line(&self, playhead: &Playhead) -> Option<String> {
         match playhead.played().find(|motion| motion.line != Line::Stays) {
-            Some(motion) => self.describe(motion),
+            Some(motion) => {
+                self.describe(motion).or_else(|| self.heading(Stop::Intro).map(str::to_owned))
+            }
             None => self.heading(playhead.passage.from.0).map(str::to_owned),
         }
     }

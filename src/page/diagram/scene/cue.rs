@@ -358,12 +358,11 @@ impl Cue {
         let pointed = callout.and_then(|callout| resolve(&callout.subject, world, topic));
         let shown =
             declared.into_iter().flat_map(|declared: &Focus| focus::subjects(declared, world));
-        let named = step.into_iter().flat_map(|(_, text)| words(text.get(Lang::En)));
-        let named = named.filter_map(|word| entity(word, world, topic));
+        let named_in = |text| named_subjects(Text::get(text, Lang::En), world, topic);
+        let named = step.into_iter().flat_map(|(_, text)| named_in(text));
         // The messages of a goal are left out, so that the Processed column shows its anomalies.
         let goal = program.goals.first().filter(|_| stop == Stop::Exercise);
-        let of_goal = goal.into_iter().flat_map(|goal| words(goal.text.get(Lang::En)));
-        let of_goal = of_goal.filter_map(|word| entity(word, world, topic));
+        let of_goal = goal.into_iter().flat_map(|goal| named_in(&goal.text));
         let of_goal =
             of_goal.filter(|subject| matches!(subject, Subject::Queue(_) | Subject::Client(_)));
         let at_ms = match stop {
@@ -424,6 +423,11 @@ impl Cue {
             control: SceneControl::of(scenario, world, locale),
             ..Self::default()
         }
+    }
+
+    /// Whether it belongs to a scene of the first screen, which has fewer parts than a lesson.
+    pub(crate) fn is_first_screen(&self) -> bool {
+        self.control.is_some()
     }
 
     /// Applies the user's choice of the open node.
@@ -495,11 +499,19 @@ pub(crate) fn callout_subject(
     }
 }
 
+/// Returns the messages, queues and clients that a text names.
+pub(crate) fn named_subjects<'a>(
+    text: &'a str,
+    world: &'a World,
+    topic: Option<TopicId>,
+) -> impl Iterator<Item = Subject> + 'a {
+    words(text).filter_map(move |word| entity(word, world, topic))
+}
+
 /// Returns the first message that a text names, or else its first queue or client.
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn named_subject(text: &str, world: &World, topic: Option<TopicId>) -> Option<Subject> {
-    let named = words(text).filter_map(|word| entity(word, world, topic));
-    named.min_by_key(|subject| !matches!(subject, Subject::Message(_)))
+    named_subjects(text, world, topic).min_by_key(|subject| !matches!(subject, Subject::Message(_)))
 }
 
 pub(super) fn words(text: &str) -> impl Iterator<Item = &str> {

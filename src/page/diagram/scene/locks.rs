@@ -13,8 +13,12 @@ pub(super) fn lock(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Op
         LockView::None => return None,
         LockView::Free | LockView::Open => {
             let is_served = source.system().serving(lane.queue).serves_lock(lane.queue);
-            let word = if is_served { text.lock_free() } else { text.lock_unavailable() };
-            let left = Status::new(Tone::Quiet, (!is_order_block).then_some(word));
+            let words = match is_served {
+                _ if is_order_block => Vec::new(),
+                true => vec![text.lock_free()],
+                false => vec![text.lock_unavailable(), source.stage_text().down()],
+            };
+            let left = Status::new(Tone::Quiet, words);
             return Some(Lock {
                 group,
                 names: Vec::new(),

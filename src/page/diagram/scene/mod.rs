@@ -44,6 +44,8 @@ use lockstep_view::itinerary::Leg;
 use lockstep_view::stage::{hue, Named};
 
 pub(crate) use caches::Cache;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+pub(crate) use cue::named_subjects;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use cue::{callout_subject, named_subject};
 pub(crate) use cue::{Callout, ChartCue, Cue, Parts, PlaygroundCue, Target};

@@ -81,8 +81,9 @@ pub(crate) struct Scene {
 pub(crate) struct Level {
     pub number: u8,
     pub delay: String,
-    /// Whether it holds a message at some time of the run.
+    /// Whether it holds a message at some time of the run, and whether it has held one yet.
     pub is_used: bool,
+    pub has_queue: bool,
 }
 
 /// The claim of an item to be shown; lower is stronger. A step's targets have their position.
@@ -230,6 +231,8 @@ pub(crate) struct Shelf {
     pub status: Status,
     /// Whether it belongs to a consumer group other than the one that the queues show.
     pub is_of_other_group: bool,
+    /// Whether only its place is kept, as for a delay level before its first use.
+    pub is_hidden: bool,
     /// The master of a slave.
     pub master: Option<BrokerId>,
     /// Start and end of the wait of the message that the step names, or else of the first.

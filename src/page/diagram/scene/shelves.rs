@@ -3,7 +3,8 @@
 
 use lockstep_scenario::write_time;
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
+use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::runtime::names::SCHEDULE_TOPIC;
 use lockstep_view::itinerary::Station;
 use lockstep_view::stage::{StageView, TokenLocation};
 
@@ -15,11 +16,14 @@ use crate::state::message::MessageState;
 
 /// Most messages of a delay level that are projected.
 const MAX_DELAYED: usize = 32;
+/// The first screen's table ends with three minutes.
+const FIRST_SCREEN_LEVELS: u8 = 7;
 
 /// Returns the table of delay levels, or nothing if the run uses none of them.
 pub(crate) fn ruler(source: &Source<'_>) -> Vec<Level> {
     let Some(broker) = source.system().masters().next() else { return Vec::new() };
-    let numbers = 1..=broker.delay_levels();
+    let most = if source.cue.is_first_screen() { FIRST_SCREEN_LEVELS } else { u8::MAX };
+    let numbers = 1..=broker.delay_levels().min(most);
     if !source.outline.levels.iter().any(|used| numbers.contains(used)) {
         return Vec::new();
     }
@@ -29,10 +33,19 @@ pub(crate) fn ruler(source: &Source<'_>) -> Vec<Level> {
             number,
             delay: write_time(broker.delay_ms(number)?),
             is_used: source.outline.levels.contains(&number),
+            has_queue: has_queue(source, number),
         })
     };
 
     numbers.filter_map(level).collect()
+}
+
+/// Whether a broker has created the queue of a delay level, which it does on first use.
+fn has_queue(source: &Source<'_>, level: u8) -> bool {
+    source.system().masters().any(|broker| {
+        let id = u16::from(level) - 1;
+        broker.has_queue(MessageQueue { topic: SCHEDULE_TOPIC, broker: broker.id, id })
+    })
 }
 
 /// Returns the delay levels that the run uses, and its half messages.
@@ -91,6 +104,11 @@ fn level(source: &Source<'_>, views: &[StageView], number: u8) -> Shelf {
     } else if source.cue.is_lesson {
         let subject = source.cue.messages().next();
         shelf.destination = subject.and_then(|msg| source.past.released_into(msg, number));
+
+        let is_level = |station| matches!(station, Station::Delay(_));
+        let is_awaited = source.legs.iter().any(|leg| is_level(leg.from) || is_level(leg.to));
+        let is_needed = number == 0 || has_queue(source, number) && !source.cue.is_first_screen();
+        shelf.is_hidden = !is_awaited && !is_needed;
     }
     shelf
 }
@@ -173,6 +191,7 @@ fn shelf(
         titles,
         status,
         is_of_other_group: false,
+        is_hidden: false,
         master: None,
         wait: None,
         sender: senders.find(|(own, _)| *own == kind).map(|(_, producer)| *producer),

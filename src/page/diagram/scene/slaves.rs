@@ -105,6 +105,7 @@ fn slave(source: &Source<'_>, id: BrokerId, lane: &Lane, names_queue: bool) -> S
         titles: with_queue.into_iter().chain([title, name]).collect(),
         status: Status::new(tone, words.chain([state.clone()])),
         is_of_other_group: false,
+        is_hidden: false,
         master: Some(queue.broker),
         wait: None,
         sender: None,

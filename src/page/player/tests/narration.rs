@@ -111,3 +111,15 @@ fn a_lesson_opens_without_a_fast_forward() {
     let passage = Film::of(fixture).start_to_step(0, 0);
     assert!(!passage.motions[1].legs().is_empty(), "{:?}", passage.motions[1].action);
 }
+
+#[test]
+fn the_question_takes_the_place_of_a_line_that_is_out_of_date() {
+    let mut film = Film::lesson("02-2-sends-in-flight");
+    let from_ms = film.fixture.scenario.program.beats[1].at_ms;
+    let passage = film.start_to_step(from_ms, 2);
+
+    let outdated = passage.motions.iter().find(|motion| motion.line == Line::Ends).unwrap();
+    let playhead = Playhead { position_ms: outdated.start_ms, passage: Rc::clone(&passage) };
+    let question = &film.fixture.scenario.program.framing.question.en;
+    assert_eq!(film.narrator().line(&playhead).as_ref(), Some(question));
+}

@@ -6,8 +6,8 @@ use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
 
 use super::film::Film;
 use super::Tab;
-use crate::diagram::layout::{Anchor, Glyph, Shape};
-use crate::diagram::tests::{one_queue, simple_consumer, Fixture, VIEWPORTS};
+use crate::diagram::layout::{Anchor, Area as _, Glyph, Shape};
+use crate::diagram::tests::{one_queue, simple_consumer, Fixture, LAPTOP, VIEWPORTS};
 use crate::state::lesson::stops::stops;
 use crate::state::message::MessageState;
 use crate::state::motion::{Action, Kind, Request};
@@ -222,4 +222,31 @@ fn a_processed_message_does_not_return_to_its_consumer_while_its_ack_travels() {
         assert!(held.all(|chip| Some(chip.name.msg) != ack.msg), "{ack:?}");
     }
     assert!(acks > 0);
+}
+
+#[test]
+fn the_label_of_a_fast_forward_covers_no_text_and_no_ring() {
+    for id in ["04-1-kill-minus-nine", "06-7-attempts-used-up", "core-12-delay-levels"] {
+        let mut film = Film::lesson(id);
+        let mut labels = 0;
+
+        for [from, to] in stops(&film.fixture.scenario.program, false).array_windows() {
+            if from.1 == to.1 {
+                continue;
+            }
+            for motion in film.start(*from, *to).motions.iter().filter(|one| one.is_fast_forward())
+            {
+                let drawing = film.drawing(motion.start_ms, LAPTOP);
+                let label = drawing.animations[0].sprites(0.5, false).0.rect();
+                labels += 1;
+
+                let covered = drawing.picture.items.iter().find(|item| {
+                    matches!(item.shape, Shape::Text(..) | Shape::Ring(_))
+                        && item.rect.overlap(&label) > 0.0
+                });
+                assert_eq!(covered, None, "{id} {to:?}");
+            }
+        }
+        assert!(labels > 0, "{id}");
+    }
 }

@@ -107,8 +107,6 @@ pub(crate) struct Wait {
     pub skipped_ms: Option<Ms>,
     /// The decision that is repeated meanwhile, and how often it has been made.
     pub repeated: Option<(Decision, usize)>,
-    /// The decision that ends it.
-    pub until: Option<Decision>,
 }
 
 /// A position in a passage.
@@ -405,7 +403,6 @@ impl Writer<'_> {
             }
             _ => None,
         });
-        let until = segment.remaining.first().and_then(|next| next.decisions().first().copied());
 
         let slices = ((whole_ms / SLICE_MS) as Ms).max(1);
         let time_of = |slice: Ms| from_ms + (to_ms - from_ms) * slice / slices;
@@ -426,7 +423,7 @@ impl Writer<'_> {
             let skipped_ms = segment.is_fast_forward.then_some(to_ms - from_ms);
             let part = slice as f64 / slices as f64..(slice + 1) as f64 / slices as f64;
             self.push(
-                Action::Wait(Wait { skipped_ms, repeated, until }),
+                Action::Wait(Wait { skipped_ms, repeated }),
                 now_ms..time_of(slice + 1),
                 whole_ms,
                 part,

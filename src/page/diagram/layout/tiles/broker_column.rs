@@ -6,7 +6,9 @@ use super::hosts;
 use super::plan::Need;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::boxes::{choose, strongest};
-use crate::diagram::layout::{ruler, Align, Area as _, Context, Metrics, Picture, Shape, Style};
+use crate::diagram::layout::{
+    ruler, Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style,
+};
 use crate::diagram::scene::{Lane, Shelf, ShelfKind, IN_USE, UNUSED};
 
 /// More queues than this that stay empty do not make the tokens smaller. A lesson counts them instead.
@@ -103,7 +105,8 @@ pub(super) fn height(
         parts.push(shelves_height(metrics));
     }
     if has_ruler(context) && is_lesson && need == Need::Whole {
-        let rows = ruler::usual_rows(metrics, ruler_width(metrics, columns));
+        let usual_rows = ruler::usual_rows(metrics, ruler_width(metrics, columns));
+        let rows = if context.cue.is_first_screen() { 1 } else { usual_rows };
         parts.push(ruler_height(metrics, rows));
     }
     if !lower_shelves(context).is_empty() {
@@ -384,15 +387,18 @@ fn draw_ruler(context: &Context<'_>, picture: &mut Picture, card: Rect) {
     picture.start_decoration();
     picture.add(Shape::Panel("zone is-table", metrics.pad()), card);
 
+    picture.anchor(Anchor::Levels, card);
+
     let title = metrics.title_line(card);
-    let names = [
-        stage.joined(stage.delay_levels(), "SCHEDULE_TOPIC_XXXX").into(),
-        stage.delay_levels().into(),
-    ];
+    let mut table = card.below(title.bottom() + 4.0).inner(metrics.pad(), 0.0);
+    let mut names = vec![stage.delay_levels().into()];
+    if context.cue.is_first_screen() {
+        let rest = Rect { h: 2.0 * metrics.line(), ..table.take_right(metrics.line()) };
+        picture.label(rest, Style::Note, Align::End, "…");
+    } else {
+        names.insert(0, stage.joined(stage.delay_levels(), "SCHEDULE_TOPIC_XXXX").into());
+    }
+
     picture.text(title, Style::Strong, Align::Start, &names);
-    ruler::draw(
-        picture,
-        &context.scene.ruler,
-        card.below(title.bottom() + 4.0).inner(metrics.pad(), 0.0),
-    );
+    ruler::draw(picture, &context.scene.ruler, table);
 }

@@ -117,7 +117,7 @@ impl Widths {
             self.consumers(sizes.consumers.strip_width(PLAYGROUND_THREADS));
         } else {
             self.queues(usual);
-            if broker_column::has_ruler(context) {
+            if broker_column::has_ruler(context) && !context.cue.is_first_screen() {
                 let frame_w = 2.0 * sizes.queues.pad() - lock_w;
                 for em in ruler::USUAL_WIDTHS_EM.into_iter().rev() {
                     self.queues(em * px + frame_w);

@@ -135,7 +135,16 @@ impl Context<'_> {
             picture.lead(&mut line, Style::Note, heading);
         }
 
+        // A lesson names its consumer groups elsewhere, and needs no list of fragments.
         let scale = ((line.w + metrics.pad()) / wanted_w).min(1.0);
+        let is_cut = |reader: &Reader| {
+            let room = scale * entry_w(reader) - sign_w - metrics.pad() + 1.0;
+            reader.label.iter().all(|words| metrics.measure(Style::Note, &words.text) > room)
+        };
+        if self.cue.is_lesson && !has_lines && lane.readers.iter().any(is_cut) {
+            return;
+        }
+
         for reader in &lane.readers {
             let mut cell = if has_lines {
                 area.take_top(metrics.line())

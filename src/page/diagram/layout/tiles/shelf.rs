@@ -2,8 +2,13 @@
 
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::panel::ringed;
-use crate::diagram::layout::{width, Align, Area as _, Context, Glyph, Metrics, Picture, Style};
+use crate::diagram::layout::{
+    width, Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Style,
+};
 use crate::diagram::scene::{Shelf, ShelfKind, Status, Tone};
+
+/// The space between the head of a delay level and its ring.
+const HEAD_RING_GAP: f64 = 4.0;
 
 impl Metrics {
     /// Least width of a delay level's panel: a token and its countdown.
@@ -14,6 +19,10 @@ impl Metrics {
 
 impl Context<'_> {
     pub(super) fn shelf(&self, picture: &mut Picture, shelf: &Shelf, rect: Rect) {
+        if shelf.is_hidden {
+            return;
+        }
+
         let metrics = picture.metrics;
         self.shelf_panel(picture, shelf, rect);
         let title = metrics.title_line(rect);
@@ -39,7 +48,14 @@ impl Context<'_> {
         // A countdown takes the room of further tokens, so the title counts them.
         let count = (shelf.strip.len > 1).then(|| self.text.messages(shelf.strip.len));
         let count = Status::new(Tone::Quiet, count);
+        let head = shelf.strip.chips.first().filter(|_| self.is_checked(shelf));
+        let check = head.into_iter().flat_map(|head| {
+            let label = &head.name.label;
+            [self.diagram.timer_checks_head(label), self.diagram.checks(label)]
+        });
+        let check = Status::new(Tone::Waiting, check);
         let status = match shelf.wait {
+            Some(_) if head.is_some() => &check,
             Some(_) if fits(&shelf.titles[0], &count) => &count,
             None if !is_crowded && !is_moved => &shelf.status,
             _ => &self.no_status,
@@ -53,6 +69,15 @@ impl Context<'_> {
             picture.status(free, Align::End, &whole);
         }
         self.shelved_messages(picture, shelf, rest);
+
+        if let Some(token) = head.and_then(|head| picture.at(&Anchor::Shelved(head.name.msg))) {
+            picture.add(Shape::Panel("ring", token.h / 2.0), token.grown(HEAD_RING_GAP));
+        }
+    }
+
+    /// Whether the step is about the timer that checks the head of a delay level.
+    fn is_checked(&self, shelf: &Shelf) -> bool {
+        self.cue.parts.timers && shelf.wait.is_some() && matches!(shelf.kind, ShelfKind::Delay(1..))
     }
 
     /// Draws a delay level's countdown at the right of a band, and returns the room for its tokens.

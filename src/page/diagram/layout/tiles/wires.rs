@@ -4,10 +4,10 @@ use lockstep_sim::base::ids::{ClientId, MessageQueue, ProducerId};
 
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::layout::boxes::Area as _;
-use crate::diagram::layout::picture::{Anchor, Item, Picture, Shape};
+use crate::diagram::layout::picture::{Align, Anchor, Item, Picture, Shape, Style};
 use crate::diagram::layout::wire::{class, span, HEAD};
 use crate::diagram::layout::Context;
-use crate::diagram::scene::{Consumer, Lane, Link, Reader, Shelf, Task};
+use crate::diagram::scene::{Consumer, Lane, Link, Reader, Shelf, ShelfKind, Task};
 use crate::diagram::svg::Path;
 
 /// The space between the arrow of a send and the broker on a phone.
@@ -227,7 +227,12 @@ impl Wires<'_> {
         let first =
             scene.shelves.iter().find_map(|shelf| self.picture.at(&Anchor::Shelf(shelf.kind)));
         for shelf in &scene.shelves {
-            let Some(rect) = self.picture.at(&Anchor::Shelf(shelf.kind)) else { continue };
+            let Some(rect) = self.picture.at(&Anchor::Shelf(shelf.kind)) else {
+                if shelf.is_hidden {
+                    self.through_table(shelf);
+                }
+                continue;
+            };
             // One wire stands for all of them.
             let sender =
                 shelf.sender.filter(|_| has_wire && (shelf.strip.len > 0 || are_all_empty));
@@ -245,6 +250,39 @@ impl Wires<'_> {
                 self.release(shelf, rect, lane);
             }
         }
+    }
+
+    /// Draws the way that the step's message has taken through a level whose queue is not drawn.
+    fn through_table(&mut self, shelf: &Shelf) -> Option<()> {
+        let ShelfKind::Delay(number) = shelf.kind else { return None };
+        let level = self.context.scene.ruler.iter().find(|level| level.number == number)?;
+        let lane = Anchor::Lane(shelf.destination?);
+        let cell = self.picture.at(&Anchor::Level(number))?;
+        let token = self.picture.at(&Anchor::Stored(self.context.cue.messages().next()?))?;
+
+        let from = (cell.centre().0, cell.bottom());
+        let tip = (token.centre().0, token.y);
+        let path = Path::at(from.0, from.1).fall(from.1, from.0, tip.0, tip.1 - HEAD + 1.0);
+        self.picture.connect([Anchor::Level(number), lane], "wire is-active", path, Some(tip));
+        self.picture.arrow(Link::Active, tip, true);
+
+        let metrics = self.picture.metrics;
+        let x = from.0.max(tip.0) + metrics.pad();
+        let line = Rect {
+            x,
+            y: (from.1 + tip.1) / 2.0 - metrics.line(),
+            w: metrics.width - x,
+            h: metrics.line(),
+        };
+        let words = self.context.diagram.after_delay(&level.delay);
+        self.picture.label(line, Style::Strong, Align::Start, &words);
+
+        let table = self.picture.at(&Anchor::Levels)?;
+        let producer = shelf.sender?;
+        let from = self.exit(self.sender(producer)?);
+        let ends = [Anchor::Producer(producer), Anchor::Levels];
+        self.curve(ends, "wire", from, self.entry(table), End::Arrow);
+        Some(())
     }
 
     /// Draws the way of a due message from its shelf into its queue. It stays inside the broker, and

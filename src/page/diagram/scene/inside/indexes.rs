@@ -10,7 +10,7 @@ use crate::diagram::scene::{Chip, ShelfKind, Status, Tone, Words, IN_USE, UNUSED
 use crate::i18n::span;
 use crate::state::system::LockHolder;
 
-/// Up to this many delay queues have their place for the whole run. Of more, only those in use do.
+/// Up to this many delay queues stay drawn after their first use. Of more, only those in use do.
 const FEW_LEVELS: usize = 4;
 /// Most queues that are drawn until the user opens the count of the others.
 const MAX_QUEUES: usize = 4;
@@ -86,7 +86,8 @@ impl Reader<'_> {
         }
 
         let all = (0..u16::from(u8::MAX)).map(|id| self.queue(SCHEDULE_TOPIC, id));
-        let mut levels: Vec<MessageQueue> = all.filter(|queue| self.is_used(*queue)).collect();
+        let mut levels: Vec<MessageQueue> =
+            all.filter(|queue| self.broker.has_queue(*queue)).collect();
         if levels.len() > FEW_LEVELS {
             levels.retain(|queue| {
                 self.broker.delay_head(queue.id) < self.broker.range(*queue).1
