@@ -16,7 +16,8 @@ const RELEASED: &str = include_str!("../data/compat/lessons.txt");
 /// Questions that are asked earlier than in a release, before the diagram shows their answer: the
 /// lesson, the released time and the current one. Each is the only question of its lesson, so stored
 /// answers and notes still refer to it.
-const MOVED_QUESTIONS: [(&str, i64, i64); 5] = [
+const MOVED_QUESTIONS: [(&str, i64, i64); 6] = [
+    ("03-4-four-combinations", 3_080, 2_900),
     ("core-01-why-order-matters", 6_200, 3_500),
     ("core-05-consumer-offsets", 9_500, 8_500),
     ("core-08-poison-message", 5_500, 4_500),

@@ -283,14 +283,16 @@ mod tests {
 
     #[test]
     fn only_keyed_routing_with_an_orderly_listener_is_in_order() {
-        let cards = cards_at(COMBINATIONS, 8_000);
+        let without_key =
+            COMBINATIONS.replace("X message-group order-1", "X without message-group");
+        let cards = cards_at(&without_key, 8_000);
         let summary: Vec<_> = cards.iter().map(|c| (c.routing, c.verdict, c.handled)).collect();
         let (keyed, loose) = (Some(Routing::ByKey), Some(Routing::RoundRobin));
         let expected = [
-            (keyed, Verdict::InOrder, 6),
-            (keyed, Verdict::Violated, 6),
-            (loose, Verdict::Reordered, 6),
-            (loose, Verdict::Reordered, 6),
+            (keyed, Verdict::InOrder, 2),
+            (keyed, Verdict::Violated, 2),
+            (loose, Verdict::Reordered, 2),
+            (loose, Verdict::Reordered, 2),
         ];
         assert_eq!(summary, expected);
         assert_eq!(marked(&cards[1], Verdict::Violated), ["A1"]);
@@ -306,7 +308,7 @@ mod tests {
         let cards = overview.cards(&session, 1, session.world());
         assert_eq!(cards, cards_at(GLOBAL, 3_550));
         let counts: Vec<_> = cards.iter().map(|c| (c.queues, c.handled, c.lag)).collect();
-        assert_eq!(counts, [(1, 0, 20), (4, 15, 5)]);
+        assert_eq!(counts, [(1, 0, 4), (2, 1, 3)]);
         for card in cards {
             let lanes = stage(&session, card.group.index()).lanes;
             assert_eq!(card.lag, lanes.iter().map(|lane| lane.lag()).sum::<i64>());

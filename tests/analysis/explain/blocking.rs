@@ -9,9 +9,7 @@ use lockstep_sim::base::ids::Party;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 
-use crate::analysis::helpers::{
-    at, explain, now, offered, reason_at, reason_of, run_to, scenario, POISON,
-};
+use crate::analysis::helpers::{at, explain, now, offered, reason_at, reason_of, run_to, POISON};
 
 #[test]
 fn poison_message_reports_causes_collateral_and_fixes() {
@@ -282,9 +280,18 @@ run until 30s
 
 #[test]
 fn batch_across_queues_blocks_all_of_them() {
-    let text = scenario("www/lessons/06-5-slow-lane.scn");
+    let text = "set randomQ 0
+topic orders FIFO 2 queues
+series A message-group A
+series B message-group order-4
+group billing reads orders fifo, handles in 50ms
+producer p1
+at 0s A1..A5 takes 5s
+at 0s p1 sends A1..A5 B1..B50
+at 1s c1 joins billing grpc push
+";
     for (thing, others) in [("B1", 49), ("q1", 49), ("c1", 50), ("A2", 50)] {
-        let with = at(&text, 10_000, thing).1.collateral;
+        let with = at(text, 10_000, thing).1.collateral;
         assert_eq!((with.same_group, with.others, with.other_groups), (3, others, 1), "{thing}");
     }
 }

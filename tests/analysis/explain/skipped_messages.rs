@@ -101,17 +101,17 @@ run      until 60s
 #[test]
 fn rewound_message_waits_for_the_pending_reset() {
     let lesson = scenario("www/lessons/08-3-reset-while-it-runs.scn");
-    assert_eq!(reason_of(&lesson, 16_000, "A7"), Reason::ResetPending { offset: 4, drops: None });
-    assert_eq!(reason_of(&lesson, 16_000, "A4"), Reason::Done);
-    assert_eq!(reason_of(&lesson, 30_000, "A7"), Reason::Done);
+    assert_eq!(reason_of(&lesson, 16_000, "A2"), Reason::ResetPending { offset: 1, drops: None });
+    assert_eq!(reason_of(&lesson, 16_000, "A1"), Reason::Done);
+    assert_eq!(reason_of(&lesson, 30_000, "A2"), Reason::Done);
     let report = scenario("tests/data/scenarios/reports/R61-handler-15s.scn");
     for at_ms in [21_500, 26_100, 30_900] {
         let why = reason_of(&report, at_ms, "A7");
         let Reason::ResetPause { until_ms: 31_000, .. } = why else { panic!("{at_ms}: {why:?}") };
         assert_eq!(reason_of(&report, at_ms, "A3"), Reason::Done);
     }
-    for (text, at_ms) in [(&lesson, 16_000), (&report, 26_100)] {
-        let facts = causes(text, at_ms, "A7");
+    for (text, at_ms, label) in [(&lesson, 16_000, "A2"), (&report, 26_100, "A7")] {
+        let facts = causes(text, at_ms, label);
         assert!(facts.iter().any(|f| matches!(f, Fact::OffsetReset { .. })), "{facts:?}");
     }
 }

@@ -134,10 +134,10 @@ fn a_consumer_that_the_other_release_rejects_is_a_divergence() {
 #[test]
 fn reasons_that_ended_before_the_divergence_are_omitted() {
     let divergence = lesson_divergence("04-1-kill-minus-nine.scn --with model-4.9");
-    // A22 was processed once and is redelivered; the lease has expired, and c2 retries at 86 s.
+    // A2 was processed once and is redelivered; the lease has expired, and c2 retries at 86 s.
     let runs = divergence["runs"].as_array().unwrap();
     let later = runs.iter().find(|run| run["fact"]["at_ms"] != divergence["at_ms"]).unwrap();
-    assert_eq!(later["fact"]["message"], "A22");
+    assert_eq!(later["fact"]["message"], "A2");
     assert_contains(later["text"].as_str().unwrap(), "3.5 s");
     assert_contains(later["reason"].as_str().unwrap(), "01:26.000");
 }

@@ -342,7 +342,7 @@ fn a_run_without_delays_has_no_shelf() {
     let orderly = include_str!("../../../../www/lessons/01-3-offsets-and-lag.scn");
     assert!(stage(orderly, 2_000, 8).shelf.levels.is_empty());
     let delayed =
-        orderly.replace("p1 sends A1..A8, every 1s", "p1 sends A1..A8, every 1s, delay level 3");
+        orderly.replace("p1 sends A1 A2, every 1s", "p1 sends A1 A2, every 1s, delay level 3");
     assert!(!stage(&delayed, 2_000, 8).shelf.levels.is_empty());
     // An old release sends a message back with a delay when its attempts are exhausted.
     let old = include_str!("../../../../www/lessons/05-3-max-reconsume-5.0.scn");

@@ -111,7 +111,7 @@ fn looking_inside_names_the_cause_in_a_caption() {
         ("06-3-gap-in-the-acks", 1, "c1", "Held by the application"),
         ("08-2-skipped-at-the-start", 3, "c1", "first pull started at offset 10"),
         ("11-3-failed-but-delivered", 2, "p1", "awaits a slave"),
-        ("08-4-reset-that-does-nothing", 2, "c1", "resumes at offset 10"),
+        ("08-4-reset-that-does-nothing", 2, "c1", "resumes at offset 1"),
         ("08-5-old-messages-leave", 4, "c2", "corrected offset 3 to 6"),
         ("11-6-check-and-commit", 2, "broker", "status check"),
     ] {

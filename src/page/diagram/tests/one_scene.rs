@@ -2,6 +2,7 @@
 
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
+use lockstep_sim::base::ids::Ms;
 
 use super::{texts, Fixture, LAPTOP, LESSONS, VIEWPORTS};
 use crate::diagram::geometry::Rect;
@@ -21,14 +22,17 @@ const SCROLLING: [&str; 1] = ["09-7-half-the-cluster"];
 /// rebalance, or each step opens the calls of another consumer.
 const CHANGING: [&str; 3] = ["03-5-answers-early", "04-7-idle-consumers", "09-5-more-threads"];
 
-/// Returns the picture of each stop, and whether it is taller than its area.
-fn pictures(id: &str, viewport: Viewport, locale: Locale) -> Vec<(Stop, Picture, bool)> {
-    let mut fixture = Fixture::lesson(id);
+/// Returns each stop with the area that its time chart and lifecycle strip leave to the diagram.
+pub(super) fn areas(
+    fixture: &mut Fixture,
+    viewport: Viewport,
+    locale: Locale,
+) -> Vec<((Stop, Ms), Viewport)> {
     let mut all = Vec::new();
 
     for stop in stops(&fixture.scenario.program, true) {
         let (scene, cue) = fixture.scene(stop, locale);
-        let Fixture { scenario, session, outline } = &fixture;
+        let Fixture { scenario, session, outline } = &*fixture;
         let mut area = viewport;
         if cue.parts.lifecycle {
             area.size.1 -= LIFECYCLE_H;
@@ -50,7 +54,18 @@ fn pictures(id: &str, viewport: Viewport, locale: Locale) -> Vec<(Stop, Picture,
             let topic = scene.lanes.first().map(|lane| lane.queue.topic);
             area.size.1 -= TimeChart::height(&source, topic, session) * viewport.size.0 / width;
         }
+        all.push((stop, area));
+    }
+    all
+}
 
+/// Returns the picture of each stop, and whether it is taller than its area.
+fn pictures(id: &str, viewport: Viewport, locale: Locale) -> Vec<(Stop, Picture, bool)> {
+    let mut fixture = Fixture::lesson(id);
+    let mut all = Vec::new();
+
+    for (stop, area) in areas(&mut fixture, viewport, locale) {
+        let (scene, cue) = fixture.scene(stop, locale);
         let picture = Picture::of(&scene, &cue, area, locale);
         let scrolls =
             picture.metrics.height * area.size.0 / picture.metrics.width > area.size.1 + 1.0;

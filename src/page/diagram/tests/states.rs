@@ -144,8 +144,11 @@ fn labels_describe_the_state_that_their_step_is_about() {
 
 #[test]
 fn a_long_run_of_missing_messages_is_drawn_without_a_hole() {
-    let mut fixture = Fixture::lesson("08-4-reset-that-does-nothing");
-    let (scene, _) = fixture.scene((Stop::Step(4), 50_500), Locale::En);
+    let mut fixture = one_queue(
+        "model 5.1\nconsumer c1 in g\nat 0s A11 fails always\nat 3s p1 sends A1..A30\n\
+         at 40s reset g in q0 to offset 20\nbeat 50.5s A21 follows.\n",
+    );
+    let (scene, _) = fixture.scene((Stop::Step(0), 50_500), Locale::En);
     let gaps = scene.rows[0].strip.chips.iter().filter(|chip| chip.is_gap());
     let labels: Vec<String> = gaps.map(|chip| chip.name.label.to_string()).collect();
     assert_eq!(labels, (11..=20).map(|number| format!("A{number}")).collect::<Vec<_>>());

@@ -18,12 +18,12 @@ fn the_events_that_lessons_are_about_are_drawn() {
             27_000,
             &["crashed", "held by c1", "Waits for q1", "lock refused"],
         ),
-        ("04-1-kill-minus-nine", 83_000, &["A22 processed again"]),
+        ("04-1-kill-minus-nine", 83_000, &["A2 processed again"]),
         ("05-1-poison-message", 5_000, &["q1 suspended"]),
         ("06-2-invisible-time", 15_000, &["Ack rejected", "error 40013"]),
         ("07-1-unpaid-order-30m", 300_000, &["Level 16 · 30m", "25 m 3 s left"]),
-        ("08-3-reset-while-it-runs", 15_000, &["reset to 4"]),
-        ("08-3-reset-while-it-runs", 57_000, &["Finished"]),
+        ("08-3-reset-while-it-runs", 15_000, &["reset to 1"]),
+        ("08-3-reset-while-it-runs", 61_000, &["Finished"]),
     ];
     for (id, at_ms, wanted) in cases {
         let texts = Fixture::lesson(id).texts(at_ms);
@@ -98,7 +98,7 @@ fn hidden_tasks_are_counted() {
 #[test]
 fn the_exercise_keeps_the_parts_of_the_last_step() {
     let picture = Fixture::lesson("core-06-queue-ownership").picture(Stop::Exercise, 19_000);
-    assert_texts(&texts(&picture), &["Lock", "billing · c2"], &[]);
+    assert_texts(&texts(&picture), &["Lock", "held by c2"], &[]);
 }
 
 #[test]
@@ -169,7 +169,7 @@ fn the_causes_that_captions_name_are_drawn() {
         ("04-5-hand-over", 3, &["Giving up q2"]),
         ("core-03-sending-in-order", 3, &["Thread 1", "Thread 2", "A3 delete"]),
         ("core-05-consumer-offsets", 1, &["Consumer offset 1", "lag 1"]),
-        ("core-06-queue-ownership", 3, &["2 duplicates"]),
+        ("core-06-queue-ownership", 3, &["orderly · no queue"]),
         ("core-12-delay-levels", 2, &["3", "18", "Level 3 · 10s"]),
         ("01-4-topic-types", 3, &["P1: NORMAL ≠ FIFO"]),
         ("06-8-pause-after-batch", 2, &["Waited for A2", "29.86 s"]),
@@ -187,8 +187,13 @@ fn the_causes_that_captions_name_are_drawn() {
 
 #[test]
 fn a_phone_shows_the_owner_of_each_lock_beside_the_steps_subject() {
-    let mut fixture = Fixture::lesson("core-06-queue-ownership");
-    let (scene, cue) = fixture.scene((Stop::Step(2), 24_000), Locale::En);
+    let mut fixture = Fixture::new(
+        "topic t FIFO 2 queues\ngroup billing reads t orderly\ngroup billing-2 reads t orderly\n\
+         producer p1 selects by hash\nconsumer c1 in billing\nconsumer c2 in billing\n\
+         consumer c3 in billing-2\nat 3s p1 sends A1 B1\nbeat 24s c3 has locks of its own.\n\
+         show group billing, locks\n",
+    );
+    let (scene, cue) = fixture.scene((Stop::Step(0), 24_000), Locale::En);
     let picture = Picture::of(&scene, &cue, VIEWPORTS[2], Locale::En);
     let all = texts(&picture);
     let locks = all
@@ -225,4 +230,13 @@ fn a_dead_letter_is_marked_although_another_group_still_retries_it() {
         })
         .unwrap();
     assert_eq!(picture.locate(Target::Entity(Subject::Message(dead))), Some(place));
+}
+
+#[test]
+fn the_queue_of_a_delay_level_appears_on_first_use_and_has_its_head_marked() {
+    let mut fixture = Fixture::lesson("07-3-what-level-3-means");
+
+    assert_texts(&texts(&fixture.step(0)), &["Level 1 · 1s", "Level 3 · 10s"], &["Level 2"]);
+    assert_texts(&texts(&fixture.step(2)), &["Level 2: 5 s · q1"], &["Level 18"]);
+    assert!(texts(&fixture.step(3)).iter().any(|text| text.ends_with("checks A5")));
 }

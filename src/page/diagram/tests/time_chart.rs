@@ -208,7 +208,7 @@ fn a_partitioned_consumer_has_its_own_lease_and_requests_that_time_out() {
 fn the_answers_to_offset_queries_explain_where_a_consumer_starts() {
     assert_eq!(
         lesson_rows("08-1-where-a-group-begins", 4),
-        ["late1 asks: 1 m 11 s Offset of q0? Broker: none; 1 m 11 s Max offset of q0? Broker: 10"]
+        ["c2 asks: 1 m 11 s Offset of q0? Broker: none; 1 m 11 s Max offset of q0? Broker: 4"]
     );
 }
 

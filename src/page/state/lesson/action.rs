@@ -1,10 +1,10 @@
 //! The action with which the way to a lesson's next stop starts. The learner causes it with a button,
 //! which only plays the script.
 
-use lockstep_scenario::Program;
+use lockstep_scenario::{Planned, Program};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome;
-use lockstep_sim::protocol::command::{Command, Label};
+use lockstep_sim::protocol::command::{Command, Label, MessageSpec};
 use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
 use lockstep_sim::protocol::pop::PopCommand;
 
@@ -82,34 +82,44 @@ impl Action {
     fn between(program: &Program, from_ms: Ms, to_ms: Ms) -> Option<Self> {
         let planned =
             program.commands.iter().filter(|one| from_ms < one.at_ms && one.at_ms <= to_ms);
-        let mut commands = planned.map(|one| &one.command).filter(|one| !is_preparation(one));
+        let mut commands = planned.filter(|one| !is_preparation(&one.command));
+        let action = |one: &Planned| Self::of(&one.command, to_ms - one.at_ms);
 
         if from_ms == 0 {
-            let mut actions = commands.clone().filter_map(Self::of);
+            let mut actions = commands.clone().filter_map(action);
             if let Some(send) = actions.find(|one| matches!(one.node, Node::Producer(_))) {
                 return Some(send);
             }
         }
-        Self::of(commands.next()?)
+        action(commands.next()?)
     }
 
-    fn of(command: &Command) -> Option<Self> {
+    /// Of a series of sends, it counts those that begin within `time_ms`.
+    fn of(command: &Command, time_ms: Ms) -> Option<Self> {
         let consumer = |name: &String| Node::Consumer(Some(name.clone()));
+        let sends = |messages: &[MessageSpec]| match messages {
+            [only] => Kind::Send(only.label.clone()),
+            all => Kind::SendSeveral(all.len()),
+        };
 
         let (kind, node) = match command {
-            Command::Send { producer, messages, .. }
-            | Command::Pop(PopCommand::SendTogether { producer, messages, .. }) => {
-                let kind = match &messages[..] {
-                    [only] => Kind::Send(only.label.clone()),
-                    all => Kind::SendSeveral(all.len()),
-                };
-                (kind, Node::Producer(producer.clone()))
+            Command::Send { producer, messages, every_ms, .. } => {
+                let later = time_ms.checked_div(*every_ms).unwrap_or(Ms::MAX);
+                let count = messages.len().min((later as usize).saturating_add(1));
+                (sends(&messages[..count]), Node::Producer(producer.clone()))
+            }
+            Command::Pop(PopCommand::SendTogether { producer, messages, .. }) => {
+                (sends(messages), Node::Producer(producer.clone()))
             }
             Command::SendTransaction { producer, message, .. } => {
                 (Kind::Send(message.label.clone()), Node::Producer(producer.clone()))
             }
             Command::SendLoad { producer, load, .. } => {
-                (Kind::SendSeveral(load.count as usize), Node::Producer(producer.clone()))
+                let begun = time_ms * Ms::from(load.per_second) / 1_000 + 1;
+                (
+                    Kind::SendSeveral(begun.min(load.count.into()) as usize),
+                    Node::Producer(producer.clone()),
+                )
             }
             Command::StartConsumer { name, .. } | Command::Pop(PopCommand::Start { name, .. }) => {
                 (Kind::Start, consumer(name))
@@ -206,6 +216,8 @@ mod tests {
         for (lines, expected) in [
             ("at 5s p1 sends A2", "Send A2"),
             ("at 5s p1 sends A2..A4", "Send 3 messages"),
+            ("at 5s p1 sends A2..A4, every 4s", "Send 2 messages"),
+            ("at 5s p1 sends A2..A4, every 5s", "Send A2"),
             ("at 5s c1 crashes\nat 6s p1 sends A2", "Crash Billing"),
             ("at 5s c1 stops", "Stop Billing"),
             ("at 9s c2 joins g", "Start c2"),

@@ -238,10 +238,7 @@ mod tests {
         let shown = followed("05-2-max-reconsume");
         assert!(shown.contains(&(5_500, "shipping".to_owned())), "{shown:?}");
         assert!(shown.contains(&(60_000, "billing".to_owned())), "{shown:?}");
-        assert_eq!(
-            names("03-4-four-combinations"),
-            ["strict", "strict", "strict", "eager", "queued", "strict"]
-        );
+        assert_eq!(names("08-1-where-a-group-begins")[4..], ["late", "popper", "early"]);
         // A consumer resolves to its group, and a topic to a subscribing group.
         assert_eq!(names("05-8-wrong-answer").last().unwrap(), "forgets");
         assert_eq!(names("10-6-died-with-a-batch").last().unwrap(), "late");
