@@ -95,6 +95,7 @@ fn Word(props: &WordProps) -> Html {
         // The selector is valid, so this cannot fail.
         card.cast::<Element>().is_some_and(|card| card.matches(":popover-open").unwrap_or(false))
     };
+    // A term that appears under a resting pointer gets no move, and so stays closed.
     let over = {
         let (card, button, timer) = (card.clone(), button.clone(), timer.clone());
         let (stays, asked) = (Rc::clone(&stays), asked.clone());
@@ -139,7 +140,7 @@ fn Word(props: &WordProps) -> Html {
     };
     let name = term.name(reader.locale);
     html! {
-        <span class="term-holder" onpointerenter={over} onpointerleave={out}>
+        <span class="term-holder" onpointermove={over} onpointerleave={out}>
             <button ref={button} class="term" popovertarget={id.clone()} popovertargetaction="show" aria-haspopup="dialog" {onclick}
                 onfocus={|_: FocusEvent| highlight_term(Some(term))} onblur={|_: FocusEvent| highlight_term(None)}>{ word.clone() }</button>
             <span ref={card} {id} class="term-card" popover="auto" role="dialog" aria-label={name}>

@@ -92,7 +92,7 @@ pub(crate) fn CoursePage(Props { frame, focuses_search, on }: &Props) -> Html {
 
     html! {
         <div class="course" {onkeydown}>
-            <PageHeader class="course-header" frame={frame.clone()} on={on.clone()} has_run=false beside_title={tabs} />
+            <PageHeader tab_title={HeaderText(locale).course().to_owned()} class="course-header" frame={frame.clone()} on={on.clone()} has_run=false beside_title={tabs} />
             <main class="course-main" id="stage" tabindex="-1" ref={main}>
                 { search(query, &onfilter.reform(Filter::Words), lazy(found, frame, on), locale) }
                 <div class="course-top">

@@ -36,6 +36,9 @@ pub(crate) struct Props {
     /// A slide's heading, in place of the scenario's title.
     #[prop_or_default]
     pub heading: Option<String>,
+    /// The name of a page without a run.
+    #[prop_or_default]
+    pub tab_title: Option<String>,
     #[prop_or_default]
     pub beside_title: Html,
     /// The tools that a narrow window has in the last menu.
@@ -52,6 +55,10 @@ pub(crate) fn PageHeader(props: &Props) -> Html {
     let view = use_focus_view();
     let setup = use_setup();
     let teaching = use_teaching();
+
+    let place = setup.place.as_ref().map(|place| place.title.clone());
+    let own = has_run.then(|| title::unnumbered_title(frame, view.exercise.is_switched));
+    use_effect_with(props.tab_title.clone().or(place).or(own), |name| name_tab(name.as_deref()));
 
     let is_slide = frame.presenting && setup.place.is_none();
     let has_views = *has_run && !frame.presenting;
@@ -93,5 +100,13 @@ pub(crate) fn PageHeader(props: &Props) -> Html {
                 { menus::more(props, has_views, &setup) }
             }</>
         </header>
+    }
+}
+
+/// Sets the title of the browser's tab.
+fn name_tab(name: Option<&str>) {
+    let title = name.map_or("Lockstep".to_owned(), |name| format!("{name} · Lockstep"));
+    if let Some(document) = web_sys::window().and_then(|window| window.document()) {
+        document.set_title(&title);
     }
 }

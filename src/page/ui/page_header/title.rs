@@ -23,7 +23,7 @@ pub(crate) fn title(frame: &Frame, is_choice: bool) -> String {
 }
 
 /// `is_choice` is true if the exercise's switch has changed the lesson, which is no edit.
-fn unnumbered_title(frame: &Frame, is_choice: bool) -> String {
+pub(super) fn unnumbered_title(frame: &Frame, is_choice: bool) -> String {
     let title = frame.scenario.title(frame.locale);
     match frame.changed().filter(|_| !is_choice) {
         Some(_) => PanelText(frame.locale).changed(title),
