@@ -7,6 +7,7 @@ use lockstep_i18n::glossary::{pieces, Piece};
 use lockstep_i18n::Locale;
 use lockstep_scenario::{load, parse, play, presentation, solution, solution_with};
 
+use super::options::is_slider;
 use crate::support;
 
 /// The steps that explain glossary terms: lesson, step and the terms' ids. At [`END`], the
@@ -151,7 +152,7 @@ fn every_exercise_has_three_choices_that_load_and_have_a_caption_in_both_languag
     for (name, source) in course() {
         let shown = presentation(&parse(&source).scenario);
         let mut choices = vec![(solution(&source), shown.solved().unwrap())];
-        for option in shown.options() {
+        for option in shown.options().iter().filter(|option| !is_slider(&option.replacement)) {
             choices.push((solution_with(&source, &option.replacement), &option.caption));
         }
         assert!(choices.len() >= 3, "{name} has {} of three choices", choices.len());

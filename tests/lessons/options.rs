@@ -28,11 +28,17 @@ const OPTIONS: &[(&str, &str, bool, &[&str])] = &[
     ("core-05", "50s", true, &["A4 handled at 52.5s", "A4 deleted at 60s"]),
     (
         "core-06",
-        "billing grpc push",
+        "In the line `at 13s c3`, replace `billing` with `billing push 64 threads`.",
         false,
-        &["A2 B2 handled twice", "A2 B2 handled by c3", "offset of q0 is 1 at 13.9s"],
+        &["no message delivered by c3"],
     ),
-    ("core-06", "billing push 64 threads", true, &["no message delivered by c3"]),
+    (
+        "core-06",
+        "Below `group billing`, add the line `group billing-2 reads orders orderly`. \
+         In the line `at 13s c3`, replace `billing` with `billing-2`.",
+        false,
+        &["every message handled twice"],
+    ),
     (
         "core-07",
         "at 25s rolling-restart of billing kill, down 2s",
@@ -61,11 +67,20 @@ const OPTIONS: &[(&str, &str, bool, &[&str])] = &[
         &["A2 not failed", "A2 handled twice"],
     ),
     ("core-10", "set persistConsumerOffsetInterval 1s", true, &["A2 delivered once"]),
+    (
+        "core-11",
+        "invisible-duration 14s",
+        false,
+        &["A1 received by c2 at 17.1s", "A1 handled twice"],
+    ),
     ("core-11", "invisible-duration 17s", true, &["A1 handled once"]),
-    ("core-11", "invisible-duration 5m", false, &["A1 handled once", "A3 not received by c2"]),
     ("core-12", "level 5", true, &["handled exactly A1 A2 A3", "A3 delivered before 70s"]),
     ("core-12", "level 9", false, &["A2 handled", "A3 not delivered"]),
 ];
+
+pub(crate) fn is_slider(replacement: &str) -> bool {
+    replacement.contains("s..")
+}
 
 /// Whether the conditions hold in a run of the source, in place of its own expectations.
 fn holds(source: &str, conditions: &[&str]) -> bool {
@@ -81,7 +96,9 @@ fn every_option_has_the_outcome_that_its_caption_states() {
     support::each("www/lessons", 30, |name, text| {
         let declared = presentation(&parse(text).scenario);
         let listed = OPTIONS.iter().filter(|(lesson, ..)| name.starts_with(lesson));
+        // The page's tests cover each position of a slider.
         let replacements = declared.options().iter().map(|option| option.replacement.as_str());
+        let replacements = replacements.filter(|replacement| !is_slider(replacement));
         if !replacements.eq(listed.clone().map(|(_, replacement, ..)| *replacement)) {
             return vec![format!("{name}: its options differ from those listed")];
         }

@@ -42,6 +42,7 @@ pub(super) struct Code {
 const STYLES: &str = concat!(
     include_str!("../../../www/styles/workbench.css"),
     include_str!("../../../www/styles/timeline.css"),
+    include_str!("../../../www/styles/exercise.css"),
     include_str!("../../../www/styles/lifecycle.css"),
     include_str!("../../../www/styles/lookup.css"),
     include_str!("../../../www/styles/tools.css"),
@@ -185,6 +186,7 @@ impl Root {
             RootMsg::Focus(focus_view::Request::TryOption(index)) => {
                 self.choose(Choice::Option(index))
             }
+            RootMsg::Focus(focus_view::Request::Slide(seconds)) => self.slide(seconds),
             RootMsg::Focus(focus_view::Request::Vary) => self.vary(),
             RootMsg::Focus(focus_view::Request::OpenPlayground) => self.open_playground(),
             RootMsg::Focus(focus_view::Request::Experiment) => self.open_experiment(),

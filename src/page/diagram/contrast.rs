@@ -3,7 +3,7 @@
 use lockstep_analysis::explain::{reason, Reason, Run};
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::processed::{Entry, Mark, Processed};
-use lockstep_scenario::Program;
+use lockstep_scenario::{achieved, Evidence, Program};
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
@@ -17,7 +17,7 @@ const MAX_EVENTS: u32 = 30_000;
 const MAX_ENTRIES: usize = 500;
 const SHOWN: usize = 3;
 /// A smaller change in timing is a side effect, and is not shown.
-const MIN_SHIFT_MS: u64 = 100;
+pub(super) const MIN_SHIFT_MS: u64 = 100;
 
 /// One outcome of a message, or the failure for which it still waits at the end of the run.
 #[derive(Clone, Debug, PartialEq)]
@@ -27,6 +27,8 @@ pub(crate) struct Outcome {
     pub state: MessageState,
     /// `None` while it waits.
     pub at_ms: Option<Ms>,
+    /// The start of the listener call that has led to it.
+    pub called_ms: Option<Ms>,
 }
 
 impl Outcome {
@@ -39,7 +41,13 @@ impl Outcome {
 /// The Processed column of a finished run: the outcomes by consumer group and series. A series
 /// that sends no message has no row.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Outcomes(Vec<(String, Vec<Outcome>)>);
+pub(crate) struct Outcomes {
+    rows: Vec<(String, Vec<Outcome>)>,
+    /// The label of each message, with the time of its send.
+    sends: Vec<(String, Ms)>,
+    pub(super) end_ms: Ms,
+    pub(super) reaches_goals: bool,
+}
 
 impl Outcomes {
     /// Runs a program to its end.
@@ -52,12 +60,7 @@ impl Outcomes {
 
         let world = session.world();
         let names = &world.shared.names;
-        let outcome = |msg, state, at_ms| Outcome {
-            msg,
-            label: world.shared.label(msg).to_string(),
-            state,
-            at_ms,
-        };
+        let label = |msg| world.shared.label(msg).to_string();
         let series_of = |msg| names.order_of(world.shared.message(msg).series);
         let mut has_sent = vec![false; names.series.len()];
         for msg in (0..world.shared.messages.len() as u32).map(MsgId) {
@@ -68,6 +71,12 @@ impl Outcomes {
         for (index, group) in names.groups.iter().enumerate() {
             let id = GroupId(index as u16);
             let held_up = held_up(&session, id);
+            let calls = call_times(&session, id);
+            let outcome = |msg: MsgId, state, at_ms: Option<Ms>| {
+                let called_ms = calls[msg.index()].iter().copied().rfind(|ms| Some(*ms) <= at_ms);
+                Outcome { msg, label: label(msg), state, at_ms, called_ms }
+            };
+
             let mut is_unstored = has_sent.clone();
             for row in processed.rows(world, id, 0) {
                 is_unstored[row.series_id.index()] = false;
@@ -88,19 +97,37 @@ impl Outcomes {
                 unstored.map(|(series, _)| (format!("{} {}", group.name, series.name), Vec::new())),
             );
         }
-        Self(rows)
+
+        let messages = (0..).map(MsgId).zip(world.shared.messages.iter());
+        let evidence = Evidence::of(&session, program.until_ms, true);
+        let is_complete = session.next_event_at().is_none_or(|ms| ms > program.until_ms);
+        Self {
+            rows,
+            sends: messages.map(|(msg, message)| (label(msg), message.built_ms)).collect(),
+            end_ms: if is_complete { program.until_ms } else { world.now_ms() },
+            reaches_goals: program.goals.iter().all(|goal| achieved(goal, &evidence)),
+        }
+    }
+
+    /// Iterates over all outcomes, each with the name of its row.
+    pub(super) fn entries(&self) -> impl Iterator<Item = (&str, &Outcome)> {
+        self.rows.iter().flat_map(|(name, row)| row.iter().map(move |outcome| (&**name, outcome)))
+    }
+
+    pub(super) fn sent_ms(&self, label: &str) -> Option<Ms> {
+        self.sends.iter().find(|(own, _)| own == label).map(|(_, at_ms)| *at_ms)
     }
 
     #[cfg(all(test, not(target_arch = "wasm32")))]
     pub(super) fn rows(&self) -> impl Iterator<Item = &[Outcome]> {
-        self.0.iter().map(|(_, outcomes)| &outcomes[..])
+        self.rows.iter().map(|(_, outcomes)| &outcomes[..])
     }
 
     /// Joins the rows of all consumer groups by series. A message that an earlier group has
     /// processed counts as repeated.
     pub(crate) fn merged(self) -> Self {
         let mut rows: Vec<(String, Vec<Outcome>)> = Vec::new();
-        for (name, outcomes) in self.0 {
+        for (name, outcomes) in self.rows {
             let series = name.rsplit(' ').next().unwrap_or_default();
             let Some((_, row)) = rows.iter_mut().find(|(other, _)| other == series) else {
                 rows.push((series.to_owned(), outcomes));
@@ -114,15 +141,15 @@ impl Outcomes {
                 });
             }
         }
-        Self(rows)
+        Self { rows, ..self }
     }
 
     pub(crate) fn has_rows_of(&self, other: &Self) -> bool {
-        other.0.iter().all(|(name, _)| self.row(name).is_some())
+        other.rows.iter().all(|(name, _)| self.row(name).is_some())
     }
 
     fn row(&self, name: &str) -> Option<&[Outcome]> {
-        self.0.iter().find(|row| row.0 == name).map(|row| &row.1[..])
+        self.rows.iter().find(|row| row.0 == name).map(|row| &row.1[..])
     }
 }
 
@@ -152,7 +179,7 @@ impl Contrast {
             };
             Some((a, b, (0..a.len().max(b.len())).find(differs)?))
         };
-        let names = || before.0.iter().map(|row| row.0.as_str());
+        let names = || before.rows.iter().map(|row| row.0.as_str());
         let is_named =
             |name: &&str| series.is_some_and(|series| name.rsplit(' ').next() == Some(series));
         let first = |by_time| names().find_map(|name| difference(name, by_time));
@@ -184,6 +211,19 @@ impl Contrast {
             ..self
         }
     }
+}
+
+/// Returns the starts of a consumer group's listener calls, by message.
+fn call_times(session: &Session, group: GroupId) -> Vec<Vec<Ms>> {
+    let world = session.world();
+    let mut calls = vec![Vec::new(); world.shared.messages.len()];
+    for record in session.facts() {
+        let Fact::HandlingStarted { client, msg, .. } = record.fact else { continue };
+        if world.clients[client.index()].group() == group {
+            calls[msg.index()].push(record.at_ms);
+        }
+    }
+    calls
 }
 
 /// Returns the messages that a consumer group is still retrying, and those that they block.

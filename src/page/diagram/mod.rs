@@ -32,3 +32,5 @@ pub(crate) mod tests;
 pub(crate) mod text;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod time_chart;
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod waits;

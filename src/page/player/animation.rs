@@ -65,7 +65,7 @@ impl Player {
     /// Whether animation frames are needed even though the clock may be stopped.
     pub fn is_animating(&self) -> bool {
         self.is_settling()
-            || self.tour_rest_ms.is_some()
+            || self.tour.is_on()
             || self
                 .owners()
                 .any(|run| run.read().trail().is_active() || !run.read().recent().is_empty())

@@ -8,6 +8,7 @@ use lockstep_sim::base::ids::Ms;
 
 use super::Player;
 use crate::state::lesson::scenario::Scenario;
+use crate::state::lesson::slider::{Slider, Timing};
 use crate::state::lesson::verdict::{Choice, ExerciseState, Verdict};
 use crate::state::luck::{GoalCheck, OrderMarks, RowMark, Standing, Variation, WholeRun};
 use crate::state::slice::SLICE_MS;
@@ -34,6 +35,8 @@ struct Attempt {
     /// The source without the variations, and the one that is played.
     plain: Rc<str>,
     played: Rc<str>,
+    /// For a position of the slider, the run that is judged in place of the player's.
+    whole: Option<WholeRun>,
     check: Option<GoalCheck>,
     /// The run of `plain`, if the played one has missed the goal under a variation.
     plain_run: Option<WholeRun>,
@@ -43,7 +46,9 @@ struct Attempt {
 
 impl Attempt {
     fn new(choice: Option<Choice>, plain: Rc<str>, played: Rc<str>) -> Self {
+        let is_slid = matches!(choice, Some(Choice::Slider(_)));
         Self {
+            whole: if is_slid { WholeRun::of(&played) } else { None },
             choice,
             is_switched: choice.is_some(),
             plain,
@@ -118,29 +123,32 @@ impl Exercise {
                 let option = scenario.presentation().options().get(index)?;
                 solution_with(&self.original, &option.replacement)
             }
+            Choice::Slider(seconds) => solution_with(&self.original, &Slider::replacement(seconds)),
         }
     }
 
     /// Judges the player's run, for at most one time slice. Returns `None` if that was not enough.
     pub(crate) fn judge(&mut self, player: &Player) -> Option<ExerciseState> {
         let text = player.text();
-        if text == self.original {
+        let is_slid = self.attempt.whole.is_some() && text == self.attempt.played;
+        if text == self.original && !is_slid {
             return Some(ExerciseState::default());
         }
         if text != self.attempt.played {
             self.adopt(player, text);
         }
 
+        let is_whole = self.attempt.whole.is_some();
         let is_at_rest =
             !player.is_playing() && !player.is_seeking() && player.stage_ms().is_none();
-        if !is_at_rest && !player.is_playground() {
+        if !is_whole && !is_at_rest && !player.is_playground() {
             return Some(self.state(Verdict::Open, OrderMarks::default()));
         }
 
         let position = (player.data().session.event(), player.now());
         if let Some((judged, state)) = &self.attempt.judged {
             let is_recent = (judged.1..judged.1 + RECHECK_MS).contains(&position.1);
-            if *judged == position || !is_at_rest && is_recent {
+            if is_whole || *judged == position || !is_at_rest && is_recent {
                 return Some(state.clone());
             }
         }
@@ -156,7 +164,9 @@ impl Exercise {
     fn adopt(&mut self, player: &Player, text: Rc<str>) {
         let scenario = player.scenario();
         let options = (0..scenario.presentation().options().len()).map(Choice::Option);
-        let mut choices = [Choice::Solution].into_iter().chain(options);
+        let timing = Slider::of(scenario).and_then(|_| Timing::of(&text));
+        let position = timing.map(|timing| Choice::Slider((timing.invisible_ms / 1_000) as u32));
+        let mut choices = [Choice::Solution].into_iter().chain(options).chain(position);
 
         let is_its_source = |choice: &Choice| {
             player.edited().is_none() && self.source_of(scenario, *choice).as_deref() == Some(&text)
@@ -183,14 +193,18 @@ impl Exercise {
         let scenario = player.scenario();
         let run = player.data();
 
-        let has_ended = player.now() >= player.until_ms();
-        let evidence = Evidence::of(&run.session, player.now(), has_ended);
+        let Attempt { whole, check, played, .. } = &mut self.attempt;
+        let (session, now_ms) = match whole {
+            Some(whole) => (whole.advance(is_late)?.session(), player.until_ms()),
+            None => (&run.session, player.now()),
+        };
+        let has_ended = now_ms >= player.until_ms();
+        let evidence = Evidence::of(session, now_ms, has_ended);
         if !scenario.program.goals.iter().all(|goal| achieved(goal, &evidence)) {
             return if has_ended { self.why_missed(is_late) } else { Some(Verdict::Open) };
         }
 
-        let Attempt { check, played, .. } = &mut self.attempt;
-        let check = check.get_or_insert_with(|| GoalCheck::new(&run.session, scenario, played));
+        let check = check.get_or_insert_with(|| GoalCheck::new(session, scenario, played));
         Some(match check.advance(is_late)?.clone() {
             Standing::Lucky(doubt) => Verdict::Lucky(doubt),
             Standing::Guaranteed if self.lacks_guarantee(is_late)? => Verdict::Guaranteed,

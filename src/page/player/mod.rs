@@ -41,6 +41,7 @@ use crate::state::clock::Clock;
 use crate::state::history::History;
 use crate::state::lesson::answers::Answers;
 use crate::state::lesson::scenario::Scenario;
+use crate::state::lesson::scenes::{SceneId, Tour};
 use crate::state::msg::StopAt;
 use crate::state::playground::Replay;
 use crate::state::run::{RunData, RunHandle, RunOwner};
@@ -100,8 +101,9 @@ pub struct Player {
     gap: live::Gap,
     passage: Option<passage::Playing>,
     pending: Option<PendingSeek>,
-    /// While the scenes play in turn, the real time for which the open one has rested.
-    tour_rest_ms: Option<f64>,
+    tour: Tour,
+    /// The real time for which the tour has rested on the open scene.
+    tour_rest_ms: f64,
     real_time: RealTime,
 }
 
@@ -136,7 +138,8 @@ impl Player {
             gap: live::Gap::default(),
             passage: None,
             pending: None,
-            tour_rest_ms: None,
+            tour: Tour::Off,
+            tour_rest_ms: 0.0,
             real_time,
         };
         player.reset_pacing();
@@ -149,7 +152,9 @@ impl Player {
         self.second = None;
         self.written = None;
         self.pending = None;
-        self.tour_rest_ms = None;
+        if self.tour != Tour::Over || !scenario.scene.is_some_and(SceneId::is_last) {
+            self.tour = Tour::Off;
+        }
         self.bookmarks.open(&scenario.id);
         self.clock.set_now(0.0);
 

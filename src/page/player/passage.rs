@@ -5,7 +5,6 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::Ms;
 
 use super::live::Gap;
-use super::scenes::SCENE_MS;
 use super::Player;
 use crate::diagram::motion::interest;
 use crate::diagram::outline::Outline;
@@ -118,8 +117,8 @@ impl Player {
         });
 
         let mut passage = Passage::plan(&ahead, from, to, &interest(cues.each_ref(), to, &outline));
-        if self.scene().is_some() {
-            passage.shorten(SCENE_MS);
+        if let Some(scene) = self.scene() {
+            passage.shorten(scene.file().real_ms);
         }
         Some(passage)
     }

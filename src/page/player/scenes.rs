@@ -7,12 +7,9 @@ use lockstep_sim::protocol::fact::Fact;
 
 use super::{session, Player};
 use crate::state::clock::LONGEST_FRAME_MS;
-use crate::state::lesson::scenes::{Phase, SceneId, Welcome, OPENING, SCENES};
+use crate::state::lesson::scenes::{Phase, SceneId, Tour, Welcome, OPENING, OUTCOME_MS};
 
-/// The most real time in which a scene reaches its outcome.
-pub(super) const SCENE_MS: f64 = 4_500.0;
-/// The real time for which the tour shows an outcome, and a button before it presses that.
-const OUTCOME_MS: f64 = 4_000.0;
+/// The real time for which the tour shows a button before it presses that.
 const BUTTON_MS: f64 = 2_500.0;
 
 impl Player {
@@ -32,7 +29,7 @@ impl Player {
         } else {
             Phase::Ended
         };
-        Some(Welcome { scene, phase, is_touring: self.tour_rest_ms.is_some() })
+        Some(Welcome { scene, phase, tour: self.tour })
     }
 
     /// Plays the open scene from its opening, unless that waits for its button.
@@ -59,18 +56,28 @@ impl Player {
 
     /// Lets the later scenes follow the open one.
     pub(crate) fn start_tour(&mut self) {
-        self.tour_rest_ms = Some(0.0);
+        self.tour = Tour::Running;
+        self.tour_rest_ms = 0.0;
     }
 
     /// Lets the open scene be the last.
     pub(crate) fn end_tour(&mut self) {
-        self.tour_rest_ms = None;
+        if self.tour.is_on() {
+            self.tour = Tour::Off;
+        }
+    }
+
+    /// Lets the open scene reach its outcome and stay, or lets the tour go on.
+    pub(crate) fn hold_tour(&mut self, is_held: bool) {
+        if self.tour.is_on() {
+            self.tour = if is_held { Tour::Held } else { Tour::Running };
+        }
     }
 
     /// Pauses the scene and the tour, or goes on with both at once.
     pub(crate) fn toggle_tour(&mut self) {
         let Some(welcome) = self.welcome() else { return };
-        if welcome.is_touring || self.is_playing() {
+        if welcome.tour.is_on() || self.is_playing() {
             self.pause();
             self.end_tour();
         } else {
@@ -80,27 +87,31 @@ impl Player {
 
     /// Counts the time for which the scene rests, and then goes on. Returns whether it has.
     pub(super) fn advance_tour(&mut self, real_ms: f64) -> bool {
-        let Some(rested_ms) = self.tour_rest_ms.take() else { return false };
-        let Some(welcome) = self.welcome() else { return true };
-
-        let wanted_ms = match welcome.phase {
-            Phase::Waiting => BUTTON_MS,
-            Phase::Started => {
-                self.start_tour();
-                return false;
-            }
-            Phase::Ended => OUTCOME_MS,
-        };
-        let passed_ms = (real_ms - self.timing.last_real_ms).clamp(0.0, LONGEST_FRAME_MS);
-        if rested_ms + passed_ms < wanted_ms {
-            self.tour_rest_ms = Some(rested_ms + passed_ms);
+        if !self.tour.is_on() {
             return false;
         }
+        let Some(welcome) = self.welcome() else {
+            self.end_tour();
+            return true;
+        };
 
-        if welcome.scene.index + 1 < SCENES.len() {
+        let wanted_ms = match welcome.phase {
+            Phase::Ended if welcome.scene.is_last() => {
+                self.tour = Tour::Over;
+                return true;
+            }
+            _ if self.tour == Tour::Held => return false,
+            Phase::Started => return false,
+            Phase::Waiting => BUTTON_MS,
+            Phase::Ended => OUTCOME_MS,
+        };
+
+        self.tour_rest_ms += (real_ms - self.timing.last_real_ms).clamp(0.0, LONGEST_FRAME_MS);
+        let has_rested = self.tour_rest_ms >= wanted_ms;
+        if has_rested {
             self.go_on(welcome);
         }
-        true
+        has_rested
     }
 
     fn go_on(&mut self, welcome: Welcome) {

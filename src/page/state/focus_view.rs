@@ -65,6 +65,8 @@ pub(crate) enum Request {
     Solve(bool),
     /// Runs the lesson with the edit of its exercise's `option` line with this index.
     TryOption(usize),
+    /// Runs the lesson with a position of its exercise's slider, in seconds.
+    Slide(u32),
     /// Plays the variation that breaks a lucky choice.
     Vary,
     /// Opens a scene of the first screen, by its index.
@@ -73,6 +75,8 @@ pub(crate) enum Request {
     PlayScene(SceneId),
     /// Keeps the next scene from following.
     EndTour,
+    /// Keeps it from following while the pointer is on a control.
+    HoldTour(bool),
     /// Opens the course page.
     Course,
     /// Opens the lesson that the course page suggests, where the learner stopped.
@@ -121,6 +125,8 @@ pub(crate) struct FocusView {
     pub open_question: Option<usize>,
     /// The choice of that question that is under the pointer.
     pub pointed_choice: Option<usize>,
+    /// Whether the stop is the last step, and has the exercise's controls below its text.
+    pub has_task: bool,
     /// Whether a lesson or an item of a track follows the last stop.
     pub has_sequel: bool,
     /// The source of the lesson before any change, if it is known.
@@ -150,7 +156,7 @@ impl FocusView {
     pub(crate) fn next_stop(&self) -> Option<Stop> {
         let mut stops = self.stops.iter().map(|(stop, _)| *stop);
         match self.index() {
-            Some(index) => stops.nth(index + 1),
+            Some(index) => stops.nth(index + 1 + usize::from(self.has_task)),
             None => stops.find(|stop| stop.is_closing()),
         }
     }

@@ -151,7 +151,7 @@ pub(crate) fn is_typing(event: &KeyboardEvent) -> bool {
         }
         "INPUT" => {
             // A slider uses only the arrow keys; in the playground and a lesson, also Home and End.
-            let has_ends = target.closest(".playground, .lesson-timeline").ok().flatten().is_some();
+            let has_ends = target.closest(".playground, .caption").ok().flatten().is_some();
             target.get_attribute("type").as_deref() != Some("range")
                 || event.key().starts_with("Arrow")
                 || has_ends && matches!(event.key().as_str(), "Home" | "End")

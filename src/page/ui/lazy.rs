@@ -60,7 +60,8 @@ pub(crate) enum Part<'a> {
     DiagramList(&'a Scene),
     Challenges,
     Search(SearchProps),
-    Exercise,
+    /// The exercise, below the text of the last step if that is given.
+    Exercise(Option<Html>),
     Takeaway,
     /// The lesson list of a slide and of the workbench.
     Picker,
@@ -114,6 +115,7 @@ pub(crate) fn lazy(part: Part<'_>, frame: &Rc<Frame>, on: &Callback<Msg>) -> Htm
         (None, Part::Search(search)) if !search.query.is_empty() => {
             html! { <p class="course-found">{ OfflineText(frame.locale).loading() }</p> }
         }
+        (None, Part::Exercise(step)) => step.unwrap_or_default(),
         (None, part) => {
             RENDER_IN_LESSON.get().map(|render| render(part, frame, on)).unwrap_or_default()
         }
@@ -168,7 +170,7 @@ fn render(part: Part<'_>, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
         Part::Controls(props) => html! { <Controls ..props /> },
         Part::Challenges => html! { <Challenges locale={frame.locale} /> },
         Part::Search(props) => html! { <SearchResults ..props /> },
-        Part::Exercise => html! { <Exercise {frame} /> },
+        Part::Exercise(step) => html! { <Exercise {frame} {step} /> },
         Part::Takeaway => html! { <Takeaway {frame} /> },
         Part::Picker => html! { <Picker {frame} {on} /> },
         Part::Presenter => html! { <PresenterStage {frame} /> },

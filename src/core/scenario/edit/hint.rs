@@ -39,12 +39,18 @@ pub fn solution(source: &str) -> Option<String> {
 }
 
 /// Like [`solution`] for the first goal, but `replacement` takes the place of the hint's last code
-/// span: the new text of its edit.
+/// span: the new text of its edit. A `replacement` with code spans of its own replaces the whole hint.
 pub fn solution_with(source: &str, replacement: &str) -> Option<String> {
     let program = load(source).ok()?;
     let (start, end) = program.goals.first()?.hints.last()?.en.rsplit_once('`')?;
     let (start, _) = start.rsplit_once('`')?;
-    let edited = apply_hint(source, &format!("{start}`{replacement}`{end}")).ok()?;
+
+    let hint = if replacement.contains('`') {
+        replacement.to_owned()
+    } else {
+        format!("{start}`{replacement}`{end}")
+    };
+    let edited = apply_hint(source, &hint).ok()?;
     load(&edited).is_ok().then_some(edited)
 }
 

@@ -2,10 +2,12 @@
 
 use std::rc::Rc;
 
+use crate::app::link::Entry;
 use crate::app::Root;
 use crate::player::Exercise;
 use crate::state::lesson::stops::Stop;
 use crate::state::lesson::verdict::{Choice, ExerciseState};
+use crate::state::msg::Start;
 use crate::ui::focus;
 
 impl Root {
@@ -26,13 +28,31 @@ impl Root {
         }
     }
 
+    /// Shows the time of the last step with another position of the slider. One drag is one entry in
+    /// the history.
+    pub(in crate::app) fn slide(&mut self, seconds: u32) {
+        let scenario = Rc::clone(self.play.scenario());
+        let choice = Choice::Slider(seconds);
+        let Some(source) = self.exercise().and_then(|own| own.choose(&scenario, choice)) else {
+            return;
+        };
+
+        if !self.focus.verdict.is_slid() {
+            self.rerun(&source);
+        } else if self.run("", &source, Some(Start::Instant(0))) {
+            self.update_url(Entry::Same, None);
+        }
+        self.play.jump_to(scenario.program.beats.last().map_or(0, |step| step.at_ms));
+        self.visit(Stop::Exercise);
+    }
+
     /// Plays the variation that breaks a lucky choice.
     pub(in crate::app) fn vary(&mut self) {
         let Some(source) = self.exercise().and_then(Exercise::vary) else { return };
 
         self.play_attempt(&source);
         if !self.state.presenting {
-            focus::when_drawn(".exercise-switch [aria-pressed=true]");
+            focus::when_drawn(".exercise-switch [aria-pressed=true], #exercise-slider");
         }
     }
 

@@ -88,6 +88,7 @@ impl Root {
             Request::ShowScene(index) => self.show_scene(SceneId::new(index), Player::enter_scene),
             Request::PlayScene(scene) => self.show_scene(scene, Player::play_scene),
             Request::EndTour => self.play.end_tour(),
+            Request::HoldTour(is_held) => self.play.hold_tour(is_held),
             Request::Next if self.offers_variation() => self.handle_focus(Request::Vary),
             Request::Next if is_presenting => {
                 self.send_to_chunk(RootMsg::Teaching(teaching::Request::Next));
@@ -138,6 +139,7 @@ impl Root {
             Request::Resume => self.fetch_suggested(false),
             Request::Solve(_)
             | Request::TryOption(_)
+            | Request::Slide(_)
             | Request::Vary
             | Request::OpenPlayground
             | Request::WhatIf
@@ -199,6 +201,7 @@ impl Root {
             is_moving,
             action: invites.then(|| Action::after(&self.play.scenario().program, stop)).flatten(),
             open_question,
+            has_task: self.has_task(stop),
             pointed_choice: self.focus.pointed_choice,
             has_sequel: follows || self.is_in_track(),
             original: self.original(),

@@ -105,15 +105,29 @@ impl Root {
         is_lesson && !is_shared && self.stops().contains(&(stop, self.play.now()))
     }
 
+    /// Whether a stop is the step before the exercise, and shows its controls. Slides and the workbench
+    /// have no room for them.
+    pub(super) fn has_task(&self, stop: Stop) -> bool {
+        let has_room = !self.state.presenting && !self.shows_workbench() && !is_embedded();
+        let all = self.stops();
+        let mut pairs = all.array_windows();
+        let is_last = pairs.any(|[(own, _), (next, _)]| (*own, *next) == (stop, Stop::Exercise));
+
+        has_room && is_last && matches!(stop, Stop::Step(_)) && self.comparison.is_none()
+    }
+
     pub(super) fn next_stop(&mut self) {
         if self.finish_passage() {
             return;
         }
         let (all, current, now_ms) = (self.stops(), self.current_stop(), self.play.now());
-        if self.has_diverged() && now_ms < self.play.until_ms() && current != Stop::Takeaway {
+        let is_judged = current == Stop::Takeaway || self.focus.verdict.is_slid();
+        if self.has_diverged() && now_ms < self.play.until_ms() && !is_judged {
             return self.play.play_to(current, (current, self.play.until_ms()));
         }
-        let index = all.iter().position(|(stop, _)| *stop == current);
+
+        let done = if self.has_task(current) { Stop::Exercise } else { current };
+        let index = all.iter().position(|(stop, _)| *stop == done);
         // The outcome of a changed run takes the place of the remaining steps.
         let closing = || all.iter().position(|(stop, _)| stop.is_closing()).unwrap_or(all.len());
         let later = all.iter().skip(index.map_or_else(closing, |index| index + 1));

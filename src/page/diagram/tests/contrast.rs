@@ -1,6 +1,7 @@
 //! The exercise's rows before and after a change.
 
 use super::super::contrast::{Contrast, Outcomes};
+use super::super::waits::{Wait, Waits};
 use super::Fixture;
 use crate::state::message::MessageState as State;
 
@@ -62,4 +63,43 @@ fn a_message_that_is_still_retried_is_shown_with_those_that_it_blocks() {
         matches!(states[..], [State::Acknowledged, State::WaitingForRetry(2..), State::Blocked]),
         "{states:?}"
     );
+}
+
+/// Returns the waits of a lesson with one of its options, or else with its solution.
+fn waits(id: &str, option: Option<usize>) -> Option<Waits> {
+    let scenario = Fixture::lesson(id).scenario;
+    let outcomes = |text: &str| Outcomes::of(&lockstep_scenario::load(text).unwrap()).merged();
+
+    let solved = lockstep_scenario::solution(&scenario.text).unwrap();
+    let changed = option.map_or(solved.clone(), |index| {
+        let replacement = &scenario.presentation().options()[index].replacement;
+        lockstep_scenario::solution_with(&scenario.text, replacement).unwrap()
+    });
+    let runs = [&*scenario.text, &solved, &changed].map(outcomes);
+    Waits::of(&scenario.program.goals[0].when, runs.each_ref())
+}
+
+#[test]
+fn an_exercise_about_time_compares_the_waits_of_one_message() {
+    let wait = |ms, is_over, misses_goal| Wait { ms, is_over, misses_goal };
+    let crash = wait(55_500, true, true);
+    let level_3 = wait(10_000, true, true);
+
+    for (id, option, label, before, after) in [
+        ("core-04-one-queue-or-many", None, "B1", wait(7_000, true, true), wait(0, true, false)),
+        ("core-07-consumer-crash", None, "A2", crash, wait(500, true, false)),
+        ("core-07-consumer-crash", Some(1), "A2", crash, wait(61_000, false, true)),
+        ("core-12-delay-levels", None, "A3", level_3, wait(180_000, true, false)),
+        ("core-12-delay-levels", Some(1), "A3", level_3, wait(185_000, false, true)),
+    ] {
+        assert_eq!(waits(id, option), Some(Waits { label: label.to_owned(), before, after }));
+    }
+}
+
+#[test]
+fn no_bar_hides_a_harm() {
+    assert_eq!(waits("core-03-sending-in-order", None), None);
+    assert_eq!(waits("core-09-dead-letters", None), None);
+    assert!(waits("core-06-queue-ownership", Some(0)).is_some());
+    assert_eq!(waits("core-06-queue-ownership", Some(1)), None);
 }

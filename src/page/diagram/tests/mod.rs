@@ -20,6 +20,8 @@ mod inside;
 #[cfg(not(target_arch = "wasm32"))]
 mod invitations;
 #[cfg(not(target_arch = "wasm32"))]
+mod legibility;
+#[cfg(not(target_arch = "wasm32"))]
 mod looks;
 mod one_scene;
 mod passing;

@@ -5,24 +5,25 @@ use std::rc::Rc;
 use super::super::{Exercise, Player};
 use crate::diagram::tests::LESSONS;
 use crate::state::lesson::scenario::Scenario;
+use crate::state::lesson::slider::{Slider, Timing};
 use crate::state::lesson::verdict::{Choice, ExerciseState, Verdict};
 use crate::state::luck::{OrderMarks, RowMark};
 
 const CHOICES: [Choice; 3] = [Choice::Solution, Choice::Option(0), Choice::Option(1)];
 
-/// The verdicts on [`CHOICES`], by core lesson. In lessons 2, 4 and 6, an option also works, at a cost.
+/// The verdicts on [`CHOICES`], by core lesson. In lessons 2 and 4, an option also works, at a cost.
 const VERDICTS: [[&str; 3]; 12] = [
     ["guaranteed", "missed", "lucky"],
     ["guaranteed", "missed", "guaranteed"],
     ["guaranteed", "missed", "lucky"],
     ["reached", "reached", "reached"],
     ["reached", "missed", "lucky"],
-    ["reached", "missed", "reached"],
+    ["reached", "missed", "missed"],
     ["reached", "missed", "missed"],
     ["reached", "missed", "missed"],
     ["reached", "missed", "missed"],
     ["reached", "missed", "lucky"],
-    ["reached", "lucky", "missed"],
+    ["reached", "missed", "lucky"],
     ["reached", "lucky", "missed"],
 ];
 
@@ -47,6 +48,13 @@ impl Learner {
     fn choose(&mut self, choice: Choice) -> ExerciseState {
         let source = self.exercise.choose(&self.lesson, choice).unwrap();
         self.watch(&source)
+    }
+
+    /// Moves the slider. The player stays at the start.
+    fn slide(&mut self, seconds: u32) -> (ExerciseState, Timing) {
+        let source = self.exercise.choose(&self.lesson, Choice::Slider(seconds)).unwrap();
+        self.player.open(Rc::new(Scenario::of_own(&source, &self.lesson).unwrap()));
+        (self.exercise.judge(&self.player).unwrap(), Timing::of(&source).unwrap())
     }
 
     fn vary(&mut self) -> ExerciseState {
@@ -152,4 +160,47 @@ option   \"concurrent, threads 1\": One thread | They take turns.
     assert_eq!(name(&learner.choose(Choice::Option(0))), "lucky");
     assert_eq!(name(&learner.vary()), "broken");
     assert_eq!(name(&learner.choose(Choice::Solution)), "guaranteed");
+}
+
+#[test]
+fn each_position_of_the_slider_has_its_verdict() {
+    let mut learner = Learner::of_core(11);
+    let range = Slider::of(&learner.lesson).unwrap().seconds;
+    assert_eq!(range, 10..=45);
+
+    for seconds in range {
+        let (state, timing) = learner.slide(seconds);
+        let expected = match seconds {
+            ..=16 => ("missed", true),
+            17..=20 => ("lucky", false),
+            21..=38 => ("reached", false),
+            _ => ("missed", false),
+        };
+
+        assert_eq!((name(&state), timing.is_too_short()), expected, "{seconds} s");
+        assert_eq!(timing.invisible_ms, i64::from(seconds) * 1_000);
+        assert_eq!((&*timing.work.message, timing.work.ms), ("A1", 16_000));
+    }
+
+    let wait = learner.slide(45).1.wait.unwrap();
+    assert_eq!((&*wait.message, &*wait.consumer, wait.ms), ("A3", "c2", 45_100));
+}
+
+#[test]
+fn the_slider_goes_on_under_the_slower_call() {
+    let mut learner = Learner::of_core(11);
+    learner.slide(18);
+    assert_eq!(name(&learner.vary()), "broken");
+
+    let (state, timing) = learner.slide(20);
+    assert_eq!((name(&state), timing.work.ms, timing.is_too_short()), ("broken", 20_000, true));
+    assert_eq!(name(&learner.slide(21).0), "reached");
+}
+
+#[test]
+fn a_link_to_a_position_of_the_slider_restores_it() {
+    let mut learner = Learner::of_core(11);
+    let source = learner.exercise.choose(&learner.lesson, Choice::Slider(41)).unwrap();
+
+    assert_eq!(Learner::of_core(11).watch(&source).choice, Some(Choice::Slider(41)));
 }

@@ -5,9 +5,13 @@ use std::rc::Rc;
 use lockstep_scenario::{achieved, check, missing_translations, parse, play, Evidence, State};
 
 use super::{player, Tab, FRAME_MS};
+use crate::diagram::layout::Picture;
+use crate::diagram::tests::{assert_texts, texts, Fixture, LAPTOP};
+use crate::i18n::Locale;
 use crate::player::Player;
 use crate::state::lesson::catalogue::LessonPosition;
-use crate::state::lesson::scenes::{Phase, SceneId, SCENES};
+use crate::state::lesson::scenes::{Phase, SceneId, Tour, SCENES};
+use crate::state::lesson::stops::Stop;
 use crate::state::lesson::welcome::{is_welcome, start_ms};
 
 const OUTCOME_WITHIN_MS: f64 = 5_000.0;
@@ -64,13 +68,14 @@ fn each_scene_is_translated_and_has_its_name_and_its_lesson() {
 }
 
 #[test]
-fn each_scene_moves_at_once_and_reaches_its_outcome_within_five_seconds() {
+fn each_scene_moves_at_once_and_reaches_its_outcome_in_its_time() {
     for scene in all_scenes() {
         let mut tab = open(scene);
         tab.player.play_scene();
 
         let real_ms = tab.watch_while(|player| state(player).1 == Phase::Started);
-        assert!((2_000.0..OUTCOME_WITHIN_MS).contains(&real_ms), "{scene:?} {real_ms}");
+        let most_ms = scene.file().real_ms + 3.0 * FRAME_MS;
+        assert!((2_000.0..most_ms).contains(&real_ms), "{scene:?} {real_ms}");
         assert_eq!(state(&tab.player), (scene.index, Phase::Ended));
         assert!(!tab.player.is_playing());
     }
@@ -101,7 +106,32 @@ fn the_tour_shows_all_outcomes_within_a_minute_and_then_stays() {
 
     tab.watch(20_000.0);
     assert_eq!(state(&tab.player), (SCENES.len() - 1, Phase::Ended));
+    assert_eq!(tab.player.welcome().unwrap().tour, Tour::Over);
     assert!(!tab.player.is_animating());
+}
+
+#[test]
+fn locks_and_delays_end_on_their_answers() {
+    let outcome = |index| {
+        let mut fixture = Fixture::of(SceneId::new(index).scenario());
+        let at_ms = fixture.scenario.program.beats[1].at_ms;
+        let (scene, cue) = fixture.scene((Stop::Step(1), at_ms), Locale::En);
+        texts(&Picture::of(&scene, &cue, LAPTOP, Locale::En))
+    };
+
+    assert_texts(&outcome(2), &["held by c2", "Serves q0"], &["lock refused"]);
+    assert_texts(&outcome(4), &["timeout before paid", "after 10s", "3m"], &["SCHEDULE", "4m"]);
+}
+
+#[test]
+fn a_held_tour_finishes_its_scene_and_goes_on_once_released() {
+    let mut tab = tour();
+    tab.player.hold_tour(true);
+    tab.watch(20_000.0);
+    assert_eq!(state(&tab.player), (0, Phase::Ended));
+
+    tab.player.hold_tour(false);
+    assert!(tab.watch_while(|player| state(player).0 == 0) < 5_000.0);
 }
 
 #[test]

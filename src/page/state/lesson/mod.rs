@@ -28,6 +28,9 @@ pub mod scenario;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
 pub(crate) mod scenes;
 pub(crate) mod search;
+#[cfg(any(target_arch = "wasm32", test))]
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
+pub(crate) mod slider;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod solved;
 #[cfg(any(target_arch = "wasm32", test, fuzzing))]

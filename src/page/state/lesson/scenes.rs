@@ -9,6 +9,12 @@ use super::welcome::WELCOME_TEXT;
 
 pub(crate) const OPENING: Stop = Stop::Step(0);
 
+/// The real time of a scene, and of one that fast-forwards through a wait.
+const SHORT_MS: f64 = 4_500.0;
+const LONG_MS: f64 = 8_000.0;
+/// The real time for which the tour shows an outcome.
+pub(crate) const OUTCOME_MS: f64 = 4_000.0;
+
 pub(crate) struct SceneFile {
     pub source: &'static str,
     /// The name of the producer or the consumer that has its control.
@@ -19,6 +25,8 @@ pub(crate) struct SceneFile {
     pub name: (&'static str, &'static str),
     /// The id of the lesson on its subject.
     pub lesson: &'static str,
+    /// The most real time in which it reaches its outcome.
+    pub real_ms: f64,
 }
 
 pub(crate) const SCENES: [SceneFile; 5] = [
@@ -28,6 +36,7 @@ pub(crate) const SCENES: [SceneFile; 5] = [
         has_button: false,
         name: ("Order", "顺序"),
         lesson: "core-01-why-order-matters",
+        real_ms: SHORT_MS,
     },
     SceneFile {
         source: include_str!("../../../../www/scenes/routing.scn"),
@@ -35,6 +44,7 @@ pub(crate) const SCENES: [SceneFile; 5] = [
         has_button: false,
         name: ("Routing", "路由"),
         lesson: "core-02-message-groups",
+        real_ms: SHORT_MS,
     },
     SceneFile {
         source: include_str!("../../../../www/scenes/locks.scn"),
@@ -42,6 +52,7 @@ pub(crate) const SCENES: [SceneFile; 5] = [
         has_button: true,
         name: ("Locks", "锁"),
         lesson: "core-07-consumer-crash",
+        real_ms: LONG_MS,
     },
     SceneFile {
         source: include_str!("../../../../www/scenes/retries.scn"),
@@ -49,6 +60,7 @@ pub(crate) const SCENES: [SceneFile; 5] = [
         has_button: false,
         name: ("Retries", "重试"),
         lesson: "core-08-poison-message",
+        real_ms: SHORT_MS,
     },
     SceneFile {
         source: include_str!("../../../../www/scenes/delays.scn"),
@@ -56,6 +68,7 @@ pub(crate) const SCENES: [SceneFile; 5] = [
         has_button: false,
         name: ("Delays", "延迟"),
         lesson: "core-12-delay-levels",
+        real_ms: LONG_MS,
     },
 ];
 
@@ -80,8 +93,24 @@ pub(crate) enum Phase {
 pub(crate) struct Welcome {
     pub scene: SceneId,
     pub phase: Phase,
-    /// Whether the next scene follows by itself.
-    pub is_touring: bool,
+    pub tour: Tour,
+}
+
+/// The state of the tour, in which the scenes follow each other.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Tour {
+    Off,
+    Running,
+    /// The pointer is on a control, so the open scene stays.
+    Held,
+    /// It has reached the last outcome.
+    Over,
+}
+
+impl Tour {
+    pub(crate) fn is_on(self) -> bool {
+        matches!(self, Self::Running | Self::Held)
+    }
 }
 
 impl SceneId {
@@ -91,6 +120,10 @@ impl SceneId {
 
     pub(crate) fn file(self) -> &'static SceneFile {
         &SCENES[self.index]
+    }
+
+    pub(crate) fn is_last(self) -> bool {
+        self.index + 1 == SCENES.len()
     }
 
     pub(crate) fn scenario(self) -> Scenario {

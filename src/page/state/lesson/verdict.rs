@@ -10,6 +10,8 @@ pub(crate) enum Choice {
     Solution,
     /// The `option` line with this index.
     Option(usize),
+    /// A position of the slider, in seconds.
+    Slider(u32),
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -50,4 +52,11 @@ pub(crate) struct ExerciseState {
     /// The latest variation that the run is played under, and the run's source without any.
     pub varied: Option<(Rc<Variation>, Rc<str>)>,
     pub marks: OrderMarks,
+}
+
+impl ExerciseState {
+    /// Whether the verdict is on the whole run, wherever playback is.
+    pub(crate) fn is_slid(&self) -> bool {
+        matches!(self.choice, Some(Choice::Slider(_)))
+    }
 }

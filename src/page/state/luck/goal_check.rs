@@ -112,6 +112,10 @@ impl WholeRun {
         }
     }
 
+    pub(crate) fn session(&self) -> &Session {
+        &self.session
+    }
+
     pub(crate) fn reaches_goals(&self) -> bool {
         let evidence = Evidence::of(&self.session, self.program.until_ms, true);
         self.program.goals.iter().all(|goal| achieved(goal, &evidence))

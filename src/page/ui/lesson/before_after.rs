@@ -1,4 +1,4 @@
-//! The processed order of a lesson before and after a change.
+//! A lesson before and after a change: the processed order, or the wait that it is about.
 
 use std::rc::Rc;
 
@@ -6,13 +6,16 @@ use lockstep_scenario::{load, solution, Lang, Part};
 use lockstep_sim::base::ids::Ms;
 use yew::prelude::*;
 
+use super::wait_bars::wait_bars;
 use crate::diagram::contrast::{Contrast, Outcome, Outcomes};
+use crate::diagram::waits::Waits;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::span;
 use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::luck::LuckText;
+use crate::state::message::MessageState;
 use crate::ui::labels;
 use crate::ui::prose::label_hue;
 use crate::ui::token::{Face, Hue};
@@ -35,15 +38,20 @@ pub(super) fn BeforeAfter(Props { frame, changed, varied, shows_after }: &Props)
     let text = FocusText(frame.locale);
     let plain = varied.as_ref().map(|(_, plain)| Rc::clone(plain));
     let sources = (use_focus_view().original, plain, changed.clone());
-    let contrast = use_memo(sources, |(lesson, plain, changed)| {
-        contrast(&frame.scenario, lesson.as_deref()?, plain.as_deref(), changed.as_deref())
+    let comparison = use_memo(sources, |(lesson, plain, changed)| {
+        compare(&frame.scenario, lesson.as_deref()?, plain.as_deref(), changed.as_deref())
     });
+    let contrast = match &*comparison {
+        Some(Comparison::Waits(waits)) => return wait_bars(frame, waits, *shows_after),
+        Some(Comparison::Order(contrast)) => Some(contrast),
+        None => None,
+    };
 
     let names = match varied {
         Some((name, _)) => [LuckText(frame.locale).first_run(), name],
         None => [text.before(), text.after()],
     };
-    let rows = contrast.as_ref().as_ref().map(|contrast| {
+    let rows = contrast.map(|contrast| {
         let time = |index: usize| contrast.times.map(|times| times[index]);
         html! {<>
             { row(frame, names[0], [contrast.is_excerpt, contrast.continues[0]], Some((&contrast.before, time(0)))) }
@@ -53,13 +61,18 @@ pub(super) fn BeforeAfter(Props { frame, changed, varied, shows_after }: &Props)
     html! { <dl class="exercise-orders">{ rows }</dl> }
 }
 
-/// Contrasts a change with the lesson or, under a variation, with its own `plain` run.
-fn contrast(
+enum Comparison {
+    Waits(Waits),
+    Order(Contrast),
+}
+
+/// Compares a change with the lesson or, under a variation, with its own `plain` run.
+fn compare(
     scenario: &Scenario,
     lesson: &str,
     plain: Option<&str>,
     changed: Option<&str>,
-) -> Option<Contrast> {
+) -> Option<Comparison> {
     let program = &scenario.program;
     let shows_repeats = |line| scenario.presentation().part(line, Part::Repeats) == Some(true);
     let is_merged = program.beats.iter().any(|step| shows_repeats(step.line));
@@ -68,25 +81,41 @@ fn contrast(
         Some(if is_merged { outcomes.merged() } else { outcomes })
     };
 
-    let mut words = labels::pieces(program.goals.first()?.text.get(Lang::En));
+    let goal = program.goals.first()?;
+    let mut words = labels::pieces(goal.text.get(Lang::En));
     let series = words.find_map(|(word, _)| Some(labels::split(word)?.0));
     let before = outcomes(lesson)?;
-    let of_solution = || Contrast::of(&before, &outcomes(&solution(lesson)?)?, series);
+    let solved = solution(lesson).and_then(|source| outcomes(&source));
+    let after = match changed {
+        Some(changed) => outcomes(changed)?,
+        None => solved.clone()?,
+    };
 
-    // If a change has no effect, the solution decides which part is worth showing.
-    let Some(changed) = changed else { return of_solution() };
-    let after = outcomes(changed)?;
     if let Some(plain) = plain {
         // A choice that survives has the same order twice. Its times are not the point.
         let plain = outcomes(plain)?;
         let differing = Contrast::of(&plain, &after, series).filter(|own| own.times.is_none());
-        return differing
-            .or_else(|| Contrast::of(&after, &before, series).map(Contrast::unchanged));
+        let unchanged = || Contrast::of(&after, &before, series).map(Contrast::unchanged);
+        return differing.or_else(unchanged).map(Comparison::Order);
     }
 
-    let is_same = after.has_rows_of(&before);
-    Contrast::of(&before, &after, series)
-        .or_else(|| of_solution().filter(|_| is_same).map(Contrast::unchanged))
+    let waits = solved.as_ref().and_then(|solved| Waits::of(&goal.when, [&before, solved, &after]));
+    if let Some(waits) = waits {
+        return Some(Comparison::Waits(waits));
+    }
+
+    // If a change has no effect, the solution decides which part is worth showing.
+    let solved = solved.filter(|_| after.has_rows_of(&before));
+    let unchanged = || Contrast::of(&before, &solved?, series).map(Contrast::unchanged);
+    Contrast::of(&before, &after, series).or_else(unchanged).map(Comparison::Order)
+}
+
+pub(super) fn token(frame: &Frame, label: &str, state: MessageState) -> Html {
+    let hue = label_hue(frame, label).unwrap_or(Hue::NONE);
+    let name = format!("{label} {}", state.words(frame.locale)[0]);
+    html! {
+        <span role="img" aria-label={name.clone()} title={name}>{ Face::new(label, hue, state).standalone(TOKEN_SIZE) }</span>
+    }
 }
 
 /// Renders the outcomes of one run, or a placeholder while they are unknown. `is_cut` says whether
@@ -97,14 +126,7 @@ fn row(
     is_cut: [bool; 2],
     known: Option<(&[Outcome], Option<Ms>)>,
 ) -> Html {
-    let outcome = |outcome: &Outcome| {
-        let state = outcome.state;
-        let hue = label_hue(frame, &outcome.label).unwrap_or(Hue::NONE);
-        let name = format!("{} {}", outcome.label, state.words(frame.locale)[0]);
-        html! {
-            <span role="img" aria-label={name.clone()} title={name}>{ Face::new(&outcome.label, hue, state).standalone(TOKEN_SIZE) }</span>
-        }
-    };
+    let outcome = |outcome: &Outcome| token(frame, &outcome.label, outcome.state);
     let content = match known {
         None => html! { <span class="exercise-unknown">{ "?" }</span> },
         Some(([], _)) => html! { <i>{ FocusText(frame.locale).nothing_processed() }</i> },

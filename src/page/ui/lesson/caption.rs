@@ -17,6 +17,7 @@ use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::choices::{reason, shown_choices};
 use crate::state::lesson::question::told_by;
 use crate::state::lesson::scenario::lang;
+use crate::state::lesson::slider::Slider;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
 use crate::ui::glossary::Reader;
@@ -58,15 +59,14 @@ pub(crate) fn Caption(Props { frame, line, on }: &Props) -> Html {
     let (kind, content) = match view.stop {
         Stop::Step(index) if index < program.beats.len() => {
             let beat = &program.beats[index];
-            (
-                "step",
-                say(heading(beat.heading(language)), feedback(frame, index), beat.rest(language)),
-            )
+            let step =
+                say(heading(beat.heading(language)), feedback(frame, index), beat.rest(language));
+            ("step", if view.has_task { lazy(Part::Exercise(Some(step)), frame, on) } else { step })
         }
         Stop::Question(index) if index < program.asks.len() => {
             ("question", ask(frame, &view, index, &program.asks[index]))
         }
-        Stop::Exercise => ("exercise", lazy(Part::Exercise, frame, on)),
+        Stop::Exercise => ("exercise", lazy(Part::Exercise(None), frame, on)),
         Stop::Takeaway if frame.presenting => ("takeaway", Html::default()),
         Stop::Takeaway => ("takeaway", lazy(Part::Takeaway, frame, on)),
         Stop::Intro if !question.is_empty() => {
@@ -86,8 +86,15 @@ pub(crate) fn Caption(Props { frame, line, on }: &Props) -> Html {
     let class = classes!(
         "caption",
         is_fitted.then_some("is-fitted"),
-        has_short_timeline.then_some("has-short-timeline")
+        has_short_timeline.then_some("has-short-timeline"),
+        view.has_task.then_some("has-task")
     );
+
+    // The exercise's controls keep the focus and the pointer when the step's text gives way.
+    let key = match view.stop {
+        stop if view.has_task || stop == Stop::Exercise => "task".to_owned(),
+        _ => format!("{kind}{}", view.index().unwrap_or(0)),
+    };
 
     // Events follow each other too fast to be read aloud.
     let live = if kind == "outcome" && frame.playing { "off" } else { "polite" };
@@ -97,7 +104,7 @@ pub(crate) fn Caption(Props { frame, line, on }: &Props) -> Html {
             <>{ room(frame, &view) }</>
             <>{ line.clone() }</>
             <div class={classes!("caption-body", is_long.then_some("is-long"))} aria-live={live} aria-atomic="true" tabindex={(!frame.presenting).then_some("0")}>
-                <key={format!("{kind}{}", view.index().unwrap_or(0))}>{ content }</>
+                <key={key}>{ content }</>
             </div>
             <Navigation frame={frame.clone()} on={on.clone()} />
         </section>
@@ -109,12 +116,15 @@ fn room(frame: &Frame, view: &FocusView) -> Html {
     let program = &frame.scenario.program;
     let language = lang(frame.locale);
 
+    let task = if Slider::of(&frame.scenario).is_some() { "has-slider" } else { "has-switch" };
     let steps = program.beats.iter().enumerate().map(|(index, beat)| {
         let is_answer = (0..program.asks.len()).any(|ask| told_by(program, ask) == Some(index));
-        (is_answer.then_some("has-feedback"), beat.heading(language), beat.rest(language))
+        let has_task = index + 1 == program.beats.len() && !program.goals.is_empty();
+        let class = classes!(is_answer.then_some("has-feedback"), has_task.then_some(task));
+        (class, beat.heading(language), beat.rest(language))
     });
     let asks = program.asks.iter().filter(|_| frame.pair.is_none());
-    let questions = asks.map(|ask| (Some("has-options"), ask.question.get(language), ""));
+    let questions = asks.map(|ask| (classes!("has-options"), ask.question.get(language), ""));
 
     let presentation = frame.scenario.presentation();
     let verdicts = presentation.options().iter().map(|option| &option.caption);
@@ -122,12 +132,13 @@ fn room(frame: &Frame, view: &FocusView) -> Html {
     let variation = presentation.variation().map(|variation| &variation.caption);
     let exercise = goals.chain(presentation.solved()).chain(verdicts).chain(variation);
     let exercise = exercise.filter(|_| !view.is_workbench);
-    let exercise = exercise.map(|text| (Some("has-options has-orders"), text.get(language), ""));
+    let exercise =
+        exercise.map(|text| (classes!("has-options", "has-orders"), text.get(language), ""));
 
     let rule = rule(frame).filter(|_| !view.is_workbench);
-    let takeaway = rule.as_ref().map(|rule| (Some("has-ending"), rule.heading(language), ""));
+    let takeaway = rule.as_ref().map(|rule| (classes!("has-ending"), rule.heading(language), ""));
 
-    let spacer = |(class, heading, text): (Option<&'static str>, &str, &str)| {
+    let spacer = |(class, heading, text): (Classes, &str, &str)| {
         html! { <i class={classes!("caption-room", class)} aria-hidden="true" data-heading={heading.to_owned()} data-text={text.to_owned()} /> }
     };
     steps.chain(questions).chain(exercise).chain(takeaway).map(spacer).collect()

@@ -1,4 +1,4 @@
-//! The exercise in the caption area: its goal, the switch that solves it, and the processed order
+//! The exercise in the caption area: its goal, the switch or the slider that solves it, and the result
 //! before and after.
 
 use std::rc::Rc;
@@ -7,10 +7,12 @@ use lockstep_scenario::{solution, solution_with, Text};
 use yew::prelude::*;
 
 use super::before_after::BeforeAfter;
+use super::slider::{explain, slider};
 use crate::i18n::focus_view::FocusText;
 use crate::state::focus_view::{use_focus_view, FocusView, Request};
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
+use crate::state::lesson::slider::{Slider, Timing};
 use crate::state::lesson::verdict::{Choice, ExerciseState, Verdict};
 use crate::state::luck::LuckText;
 use crate::ui::icon::{die, sized, Icon};
@@ -20,10 +22,12 @@ use crate::ui::storage::use_record_solved;
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub frame: Rc<Frame>,
+    /// The text of the last step. It stands above the controls until one is used.
+    pub step: Option<Html>,
 }
 
 #[component]
-pub(crate) fn Exercise(Props { frame }: &Props) -> Html {
+pub(crate) fn Exercise(Props { frame, step }: &Props) -> Html {
     let (view, text, language) = (use_focus_view(), FocusText(frame.locale), lang(frame.locale));
     let lesson = view.original.clone();
     let solved = use_memo(lesson.clone(), |lesson| solution(lesson.as_ref()?));
@@ -32,19 +36,29 @@ pub(crate) fn Exercise(Props { frame }: &Props) -> Html {
         let options = presentation.options().iter();
         Vec::from_iter(options.map(|option| solution_with(lesson.as_ref()?, &option.replacement)))
     });
+    let has_room = !frame.presenting && !view.is_workbench;
+    let range = Slider::of(&frame.scenario).filter(|_| solved.is_some());
+    let timing = use_memo((frame.text().clone(), range.is_some()), |(source, has_slider)| {
+        has_slider.then(|| Timing::of(source)).flatten()
+    });
+    let slid = range.as_ref().zip(timing.as_ref().as_ref());
+
     let state = &view.exercise;
     use_record_solved(frame, state.verdict.is_solved());
     let Some(goal) = frame.scenario.program.goals.first() else { return html! { <p></p> } };
 
-    let is_changed = lesson.as_ref() != Some(frame.text());
-    let has_ended = is_changed && !view.is_moving && frame.now_ms >= frame.until_ms;
-    let heading = verdict(frame, state, &goal.text)
-        .unwrap_or_else(|| with_code(frame, &text.goal(goal.text.get(language)), false));
+    let is_changed = lesson.as_ref() != Some(frame.text()) || state.is_slid();
+    let has_ended = !view.is_moving && frame.now_ms >= frame.until_ms;
+    let task = with_code(frame, &text.goal(goal.text.get(language)), false);
+    let explanation = slid
+        .filter(|_| state.is_slid())
+        .map(|(range, timing)| explain(frame, range, timing, &state.verdict));
+    let verdict = verdict(frame, state, &goal.text, explanation);
     let pressed = match state.choice {
         _ if !is_changed => Some(Request::Solve(false)),
         Some(Choice::Solution) => Some(Request::Solve(true)),
         Some(Choice::Option(index)) => Some(Request::TryOption(index)),
-        None => None,
+        Some(Choice::Slider(_)) | None => None,
     };
     let changed = is_changed.then(|| frame.text().clone());
     let varied = state
@@ -53,17 +67,38 @@ pub(crate) fn Exercise(Props { frame }: &Props) -> Html {
         .filter(|_| state.verdict != Verdict::Missed)
         .map(|(variation, plain)| (variation.name(frame.locale), Rc::clone(plain)));
 
+    let control = match slid.filter(|_| has_room) {
+        Some((range, timing)) => Some(slider(frame, &view, range, timing)),
+        None => solved.is_some().then(|| switch(frame, &view, &option_sources, pressed)),
+    };
+    let (lead, aside) = match step {
+        Some(step) => (step.clone(), html! { <p class="exercise-goal">{ task }</p> }),
+        None => {
+            let shows_after = is_changed && has_ended || state.is_slid();
+            (
+                html! { <h2 class="caption-heading">{ verdict.unwrap_or(task) }</h2> },
+                html! { <BeforeAfter frame={frame.clone()} {changed} {varied} {shows_after} /> },
+            )
+        }
+    };
+
     html! {<>
-        <h2 class="caption-heading">{ heading }</h2>
-        <div class="exercise">
-            { solved.is_some().then(|| switch(frame, &view, &option_sources, pressed)) }
-            <BeforeAfter frame={frame.clone()} {changed} {varied} shows_after={has_ended} />
+        <key="lead">{ lead }</>
+        <div key="controls" class="exercise">
+            <key="control">{ control }</>
+            <key="aside">{ aside }</>
         </div>
     </>}
 }
 
-/// Renders the verdict with its reason; `None` while the goal is all there is to say.
-fn verdict(frame: &Frame, state: &ExerciseState, goal: &Text) -> Option<Html> {
+/// Renders the verdict with its reason; `None` while the goal is all there is to say. `of_slider`
+/// takes the place of the reason, and may replace the heading.
+fn verdict(
+    frame: &Frame,
+    state: &ExerciseState,
+    goal: &Text,
+    of_slider: Option<(Option<&'static str>, String)>,
+) -> Option<Html> {
     let locale = frame.locale;
     let text = FocusText(locale);
     let luck = LuckText(locale);
@@ -74,7 +109,7 @@ fn verdict(frame: &Frame, state: &ExerciseState, goal: &Text) -> Option<Html> {
         Some(Choice::Option(index)) => {
             presentation.options().get(index).map(|one| words(&one.caption))
         }
-        _ => None,
+        _ => of_slider.as_ref().map(|(_, reason)| reason.clone()),
     };
     let of_success = || {
         let solved = presentation.solved().filter(|_| state.choice == Some(Choice::Solution));
@@ -97,6 +132,10 @@ fn verdict(frame: &Frame, state: &ExerciseState, goal: &Text) -> Option<Html> {
         }
     };
 
+    let (heading, reason) = match of_slider {
+        Some((own_heading, own_reason)) => (own_heading.unwrap_or(heading), own_reason),
+        None => (heading, reason),
+    };
     Some(html! {<>
         <b class="caption-feedback" data-testid={id}>{ sign }{ heading }{ " " }</b>
         <span class="exercise-solved">{ with_code(frame, &reason, false) }</span>

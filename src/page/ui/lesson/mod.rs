@@ -9,8 +9,10 @@ mod header;
 mod invitations;
 mod navigation;
 mod notes;
+mod slider;
 mod takeaway;
 mod timeline;
+mod wait_bars;
 
 pub(crate) use caption::{ask, Caption};
 pub(crate) use exercise::Exercise;

@@ -27,6 +27,9 @@ use crate::ui::lazy::{lazy, Part};
 use crate::ui::presenter::WorkshopText;
 use crate::ui::time_slider::use_slider;
 
+/// The longest time between the two clicks of a double click.
+const DOUBLE_CLICK_MS: f64 = 400.0;
+
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub frame: Rc<Frame>,
@@ -53,6 +56,9 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
         && position.as_ref().is_some_and(|position| position.interlude().is_some());
     let verdict = Some(&view.exercise.verdict).filter(|_| view.stop == Stop::Exercise);
     let offer = verdict.and_then(Verdict::offer);
+    let is_unsolved =
+        view.has_task || verdict.is_some_and(|own| !own.is_solved() && offer.is_none());
+    let next = use_next(&view, is_unsolved && !view.is_moving);
 
     // A run without steps is played like a video.
     let (back, second, primary) = match has_steps {
@@ -72,7 +78,7 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
                 (_, Some(variation)) => labelled(&variation.button(frame.locale), Icon::Right),
                 _ => labelled(label, Icon::Right),
             };
-            let primary = (content, view.on(Request::Next));
+            let primary = (content, next);
             ((shell.previous_beat(), view.on(Request::Back)), second, primary)
         }
         false => (
@@ -90,11 +96,10 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
     let slide = is_fix.then(|| PresenterText(frame.locale).fix().to_owned());
     let is_first =
         frame.now_ms == 0 && view.index() == Some(0) && !view.is_moving && !frame.presenting;
-    let is_primary = match verdict {
-        _ if frame.presenting => true,
-        Some(verdict) => verdict.is_solved() || offer.is_some(),
-        None => view.stop != Stop::Takeaway || experiment(frame).is_none(),
-    };
+    let is_optional = is_unsolved
+        || view.open_question.is_some()
+        || view.stop == Stop::Takeaway && experiment(frame).is_some();
+    let is_primary = frame.presenting || !is_optional;
     let is_action = view.action.is_some() || offer.is_some();
     html! {<>
         <nav class="caption-nav" aria-label={shell.beats()}>
@@ -117,6 +122,22 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
             <>if view.is_workbench && is_lesson && !frame.presenting { { lazy(Part::LessonNotes, frame, on) } }</>
         </div>
     </>}
+}
+
+/// Returns the handler of the primary button. If that would skip a task, it ignores the second click of
+/// a double click.
+#[hook]
+fn use_next(view: &FocusView, skips_task: bool) -> Callback<MouseEvent> {
+    let last_click_ms = use_mut_ref(|| f64::NEG_INFINITY);
+    let send = view.send.clone();
+
+    Callback::from(move |event: MouseEvent| {
+        let is_repeat = event.time_stamp() - *last_click_ms.borrow() < DOUBLE_CLICK_MS;
+        if !(skips_task && is_repeat) {
+            last_click_ms.replace(event.time_stamp());
+            send.emit(Request::Next);
+        }
+    })
 }
 
 fn labelled(label: &str, icon: Icon) -> Html {
@@ -149,7 +170,9 @@ pub(crate) fn replay_icon() -> Html {
 /// Returns the label of the primary button, which names where it leads.
 fn onward(frame: &Frame, view: &FocusView) -> &'static str {
     let (text, next) = (FocusText(frame.locale), Shell(frame.locale).next_beat());
-    let is_unfinished = frame.told_before(frame.now_ms) && frame.now_ms < frame.until_ms;
+    let is_unfinished = frame.told_before(frame.now_ms)
+        && frame.now_ms < frame.until_ms
+        && !view.exercise.is_slid();
     let is_core = || LessonPosition::of_scenario(&frame.scenario).is_some_and(|p| p.is_core());
     match (view.stop, view.next_stop()) {
         (Stop::Question(ask), _) if frame.given.answer(ask).is_none() && !view.is_moving => {

@@ -14,7 +14,7 @@ use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::{LessonPosition, FIRST_CORE_LESSON};
 use crate::state::lesson::progress::Progress;
 use crate::state::lesson::scenario::lang;
-use crate::state::lesson::scenes::{Phase, Welcome};
+use crate::state::lesson::scenes::{Phase, Tour, Welcome};
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
 use crate::ui::course::{follow, CourseLink, TeachButton};
@@ -28,6 +28,7 @@ catalogue! {
     plain {
         about = "Apache RocketMQ's ordered messages, simulated in your browser", "在浏览器中模拟 Apache RocketMQ 顺序消息";
         scenes = "Scenes", "场景";
+        start_course = "Start lesson 1", "开始第 1 课";
         tour = "One-minute tour", "一分钟导览";
     }
     with {
@@ -88,7 +89,7 @@ fn Ways(WaysProps { locale, on }: &WaysProps) -> Html {
     </>}
 }
 
-/// Renders the sentence, and the link to the scene's lesson.
+/// Renders the sentence, and the link to the scene's lesson or, after the tour, to the first.
 fn outcome(frame: &Frame, welcome: Welcome, on: &Callback<Msg>) -> Html {
     let sentence = match welcome.stop() {
         Stop::Step(index) => frame.scenario.program.beats.get(index).map(|step| &step.text),
@@ -96,8 +97,9 @@ fn outcome(frame: &Frame, welcome: Welcome, on: &Callback<Msg>) -> Html {
     };
     let sentence = sentence.map_or("", |text| text.get(lang(frame.locale)));
 
-    // Without this, a scene that rests in mid-countdown looks stuck, and its control goes unnoticed.
-    let is_resting = welcome.phase == Phase::Ended && !welcome.scene.is_switched;
+    // Without this, a scene that rests looks stuck, and its control goes unnoticed.
+    let is_paused = matches!(welcome.tour, Tour::Off | Tour::Held);
+    let is_resting = is_paused && welcome.phase == Phase::Ended && !welcome.scene.is_switched;
     let control = frame.scenario.presentation().control().filter(|_| is_resting);
     let invitation =
         control.map(|one| ScenesText(frame.locale).paused_try(one.after.get(lang(frame.locale))));
@@ -110,12 +112,18 @@ fn outcome(frame: &Frame, welcome: Welcome, on: &Callback<Msg>) -> Html {
         html! { <a class="text-link" href={format!("#s={id}")} {onclick}>{ name }{ icon(Icon::Right) }</a> }
     });
 
+    let start = on.reform(|_: MouseEvent| Msg::OpenScenario(FIRST_CORE_LESSON.into()));
+
     // The tour must not talk over whatever a screen reader's user is reading.
-    let live = if welcome.is_touring { "off" } else { "polite" };
+    let live = if welcome.tour.is_on() { "off" } else { "polite" };
     html! {
         <footer class="welcome-outcome">
             <p><span aria-live={live} aria-atomic="true" data-testid="outcome">{ with_code(frame, sentence, true) }</span>{ " " }<small>{ invitation }</small></p>
-            { link }
+            if welcome.tour == Tour::Over {
+                <button class="button primary" onclick={start}>{ ScenesText(frame.locale).start_course() }{ icon(Icon::Right) }</button>
+            } else {
+                { link }
+            }
         </footer>
     }
 }
