@@ -4,7 +4,6 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import { at, checkGrowth, floor, frames, line, link, medianAndRange, ms, pageOf, stands, verdict } from './bench-frames.mjs';
 import { baseURL, launchOptions } from './browser.mjs';
-import { skipToNext } from './focus-view.mjs';
 
 const VIEWPORT = { width: 1440, height: 900 };
 const STARTER = readFileSync(new URL('../../src/page/state/playground/starter.scn', import.meta.url), 'utf8');
@@ -22,6 +21,7 @@ const CLICK_TARGET_MS = 100;
 const REPLAY_TARGET_MS = 300;
 const FIX_TARGET_MS = 500;
 const VERDICT_TARGET_MS = 100;
+const SLIDER_TARGET_MS = 50;
 /** In multiples of the floor. A median above its limit fails the benchmark. */
 const MEDIAN_FRAME_LIMIT = 1.6;
 
@@ -202,7 +202,6 @@ const LUCKY_RUNS = {
     await page.addInitScript(instrument);
     await page.goto(new URL('./#s=core-03-sending-in-order&b=4', baseURL).href);
     await stands(page);
-    await skipToNext(page);
     await page.getByTestId('try-option').last().click();
     await page.waitForTimeout(500);
 
@@ -223,6 +222,31 @@ async function orderVerdict(browser, name, measure) {
   report('order verdict', `p50 ${ms(median)}, longest ${ms(at(times, 1))}; target ${VERDICT_TARGET_MS} ms ${verdict(median, VERDICT_TARGET_MS)} (${name})`);
 }
 
+/** Measures from a move of core lesson 11's slider to the painted diagram and verdict. */
+async function slider(browser) {
+  const page = await pageOf(browser, VIEWPORT);
+  await page.addInitScript(instrument);
+  await page.goto(new URL('./#s=core-11-invisible-time&b=4', baseURL).href);
+  await stands(page);
+
+  const times = [];
+  for (let seconds = 11; seconds <= 45; seconds += 1) {
+    await page.waitForTimeout(100);
+    const time = await page.locator('#exercise-slider').evaluate((input, value) => {
+      const click = () => {
+        input.value = value;
+        input.dispatchEvent(new Event('input', { bubbles: true }));
+      };
+      return window.timeClick({ click }, () => input.ariaValueText === `${value} s` && document.querySelector('.caption-feedback'));
+    }, String(seconds));
+    times.push(time);
+  }
+  await page.close();
+
+  const slow = at(times, 0.95);
+  report('slider to verdict', `p50 ${ms(at(times, 0.5))}, p95 ${ms(slow)}; target ${SLIDER_TARGET_MS} ms ${verdict(slow, SLIDER_TARGET_MS)}`);
+}
+
 async function memory(browser, name, play) {
   const page = await openAfter(browser, play, 3_600);
   await replay(page);
@@ -239,6 +263,7 @@ try {
   for (const frameCase of FRAME_CASES) await frameRatios(browser, frameCase);
   await clickToMotion(browser);
   await fixes(browser);
+  await slider(browser);
   for (const [name, measure] of Object.entries(LUCKY_RUNS)) await orderVerdict(browser, name, measure);
   for (const [name, play] of Object.entries(PLAYS)) {
     await replays(browser, name, play);

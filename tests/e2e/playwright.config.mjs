@@ -10,7 +10,7 @@ import { isFull } from './sampling.mjs';
 const SHARED = [
   'access', 'compat/course', 'compat/playground', 'compat/screens', 'compat/teaching', 'compat/workbench', 'compat/workshop',
   'diagram/commit-log', 'diagram/export', 'diagram/keys', 'diagram/processed', 'diagram/replication', 'editor', 'glossary',
-  'hurried', 'lesson/caption-timing', 'lesson/diagram-parts', 'lesson/invitations', 'lesson/message-paths', 'lesson/motion',
+  'hurried', 'lesson/caption-timing', 'lesson/diagram-parts', 'lesson/exercise', 'lesson/invitations', 'lesson/message-paths', 'lesson/motion',
   'lesson/questions', 'lesson/sizes', 'overlaps', 'panels', 'pictures', 'playground/challenges', 'playground/code',
   'playground/controls', 'playground/fixes', 'playground/sizes', 'playing', 'reaching', 'results/fault-search', 'room',
   'second-stack', 'setup/apply', 'setup/engineer-tasks', 'showing', 'site/header', 'teaching/handout', 'teaching/slide-picker',

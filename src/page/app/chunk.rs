@@ -212,7 +212,7 @@ impl Root {
             || self.shows_playground()
             || self.focus.shared.shows_code
             || self.chunk.has_waiting()
-            || lazy::is_wanted(&self.frame, self.focus.shared.stop);
+            || lazy::is_wanted(&self.frame, &self.focus.shared);
         let delay = if self.chunk.has_failed { Delay::Failed } else { Delay::Downloading };
         let delay =
             Some(delay).filter(|_| self.awaits_link() || is_wanted && self.chunk.code.is_none());

@@ -14,6 +14,7 @@ use crate::i18n::offline::OfflineText;
 use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
 use crate::state::deferred::Deferred;
+use crate::state::focus_view::FocusView;
 use crate::state::frame::Frame;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
@@ -80,9 +81,10 @@ pub(crate) enum Part<'a> {
 }
 
 /// Whether the user is waiting for a part.
-pub(crate) fn is_wanted(frame: &Frame, stop: Stop) -> bool {
-    let is_closing = matches!(stop, Stop::Exercise | Stop::Takeaway);
+pub(crate) fn is_wanted(frame: &Frame, view: &FocusView) -> bool {
+    let is_closing = matches!(view.stop, Stop::Exercise | Stop::Takeaway);
     is_closing
+        || view.has_task
         || frame.selection.is_some()
         || frame.picker_open
         || cancel_pending_dialog(frame).is_some()

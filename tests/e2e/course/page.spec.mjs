@@ -93,7 +93,7 @@ test('a library lesson is resumed too, with its answer', async ({ page, context 
 
 test('a reload stays in the exercise, and the takeaway completes no lesson without an answer', { tag: '@slow' }, async ({ page }) => {
   await openAt(page, '03-1-demo-concurrent', 'b=4');
-  await skipToNext(page);
+  await page.getByTestId('unsolve').click();
   await page.keyboard.press('/');
   await expect(page.locator('.course-step')).toHaveText('Exercise');
   await page.goBack();

@@ -49,6 +49,17 @@ test('a key ends the tour, and the keyboard alone reaches a scene and its contro
   await expect(sceneControl(page, /^Crash$/)).toBeFocused();
 });
 
+test('pointing at a control holds the tour, which ends with the first lesson', async ({ page }) => {
+  await fixFrameTime(page, 100);
+  await page.goto('./');
+  await sceneControl(page, ORDER.control).hover();
+  await expect(page.getByText(/^Paused here/)).toBeVisible();
+
+  await banner(page).getByRole('heading').hover();
+  await page.getByRole('button', { name: 'Start lesson 1' }).click();
+  await until(page, (now) => now.scenario === 'core-01-why-order-matters');
+});
+
 test('with reduced motion, a scene shows its outcome and none follows', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./');

@@ -56,8 +56,10 @@ async function takeLesson(page, { id, steps, right }, number) {
     seen.push(stop);
     if (BREAKS[number] === stop) await closeAndReturn(page);
   };
-  while ((await kind(page)) !== 'exercise') {
+  for (;;) {
     if ((await kind(page)) === 'step') await reach(/step \d+/.exec(await page.locator('.caption-count').textContent())[0]);
+    if (seen.includes(`step ${steps}`)) break;
+
     if ((await kind(page)) === 'question') {
       await reach('question');
       await press(caption(page).locator(`[data-option="${right + 1}"]`));
@@ -76,7 +78,10 @@ async function takeLesson(page, { id, steps, right }, number) {
   expect(actions).toBeGreaterThan(0);
   await reach('exercise');
   await expect(page.getByTestId('reached')).toHaveCount(0);
-  await press(caption(page).getByTestId('solve'));
+  const slider = caption(page).locator('#exercise-slider');
+  await expect(caption(page).locator('.exercise')).toBeVisible();
+  if (await slider.isVisible()) await slider.fill('30');
+  else await press(caption(page).getByTestId('solve'));
   await arrive(page);
   await expect(page.getByTestId('reached')).toBeVisible();
   await reach('solved');

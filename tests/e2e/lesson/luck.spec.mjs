@@ -1,7 +1,7 @@
 // Order by luck: the button that plays the counterexample, wherever the page offers it.
 import { readFileSync } from 'node:fs';
 
-import { caption, next, openAt, settled, skipToNext } from '../focus-view.mjs';
+import { caption, next, openAt, settled } from '../focus-view.mjs';
 import { fixFrameTime } from '../frame-clock.mjs';
 import { showView } from '../header.mjs';
 import { expect, openText, test } from '../page.mjs';
@@ -13,7 +13,6 @@ const button = (page, name) => page.getByRole('button', { name, exact: typeof na
 
 test('a sleep works only this time, and the solution survives the slower send', async ({ page }) => {
   await openAt(page, 'core-03-sending-in-order', 'b=4');
-  await skipToNext(page);
   await button(page, '2 s later').click();
   await expect(page.getByTestId('lucky')).toHaveText('Works only this time.');
   await expect(page.locator('.diagram')).toContainText('in order this time');

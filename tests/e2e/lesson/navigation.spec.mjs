@@ -57,12 +57,10 @@ test('an answer plays the result and then explains it', async ({ page }) => {
 
 test('the exercise is solved with its switch, and Next leads on to the next lesson', async ({ page }) => {
   await openAt(page, '03-1-demo-concurrent', 'b=4');
-  await expect(next(page)).toHaveText('Try it');
-  await next(page).click();
+  await expect(next(page)).toHaveText('Takeaway');
   const [before, after] = [0, 1].map((index) => page.locator('.exercise-orders dd').nth(index));
-  await expect(before).toContainText('A5');
-  await expect(after).toHaveText('?');
   await page.getByRole('button', { name: 'Orderly' }).click();
+  await expect(before).toContainText('A5');
   await expect(page.getByTestId('reached')).toBeVisible({ timeout: 50_000 });
   await expect(after).toHaveText('A0A1A2…');
   await expect(diagram(page)).toContainText('100 in order');
@@ -86,7 +84,6 @@ test("the exercise of a user's own lesson can be solved and reset", { tag: '@slo
   const source = readFileSync(new URL('../own-lesson.scn', import.meta.url), 'utf8');
   await page.goto(`./#x=${encodeURIComponent(source)}&b=2`);
   await expect(diagram(page)).toContainText('shipped before paid');
-  await next(page).click();
   await page.getByTestId('solve').click();
   await expect(page.getByTestId('reached')).toBeVisible({ timeout: 50_000 });
   await page.getByTestId('unsolve').click();
@@ -152,7 +149,6 @@ hint In the line \`at 4s\`, replace \`4s\` with \`9s\`.
 run until 10s
 `;
   await openText(page, lesson, 3_000);
-  await next(page).click();
   await expect(page.getByTestId('solve')).toBeVisible();
   await expect(caption(page)).not.toContainText('replace 4s with 9s');
   await page.getByTestId('solve').click();
@@ -162,7 +158,6 @@ run until 10s
 test('a phone shows the queue that the goal names', { tag: '@slow' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openAt(page, '01-1-orders-on-four-queues', 'b=5');
-  await next(page).click();
   await page.getByTestId('solve').click();
   await expect(page.getByTestId('reached')).toBeVisible({ timeout: 50_000 });
   await expect(diagram(page).getByText('q3', { exact: true })).toBeVisible();

@@ -30,7 +30,6 @@ test('a wrong answer is followed by the right one, and is stored by its place in
 
 test('a retry limit can be too low and too high', async ({ page }) => {
   await openAt(page, 'core-09-dead-letters', 'b=3');
-  await next(page).click();
   const positions = page.locator('.exercise-switch button');
   await expect(positions).toHaveText(['2', '3', '10', '99']);
   for (const [label, outcome] of [['3', 'Goal not reached. Three'], ['99', 'It blocks the refund'], ['10', 'Goal reached.']]) {

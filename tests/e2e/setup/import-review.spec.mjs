@@ -44,9 +44,8 @@ test('a chosen folder is reviewed, and a fault opens with its fix', { tag: '@jou
   const [example] = await Promise.all([context.waitForEvent('page'), keyed.getByRole('link', { name: /^Show it/ }).click()]);
   await expect(example.getByText('Your send has no key').first()).toBeVisible();
   await example.keyboard.press('ArrowRight');
-  await expect(example.getByRole('button', { name: 'Try it' })).toBeVisible({ timeout: 20_000 });
+  await expect(example.getByTestId('solve')).toBeVisible({ timeout: 20_000 });
   await expect(example.getByText('A2 finished before A1').first()).toBeVisible();
-  await example.keyboard.press('ArrowRight');
   await example.getByText('With the change', { exact: true }).click();
   await expect(example.locator('body')).toContainText(/With the change, +A1 +is processed before +A2/, { timeout: 20_000 });
 });

@@ -64,7 +64,7 @@ test('a lesson plays up to its exercise without the chunk', async ({ page }) => 
   await expect(body(page)).toHaveAttribute('data-scenario', LESSON);
   const caption = page.locator('.caption');
   await expect.poll(async () => {
-    if ((await caption.getAttribute('data-kind')) === 'exercise') return true;
+    if (await caption.and(page.locator('.has-task')).isVisible()) return true;
     await page.keyboard.press('ArrowRight');
     return false;
   }, { intervals: [50], timeout: 40_000 }).toBe(true);

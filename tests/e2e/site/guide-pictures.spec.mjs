@@ -53,7 +53,6 @@ const TASKS = {
 
   async counterexample(page) {
     await openAt(page, 'core-03-sending-in-order', 'b=4');
-    await skipToNext(page);
     await page.getByTestId('try-option').last().click();
     await expect(page.getByTestId('lucky')).toBeVisible({ timeout: 40_000 });
     await skipToNext(page);

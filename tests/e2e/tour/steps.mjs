@@ -42,7 +42,7 @@ const STEPS = {
     await user.settle();
 
     const answer = page.locator('.caption-options').getByRole('button', { disabled: false }).first();
-    while (!(await page.locator('.caption[data-kind=exercise]').isVisible())) {
+    while (!(await page.locator('.caption .exercise').isVisible())) {
       await user.click((await answer.isVisible()) ? answer : page.getByTestId('next'));
       await user.see(page.locator('body[data-playing=false]'));
       await user.settle();

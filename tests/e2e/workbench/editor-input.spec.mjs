@@ -156,7 +156,7 @@ test('"In practice" and its code appear only at the end of a lesson', async ({ p
   await expect(caption(page)).toHaveAttribute('data-kind', 'exercise');
   await expect(practice).toBeHidden();
 
-  await next(page).click();
+  await next(page).press('Enter');
   await practice.click();
   const advice = page.locator('.advice');
   await expect(advice).toContainText('An orderly listener retries forever by default.');

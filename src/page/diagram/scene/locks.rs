@@ -16,7 +16,8 @@ pub(super) fn lock(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Op
             let words = match is_served {
                 _ if is_order_block => Vec::new(),
                 true => vec![text.lock_free()],
-                false => vec![text.lock_unavailable(), source.stage_text().down()],
+                // Without room for the word, its queue says that it is down.
+                false => vec![text.lock_unavailable(), ""],
             };
             let left = Status::new(Tone::Quiet, words);
             return Some(Lock {

@@ -104,10 +104,14 @@ fn compare(
         return Some(Comparison::Waits(waits));
     }
 
-    // If a change has no effect, the solution decides which part is worth showing.
+    // If a change has no effect on the order, the solution decides which part is worth showing.
     let solved = solved.filter(|_| after.has_rows_of(&before));
-    let unchanged = || Contrast::of(&before, &solved?, series).map(Contrast::unchanged);
-    Contrast::of(&before, &after, series).or_else(unchanged).map(Comparison::Order)
+    let of_solution = solved.and_then(|solved| Contrast::of(&before, &solved, series));
+    let is_about_order = of_solution.as_ref().is_some_and(|one| one.times.is_none());
+
+    let own = Contrast::of(&before, &after, series);
+    let own = own.filter(|own| own.times.is_none() || !is_about_order);
+    own.or(of_solution.map(Contrast::unchanged)).map(Comparison::Order)
 }
 
 pub(super) fn token(frame: &Frame, label: &str, state: MessageState) -> Html {

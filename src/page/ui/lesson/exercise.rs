@@ -84,7 +84,7 @@ pub(crate) fn Exercise(Props { frame, step }: &Props) -> Html {
 
     html! {<>
         <key="lead">{ lead }</>
-        <div key="controls" class="exercise">
+        <div key="controls" class={classes!("exercise", slid.is_some().then_some("has-slider"))}>
             <key="control">{ control }</>
             <key="aside">{ aside }</>
         </div>

@@ -133,7 +133,8 @@ fn use_next(view: &FocusView, skips_task: bool) -> Callback<MouseEvent> {
 
     Callback::from(move |event: MouseEvent| {
         let is_repeat = event.time_stamp() - *last_click_ms.borrow() < DOUBLE_CLICK_MS;
-        if !(skips_task && is_repeat) {
+        // A key has no click count.
+        if !(skips_task && is_repeat && event.detail() > 0) {
             last_click_ms.replace(event.time_stamp());
             send.emit(Request::Next);
         }

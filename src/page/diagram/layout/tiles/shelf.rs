@@ -19,7 +19,9 @@ impl Metrics {
 
 impl Context<'_> {
     pub(super) fn shelf(&self, picture: &mut Picture, shelf: &Shelf, rect: Rect) {
-        if shelf.is_hidden {
+        // The first screen shows the table of levels instead, for which a phone has no room.
+        let replaces_table = self.cue.is_first_screen() && picture.metrics.is_vertical;
+        if shelf.is_hidden && !replaces_table {
             return;
         }
 
