@@ -67,7 +67,7 @@ pub const PRESENTATION_SYNTAX: Section = Section {
         ),
         form(
             "option \"<text>\": <text> | <text>",
-            "A further position of the preceding goal's switch: the text, in quotes, that replaces the last code span of the last hint; a label of up to 32 characters; and the caption of that run, of up to 300. Options above `solved` come before the solution, and the others after it. An option whose edit gives an invalid scenario is not offered.",
+            "A further position of the preceding goal's switch: the text, in quotes, that replaces the last code span of the last hint, or the whole hint if it has code spans itself; a label of up to 32 characters; and the caption of that run, of up to 300. The text `invisible-duration 10s..45s` gives a slider instead. Options above `solved` come before the solution, and the others after it. An option whose edit gives an invalid scenario is not offered.",
             "none",
             "option \"level 9\": 9 (5 min) | The order stays open for two more minutes.",
             Make::Sentence,
