@@ -64,7 +64,7 @@ crate::catalogue! {
         retry_max_times(group: &str) = "Set a retry limit (retryMaxTimes) so that {group} gives up on permanent failures but still retries transient ones.", "设置合理的重试上限（retryMaxTimes），使 {group} 放弃持续失败的消息，同时为暂时性故障保留足够的重试次数。";
         retry_limit(group: &str) = "Set a retry limit (maxReconsumeTimes) so that {group} gives up on permanent failures but still retries transient ones.", "设置合理的重试上限（maxReconsumeTimes），使 {group} 放弃持续失败的消息，同时为暂时性故障保留足够的重试次数。";
         await_termination(group: &str) = "Give consumers in {group} time to finish in-flight messages on shutdown (awaitTerminationMillisWhenShutdown).", "让 {group} 的消费者先处理完当前消息再停止（awaitTerminationMillisWhenShutdown）。";
-        same_subscriptions(group: &str) = "Use the same subscription for all consumers in {group}.", "保持 {group} 内所有消费者的订阅关系一致。";
+        same_subscriptions(group: &str) = "Use the same subscription for all consumers in {group}. Another service needs its own consumer group.", "保持 {group} 内所有消费者的订阅关系一致。其他服务须使用单独的消费组。";
         retry_queues(group: &str) = "Configure at least one retry queue (retryQueueNums) for {group}.", "为 {group} 配置至少一个重试队列（retryQueueNums）。";
         no_accelerator(group: &str) = "Disable enableFifoConsumeAccelerator on the push consumers in {group}.", "关闭 {group} 中 PushConsumer 的 enableFifoConsumeAccelerator。";
     }

@@ -63,6 +63,7 @@ impl Speaker<'_> {
             Kind::DeadLetterHandling | Kind::RetryLimit if delays_dead_letters => {
                 text.late_dead_letter()
             }
+            Kind::HeartbeatTimeout if !is_classic => text.local_proxy(),
             Kind::SyncMaster if remedy.value > 0 => text.needs_slave(),
             Kind::SlaveReads | Kind::ActingMaster | Kind::StrictLocks | Kind::AutomaticFailover
                 if shared.names.has_slaves() =>

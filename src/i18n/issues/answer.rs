@@ -138,7 +138,8 @@ impl Speaker<'_> {
                 && !is_trade_off(one)
                 && !needs_drain(one)
         };
-        let other = worst.remedies.iter().find(is_alternative)?;
+        // The first remedy stands before the plan in any case.
+        let other = worst.remedies[1..].iter().find(is_alternative)?;
 
         let text = self.remedy_text(worst, other, Length::Short);
         let setting =
@@ -166,6 +167,14 @@ impl Speaker<'_> {
         });
         let advice = advice.map(|advice| page.labelled(text.what_to_do(), advice.trim_end()));
         why.into_iter().chain(advice).collect()
+    }
+
+    /// Says what a plan costs that only sets the worst issue's failing message aside.
+    pub(crate) fn cost_of_setting_aside(&self, diagnosis: &Diagnosis) -> Option<String> {
+        let worst = diagnosis.issues.first()?;
+        let limit = worst.remedies.iter().find(|one| one.is_recommended && is_temporary(one));
+        let failing = limit.and(worst.example.as_ref())?.example;
+        Some(IssueText(self.locale).set_aside(&self.msg(failing)))
     }
 
     /// Says which consumer, message group or status the title of a lesser issue means.
@@ -307,19 +316,11 @@ fn triggering_outage(session: &Session, issue: &Issue) -> Option<BrokerId> {
 }
 
 /// Returns the remedies of the worst issue to state before the plan, and those to state after it: its
-/// advice, one recovery, a low retry limit and, unless the plan addresses it, one setting.
+/// first, its advice, one recovery, a low retry limit, and the one against a cause that the plan leaves.
 fn around_plan<'a>(issue: &'a Issue, plan: &Plan) -> [Vec<&'a Remedy>; 2] {
     let remedies = &issue.remedies;
     let step = remedies.iter().position(|one| one.is_recommended);
     let recovery = remedies.iter().position(|one| is_recovery(one) && !is_temporary(one));
-
-    // A trade-off is stated only if nothing before it removes the cause.
-    let is_planned = !plan.steps.is_empty() && plan.unaddressed.is_none();
-    let setting = remedies.iter().position(|one| one.change.is_some() && !is_recovery(one));
-    let setting = setting.filter(|position| {
-        let is_only = remedies[..*position].iter().all(is_recovery);
-        !is_planned && (is_only || !is_trade_off(&remedies[*position]))
-    });
 
     // Once a lasting step removes the issue, what follows it is only an alternative.
     let is_solved = step.map(|step| &remedies[step]).is_some_and(|step| {
@@ -329,17 +330,19 @@ fn around_plan<'a>(issue: &'a Issue, plan: &Plan) -> [Vec<&'a Remedy>; 2] {
     let mut before = Vec::new();
     let mut after = Vec::new();
     for (position, remedy) in remedies.iter().enumerate() {
-        let is_chosen = remedy.change.is_none()
-            || is_recovery(remedy) && is_temporary(remedy)
-            || [recovery, setting].contains(&Some(position));
+        let is_open = issue.open_remedy() == Some(remedy);
+        let is_chosen = position == 0
+            || is_open
+            || remedy.change.is_none()
+            || is_temporary(remedy)
+            || recovery == Some(position);
         if !is_chosen || remedy.is_recommended {
             continue;
         }
 
         // Before a plan, a setting that it has left out would read as one of its steps.
-        let is_left_out =
-            Some(position) == setting && !plan.steps.is_empty() && !is_trade_off(remedy);
-        if !is_left_out && step.is_none_or(|step| position < step) {
+        let is_left_out = is_open && remedy.change.is_some() && !plan.steps.is_empty();
+        if position == 0 || !is_left_out && step.is_none_or(|step| position < step) {
             before.push(remedy);
         } else if !is_solved || remedy.kind == RemedyKind::ResetOffset {
             after.push(remedy);
@@ -348,19 +351,20 @@ fn around_plan<'a>(issue: &'a Issue, plan: &Plan) -> [Vec<&'a Remedy>; 2] {
     [before, after]
 }
 
-/// Returns the first remedy of a lesser issue and its first recovery, as far as the plan leaves a need.
+/// Returns a lesser issue's first advice and first recovery, as far as the plan leaves a need, and the
+/// remedy against a cause that the plan leaves.
 fn of_lesser<'a>(issue: &'a Issue, plan: &Plan) -> Vec<&'a Remedy> {
     let is_reduced =
         issue.symptoms.iter().any(|one| plan.effects.iter().any(|effect| effect.kind == one.kind));
     let has_step = issue.remedies.iter().any(|one| one.is_recommended);
 
-    let first = issue.remedies.first().filter(|one| match one.change {
-        None => has_step || !is_reduced,
-        Some(_) => !has_step && !is_reduced && !is_trade_off(one) && !issue.symptoms.is_empty(),
+    let first = issue.remedies.first().filter(|one| {
+        (has_step || !is_reduced)
+            && (one.change.is_none() || one.kind == RemedyKind::Idempotence && !has_step)
     });
     let recovers = |one: &&Remedy| is_recovery(one) || one.kind == RemedyKind::ResetOffset;
     let recovery = issue.remedies.iter().filter(|one| !is_temporary(one)).find(recovers);
-    first.into_iter().chain(recovery).collect()
+    first.into_iter().chain(recovery).chain(issue.open_remedy()).collect()
 }
 
 fn is_recovery(remedy: &Remedy) -> bool {

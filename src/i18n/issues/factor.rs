@@ -1,7 +1,7 @@
 //! The words for the circumstance behind a cause.
 
 use lockstep_analysis::diagnose::{BadConsumer, Cause, Held, RootFactor, SecondCause};
-use lockstep_analysis::diagnose::{Issue, Problem};
+use lockstep_analysis::diagnose::{Issue, Problem, RemedyKind, SymptomKind};
 use lockstep_analysis::explain::Reason;
 use lockstep_analysis::sweep::{Bottleneck, Throughput};
 use lockstep_sim::base::ids::{GroupId, Party};
@@ -43,6 +43,20 @@ impl Speaker<'_> {
                 return Some(self.heartbeat_timeout());
             }
             Cause::RetriesBlockQueue { .. } => return self.several_failed(issue),
+            Cause::RetriesExhausted { .. }
+            | Cause::Problem { problem: Problem::GivenUp { .. }, .. }
+                if issue
+                    .remedies
+                    .iter()
+                    .any(|one| one.kind == RemedyKind::SingleMessageReceives) =>
+            {
+                return Some(text.shared_attempts().to_owned());
+            }
+            Cause::AckMissed { .. }
+                if issue.symptoms.iter().any(|one| one.kind == SymptomKind::DeadLettered) =>
+            {
+                return Some(text.acks_used_attempts().to_owned());
+            }
             Cause::Problem { problem, .. } => problem,
             _ => return None,
         };
@@ -59,6 +73,8 @@ impl Speaker<'_> {
                 });
                 Some(text.invisible_for(&self.locale.span(durations.min()??)))
             }
+            Problem::Subscriptions { group, .. } => self.different_topics(issue, group),
+            Problem::Held { by: Held::Lost { .. }, .. } => Some(text.lost_answer().to_owned()),
             Problem::FallsBehind { .. } => {
                 issue.stopped_consumer.map(|client| text.consumer_is_gone(self.client(client)))
             }
@@ -93,7 +109,31 @@ impl Speaker<'_> {
     fn several_failed(&self, issue: &Issue) -> Option<String> {
         let count = issue.symptoms.first()?.messages.len();
         let is_general = count > 1 && issue.bad_consumer.is_none();
-        is_general.then(|| IssueText(self.locale).several_failed(count))
+        is_general.then(|| IssueText(self.locale).several_failed().to_owned())
+    }
+
+    /// Names the topics of a group's members, if those have none in common.
+    fn different_topics(&self, issue: &Issue, group: GroupId) -> Option<String> {
+        let text = IssueText(self.locale);
+        let has = |kind| issue.remedies.iter().any(|one| one.kind == kind);
+        if has(RemedyKind::SameSubscription) || !has(RemedyKind::GroupPerListener) {
+            return None;
+        }
+
+        let shared = &self.world.shared;
+        let mut readers: Vec<(&str, String)> = Vec::new();
+        for member in self.world.clients.iter().filter(|one| one.group() == group) {
+            let subscriptions = shared.subscriptions_of(member.id(), group);
+            let own =
+                subscriptions.iter().filter(|one| one.topic != shared.group(group).retry_topic);
+            let topics = Vec::from_iter(own.map(|one| self.topic(one.topic))).join(" + ");
+            if readers.iter().all(|(_, known)| *known != topics) {
+                readers.push((self.client(member.id()), topics));
+            }
+        }
+
+        let readers = readers.iter().map(|(name, topics)| text.reads(name, topics));
+        Some(text.no_common_topic(&Vec::from_iter(readers).join(self.comma())))
     }
 
     fn heartbeat_timeout(&self) -> String {

@@ -46,6 +46,8 @@ struct Context<'a> {
     remedies: &'a [Remedy],
     /// A pair that it leaves out of order.
     out_of_order: Option<[MsgId; 2]>,
+    /// Whether its replay did not help enough.
+    is_ineffective: bool,
     length: Length,
 }
 
@@ -86,9 +88,11 @@ impl Speaker<'_> {
 
     pub(super) fn remedy_text(&self, issue: &Issue, remedy: &Remedy, length: Length) -> RemedyText {
         let out_of_order = issue.still_out_of_order;
+        let is_ineffective = issue.ineffective.iter().flatten().any(|kind| *kind == remedy.kind);
+        let remedies = &issue.remedies;
         self.describe_remedy(
             remedy,
-            Context { steps: &[], remedies: &issue.remedies, out_of_order, length },
+            Context { steps: &[], remedies, out_of_order, is_ineffective, length },
         )
     }
 
@@ -100,7 +104,8 @@ impl Speaker<'_> {
         step.hindered_sends = None;
         step.overtaking_calls = None;
 
-        let context = Context { steps, remedies: &[], out_of_order: None, length };
+        let context =
+            Context { steps, remedies: &[], out_of_order: None, is_ineffective: false, length };
         let text = self.describe_remedy(&step, context);
         RemedyText { code: joint.or(text.code), measured: None, ..text }
     }
@@ -113,7 +118,7 @@ impl Speaker<'_> {
             setting: self.instructions(remedy, setting, code.as_deref(), context),
             code,
             code_label: code_label.unwrap_or_default(),
-            measured: self.measured_effect(remedy, context.length),
+            measured: self.measured_effect(remedy, context),
             trade_off: self.trade_off(remedy, cost, context),
         }
     }
@@ -213,6 +218,9 @@ impl Speaker<'_> {
                 (RemedyKind::StartServer, _) => text.start_broker().to_owned(),
                 (RemedyKind::FixListener, _) => text.repair_listener().to_owned(),
                 (RemedyKind::SameSubscription, _) => text.align_subscriptions().to_owned(),
+                (RemedyKind::GroupPerListener, _) if actions.is_empty() => {
+                    text.separate_groups().to_owned()
+                }
                 (RemedyKind::RepairConsumer, Some(id)) => text.repair_consumer(self.client(id)),
                 _ => continue,
             });
@@ -222,18 +230,19 @@ impl Speaker<'_> {
         Some(text.first(&actions))
     }
 
-    fn measured_effect(&self, remedy: &Remedy, length: Length) -> Option<String> {
+    fn measured_effect(&self, remedy: &Remedy, context: Context<'_>) -> Option<String> {
         let text = IssueText(self.locale);
         remedy.change.as_ref()?;
 
         Some(match remedy.resumes_at_ms {
-            Some(_) if length == Length::Short => return None,
+            Some(_) if context.length == Length::Short => return None,
             Some(at_ms) => text.resumes(&clock(at_ms)),
             None if is_temporary(remedy) && !remedy.effects.is_empty() => {
                 text.with_early_limit(&self.effects(&remedy.effects))
             }
             None if !remedy.effects.is_empty() => self.effects(&remedy.effects),
             None if remedy.is_complete => text.gone().to_owned(),
+            None if context.is_ineffective => text.no_effect().to_owned(),
             None => text.reduced().to_owned(),
         })
     }

@@ -152,7 +152,7 @@ fn of_failures(kind: Kind) -> Option<(Wording, Wording)> {
             ("Shorten the pause after a failure in {group} to {time}.", "把 {group} 消费失败后的暂停时间缩短为 {time}。"),
             ("A failing dependency is called more often.", "出故障的依赖会被更频繁地调用。")),
         Kind::KeepRetrying => (
-            ("Keep the retry settings of {group}: the failures ended, and a retry processed each of these messages.", "保持 {group} 的重试配置不变：故障结束后，这些消息都已通过重试处理成功。"),
+            ("Keep the retry settings of {group}: the failures ended before the retries did.", "保持 {group} 的重试配置不变：重试次数用完之前，故障就已结束。"),
             ("Later messages wait during the failures. A lower retry limit would dead-letter good messages instead.", "故障期间后续消息须等待。若调低重试上限，正常的消息反而会进入死信队列。")),
         Kind::FixListener => (
             ("Find out why the listener of {group} fails, and repair it, its data or the service that it depends on.", "查明 {group} 的监听器为何失败，并修复监听器、相关数据或它所依赖的服务。"),
@@ -189,7 +189,7 @@ fn of_deployments(kind: Kind) -> Option<(Wording, Wording)> {
             ("Give every consumer in {group} the same topics and tags.", "让 {group} 的所有消费者订阅相同的主题和标签。"),
             ("Each consumer must handle all of those messages.", "每个消费者都必须能处理所有这些消息。")),
         Kind::GroupPerListener => (
-            ("Give each listener its own consumer group. One `@RocketMQMessageListener` takes only one topic.", "为每个监听器使用单独的消费组。一个 `@RocketMQMessageListener` 只能订阅一个主题。"),
+            ("Give each service or listener its own consumer group. One `@RocketMQMessageListener` takes only one topic.", "为每个服务或监听器使用单独的消费组。一个 `@RocketMQMessageListener` 只能订阅一个主题。"),
             ("A new consumer group has no offsets, so choose where it starts. There is no order between consumer groups.", "新的消费组没有位点，需要确定其起始位置。不同消费组之间没有顺序保证。")),
         Kind::UniqueClientId => (
             ("Give each consumer process its own `instanceName`.", "为每个消费者进程设置不同的 `instanceName`。"),

@@ -20,6 +20,13 @@ crate::catalogue! {
         whole_batch = "One failing message takes its whole batch to the dead-letter queue.", "一条消息消费失败，会使同一批的所有消息进入死信队列。";
         no_lock = "A concurrent listener takes no queue lock, so the new owner does not wait for the calls of the old one.", "并发监听器不对队列加锁，因此新的消费者不会等待原消费者的调用结束。";
         gone = "The finding disappears in a replay.", "重放后该问题不再出现。";
+        several_failed = "Several different messages failed, so look for a shared dependency.", "失败的消息不止一条，请检查这些调用的共同点，例如所依赖的服务。";
+        local_proxy = "A proxy in local mode (`mqbroker --enable-proxy`) uses the value in `broker.conf`.", "本地模式的 Proxy（`mqbroker --enable-proxy`）使用 `broker.conf` 中的值。";
+        no_effect = "Alone, it does not improve this run.", "单靠这项修改，本次运行不会好转。";
+        acks_used_attempts = "The calls succeeded, but each redelivery used up an attempt, until the retry limit was reached.", "这些调用都成功了，但每次重新投递都会用掉一次重试，最终达到最大重试次数。";
+        lost_answer = "For a PushConsumer, the proxy's `defaultInvisibleTimeMills` sets that time. Java clients up to 5.2.1 keep the attemptId only after a timeout.", "PushConsumer 的不可见时间由 Proxy 的 `defaultInvisibleTimeMills` 决定。5.2.1 及更早的 Java 客户端只在超时后才沿用 attemptId。";
+        shared_attempts = "The messages behind it in its batch were not processed, but each receive used up one of their attempts.", "同一批中排在它后面的消息没有被处理，但每次接收都用掉了它们的一次重试。";
+        separate_groups = "give each service its own consumer group", "为每个服务使用单独的消费组";
         reduced = "This cause disappears or shrinks in a replay, but other findings must be fixed too.", "重放后该原因消失或减轻，但还需要解决其他问题。";
         nothing_to_try = "Lockstep knows no setting to try for this cause.", "针对这一原因，Lockstep 没有可尝试的配置。";
         at_least_once = "RocketMQ delivers at least once, so the listener has to tolerate duplicates.", "RocketMQ 保证至少投递一次，因此监听器必须能容忍重复消息。";
@@ -77,7 +84,7 @@ crate::catalogue! {
         of_other_finding(cause: &str) = "It is the cause of another finding: {cause}", "它也是另一个问题的原因：{cause}";
         in_that_replay(cause: &str) = "In that replay: {cause}", "在该次重放中：{cause}";
         fails_on(client: &str, failures: &str, total: &str) = "{client} had {failures} of the group's {total} failed ‹call|calls›.", "消费组的 {total} 次失败调用中，有 {failures} 次发生在 {client}。";
-        failed_for_a_while(msg: &str, failures: u32) = "{msg} failed {failures} ‹time|times› before it succeeded, and later messages waited for it.", "{msg} 失败 {failures} 次后才消费成功，其间后续消息只能等待。";
+        failed_for_a_while(msg: &str, failures: u32) = "{msg} failed {failures} ‹time|times›, and later messages waited for it. The failures have ended.", "{msg} 失败了 {failures} 次，其间后续消息只能等待。现在故障已经结束。";
         crashed(client: &str, count: u32) = "{client} crashed {count} ‹time|times›.", "{client} 崩溃了 {count} 次。";
         heartbeat_timeout(time: &str) = "The broker waits {time} for a heartbeat (`channelExpiredTimeout`).", "Broker 等待心跳的时限为 {time}（`channelExpiredTimeout`）。";
         fixed_heartbeat_timeout(time: &str) = "The broker waits {time} for a heartbeat. This timeout is fixed before RocketMQ 5.1.0.", "Broker 等待心跳的时限为 {time}，在 RocketMQ 5.1.0 之前无法配置。";
@@ -86,7 +93,7 @@ crate::catalogue! {
         call_runs(client: &str, msg: &str, time: &str) = "The call on {client} for {msg} has run for {time}.", "{client} 处理 {msg} 的调用已持续 {time}。";
         beyond_invisible_time(time: &str) = "That exceeds the invisible time of {time}.", "这超过了 {time} 的不可见时间。";
         no_consumer(time: &str) = "For another {time}, no consumer was running.", "另有 {time} 没有任何消费者在运行。";
-        failed_and_blocked(msg: &str, time: &str) = "{msg} failed and blocked its queue for {time}, until a retry succeeded.", "{msg} 消费失败，使所在队列阻塞了 {time}，直到重试成功。";
+        failed_and_blocked(msg: &str, time: &str) = "{msg} failed and blocked its queue for {time}. The failures have ended.", "{msg} 消费失败，使所在队列阻塞了 {time}。现在故障已经结束。";
         slow_on(client: &str, own: &str, others: &str) = "The mean call took {own} on {client}, and {others} on the other consumers.", "{client} 的调用平均耗时 {own}，其他消费者为 {others}。";
         too_early(count: &str) = "Cannot tell yet whether there are problems: none has shown so far, but {count} ‹message is|messages are› unfinished. Let the run continue for longer.", "暂时无法判断是否存在问题：目前尚未发现问题，但仍有 {count} 条消息未完成。请延长运行时间。";
         pauses(time: &str, most: &str) = "Of that time, {time} is the pause after failed calls, during which the queue waits. Without the pauses, the limit would be about {most} a second.", "其中 {time} 是调用失败后的暂停，期间队列只能等待。没有这些暂停时，上限约为每秒 {most} 条。";
@@ -122,7 +129,9 @@ crate::catalogue! {
         higher_peak(before: &str, after: &str) = "The peak lag rises from {before} to {after}.", "堆积峰值从 {before} 升至 {after}。";
         backlog(peak: &str, group: &str, time: &str, parts: &str) = "The lag reached {peak} in {group}, and messages waited up to {time}: {parts}.", "{group} 的堆积最多达到 {peak} 条，消息最长等待 {time}：{parts}。";
         has_waited(msg: &str, time: &str, parts: &str) = "{msg} has been in its queue for {time}: {parts}.", "{msg} 已在队列中停留 {time}：{parts}。";
-        several_failed(count: usize) = "{count} different ‹message|messages› failed, so look for a shared dependency.", "共有 {count} 条不同的消息受到影响，请检查这些调用的共同点，例如所依赖的服务。";
+        set_aside(msg: &str) = "Meanwhile, a low retry limit lets later messages go on, but they are processed without {msg}.", "在此之前，可以调低最大重试次数让后续消息继续，但它们会越过 {msg}。";
+        reads(consumer: &str, topics: &str) = "{consumer} reads {topics}", "{consumer} 订阅 {topics}";
+        no_common_topic(readers: &str) = "They have no topic in common: {readers}.", "它们没有共同的主题：{readers}。";
         consumer_is_gone(name: &str) = "{name} is no longer running, and the group lacks its capacity.", "{name} 已不再运行，消费组缺少了它的处理能力。";
         invisible_for(time: &str) = "Its batch took longer than the invisible duration of {time}.", "它所在批次的处理时间超过了 {time} 的不可见时间。";
         rebalance_period(time: &str) = "That is normal when consumers or queues are added or removed: a missed queue waits up to {time} for the next rebalance, unless you lower `rocketmq.client.rebalance.waitInterval`.", "消费者或队列增减时这很常见：没有拿到的队列最长要等 {time} 才会再次重平衡，除非调低 `rocketmq.client.rebalance.waitInterval`。";

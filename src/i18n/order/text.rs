@@ -41,7 +41,7 @@ crate::catalogue! {
         use_one_selector(key: &str) = "Make every producer of message group {key} select the queue in the same way.", "让消息组 {key} 的所有生产者用同一种方式选择队列。";
         drain_first(topic: &str) = "Stop sending and drain {topic} before its queue count or its brokers change.", "调整队列数或 Broker 之前，先停止发送并消费完 {topic} 的存量消息。";
         use_one_client(group: &str) = "Run only one type of client in {group}. To migrate, stop all old consumers first.", "{group} 中只运行一种客户端。迁移时，先停止所有旧的消费者。";
-        subscribe_alike(group: &str) = "Give every consumer in {group} the same topics and tags.", "让 {group} 的所有消费者订阅相同的主题和标签。";
+        subscribe_alike(group: &str) = "Give each service its own consumer group, and all consumers in {group} the same topics and tags.", "每个服务使用单独的消费组，并让 {group} 的所有消费者订阅相同的主题和标签。";
         use_own_ids(group: &str) = "Give each consumer in {group} its own client ID.", "为 {group} 的每个消费者设置不同的客户端 ID。";
 
         no_message_group(series: &str) = "The messages of {series} have no message group, so Lockstep cannot tell which of them belong in order.", "{series} 的消息没有消息组，Lockstep 无法判断其中哪些需要保持顺序。";

@@ -138,7 +138,10 @@ impl<'a> Reporter<'a> {
         }
         if let Some(after) = &diagnosis.after {
             report.plan = Some(self.plan(diagnosis));
-            report.outlook = outlook(before, after, diagnosis.plan.steps.len(), self.locale);
+            report.outlook = self
+                .speaker()
+                .cost_of_setting_aside(diagnosis)
+                .or_else(|| outlook(before, after, diagnosis.plan.steps.len(), self.locale));
             report.columns = vec![text.before().to_owned(), text.after().to_owned()];
             report.groups = tables(&[before, after], self.locale);
         }

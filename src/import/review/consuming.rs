@@ -12,6 +12,16 @@ use crate::system::{Api, Client, Filter, HandOff, Member, Owner};
 const MIN_INVISIBLE: &str = "minInvisibleTimeMillsForRecv";
 const MIN_INVISIBLE_MS: i64 = 10_000;
 
+lockstep_i18n::catalogue! {
+    ServiceText;
+    plain {
+        own_groups = "Give each service or listener its own consumer group. A new group has no offsets, so choose where it starts.", "为每个服务或监听器使用单独的消费组。新的消费组没有位点，需要确定其起始位置。";
+    }
+    with {
+        different_topics(own: &str, other: &str) = "This consumer reads {own}, and another of its group reads {other}. If both run, some messages are never read.", "该消费者订阅 {own}，同组的另一个消费者订阅 {other}。两者同时运行时，部分消息会无人读取。";
+    }
+}
+
 impl Reviewer<'_> {
     pub(super) fn consuming(&mut self, group: usize, member: &Member) {
         if member.is_doubtful() {
@@ -234,11 +244,26 @@ impl Reviewer<'_> {
             let at = first.client.at.filter(|_| system.groups[group].is_placeholder).or(unnamed);
             return self.cannot_tell(Condition::EqualSubscriptions, at, text.unknown_group_name());
         }
-        let words = Words {
+        let mut words = Words {
             safe: text.subscribe_alike().into(),
             not_safe: text.subscriptions_differ().into(),
             change: text.separate_groups().into(),
         };
+
+        // With one subscription, each of two services would get the other's messages.
+        let is_other_service = |other: &&Member| {
+            other.reads.iter().all(|one| first.subscription(one.topic.value).is_none())
+        };
+        if let Some(other) = other.filter(is_other_service) {
+            let names = |member: &Member| {
+                let names =
+                    member.reads.iter().map(|one| system.topics[one.topic.value].name.as_str());
+                Vec::from_iter(names).join(" + ")
+            };
+            let text = ServiceText(text.0);
+            words.not_safe = text.different_topics(&names(other), &names(first));
+            words.change = text.own_groups().into();
+        }
         self.judge(
             Practice::Subscribes { is_alike: other.is_none() },
             other.unwrap_or(first).client.at,

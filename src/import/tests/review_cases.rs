@@ -57,6 +57,13 @@ fn program_gets_its_verdict_with_the_reason_or_the_change() {
         ("starter-2.1.1", RetryLimit, NotSafe, "5.1.1"),
         ("untyped-16-queues.txt", TopicType, NotSafe, "-r 16 -w 16"),
         ("thread-local.java", RetryLimit, Safe, "outage of about 5s"),
+        (
+            "two-topics",
+            EqualSubscriptions,
+            NotSafe,
+            "reads refunds, and another of its group reads orders",
+        ),
+        ("two-topics", EqualSubscriptions, NotSafe, "its own consumer group"),
         ("kotlin", NoHandOff, Safe, "was followed"),
     ] {
         assert_check(&reviewed(name), condition, verdict, part);

@@ -156,8 +156,9 @@ fn a_remedy_that_needs_a_drain_or_faster_code_has_an_alternative() {
     assert!(overload.contains("Alternative: Keep listener calls in g within"), "{overload}");
 
     let long_call = answer(&incident("long-call").replace(" on attempt 1", ""));
-    assert!(long_call.contains("What to do:\n  Find what the slow calls"), "{long_call}");
-    assert!(long_call.contains("Alternative: Upgrade to RocketMQ 5.5.0"), "{long_call}");
+    assert!(long_call.contains("What to do:\n  Upgrade to RocketMQ 5.5.0"), "{long_call}");
+    assert!(long_call.contains("\n  Find what the slow calls"), "{long_call}");
+    assert!(long_call.contains("Alternative: Raise the proxy's"), "{long_call}");
 }
 
 #[test]

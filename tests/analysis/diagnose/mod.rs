@@ -19,6 +19,7 @@ mod lag;
 mod measured_symptoms;
 mod plans;
 mod pop_consumers;
+mod premises;
 mod prerequisites;
 mod printed_code;
 mod queue_counts;

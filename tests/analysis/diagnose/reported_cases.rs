@@ -210,11 +210,11 @@ fn timeouts_that_duplicate_have_their_setting_and_idempotence() {
 }
 
 #[test]
-fn different_subscriptions_can_also_be_fixed_with_separate_groups() {
+fn listeners_of_different_topics_get_separate_groups() {
     let (diagnosis, _) = diagnosed(&case("two-listeners"));
     let [issue] = &diagnosis.issues[..] else { panic!("{diagnosis:?}") };
     assert!(matches!(issue.cause, Cause::Problem { problem: Problem::Subscriptions { .. }, .. }));
-    assert_eq!(kinds(issue), [SameSubscription, GroupPerListener]);
+    assert_eq!(kinds(issue), [GroupPerListener]);
 }
 
 #[test]

@@ -371,7 +371,7 @@ fn similar_healthy_runs_have_no_finding() {
 fn retries_that_block_a_queue_for_half_a_minute_are_a_finding() {
     let answer = answer(&incident("grpc-outage"));
     assert!(answer.contains("Why:\n  Temporary failures block a queue"), "{answer}");
-    assert!(answer.contains("4 different messages failed"), "{answer}");
+    assert!(answer.contains("Several different messages failed"), "{answer}");
     assert!(answer.contains("What to do:\n  Keep the retry settings"), "{answer}");
 }
 

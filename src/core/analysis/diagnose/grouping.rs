@@ -13,7 +13,8 @@ use super::rules::{self, Attribution, Context};
 use super::{queue_skew, run_problems, Cause, Observation, Problem, RootFactor, SymptomKind};
 use crate::counterfactual::safety::PoisonMessages;
 use crate::measure::{Detail, Measurement, Occurrence};
-use crate::status::{reason, Reason};
+use crate::status::calls::succeeds_at;
+use crate::status::{reason, Reason, Run};
 
 const POISON: &str = "poison-message";
 /// The key of failures that ended before the retries did.
@@ -158,27 +159,31 @@ pub(super) fn bucket_key(
         let history = measurement.observer.history(one.msg, one.group);
         history.calls.last().is_some_and(|call| call.end.is_some() && !call.has_failed())
     };
+    let has_recovered = |one: &Occurrence| {
+        has_succeeded(one) || was_skipped_in_outage(&measurement.observer.run, one)
+    };
 
-    if cause == Key::Code(POISON) && subject.is_some_and(has_succeeded) {
+    if cause == Key::Code(POISON) && subject.is_some_and(has_recovered) {
         RECOVERED
     } else {
         cause
     }
 }
 
-/// Moves the messages that survived an outage of the listener to those that it dead-lettered, or
-/// that were skipped during it.
+/// Whether a failing message was skipped, and would succeed now.
+pub(super) fn was_skipped_in_outage(run: &Run<'_>, one: &Occurrence) -> bool {
+    matches!(reason(run, one.msg, one.group), Reason::Passed { .. })
+        && one.group.is_some_and(|group| succeeds_at(run, one.msg, group, 0).is_some())
+}
+
+/// Moves the messages that survived an outage of the listener to those that it dead-lettered.
 fn join_outage(measurement: &Measurement<'_>, buckets: &mut Vec<Bucket<'_>>) {
     let Some(survivors) = buckets.iter().position(|bucket| bucket.key == RECOVERED) else { return };
     let groups = buckets[survivors].groups();
 
     let poison = PoisonMessages::of(measurement.session.world());
-    let is_victim = |bucket: &Bucket<'_>, one: &Occurrence| match bucket.key {
-        Key::Code("dead-lettered") => one.kind == SymptomKind::DeadLettered,
-        Key::Code(POISON) => {
-            matches!(reason(&measurement.observer.run, one.msg, one.group), Reason::Passed { .. })
-        }
-        _ => false,
+    let is_victim = |bucket: &Bucket<'_>, one: &Occurrence| {
+        bucket.key == Key::Code("dead-lettered") && one.kind == SymptomKind::DeadLettered
     };
     let has_victim = |bucket: &Bucket<'_>, group: GroupId| {
         bucket.occurrences.iter().any(|one| {

@@ -259,6 +259,11 @@ impl RemedyKind {
         )
     }
 
+    /// Whether a remedy is meant to remove a cause, rather than to end or hide its effect.
+    pub(super) fn removes_cause(self) -> bool {
+        !self.is_recovery() && self != Self::Idempotence
+    }
+
     /// Whether a remedy ends or makes up for the present incident, rather than prevent the next.
     pub(super) fn is_recovery(self) -> bool {
         matches!(

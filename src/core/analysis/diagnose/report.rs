@@ -86,6 +86,10 @@ pub struct Issue {
     pub stopped_consumer: Option<ClientId>,
     /// The cause for which some occurrences remain in a replay without this one.
     pub second_cause: Option<SecondCause>,
+    /// The first remedy against the cause, if its replay does not help enough.
+    pub(super) unproven: Option<RemedyKind>,
+    /// The index of the remedy that [`Self::open_remedy`] returns.
+    pub(super) open_remedy: Option<usize>,
     pub(crate) key: Key,
     /// One example for each way in which the cause appears, with its kind of symptom.
     examples: Vec<(Attribution, Option<SymptomKind>)>,
@@ -100,6 +104,12 @@ impl Issue {
     /// Whether messages failed for a while, and retries processed them all.
     pub fn has_recovered(&self) -> bool {
         self.key == grouping::RECOVERED
+    }
+
+    /// Returns the first remedy against the cause, unless a step of the plan removes that cause.
+    /// Idempotence removes none.
+    pub fn open_remedy(&self) -> Option<&Remedy> {
+        self.remedies.get(self.open_remedy?)
     }
 
     /// Describes the cause by an example with this kind of symptom, if there is one.
@@ -117,6 +127,7 @@ impl Issue {
     /// Returns the changes that remove a problem, rather than reduce it or hide its effect.
     fn repair(&self, problem: &Problem) -> Vec<Change> {
         let removes = |remedy: &&Remedy| match remedy.kind {
+            kind if self.unproven == Some(kind) => false,
             RemedyKind::Idempotence
             | RemedyKind::ShorterLease
             | RemedyKind::HeartbeatTimeout
@@ -171,6 +182,8 @@ impl Issue {
             bad_consumer: None,
             stopped_consumer: None,
             second_cause: None,
+            unproven: None,
+            open_remedy: None,
             key: bucket.key,
             examples: bucket.examples.iter().cloned().zip(kinds).collect(),
         }
@@ -218,6 +231,8 @@ impl From<Finding> for Issue {
             bad_consumer: None,
             stopped_consumer: None,
             second_cause: None,
+            unproven: None,
+            open_remedy: None,
             key: Key::Code(problem.code()),
             examples: Vec::new(),
         }

@@ -136,6 +136,20 @@ pub(crate) fn wants_at(run: &Run<'_>, client: ClientId, msg: MsgId, count: usize
     own.is_none_or(|s| s.tags.is_empty() || s.tags.contains(&message.tag))
 }
 
+/// Whether all members of a consumer group, live or not, read one of its topics.
+pub(crate) fn share_a_topic(run: &Run<'_>, group: GroupId) -> bool {
+    let shared = &run.world.shared;
+    let members = run.world.clients.iter().filter(|one| one.group() == group);
+    let all: Vec<_> = members.map(|one| shared.subscriptions_of(one.id(), group)).collect();
+    let Some((first, others)) = all.split_first() else { return true };
+
+    let mut topics = first.iter().map(|one| one.topic);
+    topics.any(|topic| {
+        topic != shared.group(group).retry_topic
+            && others.iter().all(|own| own.iter().any(|one| one.topic == topic))
+    })
+}
+
 /// Whether the live members of a consumer group have inconsistent subscriptions.
 pub(crate) fn differ_now(run: &Run<'_>, group: GroupId) -> bool {
     let members = super::ownership::processes(run.world, group);

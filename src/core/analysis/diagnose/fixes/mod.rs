@@ -42,6 +42,10 @@ struct Candidate {
 }
 
 impl Candidate {
+    fn has_change(&self) -> bool {
+        self.variants.as_ref().is_some_and(|variants| !variants.is_empty())
+    }
+
     fn or_advice(self) -> Self {
         Self { is_advisable: true, ..self }
     }

@@ -69,6 +69,9 @@ impl Verifier<'_> {
         steps.order_by_key(|step| position_in_table(&diagnosis.issues, step));
 
         drop_contradictions(&mut diagnosis.issues, &steps);
+        for issue in &mut diagnosis.issues {
+            issue.open_remedy = self.open_remedy(issue, &steps);
+        }
 
         // The figures are those of the steps in their final order.
         self.replays_left = 1;
@@ -114,6 +117,23 @@ impl Verifier<'_> {
             side_effects: self.before.side_effects(&after, false),
         };
         (diagnosis.recommended, diagnosis.after) = (changes, Some(after.summary.clone()));
+    }
+
+    /// Returns the index of an issue's first remedy against its cause, unless the steps remove that.
+    fn open_remedy(&mut self, issue: &Issue, steps: &[Remedy]) -> Option<usize> {
+        let is_lasting = |one: &Remedy| one.kind.removes_cause() && !one.is_temporary_limit();
+        let first = issue.remedies.iter().position(is_lasting)?;
+
+        let mut lasting = Vec::from_iter(steps.iter().filter(|step| is_lasting(step)).cloned());
+        let is_own = |step: &Remedy| issue.remedies.iter().any(|one| one.change == step.change);
+        if lasting.iter().any(is_own) {
+            return None;
+        }
+
+        // Faster consumers only hide another cause.
+        lasting.retain(|step| !step.kind.adds_capacity());
+        let is_gone = self.replay_steps(&lasting).is_some_and(|run| run.issue(issue.key).is_none());
+        (!is_gone).then_some(first)
     }
 
     /// Returns the fewest steps that help with the issues, worst first.

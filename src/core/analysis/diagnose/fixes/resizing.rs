@@ -1,5 +1,7 @@
 //! Changes to the queue counts of the affected topic, and to the way in which they are changed.
 
+use std::cell::Cell;
+
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::pop::PopCommand;
@@ -29,39 +31,29 @@ impl Scope<'_> {
         Kind::MoreQueues.with(counts.into_iter().map(|count| (count.into(), set(count))))
     }
 
-    /// Keeps as many read queues as the topic ever had write queues.
+    /// Keeps as many read queues as the topic has had write queues by then.
     pub(super) fn readable_queues(&self) -> Candidate {
-        let most = self.run.journal.iter().filter_map(|(_, command)| match command {
-            Command::CreateTopic { name, write_queues, .. }
-            | Command::UpdateTopic { name, write_queues, .. } => {
-                (Some(&**name) == self.topic_name()).then_some(*write_queues)
-            }
-            _ => None,
-        });
-        let most = most.max().unwrap_or(1);
+        let most = Cell::new(1);
         let change = instead(self.run, |command| match command {
             Command::CreateTopic { name, read_queues, write_queues, .. }
+            | Command::UpdateTopic { name, read_queues, write_queues }
                 if Some(&**name) == self.topic_name() =>
             {
-                std::mem::replace(read_queues, *write_queues) < *write_queues
-            }
-            Command::UpdateTopic { name, read_queues, .. }
-                if Some(&**name) == self.topic_name() =>
-            {
-                std::mem::replace(read_queues, most) < most
+                most.set(most.get().max(*write_queues));
+                std::mem::replace(read_queues, most.get()) < most.get()
             }
             _ => false,
         });
-        Kind::ReadQueues.with([(most.into(), change)])
+        Kind::ReadQueues.with([(most.get().into(), change)])
     }
 
-    /// Whether the topic has had fewer read queues than it once had write queues.
-    pub(super) fn has_shrunk(&self) -> bool {
-        self.readable_queues().variants.is_some_and(|variants| !variants.is_empty())
+    /// Whether the topic has had fewer read queues than it had write queues, then or earlier.
+    pub(super) fn has_unread_queues(&self) -> bool {
+        self.readable_queues().has_change()
     }
 
-    /// Returns the remedies for queues that were removed while they were in use.
-    pub(super) fn for_shrinking(&self) -> Vec<Candidate> {
+    /// Returns the remedies for a change of the queue count while the queues were in use.
+    pub(super) fn for_resize(&self) -> Vec<Candidate> {
         vec![self.readable_queues().or_advice(), self.drain_before_resize()]
     }
 

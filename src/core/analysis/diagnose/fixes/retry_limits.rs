@@ -10,6 +10,7 @@ use lockstep_sim::world::World;
 use super::{Candidate, Scope};
 use crate::counterfactual::safety::{PoisonMessages, SET_ASIDE_RETRIES};
 use crate::counterfactual::Change;
+use crate::diagnose::grouping::was_skipped_in_outage;
 use crate::diagnose::retry_schedule::{last_retry_ms, present_pause_ms, retry_at_ms};
 use crate::diagnose::{RemedyKind as Kind, RetryLimit, RootFactor, SymptomKind};
 use crate::measure::{Occurrence, LONG_STALL_MS};
@@ -90,6 +91,7 @@ impl Scope<'_> {
     pub(super) fn for_failures(&self, msg: MsgId) -> Vec<Candidate> {
         let has_recovered = |one: &&Occurrence| {
             self.observer.history(one.msg, one.group).calls.iter().any(|call| call.succeeded)
+                || was_skipped_in_outage(self.run, one)
         };
         if self.occurrences.iter().all(has_recovered) {
             return self

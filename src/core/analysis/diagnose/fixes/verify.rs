@@ -16,6 +16,7 @@ use lockstep_sim::session::Session;
 use super::bad_consumers::{suspects, Suspect};
 use super::outcome::Outcome;
 use super::plan::Options;
+use super::verdict::Rejection;
 use super::{Candidate, Scope};
 use crate::counterfactual::branch::new_violations;
 use crate::counterfactual::{with_change, Change};
@@ -234,11 +235,17 @@ impl<'a> Verifier<'a> {
         let is_prevented = issue.remedies.iter().any(prevents_issue);
         drop_weaker_remedies(&scope, &mut issue.remedies);
         // A mistake in the setup lasts until it is corrected.
-        if !issue.remedies.iter().any(|one| one.is_complete && one.kind.corrects_setup()) {
+        let is_corrected =
+            issue.remedies.iter().any(|one| one.is_complete && one.kind.corrects_setup());
+        let shares_group =
+            issue.remedies.first().is_some_and(|one| one.kind == RemedyKind::GroupPerListener);
+        if !is_corrected && !shares_group {
             self.add_recoveries(&scope, &mut issue.remedies);
         }
         put_in_order(&mut issue.remedies);
-        issue.fixes = issue.remedies.iter().filter_map(|remedy| remedy.change.clone()).collect();
+        let mut proven = issue.remedies.clone();
+        proven.retain(|remedy| issue.unproven != Some(remedy.kind));
+        issue.fixes = proven.iter().filter_map(|remedy| remedy.change.clone()).collect();
 
         // More capacity does not say what overloaded the consumers.
         let is_overload = matches!(issue.factor, Some(RootFactor::Limit(_)));
@@ -252,13 +259,12 @@ impl<'a> Verifier<'a> {
             blame_checked_fault(&scope, bucket, issue);
         }
 
-        let mut singles = issue.remedies.clone();
-        singles.retain(|remedy| {
+        proven.retain(|remedy| {
             issue.still_out_of_order.is_none()
                 && remedy.change.is_some()
                 && remedy.resumes_at_ms.is_none()
         });
-        Options::new(issue, singles, parts)
+        Options::new(issue, proven, parts)
     }
 
     /// Adds the candidates that help, and returns the changes that a plan may combine.
@@ -288,7 +294,13 @@ impl<'a> Verifier<'a> {
 
         let omitted = self.omitted;
         let mut ineffective = Vec::new();
+        let mut unproven = None;
+        let mut place = 0;
         let mut parts = Vec::new();
+        let first = candidates
+            .iter()
+            .find(|one| one.kind.removes_cause() && (one.has_change() || one.is_advisable))
+            .map(|one| one.kind);
         for candidate in candidates {
             // A large run gets no alternatives to a remedy that prevents the issue.
             let is_prevented = verified.iter().any(|(remedy, _)| prevents_issue(remedy));
@@ -298,6 +310,7 @@ impl<'a> Verifier<'a> {
 
             let kind = candidate.kind;
             let part = scope.strongest(&candidate);
+            let mildest = candidate.variants.iter().flatten().next().cloned();
             let mut remedy = self.verify(scope, bucket.key, candidate);
             if let Some((limit, pair)) = remedy.take_if(|(one, _)| one.is_temporary_limit()) {
                 // It is no answer to a poison message if good messages fail as often.
@@ -309,6 +322,10 @@ impl<'a> Verifier<'a> {
             }
             if remedy.is_none() && part.is_some() {
                 ineffective.push(kind);
+            }
+            if remedy.is_none() && first == Some(kind) {
+                unproven = mildest.and_then(|variant| self.unproven(scope, issue, kind, variant));
+                place = verified.len();
             }
             let own = remedy.as_ref().map(|(remedy, _)| remedy.clone());
             parts.extend(own.filter(|remedy| remedy.change.is_some()).or(part));
@@ -323,6 +340,10 @@ impl<'a> Verifier<'a> {
         issue.still_out_of_order =
             verified.iter().find_map(|(_, pair)| self.find_pair(pair.as_ref()?));
         issue.remedies = verified.into_iter().map(|(remedy, _)| remedy).collect();
+        if let Some(remedy) = unproven {
+            issue.unproven = Some(remedy.kind);
+            issue.remedies.insert(place.min(issue.remedies.len()), remedy);
+        }
 
         parts.extend(scope.order_settings().iter().filter_map(|one| scope.strongest(one)));
         if parts.iter().any(|part| part.kind == RemedyKind::GracefulShutdown) {
@@ -392,15 +413,54 @@ impl<'a> Verifier<'a> {
         let Some((value, change, after)) = self.best(key, variants, Some(kind)) else {
             return candidate.is_advisable.then(|| (Remedy { value, ..scope.remedy(kind) }, None));
         };
+        self.measured(scope, key, scope.variant(kind, value, change), &after)
+    }
 
-        let effect = |kind: &SymptomKind| self.before.effect(*kind, &after);
+    /// Measures the first remedy against a cause, although its replay does not help enough. That may be
+    /// chance, or another cause may have the same symptom. A risk is not taken without a gain, and only
+    /// a replay tells how much capacity is enough.
+    fn unproven(
+        &mut self,
+        scope: &Scope<'_>,
+        issue: &Issue,
+        kind: RemedyKind,
+        (value, change): (i64, Change),
+    ) -> Option<Remedy> {
+        let after = self.replay(std::slice::from_ref(&change))?;
+        if matches!(
+            self.before.verdict(issue.key, &after, Some(kind)),
+            Err(Rejection::OnlyPostpones)
+        ) {
+            return None;
+        }
+
+        let (remedy, _) =
+            self.measured(scope, issue.key, scope.variant(kind, value, change), &after)?;
+
+        let needs_proof =
+            kind.is_trade_off() || kind.adds_capacity() || remedy.is_temporary_limit();
+        (!needs_proof).then_some(Remedy { is_complete: false, ..remedy })
+    }
+
+    /// Adds the figures of its replay to a remedy, and returns a pair that it leaves out of order.
+    fn measured(
+        &self,
+        scope: &Scope<'_>,
+        key: Key,
+        remedy: Remedy,
+        after: &Outcome,
+    ) -> Option<(Remedy, Option<[Label; 2]>)> {
+        let kind = remedy.kind;
+        let is_now = remedy.change.as_ref().is_some_and(Change::is_now);
+
+        let effect = |kind: &SymptomKind| self.before.effect(*kind, after);
         let own = self.before.issue(key)?;
         let effects = own
             .iter()
             .map(|(kind, _)| kind)
             .filter(|kind| **kind != SymptomKind::Redelivered || own.len() == 1);
         let effects = effects.map(effect).filter(|effect| effect.after < effect.before).collect();
-        let side_effects = self.before.side_effects(&after, change.is_now());
+        let side_effects = self.before.side_effects(after, is_now);
         let pair = after.left_pair(scope);
         let is_complete = after.issue(key).is_none() && pair.is_none();
         // A skipped message that arrives late is better than one that never does, unless it blocks its queue.
@@ -408,9 +468,9 @@ impl<'a> Verifier<'a> {
         let is_harmful = if recovers {
             after.keeps_failing() && !self.before.keeps_failing()
         } else {
-            self.before.is_harmed(&after, change.is_now())
+            self.before.is_harmed(after, is_now)
         };
-        let hindered_sends = self.before.added_hindered_sends(&after).filter(|_| !change.is_now());
+        let hindered_sends = self.before.added_hindered_sends(after).filter(|_| !is_now);
         Some((
             Remedy {
                 effects,
@@ -418,9 +478,9 @@ impl<'a> Verifier<'a> {
                 is_complete,
                 is_harmful,
                 hindered_sends,
-                overtaking_calls: self.before.added_overtakings(&after),
-                capacities: self.before.lost_capacity(&scope.groups, &after),
-                ..scope.variant(kind, value, change)
+                overtaking_calls: self.before.added_overtakings(after),
+                capacities: self.before.lost_capacity(&scope.groups, after),
+                ..remedy
             },
             pair,
         ))
@@ -460,7 +520,7 @@ fn drop_weaker_remedies(scope: &Scope<'_>, remedies: &mut Vec<Remedy>) {
 }
 
 /// Moves a bad consumer's remedy and the recoveries to the front. Otherwise the order is the table's,
-/// except that a harmful change yields to a harmless one.
+/// except that a harmful change, or one that weakens the queue lock, yields to the others.
 fn put_in_order(remedies: &mut [Remedy]) {
     let has_alternative = remedies
         .iter()
@@ -472,7 +532,9 @@ fn put_in_order(remedies: &mut [Remedy]) {
         // A reset that was not replayed may have to follow another remedy.
         let is_urgent =
             one.kind.is_recovery() && (one.kind != RemedyKind::ResetOffset || one.change.is_some());
-        (one.consumer.is_none(), is_rejected, !is_urgent)
+        let risks_two_owners =
+            matches!(one.kind, RemedyKind::HandoverDelays | RemedyKind::ShorterLease);
+        (one.consumer.is_none(), is_rejected, !is_urgent, risks_two_owners)
     });
 }
 

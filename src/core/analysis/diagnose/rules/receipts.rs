@@ -28,6 +28,13 @@ pub(super) struct Expiry {
 }
 
 impl Case<'_> {
+    /// Returns the first and the last call of a dead letter whose calls all succeeded.
+    fn repeats_until_dead(&self) -> Option<(Call, Call)> {
+        let [first, .., last] = self.history.calls[..] else { return None };
+        let has_failed = self.history.calls.iter().any(Call::has_failed);
+        (matches!(self.one.detail, Detail::Dead) && !has_failed).then_some((first, last))
+    }
+
     /// Whether the receipt of a message can explain this occurrence.
     fn concerns_receipt(&self) -> bool {
         !matches!(self.one.detail, Detail::Overtaken { .. }) || self.calls.is_some()
@@ -316,7 +323,7 @@ pub(super) fn never_acknowledged(case: &Case<'_>) -> Option<Attribution> {
 
 /// The broker delivered the message again after its invisible time.
 pub(super) fn ack_missed(case: &Case<'_>) -> Option<Attribution> {
-    let (first, second) = case.duplicate()?;
+    let (first, second) = case.duplicate().or_else(|| case.repeats_until_dead())?;
     case.observer.process(first.client).grpc()?;
     let mut pops = case.history.all(|fact| matches!(fact, Fact::Pop(PopFact::Popped { .. })));
     let again = pops

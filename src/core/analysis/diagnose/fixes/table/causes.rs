@@ -10,7 +10,6 @@ use crate::diagnose::fixes::broker_changes::{slave_reads, sync_flush};
 use crate::diagnose::fixes::{Candidate, Scope};
 use crate::diagnose::rules::WITH_RENEWAL;
 use crate::diagnose::{Cause, Held, RemedyKind as Kind, RootFactor};
-use crate::guarantee::can_await_termination;
 use crate::status::FailoverObstacle;
 
 /// Suggested numbers of attempts inside a listener.
@@ -44,11 +43,8 @@ impl Scope<'_> {
     }
 
     fn for_consumer_cause(&self, cause: Cause) -> Vec<Candidate> {
-        let model = &self.run.world.shared.model;
         match cause {
-            Cause::ShutdownDidNotWait { await_ms, .. } if can_await_termination(model.version) => {
-                vec![self.await_termination(await_ms)]
-            }
+            Cause::ShutdownDidNotWait { await_ms, .. } => vec![self.await_termination(await_ms)],
             Cause::ConsumerCrashed { .. } => self.idempotence_and(self.graceful_shutdown()),
             Cause::QueueReassigned { .. } => self.idempotence_and(self.shorter(&[SHORT_CALL_MS])),
             Cause::NotCommitted { .. } => {
@@ -148,8 +144,6 @@ impl Scope<'_> {
     }
 
     fn for_broker_cause(&self, cause: Cause) -> Vec<Candidate> {
-        let run = self.run;
-        let model = &self.run.world.shared.model;
         match cause {
             Cause::RejectedPolls(polls) => {
                 vec![constant(Kind::PollingSize, "popPollingSize", 2 * i64::from(polls.polls))]
@@ -171,17 +165,9 @@ impl Scope<'_> {
                 longer.into_iter().chain([Kind::Resend.as_advice()]).collect()
             }
             Cause::OffsetBeyondEnd { .. } => {
-                let is_old = model.version < WITH_CORRECTION_TO_END;
-                [sync_flush()]
-                    .into_iter()
-                    .chain(is_old.then(|| upgrade(WITH_CORRECTION_TO_END)))
-                    .collect()
+                vec![sync_flush(), upgrade(WITH_CORRECTION_TO_END)]
             }
-            Cause::DiskLost { broker, on_restart: false }
-                if run.world.shared.names.has_slaves() =>
-            {
-                vec![self.sync_master(broker)]
-            }
+            Cause::DiskLost { broker, on_restart: false } => vec![self.sync_master(broker)],
             Cause::NoLockQuorum { master } => vec![self.acting_master(master)],
             Cause::NotReplicated { .. } => vec![Kind::CheckSendStatus.as_advice()],
             _ => Vec::new(),

@@ -1,8 +1,9 @@
 //! The table of remedies. Each cause lists its own in the order in which an operator would act: recover
-//! now, then prevent. A replay drops those that do not help, but does not rank the others. A setting
-//! is listed only if the modelled release has it.
+//! now, then prevent. `premises.rs` has the condition under which each applies. A replay measures them,
+//! and drops an alternative that does not help, but not the first remedy against the cause.
 
 mod causes;
+mod premises;
 mod problems;
 
 use std::mem::discriminant;
@@ -17,10 +18,11 @@ use super::broker_changes::sync_flush;
 use super::{Candidate, Scope};
 use crate::counterfactual::edit::{instead, without, WITH_DEAD_LETTERS};
 use crate::counterfactual::safety::PoisonMessages;
-use crate::counterfactual::{Change, CHANNEL_TIMEOUT_SINCE, SHORT_IDLE_MS};
+use crate::counterfactual::{Change, SHORT_IDLE_MS};
 use crate::diagnose::rules::Attribution;
 use crate::diagnose::{Held, RemedyKind as Kind, RootFactor, SymptomKind};
-use crate::guarantee::{can_await_termination, Missing};
+use crate::guarantee::Missing;
+use crate::measure::Occurrence;
 use crate::problem::RootCause;
 use crate::status::calls::succeeds_at;
 use crate::status::ownership;
@@ -85,9 +87,12 @@ fn is_same_setting(first: &Command, second: &Command) -> bool {
 }
 
 impl Scope<'_> {
-    /// Returns the candidates without the changes whose setting the run has changed since.
+    /// Returns the candidates whose premise holds, without the changes whose setting the run has
+    /// changed since.
     pub(super) fn open_candidates(&self, examples: &[Attribution]) -> Vec<Candidate> {
-        self.candidates_where(examples, |change| !self.is_superseded(change))
+        let mut all = self.candidates_where(examples, |change| !self.is_superseded(change));
+        all.retain(|candidate| self.meets_premise(candidate));
+        all
     }
 
     /// Returns the candidates with only those changes. They no longer help, but confirm the cause.
@@ -133,7 +138,7 @@ impl Scope<'_> {
         if self.subscriptions_differ() {
             all.extend(self.recovery_of_skipped());
         }
-        all.extend(self.idempotence());
+        all.push(self.idempotence());
 
         let mut kinds = Vec::new();
         all.retain(|candidate| {
@@ -145,15 +150,14 @@ impl Scope<'_> {
         all
     }
 
-    fn idempotence(&self) -> Option<Candidate> {
-        let change = || self.for_groups(|group| Property::Idempotent { group }.command());
-        self.has_symptom(SymptomKind::Duplicated).then(|| Kind::Idempotence.by([change()]))
+    fn idempotence(&self) -> Candidate {
+        Kind::Idempotence.by([self.for_groups(|group| Property::Idempotent { group }.command())])
     }
 
     /// Returns the remedies for an incident that no setting rules out, so that the listener must
     /// first of all tolerate its duplicates.
     fn idempotence_and(&self, then: Candidate) -> Vec<Candidate> {
-        self.idempotence().into_iter().chain([then]).collect()
+        vec![self.idempotence(), then]
     }
 
     /// Returns the settings that order needs, if the issue is about order. One mistake can hide
@@ -174,23 +178,16 @@ impl Scope<'_> {
     /// Returns the wait that a graceful shutdown needs for the calls in progress. It has no effect on
     /// a consumer that is killed, so only a combination tries it.
     pub(super) fn shutdown_wait(&self) -> Option<Candidate> {
-        let world = self.run.world;
-        let is_classic = self.groups.iter().all(|group| !ownership::is_grpc(world, *group));
-        if !is_classic || !can_await_termination(world.shared.model.version) {
-            return None;
-        }
-
         let mut wait = self.await_termination(self.longest_call_ms().max(self.usual_call_ms()));
         wait.variants.as_mut()?.truncate(1);
-        Some(wait)
+        self.meets_premise(&wait).then_some(wait)
     }
 
     /// Lets a broker or a proxy remove a silent consumer after two missed heartbeats of a 4.x client.
     fn heartbeat_timeout(&self) -> Candidate {
         let model = &self.run.world.shared.model;
         let timeout_ms = 2 * model.heartbeat_broker_interval_ms;
-        let is_possible =
-            model.version >= CHANNEL_TIMEOUT_SINCE && timeout_ms < model.channel_expired_timeout_ms;
+        let is_possible = timeout_ms < model.channel_expired_timeout_ms;
 
         let change = constants(&[("channelExpiredTimeout", timeout_ms)]);
         let candidate = Kind::HeartbeatTimeout.with([(timeout_ms, change.filter(|_| is_possible))]);
@@ -213,9 +210,13 @@ impl Scope<'_> {
         } else if model.proxy_renews() {
             self.heartbeat_timeout()
         } else {
-            let half_ms = model.default_invisible_time_ms / 2;
-            constant(Kind::ShorterInvisibleTime, "defaultInvisibleTimeMills", half_ms)
+            self.shorter_push_invisible()
         }
+    }
+
+    fn shorter_push_invisible(&self) -> Candidate {
+        let half_ms = self.run.world.shared.model.default_invisible_time_ms / 2;
+        constant(Kind::ShorterInvisibleTime, "defaultInvisibleTimeMills", half_ms)
     }
 
     fn await_termination(&self, above_ms: Ms) -> Candidate {
@@ -309,7 +310,7 @@ impl Scope<'_> {
                 retries.into_iter().chain([upgrade(WITH_DEAD_LETTERS)]).collect()
             }
             RootCause::TakenOver { .. } => vec![self.shorter(&[SHORT_CALL_MS])],
-            RootCause::QueuesChanged { .. } if self.has_shrunk() => self.for_shrinking(),
+            RootCause::QueuesChanged { .. } => self.for_resize(),
             RootCause::Reset { .. } => vec![Kind::CheckResetTarget.as_advice()],
             RootCause::Application { .. } => vec![Kind::Acknowledge.as_advice()],
             _ => Vec::new(),
@@ -354,6 +355,7 @@ impl Scope<'_> {
                 self.shorter(&[SHORT_CALL_MS]),
             ],
             Held::Threads { .. } => vec![self.more_threads(0)],
+            Held::Lost { .. } => vec![self.shorter_push_invisible(), self.shorter_invisible()],
             _ => Vec::new(),
         }
     }
@@ -367,21 +369,20 @@ impl Scope<'_> {
     }
 
     fn single_message_batches(&self) -> Candidate {
-        let is_batched =
-            self.groups.iter().any(|group| self.run.world.shared.group(*group).batch_max > 1);
-        Kind::SingleMessageBatches.by([self.set(GroupSetting::BatchMax(1)).filter(|_| is_batched)])
+        Kind::SingleMessageBatches.by([self.set(GroupSetting::BatchMax(1))])
     }
 
     fn for_dead_letter(&self, msg: MsgId, attempts: u32) -> Vec<Candidate> {
         // A message that never succeeds in this run may still be the victim of a long outage.
         let poison = PoisonMessages::of(self.run.world);
-        let is_poison = self
-            .occurrences
-            .iter()
-            .all(|one| one.group.is_some_and(|group| poison.contains(one.msg, group)));
-        if is_poison {
+        let is_poison =
+            |one: &&Occurrence| one.group.is_some_and(|group| poison.contains(one.msg, group));
+        if self.occurrences.iter().all(is_poison) {
             return self.for_poison_message();
         }
+
+        // Good messages use up their attempts behind a poison message of their batch.
+        let is_poison_shared = self.occurrences.iter().any(is_poison);
 
         let retries = self.retries_until_success(msg, attempts).unwrap_or(attempts);
         let skips_retries = |command: &Command| matches!(Property::of(command), Some(Property::NextDelayLevel { group, level: ..0 }) if self.has_group(&group));
@@ -390,6 +391,8 @@ impl Scope<'_> {
             self.repair(),
             retried,
             self.single_message_batches(),
+            Kind::SingleMessageReceives
+                .by([self.single_message_receives().filter(|_| is_poison_shared)]),
             self.higher_retry_limit(retries),
         ]
     }

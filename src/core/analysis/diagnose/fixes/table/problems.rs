@@ -39,9 +39,7 @@ impl Scope<'_> {
             }
             Problem::Poison { msg, .. } => self.for_failures(msg),
             Problem::GoesRound { .. } => vec![upgrade(WITH_DEAD_LETTERS)],
-            Problem::BatchFails { .. } => {
-                vec![Kind::SingleMessageBatches.by([self.set(GroupSetting::BatchMax(1))])]
-            }
+            Problem::BatchFails { .. } => vec![self.single_message_batches()],
             Problem::Uncommitted { .. }
             | Problem::Stands { reason: Reason::Uncommitted { .. }, .. } => {
                 vec![Kind::AutoCommit.by([self.set(GroupSetting::AutoCommit(true))]).or_advice()]
@@ -75,9 +73,9 @@ impl Scope<'_> {
                 vec![Kind::NoDelay.by([self.no_delays()])]
             }
             Problem::SendsFailed { failure: SendFailure::IllegalQueueId, .. }
-                if self.has_shrunk() =>
+                if self.has_unread_queues() =>
             {
-                self.for_shrinking()
+                self.for_resize()
             }
             Problem::SendsFailed { full: Some(_), .. } | Problem::NotPutBack { .. } => {
                 vec![Kind::DiskSpace.as_advice()]
@@ -152,7 +150,7 @@ impl Scope<'_> {
             Problem::FallsBehind { came, handled, .. } => self.for_lag(came, handled),
             // Its rates are those of the limit.
             Problem::HotGroup { .. } if self.factor.is_some() => self.for_lag(0, 0),
-            Problem::WriteAboveRead { removed: true, .. } => self.for_shrinking(),
+            Problem::WriteAboveRead { removed: true, .. } => self.for_resize(),
             Problem::WriteAboveRead { .. } => vec![self.readable_queues()],
             _ => Vec::new(),
         }
@@ -173,7 +171,7 @@ impl Scope<'_> {
             Problem::Subscriptions { .. } => {
                 let same = Kind::SameSubscription.by([self.same_subscription()]);
                 // Subscriptions that agree in the end differed only during a deployment.
-                if self.subscriptions_differ() {
+                if self.subscriptions_differ() || !self.members_share_a_topic() {
                     vec![same.or_advice(), Kind::GroupPerListener.as_advice()]
                 } else {
                     vec![same]
