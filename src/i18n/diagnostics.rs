@@ -95,7 +95,9 @@ pub fn sentence(locale: Locale, problem: &Diagnostic) -> String {
         }
         _ => None,
     };
-    let what = crate::input::not_modelled(locale, problem).or_else(misspelt);
+    let what = crate::input::not_modelled(locale, problem)
+        .or_else(|| crate::guesses::correction(locale, problem))
+        .or_else(misspelt);
     let what = what.unwrap_or_else(|| text.kind(&problem.kind, fix.is_some()));
     match fix {
         Some(fix) => text.did_you_mean(&what, fix),
@@ -352,6 +354,9 @@ mod tests {
         ("at 5s producer p2\nat 2s p2 sends B1", "too-early", "`p2` does not exist until 5s: move this statement to that time or later.", "`p2` 要到 5s 才会创建：请将此语句的执行时间改为该时刻或更晚。"),
         ("set pullBatchSize 0", "out-of-range", "`pullBatchSize` must be between 1 and 1024.", "`pullBatchSize` 应为 1 到 1024 之间的值。"),
         ("set rebalanceLater 9223372036854775807", "out-of-range", "`rebalanceLater` must be `never` or between 0 and 86400000000.", "`rebalanceLater` 应为 `never`，或 0 到 86400000000 之间的值。"),
+        ("// a comment", "expected", "A comment starts with `#`.", "注释以 `#` 开头。"),
+        ("at 3s c1 hangs for 30s", "expected", "A fault has no duration. End it with a later statement", "故障不能指定时长"),
+        ("at 3s reconnect c1 to broker", "verb-first", "To end a partition, write", "要恢复网络"),
         ("at 3s kill c1", "verb-first", "`kill` is not a declared name and cannot start a statement: put the subject first, as in `c1 crashes` or `p1 sends A1`.", "`kill` 不是已声明的名称，不能作为语句开头：请以对象名称开头，例如 `c1 crashes` 或 `p1 sends A1`。"),
         ("at 3s stop c1", "verb-first", "A statement cannot start with `stop`: put the subject first. Did you mean `c1 stops`?", "语句不能以 `stop` 开头：请先写对象名称。是否应为 `c1 stops`？"),
         ("run until 2s\nat 3s p1 sends B1", "after-the-run", "This statement is never executed: the run ends at 2s. Use an earlier time, or extend the run (`run until TIME`).", "此语句不会执行：模拟于 2s 结束。请改为更早的时刻，或延长运行时间（`run until TIME`）。"),

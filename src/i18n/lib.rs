@@ -20,6 +20,7 @@ pub mod explore;
 #[doc(hidden)]
 pub mod focus_view;
 pub mod glossary;
+mod guesses;
 pub mod import;
 pub mod input;
 pub mod issues;

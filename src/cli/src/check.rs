@@ -41,7 +41,8 @@ fn check_file(
     for warning in scenario.long_headings() {
         report.warning(warning, &scenario.source, console);
     }
-    let session = scenario.simulate(program.until_ms, report, console).ok()?;
+    // A rejected statement is one of the failures.
+    let session = scenario.run_until(program.until_ms, report, console).ok()?;
     let evidence = Evidence::of(&session, program.until_ms, true);
     scenario.warn_about_run(&evidence, report, console);
     let failures = console.progress(&text.analysing(&report.file), || failures(program, &evidence));

@@ -113,7 +113,9 @@ fn simulate(
         // Two runs that reach a size limit do not fit in memory together, so try each alone first.
         drop(runs);
         for (side, scenario) in scenarios.iter().enumerate() {
-            scenario.simulate(until_ms, &mut reports[side.min(reports.len() - 1)], console).ok()?;
+            scenario
+                .run_until(until_ms, &mut reports[side.min(reports.len() - 1)], console)
+                .ok()?;
         }
         runs = start();
         console.progress(label, || runs.advance(usize::MAX));
@@ -121,6 +123,7 @@ fn simulate(
     for side in Side::BOTH {
         // A variant shares the report of its file.
         let report = &mut reports[side.index().min(reports.len() - 1)];
+        scenarios[side.index()].warn_about_rejections(runs.session(side), report, console);
         if let Some(issue) = Issue::event_limit(runs.session(side), until_ms) {
             report.error(issue.prefixed(&report.file), console);
             return None;

@@ -8,8 +8,11 @@ use lockstep_api::{Issue, Scenario};
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::import::ImportText;
 use lockstep_i18n::number;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_scenario::spelling::unify_line_breaks;
-use lockstep_scenario::{decode, encoding_notice, load, recognize, Evidence};
+use lockstep_scenario::{
+    decode, encoding_notice, load, recognize, unexpected_refusals, Evidence, Judged,
+};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use walkdir::WalkDir;
@@ -62,19 +65,34 @@ impl Input {
 pub(crate) trait Simulate {
     /// Simulates the scenario up to `until_ms`. If the run reaches the event limit first, reports
     /// the error and returns the incomplete run as `Err`.
-    fn simulate(
+    fn run_until(
         &self,
         until_ms: Ms,
         report: &mut Report,
         console: &mut Console,
     ) -> Result<Session, Box<Session>>;
 
+    /// Like [`Self::run_until`], with a warning about each rejected statement.
+    fn simulate(
+        &self,
+        until_ms: Ms,
+        report: &mut Report,
+        console: &mut Console,
+    ) -> Result<Session, Box<Session>> {
+        let run = self.run_until(until_ms, report, console);
+        self.warn_about_rejections(run.as_ref().unwrap_or_else(|part| part), report, console);
+        run
+    }
+
+    /// Warns about the rejected statements that no expectation provides for.
+    fn warn_about_rejections(&self, session: &Session, report: &mut Report, console: &mut Console);
+
     /// Reports the warnings that only the finished run shows.
     fn warn_about_run(&self, run: &Evidence<'_>, report: &mut Report, console: &mut Console);
 }
 
 impl Simulate for Scenario {
-    fn simulate(
+    fn run_until(
         &self,
         until_ms: Ms,
         report: &mut Report,
@@ -88,6 +106,21 @@ impl Simulate for Scenario {
                 report.error(issue.prefixed(&report.file), console);
                 Err(Box::new(session))
             }
+        }
+    }
+
+    fn warn_about_rejections(&self, session: &Session, report: &mut Report, console: &mut Console) {
+        let world = session.world();
+        if world.shared.refusals.is_empty() {
+            return;
+        }
+
+        let run = Evidence::of(session, world.now_ms(), true);
+        for verdict in unexpected_refusals(&self.program, &run) {
+            let Judged::Refusal(_, refusal) = &verdict.judged else { continue };
+            let reason = |text: CliText| Speaker { world, locale: text.0 }.refusal(refusal);
+            let issue = Issue::new("statement-rejected", |text| text.refused(&reason(text)));
+            report.warning(issue.at_line(verdict.line), &self.source, console);
         }
     }
 

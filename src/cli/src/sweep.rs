@@ -9,12 +9,13 @@ use lockstep_api::json::sweep::sweep_json;
 use lockstep_api::Issue;
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::sweep::{SweepReport, SweepText};
-use lockstep_scenario::Parameter;
+use lockstep_scenario::{play, Parameter};
 use serde_json::json;
 use unicode_width::UnicodeWidthStr;
 
 use crate::commands::CommandResult;
 use crate::console::Console;
+use crate::input::Simulate;
 use crate::report::{write_json, Report};
 use crate::{input, options, progress, threads, Outcome};
 
@@ -53,7 +54,10 @@ pub(crate) fn run(matches: &ArgMatches, console: &mut Console) -> CommandResult 
             Sweep::new(&scenario.source, options::value(matches, "in"), parameter, values, seeds);
         let issue =
             |error| Issue::new("invalid-sweep", |text| SweepText(text.0).error(parameter, &error));
-        sweep.map_err(|error| report.error(issue(error), console)).ok()
+        let sweep = sweep.map_err(|error| report.error(issue(error), console)).ok()?;
+
+        scenario.warn_about_rejections(&play(&scenario.program), &mut report, console);
+        Some(sweep)
     });
     let outcome = sweep.map_or(Outcome::Unable, |sweep| {
         let label = SweepText(locale).running();

@@ -58,3 +58,23 @@ fn invalid_input_or_two_formats_exit_with_2() {
     assert_eq!((&file["errors"][0]["code"], &file["result"]), (&json!("unreadable"), &json!(null)));
     assert_contains(&folder.run("summary --json --markdown a.scn").exits(2).err, "not both");
 }
+
+#[test]
+fn every_command_that_runs_a_scenario_warns_about_a_rejected_statement() {
+    let source = "topic t 1 queue\ngroup g reads t orderly\nproducer p1 selects by hash\n\
+                  consumer c1 in g\nat 1s p1 sends A1\nat 2s c1 starts\nrun until 30s\n";
+    let folder = Folder::new(&[("a.scn", source)]);
+
+    for command in [
+        "summary a.scn",
+        "diagnose a.scn",
+        "explain a.scn A1",
+        "trace a.scn",
+        "compare a.scn a.scn",
+        "sweep a.scn --vary queues=1,2",
+        "explore a.scn --runs 1",
+    ] {
+        let warning = "a.scn:6: warning: statement rejected: c1 is already running";
+        assert_contains(&folder.run(command).err, warning);
+    }
+}
