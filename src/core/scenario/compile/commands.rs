@@ -19,7 +19,7 @@ use super::scope::{Scope, DEFAULT_QUEUES};
 use crate::diagnostic::Diagnostic;
 use crate::program::Planned;
 use crate::syntax::action::{Action, ProducerOptions, Reads};
-use crate::syntax::extension::Extension;
+use crate::syntax::extension::{keeps_keys, Extension};
 use crate::syntax::slot::NameKind;
 use crate::syntax::span::{Name, SourceLine, Spanned};
 
@@ -164,10 +164,10 @@ impl<'a> Commands<'a> {
                 let group = self.needs(s, NameKind::Group, group);
                 self.push(s, 3, Command::SetGroup { group, setting: GroupSetting::Paused(true) });
             }
-            Action::Send { .. }
-            | Action::SendTogether { .. }
-            | Action::Transaction { .. }
-            | Action::Load { .. } => self.sends(s, action),
+            Action::Send { .. } | Action::SendTogether { .. } | Action::Transaction { .. } => {
+                self.sends(s, action)
+            }
+            Action::Load { .. } => self.load(s, action, keeps_keys(source)),
             Action::Handle { labels, attempts, outcome, handle_ms, group, client } => {
                 let group = group.as_ref().map(|name| self.needs(s, NameKind::Group, name));
                 let client = client.as_ref().map(|name| {

@@ -41,12 +41,12 @@ impl Commands<'_> {
             Action::Transaction { producer, label, script, options } => {
                 self.transaction(s, producer, (label, script), options);
             }
-            _ => self.load(s, action),
+            _ => {}
         }
     }
 
     /// `p1 sends 1000 messages`.
-    fn load(&mut self, s: &mut StatementContext<'_>, action: &Action) {
+    pub(super) fn load(&mut self, s: &mut StatementContext<'_>, action: &Action, keeps_keys: bool) {
         let Action::Load { producer, topic, count, groups, per_second, skew_percent } = action
         else {
             return;
@@ -59,6 +59,7 @@ impl Commands<'_> {
             skew_percent: *skew_percent,
             beside: self.scope.series().into_iter().map(str::to_owned).collect(),
         };
+        let load = if keeps_keys { load.with_same_keys() } else { load };
         self.push(s, 0, Command::SendLoad { producer, topic, load });
         let lasts_ms = i64::from(*count) * 1_000 / i64::from(*per_second).max(1);
         self.last_ms = self.last_ms.max(s.at_ms.saturating_add(lasts_ms));

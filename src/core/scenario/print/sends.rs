@@ -162,6 +162,9 @@ fn send_load(producer: &str, topic: Option<&str>, load: &Load) -> String {
         load.count,
         load.per_second
     );
+    if load.has_same_keys() {
+        text += ", with the same keys";
+    }
     if load.skew_percent > 0 {
         let (keyword, number) = Distribution::of(load.skew_percent).words();
         text += &format!(", {keyword} {number}");

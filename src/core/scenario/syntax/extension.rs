@@ -1,4 +1,4 @@
-//! The parts of a consumer group's statement for which the released syntax tree has no field. They
+//! The parts of a statement for which the released syntax tree has no field. They
 //! are read from the statement's line when it is compiled.
 
 use lockstep_sim::base::ids::Ms;
@@ -6,6 +6,7 @@ use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::property::{Property, PropertyKind};
 
 use super::captures::{Capture, Captures, Value};
+use super::lex::lex;
 use super::names::Declared;
 use super::span::{SourceLine, Spanned};
 use super::statement::captures;
@@ -50,4 +51,12 @@ impl Extension {
         });
         Self { properties: c.list.array_windows().filter_map(property).collect(), restart }
     }
+}
+
+/// Whether the line of a load has the option `with the same keys`.
+pub(crate) fn keeps_keys(line: SourceLine<'_>) -> bool {
+    let tokens = lex(line.text, false).tokens;
+    tokens.array_windows().any(|[first, second]| {
+        first.raw.eq_ignore_ascii_case("same") && second.raw.eq_ignore_ascii_case("keys")
+    })
 }

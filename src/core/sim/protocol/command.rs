@@ -204,6 +204,21 @@ pub struct Load {
     pub beside: Vec<String>,
 }
 
+impl Load {
+    /// Lets it continue the message groups of its producer's previous load.
+    #[must_use]
+    pub fn with_same_keys(mut self) -> Self {
+        // No series has an empty name.
+        self.beside.insert(0, String::new());
+        self
+    }
+
+    /// Whether it comes from [`Self::with_same_keys`].
+    pub fn has_same_keys(&self) -> bool {
+        self.beside.first().is_some_and(String::is_empty)
+    }
+}
+
 /// A command.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Command {

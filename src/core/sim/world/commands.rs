@@ -211,6 +211,11 @@ impl World {
         in_range("count", i64::from(load.count), 1, MAX_LOAD)?;
         in_range("groups", i64::from(load.groups), 0, 10_000)?;
         in_range("per second", i64::from(load.per_second), 1, 1_000_000)?;
+        let producer = Rc::make_mut(&mut self.producers[id.index()]);
+        if load.has_same_keys() && producer.continue_load(&mut self.shared, topic, load) {
+            return Ok(());
+        }
+
         self.check_series_capacity(load.groups.max(1) as usize)?;
         let names = Rc::make_mut(&mut self.shared.names);
         let first = names.series.len() as u16;

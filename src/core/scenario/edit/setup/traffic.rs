@@ -217,6 +217,14 @@ fn with_traffic(
             let (keyword, number) = Distribution::of(traffic.skew_percent).words();
             line += &format!(", {keyword} {number}");
         }
+        let is_continued = |load: &LoadLine| {
+            let earlier = &load.traffic;
+            (&earlier.producer, earlier.groups) == (&traffic.producer, traffic.groups)
+                && load.at_ms <= at_ms
+        };
+        if traffic.groups > 0 && loads(&source).iter().any(is_continued) {
+            line += ", with the same keys";
+        }
         let replaced = running.iter().find(|load| load.traffic.producer == traffic.producer);
         if let Some(topic) = replaced.and_then(|load| load.topic.as_ref()) {
             line += &format!(", to {}", quote(topic));

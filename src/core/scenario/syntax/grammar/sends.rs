@@ -142,6 +142,7 @@ pub(super) const LOAD: Section = Section {
             "over 500 groups",
         ),
         part("without message-group", "Sends the messages without a message group.", "no message group", "without message-group"),
+        part("with the same keys", "Continues the message groups of the producer's previous load, if that has finished and has as many groups on the same topic.", "new message groups", "with the same keys"),
         part("<rate> a second", "The send rate in messages per second.", "100", "200 a second"),
         part("zipf <exponent:zipf>", "Hot keys: the share of the k-th message group is proportional to k^-exponent.", "0 (uniform)", "zipf 1.3"),
         part("skew <decimal:skew>", "A milder preference for the first message groups: the first k of n groups together get the share (k/n)^(1/(1+skew)). The later of `zipf` and `skew` applies.", "0 (uniform)", "skew 1.2"),

@@ -220,6 +220,27 @@ impl Producer {
         shared.after(0, self.timer(ProducerTimer::Load { load }));
     }
 
+    /// Starts a load with the message groups of the previous one. Returns false unless that has
+    /// finished, and had as many groups on the same topic.
+    pub(crate) fn continue_load(
+        &mut self,
+        shared: &mut Shared,
+        topic: TopicId,
+        load: &Load,
+    ) -> bool {
+        let previous = self.loads.last().filter(|last| {
+            last.made >= last.load.count && last.topic == topic && last.load.groups == load.groups
+        });
+        let Some(previous) = previous else { return false };
+
+        let numbers = previous.numbers.clone();
+        self.start_load(shared, topic, load.clone(), previous.first_series);
+        if let Some(running) = self.loads.last_mut() {
+            running.numbers = numbers;
+        }
+        true
+    }
+
     /// Handles a timer.
     pub(crate) fn on_timer(&mut self, shared: &mut Shared, timer: ProducerTimer) {
         match timer {
