@@ -42,12 +42,12 @@ jobs:
           path: ~/.cache/lockstep
           key: tools-bookworm-${{ hashFiles('xtask/src/versions.rs', 'tests/e2e/package-lock.json') }}
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - name: Run the checks and tests, which leave the tested page in dist/
         run: .ci/run
         env:
           LOCKSTEP_SITE_URL: ${{ steps.pages.outputs.base_url }}
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
