@@ -109,7 +109,8 @@ test('B opens Fix it for a violation', async ({ page }) => {
   await page.locator('.why-violations > .broken').click();
   await until(page, (now) => now.time === STARTED);
   await page.keyboard.press('b');
-  await expect(page.locator('.fix-list')).toContainText(/Consume in orderOut of order \d+ → 0/);
+  await expect(page.locator('.fix')).toContainText('Consume in order');
+  await expect(page.locator('.fix-figures')).toContainText(/Out of order\d+ → 0/);
 });
 
 test.describe('on a phone', () => {

@@ -191,7 +191,7 @@ impl Root {
             RootMsg::Focus(focus_view::Request::OpenPlayground) => self.open_playground(),
             RootMsg::Focus(focus_view::Request::Experiment) => self.open_experiment(),
             RootMsg::Focus(focus_view::Request::WhatIf) => self.start_playground(),
-            RootMsg::Focus(focus_view::Request::FixIt) => self.ask_for_fixes(),
+            RootMsg::Focus(focus_view::Request::FixIt(finding)) => self.ask_for_fixes(finding),
             RootMsg::Playground(request) => self.handle_playground(request),
             // A clicker has only these two buttons.
             RootMsg::Teaching(teaching::Request::Next | teaching::Request::Previous)

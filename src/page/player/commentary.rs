@@ -4,13 +4,14 @@
 use std::rc::Rc;
 
 use lockstep_sim::base::ids::{GroupId, Ms, TopicId};
+use lockstep_view::compare::Side;
 
 use super::Player;
 use crate::diagram::motion::{MotionText, Narrator};
 use crate::i18n::Locale;
 use crate::state::motion::Playhead;
 use crate::state::playground::{
-    Counters, Experiment, Headline, Observed, OutcomeText, Present, Report,
+    Asked, Counters, Experiment, Headline, Observed, OutcomeText, Present, Report,
 };
 use crate::state::slice::SLICE_MS;
 
@@ -84,6 +85,16 @@ impl Player {
         })
     }
 
+    /// Returns the counters of the second run, if there is one.
+    fn compared_counters(&self) -> Option<Counters> {
+        self.second.as_ref()?;
+        self.owner(Side::Second).write().feed(usize::MAX);
+
+        let run = self.owner(Side::Second).read();
+        let index = run.ledger();
+        Some(Counters::of(&Observed::new(&run.session, &index, &run.processed, self.now())))
+    }
+
     fn basis(&self, viewpoint: Viewpoint, real_ms: f64) -> Basis {
         Basis { generation: self.data().generation, at_ms: self.now(), viewpoint, real_ms }
     }
@@ -131,8 +142,10 @@ impl Commentary {
         viewpoint: Viewpoint,
         real_ms: f64,
     ) {
-        let report =
+        let mut report =
             player.with_present(viewpoint, |present| experiment.report(present, &|| false));
+        report.compared = player.compared_counters();
+
         let now = player.basis(viewpoint, real_ms);
         *self = Self {
             report: Rc::new(report),
@@ -182,11 +195,14 @@ impl Commentary {
 
         let report = player.with_present(viewpoint, |present| {
             let mut report = experiment.report(present, &|| slice.is_over());
+            report.compared = player.compared_counters();
             self.reported = report.sentence.is_some().then_some(now);
 
             let playhead = player.moving_playhead();
             if let Some(playhead) = playhead {
-                self.hold_back(&mut report, present, player, playhead);
+                let tells_routing =
+                    experiment.asked(&present.text).is_none_or(Asked::is_about_routing);
+                self.hold_back(&mut report, present, player, playhead, tells_routing);
             } else if report.sentence.is_none() {
                 self.stand_in(&mut report, now);
             }
@@ -256,6 +272,7 @@ impl Commentary {
         present: &Present<'_>,
         player: &Player,
         playhead: &Playhead,
+        tells_routing: bool,
     ) {
         let last = &self.report;
         let world = player.data().shown_world().clone();
@@ -273,7 +290,7 @@ impl Commentary {
 
         let text = MotionText(present.locale);
         let narrator = Narrator { scenario: present.scenario, world: &present.run.world, text };
-        let line = narrator.sentence(playhead).unwrap_or_default();
+        let line = narrator.sentence(playhead, tells_routing).unwrap_or_default();
         let lead = if report.last_change != last.last_change {
             report.last_change.as_str()
         } else if last.headline.kind == Headline::MOTION && !line.is_empty() {

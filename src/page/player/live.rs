@@ -129,7 +129,9 @@ impl Player {
         match upcoming {
             Upcoming::Quiet(until_ms) => self.gap = Gap { until_ms, is_busy: false },
             Upcoming::Busy(until_ms) => self.gap = Gap { until_ms, is_busy: true },
-            Upcoming::Passage(passage) if passage.to.1 > self.until_ms() => {
+            Upcoming::Passage(passage)
+                if passage.to.1 > self.answer_ms().map_or(self.until_ms(), |at_ms| at_ms - 1) =>
+            {
                 self.gap = Gap { until_ms: passage.to.1, is_busy: true };
             }
             Upcoming::Passage(passage) => {

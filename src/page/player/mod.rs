@@ -31,6 +31,7 @@ mod tests;
 mod versions;
 
 use std::cell::Ref;
+use std::ops::Range;
 use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
@@ -101,6 +102,8 @@ pub struct Player {
     gap: live::Gap,
     passage: Option<passage::Playing>,
     pending: Option<PendingSeek>,
+    /// The part of a ready question up to its answer. Playback pauses at its end, and repeats it.
+    question: Option<Range<Ms>>,
     tour: Tour,
     /// The real time for which the tour has rested on the open scene.
     tour_rest_ms: f64,
@@ -138,6 +141,7 @@ impl Player {
             gap: live::Gap::default(),
             passage: None,
             pending: None,
+            question: None,
             tour: Tour::Off,
             tour_rest_ms: 0.0,
             real_time,
@@ -152,6 +156,7 @@ impl Player {
         self.second = None;
         self.written = None;
         self.pending = None;
+        self.question = None;
         if self.tour != Tour::Over || !scenario.scene.is_some_and(SceneId::is_last) {
             self.tour = Tour::Off;
         }

@@ -28,13 +28,21 @@ impl Player {
         }
     }
 
-    /// Starts playback, rewinding first if the run is at its end.
+    /// Starts playback, rewinding first if the run is at its end or at a ready question's answer.
     pub fn play(&mut self) {
         if !self.clock.playing() && self.now() >= self.until_ms() && self.passage.is_none() {
             self.seek_time(0);
         }
+        if let Some(answered) = self.question.clone().filter(|period| period.end == self.now()) {
+            self.jump_to(answered.start);
+        }
         self.restart_frame_time();
         self.resume();
+    }
+
+    /// Returns the time of a ready question's answer, if that is still to come.
+    pub(super) fn answer_ms(&self) -> Option<Ms> {
+        Some(self.question.as_ref()?.end).filter(|at_ms| *at_ms > self.now())
     }
 
     /// Lets the clock run from where it is.

@@ -93,8 +93,8 @@ pub(crate) enum Request {
     LookInside(Option<Party>),
     /// Opens an object's card, or closes the open one.
     ShowCard(Option<Card>),
-    /// Lists the remedies for the playground's sentence. A lesson continues there first.
-    FixIt,
+    /// Lists the remedies for a finding of Results, or else for the playground's sentence. A lesson continues there first.
+    FixIt(Option<usize>),
     /// Opens or folds the time charts of the lesson.
     ShowChart(bool),
     /// Opens or closes the Code pane.

@@ -247,7 +247,7 @@ fn request_key(event: &KeyboardEvent, frame: &Frame, view: &FocusView) -> Option
             if view.is_playground
                 || view.is_workbench && frame.pair.is_none() && !frame.presenting =>
         {
-            Some(Request::FixIt)
+            Some(Request::FixIt(None))
         }
         _ if view.is_workbench || view.is_playground || event.shift_key() || !has_steps(frame) => {
             None

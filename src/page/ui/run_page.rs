@@ -9,7 +9,7 @@ use crate::diagram::scene::PlaygroundCue;
 use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
 use crate::state::lesson::stops::Stop;
-use crate::state::msg::Msg;
+use crate::state::msg::{Msg, Tab};
 use crate::state::playground::context::use_playground;
 use crate::state::setup::use_setup;
 use crate::ui::code::use_has_code;
@@ -70,6 +70,7 @@ pub(crate) fn RunPage(props: &Props) -> Html {
         throttled.panel_open.then_some("panel-open"),
         throttled.panel_full.then_some("panel-full"),
         throttled.pair.is_some().then_some("is-pair"),
+        matches!(throttled.tab, Tab::Charts | Tab::Scenario).then_some("has-wide-tab"),
         shows_results.then_some("shows-results"),
         shows_code.then_some("with-code"),
     ));

@@ -38,6 +38,12 @@ async function tryFirstFix(page) {
   await expect(page.getByTestId('sentence')).toContainText('Same actions');
 }
 
+async function chooseOther(page, name) {
+  await button(page, /other remed/).click();
+  await button(page, name).click();
+  await expect(page.locator('.fix b')).toHaveText(name);
+}
+
 async function moveCrash(page, seconds) {
   await button(page, 'Edit the action: c1 crashes').click();
   const form = page.getByRole('form', { name: 'c1 crashes' });
@@ -50,14 +56,14 @@ test('fixes replace each other, and Undo restores the run with its hash', { tag:
   const before = await state(page);
 
   await button(page, 'Fix it').click();
-  await expect(page.locator('.fix-list span')).toHaveText(['Shut down gracefully', 'Let the lock expire sooner']);
+  await expect(page.locator('.fix')).toHaveText(/^Shut down gracefully in a deployment.*Cost: it does not help in a real crash/);
   expect((await new AxeBuilder({ page }).include('.playground-footer').analyze()).violations).toEqual([]);
 
-  await page.getByRole('radio').last().check();
+  await chooseOther(page, 'Let the lock expire sooner');
   await button(page, 'Try it').click();
   await expect(page.getByTestId('fix-code')).toContainText('lockMaxLiveTime=15000');
   await button(page, 'Other fixes').click();
-  await page.getByRole('radio').first().check();
+  await chooseOther(page, 'Shut down gracefully');
   await button(page, 'Try it').click();
   await expect(page.getByTestId('sentence')).toContainText(/longest stall .* → 0/);
   await expect(page.getByTestId('fix-code')).toContainText('real crash');
@@ -68,13 +74,17 @@ test('fixes replace each other, and Undo restores the run with its hash', { tag:
   await until(page, (now) => now.hash === before.hash && now.time === before.time);
 });
 
-test('the diagram plays while the remedies are open', async ({ page }) => {
+test('a ready question pauses at its answer, and plays again while the remedies are open', async ({ page }) => {
   await fixFrameTime(page, 100);
   await page.goto('./#what-if=round-robin');
+  await expect(page.getByTestId('sentence')).toHaveText(/^The messages of one order go to different queues, so A2 overtakes A1/);
+  await expect(page.locator('body')).toHaveAttribute('data-playing', 'false');
+
   await button(page, 'Fix it').click();
-  await expect(page.locator('.fix').first()).toContainText('SelectMessageQueueByHash');
+  await page.getByTestId('play').click();
+  await expect(page.getByTestId('processed')).toHaveText('0');
+  await expect(page.locator('.fix')).toContainText('Route by the key');
   await expect(page.getByTestId('processed')).toHaveText('2');
-  await expect(page.locator('body')).toHaveAttribute('data-playing', 'true');
 });
 
 test('a challenge has no Fix it', async ({ page }) => {
@@ -135,7 +145,7 @@ for (const [width, height] of [[1366, 650], [1440, 900], [390, 844]]) {
     expect(await stage()).toEqual(before);
 
     await tryFirstFix(page);
-    await button(page, 'Cost and code').click();
+    await button(page, 'Details').click();
     await expect(page.getByTestId('fix-code')).toBeInViewport({ ratio: 1 });
     expect(await stage()).toEqual(before);
   });
@@ -161,11 +171,12 @@ test('Escape closes the code, and then the remedies', async ({ page }) => {
   await expect(button(page, 'Fix it')).toBeFocused();
 
   await page.keyboard.press('Enter');
-  await button(page, 'Cost and code').press('Enter');
+  await button(page, 'Details').press('Enter');
   await expect(page.getByTestId('fix-code')).toBeVisible();
+  await expect(page.locator('.fix-figures')).toContainText(/Longest stall.* → /);
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('fix-code')).toBeHidden();
-  await expect(page.getByRole('radio').first()).toHaveAccessibleName(/Longest stall .* → /);
+  await expect(page.locator('.fixes')).toBeVisible();
 });
 
 test('acting during Try it keeps the actions that are being replayed', async ({ page }) => {

@@ -154,7 +154,10 @@ test('Fix it leads from a finding to its remedies, and Results has the run with 
   await expect(page.getByTestId('lag')).toHaveAccessibleName(/Before: peak \d+; After: peak \d+/);
 
   await page.getByTestId('results-fix').first().click();
-  await page.getByRole('radio', { name: 'Change the retry limit' }).check();
+  await expect(page.locator('.fix')).toContainText('Send the dead letters again');
+  expect((await state(page)).time).toBe(1000);
+  await page.getByRole('button', { name: /other remed/ }).click();
+  await page.getByRole('button', { name: 'Raise the retry limit' }).click();
   await page.getByRole('button', { name: 'Try it', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Undo the fix' })).toBeVisible();
 

@@ -143,7 +143,7 @@ impl Root {
             | Request::Vary
             | Request::OpenPlayground
             | Request::WhatIf
-            | Request::FixIt
+            | Request::FixIt(_)
             | Request::Experiment => {
                 self.send_to_chunk(RootMsg::Focus(request));
             }

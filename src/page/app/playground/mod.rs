@@ -15,6 +15,7 @@ use super::component::RootMsg;
 use super::Root;
 use crate::player::{Controller, Player, Redraw, Viewpoint};
 use crate::state::focus_view;
+use crate::state::focus_view::Screen;
 use crate::state::history::Version;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::{Msg, Tab};
@@ -27,6 +28,8 @@ pub(super) struct PlaygroundState {
     origin: Option<Origin>,
     /// Whether Fix it opens with the next complete report.
     awaits_fixes: bool,
+    /// The finding for which Results has opened Fix it, until the run changes or plays.
+    finding: Option<usize>,
     /// The source that was last stored.
     saved_text: Rc<str>,
     delay_level: u8,
@@ -40,6 +43,7 @@ impl Root {
             controller: Controller::new(start, self.viewpoint()),
             origin,
             awaits_fixes: false,
+            finding: None,
             saved_text: Rc::default(),
             delay_level: 0,
             send: self.chunk.send.reform(RootMsg::Playground),
@@ -63,6 +67,7 @@ impl Root {
     pub(super) fn handle_playground(&mut self, request: Request) {
         let Some(playground) = self.playground.as_deref_mut() else { return };
         playground.controller.error = None;
+        playground.finding = None;
 
         match request {
             Request::Use(control) => {
@@ -114,12 +119,18 @@ impl Root {
         self.control(|controller, player| controller.show_why(player, is_shown, real_ms));
     }
 
-    /// Pauses, and opens Fix it as soon as the playground knows what has gone wrong.
-    pub(super) fn ask_for_fixes(&mut self) {
+    /// Pauses, and opens Fix it as soon as the playground is ready: for a finding of Results, or else
+    /// for the problem that the sentence states.
+    pub(super) fn ask_for_fixes(&mut self, finding: Option<usize>) {
+        if finding.is_some() {
+            self.state.shows_results = false;
+            self.set_screen(Screen::Focus);
+        }
         self.start_playground();
         self.play.seek_time(self.play.now());
         if let Some(playground) = &mut self.playground {
             playground.awaits_fixes = true;
+            playground.finding = finding;
             playground.controller.invalidate_report();
         }
     }
@@ -139,6 +150,7 @@ impl Root {
         self.control(|controller, player| redraw = controller.follow(player, is_editing, real_ms));
 
         if let Some(playground) = &mut self.playground {
+            playground.finding.take_if(|_| self.play.is_playing());
             if !playground.controller.is_report_complete() {
                 self.frames.request();
             } else if std::mem::take(&mut playground.awaits_fixes) {
@@ -172,6 +184,7 @@ impl Root {
             lesson_stop: has_steps.then_some(lesson_stop),
             timeline_ms,
             delay_level: playground.delay_level,
+            finding: playground.finding,
             send: playground.send.clone(),
         })
     }

@@ -49,9 +49,14 @@ impl Narrator<'_> {
     }
 
     /// Returns the latest line since the picture was at rest, as a sentence.
-    pub(crate) fn sentence(&self, playhead: &Playhead) -> Option<String> {
+    pub(crate) fn sentence(&self, playhead: &Playhead, tells_routing: bool) -> Option<String> {
+        let is_routing =
+            |motion: &Motion| motion.decisions().iter().any(|one| one.kind == Kind::Routed);
+        let is_told =
+            |motion: &&Motion| motion.line != Line::Stays && (tells_routing || !is_routing(motion));
+
         let mut moving = playhead.played().take_while(|motion| !motion.is_at_rest());
-        Some(self.text.sentence(&self.describe(moving.find(|motion| motion.line != Line::Stays)?)?))
+        Some(self.text.sentence(&self.describe(moving.find(is_told)?)?))
     }
 
     /// Says which node has selected the queue of a message.

@@ -83,8 +83,17 @@ pub(crate) fn rows(
                 rows.push((key, vacant(source, group, *stream)));
             }
         }
-        rows.order_by_key(|(key, _)| *key);
-        for (_, mut row) in rows {
+
+        // Under traffic, the orders that only have a send button give way to the busy ones.
+        let playground = source.cue.playground.as_ref();
+        let has_button = |row: &Row| playground.is_some_and(|one| one.orders.contains(&row.series));
+        let is_started = |key: &_| started.binary_search(key).is_ok();
+        let has_traffic = playground.is_some()
+            && rows.iter().any(|(key, row)| is_started(key) && !has_button(row));
+        let gives_way = |key: &_| has_traffic && !is_started(key);
+
+        rows.order_by_key(|(key, _)| (gives_way(key), *key));
+        for (key, mut row) in rows {
             if has_groups {
                 row.reader = joined(source, &source.display_name(&config.name), &row.reader);
             }
@@ -94,7 +103,7 @@ pub(crate) fn rows(
                 row.rank = row.rank.min(TROUBLED + 3);
             }
             // Among ordinary rows, those with a send button come first.
-            if source.cue.playground.as_ref().is_some_and(|one| one.orders.contains(&row.series)) {
+            if has_button(&row) && !gives_way(&key) {
                 row.rank = row.rank.min(IN_USE + 1);
             }
             row.rank += u32::from(group.index() != source.group);

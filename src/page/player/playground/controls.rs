@@ -185,7 +185,15 @@ impl Controller {
 
     /// Fast-forwards to the end of the wait that the report names.
     pub(crate) fn skip_wait(&mut self, player: &mut Player) {
-        let Some(until_ms) = self.report().wait_until_ms else { return };
+        if let Some(until_ms) = self.report().wait_until_ms {
+            self.skip_to(player, until_ms);
+            self.commentary.announce_skip(self.viewpoint.locale);
+        }
+    }
+
+    /// Fast-forwards to a time, but not beyond a ready question's answer.
+    pub(super) fn skip_to(&mut self, player: &mut Player, until_ms: Ms) {
+        let until_ms = player.answer_ms().map_or(until_ms, |at_ms| until_ms.min(at_ms - 1));
         if player.is_playground() || until_ms > player.until_ms() {
             self.extend_beyond(player, until_ms);
         }
@@ -193,8 +201,6 @@ impl Controller {
         let skipped = player.skip_to(until_ms);
         self.skipped.retain(|earlier| earlier.end <= skipped.start);
         self.skipped.push(skipped);
-
-        self.commentary.announce_skip(self.viewpoint.locale);
         self.watch(player);
     }
 

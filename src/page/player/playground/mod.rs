@@ -41,6 +41,8 @@ pub(crate) struct Controller {
     why: Option<Why>,
     /// The stretches of time that "Skip the wait" has passed.
     skipped: Vec<Range<Ms>>,
+    /// The time since which a ready question has shown a long wait.
+    waiting_since_ms: Option<Ms>,
     /// Controls that were used during a seek.
     waiting: Vec<Control>,
     /// The run that the last fix replaced.
@@ -63,6 +65,7 @@ impl Controller {
             notice: None,
             why: None,
             skipped: Vec::new(),
+            waiting_since_ms: None,
             waiting: Vec::new(),
             unfixed: None,
         }

@@ -2,9 +2,15 @@
 
 use std::rc::Rc;
 
+use lockstep_sim::base::ids::Ms;
+
 use super::{Controller, Player};
 use crate::diagram::scene::PlaygroundCue;
 use crate::state::playground::{Report, Why};
+
+/// A ready question shows the start of a wait for this long, and skips the rest if that is long.
+const SEEN_WAIT_MS: Ms = 2_000;
+const LONG_WAIT_MS: Ms = 3_000;
 
 /// The part of the page that a frame of the playground has changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,6 +54,11 @@ impl Controller {
             return Redraw::Page;
         }
 
+        player.question = self.experiment.asked(&player.text()).map(|asked| asked.period.clone());
+        if self.hurry_to_answer(player) {
+            return Redraw::Page;
+        }
+
         // A longer run is opened again, which would cut a passage short.
         let is_endless = player.is_playground() && player.has_controls();
         let can_extend = is_endless && player.playhead().is_none() && !is_editing;
@@ -59,6 +70,25 @@ impl Controller {
         } else {
             redraw
         }
+    }
+
+    /// Skips a long wait of a ready question, once it has been seen. Returns whether it has.
+    fn hurry_to_answer(&mut self, player: &mut Player) -> bool {
+        let now_ms = player.now();
+        let is_waiting = player.is_playing() && player.playhead().is_none();
+        let end_ms =
+            self.report().wait_until_ms.zip(player.answer_ms()).map(|(one, other)| one.min(other));
+        let Some(end_ms) = end_ms.filter(|ms| is_waiting && ms - now_ms >= LONG_WAIT_MS) else {
+            self.waiting_since_ms = None;
+            return false;
+        };
+
+        if now_ms - *self.waiting_since_ms.get_or_insert(now_ms) < SEEN_WAIT_MS {
+            return false;
+        }
+        self.waiting_since_ms = None;
+        self.skip_to(player, end_ms);
+        true
     }
 
     /// Renews the report if it is due.

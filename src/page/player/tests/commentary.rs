@@ -124,7 +124,9 @@ impl Reader {
     fn is_too_soon(&self, next: &Headline) -> bool {
         let (last, since_ms) = &self.shown;
         let is_continued = last.outcome.is_empty() && next.lead == last.lead;
-        if self.has_acted || is_continued || self.tab.real_ms - since_ms >= READING_MS {
+        let is_paused = next.kind == Headline::ANSWER;
+        if self.has_acted || is_continued || is_paused || self.tab.real_ms - since_ms >= READING_MS
+        {
             return false;
         }
 

@@ -13,6 +13,7 @@ mod invariants;
 mod live;
 mod narration;
 mod pacing;
+mod ready_questions;
 mod scenes;
 mod slow_machine;
 mod storyboards;

@@ -21,6 +21,8 @@ pub(crate) enum Concern {
     Backlog,
     /// Whatever goes wrong in the whole run.
     Any,
+    /// The finding of Results with this index.
+    Finding(usize),
 }
 
 impl Concern {
@@ -53,6 +55,11 @@ impl Concern {
         })
     }
 
+    pub(super) fn with_symptom(kind: SymptomKind) -> Option<Self> {
+        let all = [Self::Loss, Self::Disorder, Self::FailedSend, Self::Duplicate, Self::Stall];
+        all.into_iter().find(|concern| concern.symptoms().contains(&kind))
+    }
+
     /// Returns the settings that bear on it.
     pub(super) fn settings(self) -> &'static [SetupKey] {
         use SetupKey as Key;
@@ -75,7 +82,7 @@ impl Concern {
                 &[Key::AwaitTermination, Key::Idempotent, Key::SlaveReadEnable, Key::ActingMaster]
             }
             Self::Backlog => &[Key::HandlingTime, Key::Threads, Key::Accelerator],
-            Self::Any => &[],
+            Self::Any | Self::Finding(_) => &[],
         }
     }
 
@@ -90,7 +97,7 @@ impl Concern {
             Self::Failures => &[Kind::DeadLettered, Kind::Failing, Kind::Stalled],
             Self::Duplicate => &[Kind::Duplicated],
             Self::Stall | Self::Backlog => &[Kind::Stalled, Kind::GrowingLag],
-            Self::Any => &[],
+            Self::Any | Self::Finding(_) => &[],
         }
     }
 }

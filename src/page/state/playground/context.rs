@@ -48,6 +48,8 @@ pub(crate) struct Playground {
     /// The length of the timeline: that of the report, unless the run has an end of its own.
     pub timeline_ms: Ms,
     pub delay_level: u8,
+    /// The index of the finding for which Results has asked for remedies.
+    pub finding: Option<usize>,
     pub send: Callback<Request>,
 }
 

@@ -17,8 +17,8 @@ use super::fix::{self, Fix, TriedFix};
 use super::luck::{self, LuckWatch};
 use super::sentence::{LastChange, Narrator, Without};
 use super::{
-    board, skip, Allowed, Board, Concern, Control, Counters, EarlierRow, Edit, GoalState, Headline,
-    Observed, Replay, Why,
+    board, skip, Allowed, Asked, Board, Concern, Control, Counters, EarlierRow, Edit, GoalState,
+    Headline, Observed, Replay, Why,
 };
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::Scenario;
@@ -42,6 +42,8 @@ pub(crate) struct Experiment {
     wait: Option<Wait>,
     attempts: Attempts,
     luck: LuckWatch,
+    /// The last source that was looked at, and the ready question that it is.
+    asked: (Rc<str>, Option<Asked>),
     pub(super) narrator: Narrator,
 }
 
@@ -128,6 +130,8 @@ pub(crate) struct Report {
     /// The fix that was the last change, and the counters of the run without it.
     pub fix: Option<Rc<Fix>>,
     pub unfixed: Option<Counters>,
+    /// The counters of the second run of a comparison.
+    pub compared: Option<Counters>,
     /// The links without a guarantee, and the doubt that the sentence states.
     pub order_marks: OrderMarks,
     pub doubt: Option<Doubt>,
@@ -188,6 +192,7 @@ impl Experiment {
             wait: None,
             attempts,
             luck: LuckWatch::default(),
+            asked: Default::default(),
             narrator: Narrator::default(),
         }
     }
@@ -338,6 +343,14 @@ impl Experiment {
         Some(longer)
     }
 
+    /// Returns the ready question that the source `text` is.
+    pub(crate) fn asked(&mut self, text: &Rc<str>) -> Option<&Asked> {
+        if self.asked.0 != *text {
+            self.asked = (Rc::clone(text), Asked::of(text));
+        }
+        self.asked.1.as_ref()
+    }
+
     /// Reports on the present. Replays are simulated until they have caught up or `is_late`.
     pub(crate) fn report(&mut self, present: &Present<'_>, is_late: &dyn Fn() -> bool) -> Report {
         let (run, now_ms) = (&present.run, present.run.now_ms());
@@ -380,6 +393,14 @@ impl Experiment {
 
         if let Some(account) = fix::account(&report, now_ms, present.locale) {
             report.headline = account;
+        }
+        if let Some(asked) = self.asked(&present.text).filter(|asked| asked.period.end == now_ms) {
+            report.headline = asked.answer(present.locale);
+            report.wait_until_ms = None;
+
+            // The answer is about the whole run. An ordinary wait is no finding of that.
+            let is_waiting = report.board.concern == Some(Concern::Backlog);
+            report.board.concern = Some(if is_waiting { Concern::Backlog } else { Concern::Any });
         }
         report
     }

@@ -28,6 +28,8 @@ impl Headline {
     pub(crate) const MOTION: &str = "motion";
     /// The kind of a headline about an order that has no guarantee.
     pub(crate) const LUCK: &str = "luck";
+    /// The kind of a ready question's answer.
+    pub(crate) const ANSWER: &str = "answer";
     /// The kinds of a headline about the fix that is being tried.
     pub(super) const FIX_EFFECT: &str = "fix-effect";
     pub(super) const FIX_RESULT: &str = "fix-result";

@@ -61,7 +61,7 @@ pub(crate) use observed::Observed;
 pub(crate) use orders::{order_title, Order, SendStyle, TAG};
 pub(crate) use outcomes::EarlierRow;
 pub(crate) use proposals::{moved_step_ms, propose_steps, Proposal};
-pub(crate) use question::Question;
+pub(crate) use question::{Asked, Question};
 pub(crate) use revision::{action_name, replacements, Revision};
 pub(crate) use saved::{Origin, SavedRun};
 pub(crate) use sentence::text::OutcomeText;

@@ -13,8 +13,8 @@ use super::{is_shop, ControlText};
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::{lang, Scenario};
 
-/// The number of send buttons of a single producer. Each further producer takes one of them.
-const MAX_BUTTONS: usize = 3;
+/// The number of send buttons of the first producer. Each further producer has one.
+const BUTTONS: usize = 3;
 /// The time that a slow request travels. It is below the send timeout of 3 s.
 const SLOW_TRAVEL_MS: Ms = 2_000;
 /// The tag that the cards send and subscribe to.
@@ -50,7 +50,6 @@ pub(super) struct Orders {
 impl Orders {
     pub(super) fn of(run: &Run<'_>) -> Self {
         let producers = &run.world.shared.names.producers;
-        let buttons = (MAX_BUTTONS + 1).saturating_sub(producers.len()).max(1);
         let sends = sends(run);
         let declared = declared(run);
 
@@ -60,7 +59,7 @@ impl Orders {
             let own = sends.iter().rev().filter(|(sender, _)| sender == producer);
             let mut all = distinct(own.map(|(_, label)| label.series.as_str()));
             let others = sends.iter().map(|(_, label)| label.series.as_str());
-            let others = distinct(declared.iter().copied().take(buttons).chain(others));
+            let others = distinct(declared.iter().copied().take(BUTTONS).chain(others));
             for series in others {
                 if !all.contains(&series) && shares_topic(run, id, &series) {
                     all.push(series);
@@ -70,7 +69,7 @@ impl Orders {
                 all.extend(unused(run, &sends, &[]));
             }
 
-            let shown = if id.index() == 0 { buttons } else { 1 };
+            let shown = if id.index() == 0 { BUTTONS } else { 1 };
             let rest = all.split_off(shown.min(all.len()));
             all.order();
             let order = |series| order(run, &sends, id, series);
@@ -78,7 +77,7 @@ impl Orders {
             orders.without_button.extend(rest.into_iter().map(order));
         }
 
-        let mut taken: Vec<&str> = declared.into_iter().take(buttons).collect();
+        let mut taken: Vec<&str> = declared.into_iter().take(BUTTONS).collect();
         taken.extend(orders.with_button.iter().map(|order| order.next.series.as_str()));
         orders.unused = unused(run, &sends, &taken);
         orders

@@ -1,14 +1,22 @@
 //! The ready questions of "What if…?". Each is a file of statements to add to the playground's own
 //! scenario; `docs/extending.md` describes the format.
 
-use lockstep_scenario::load;
-use lockstep_sim::base::ids::Ms;
+use std::ops::Range;
 
-use super::{Clients, Conversion, STARTER};
+use lockstep_scenario::{evaluate, load, Evidence, State};
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::session::Session;
+
+use super::{Clients, Conversion, Headline, STARTER};
 use crate::i18n::Locale;
 
 /// A question opens this long before its first action.
 const LEAD_IN_MS: Ms = 500;
+/// Its answer comes at least this long after its last action. Actions fall on half seconds, so the
+/// picture is at rest then.
+const SETTLING_MS: Ms = 1_750;
+const SEARCH_STEP_MS: usize = 500;
+const LATEST_ANSWER_MS: Ms = 180_000;
 
 macro_rules! questions {
     ($($id:literal,)*) => {
@@ -57,6 +65,36 @@ pub(crate) struct Question {
     file: &'static str,
 }
 
+/// A question that is being played, unchanged.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Asked {
+    question: Question,
+    /// The time from its start to its answer.
+    pub period: Range<Ms>,
+}
+
+impl Asked {
+    /// Recognises a question by its source, so that a link, a reload and Undo all find its answer.
+    pub(super) fn of(source: &str) -> Option<Self> {
+        let question = *ALL.iter().find(|one| source.contains(one.title(Locale::En)))?;
+        let mut scenarios =
+            [Clients::Remoting, Clients::Grpc].into_iter().filter_map(|one| question.scenario(one));
+        let (_, from_ms) = scenarios.find(|(own, _)| own.trim_end() == source.trim_end())?;
+
+        Some(Self { question, period: from_ms..question.answer_ms(source)? })
+    }
+
+    pub(super) fn answer(&self, locale: Locale) -> Headline {
+        let text = self.question.value(locale.pick("answer", "answer-zh")).unwrap_or_default();
+        let (lead, rest) = text.split_once(" | ").unwrap_or((text, ""));
+        Headline::whole([lead, rest, ""], Headline::ANSWER)
+    }
+
+    pub(crate) fn is_about_routing(&self) -> bool {
+        self.question.file.lines().any(|line| line == "routing")
+    }
+}
+
 impl Question {
     /// Returns the questions, with those of a subject next to each other.
     pub(crate) fn all() -> &'static [Self] {
@@ -91,6 +129,24 @@ impl Question {
         lines.find(|(first, _)| *first == keyword).map(|(_, rest)| rest.trim())
     }
 
+    /// Returns the condition that its answer describes.
+    pub(crate) fn condition(self) -> &'static str {
+        self.value("answered").or(self.value("expect")).unwrap_or_default()
+    }
+
+    /// Returns the first time at which that condition holds in its scenario.
+    fn answer_ms(self, source: &str) -> Option<Ms> {
+        let program = load(&format!("{source}\nexpect {}\n", self.condition())).ok()?;
+        let condition = &program.expectations.last()?.condition;
+        let last_action_ms = program.commands.iter().map(|planned| planned.at_ms).max()?;
+
+        let mut session = Session::new(program.seed, program.model.clone(), program.journal());
+        (last_action_ms + SETTLING_MS..LATEST_ANSWER_MS).step_by(SEARCH_STEP_MS).find(|at_ms| {
+            session.run_until(*at_ms);
+            evaluate(condition, &Evidence::of(&session, *at_ms, true)).state == State::Holds
+        })
+    }
+
     /// Returns its scenario, and the time from which that plays. A question that concerns both kinds
     /// of clients uses the `chosen` ones.
     pub(crate) fn scenario(self, chosen: Clients) -> Option<(String, Ms)> {
@@ -104,7 +160,10 @@ impl Question {
             let declares_same =
                 |other: &&str| other.split_whitespace().take(2).eq(line.split_whitespace().take(2));
             let replaced = match line.split_whitespace().next() {
-                Some("subject" | "clients" | "expect") => continue,
+                Some(
+                    "subject" | "clients" | "routing" | "expect" | "answered" | "answer"
+                    | "answer-zh",
+                ) => continue,
                 Some("topic" | "group" | "producer" | "consumer") => {
                     lines.iter().position(declares_same)
                 }

@@ -155,20 +155,17 @@ impl<'a> Writer<'a> {
         let issue = issue?;
         let is_vague =
             matches!(issue.cause, Cause::Unknown | Cause::InjectedFault | Cause::Status { .. });
-        if is_vague
-            || matches!(claim.consequence, Consequence::SendFailed { .. }) && issue.factor.is_none()
-        {
-            return None;
+        // The title of a failed send would only repeat its effect.
+        if is_vague || matches!(claim.consequence, Consequence::SendFailed { .. }) {
+            let has_slave =
+                matches!(issue.factor, Some(RootFactor::SendPath { slave: Some(_), .. }));
+            return has_slave.then(|| self.words.slave_is_read_only());
         }
         if issue.code() == "dead-lettered" {
             return Some(self.words.retries_exhausted());
         }
 
-        let cause = self.words.cause(self.speaker.issue_title(issue));
-        if matches!(issue.factor, Some(RootFactor::SendPath { slave: Some(_), .. })) {
-            return Some(self.join([cause, self.words.slave_is_read_only()]));
-        }
-        Some(cause)
+        Some(self.words.cause(self.speaker.issue_title(issue)))
     }
 
     /// Names the message that was processed although the claim's message never was.
@@ -397,7 +394,7 @@ impl<'a> Writer<'a> {
             Consequence::Totals { processed, waiting } => {
                 ("totals", text.totals(&number(*processed as i64), &number(*waiting as i64)))
             }
-            Consequence::Unchanged => ("unchanged", text.unchanged().to_owned()),
+            Consequence::Unchanged => ("unchanged", String::new()),
         }
     }
 

@@ -13,8 +13,8 @@ use crate::i18n::left;
 use crate::state::frame::Frame;
 use crate::state::job::{Job, Task};
 use crate::state::playground::context::{Playground, Request};
-use crate::state::playground::fix::{Fix, FixText, Rating};
-use crate::state::playground::{Concern, Control};
+use crate::state::playground::fix::{Fix, FixText};
+use crate::state::playground::{Concern, Control, Headline};
 use crate::ui::copy::CopyButton;
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
@@ -24,8 +24,8 @@ use crate::ui::keys::{is_popover_open, on_escape};
 const BUTTON: &str = "[data-testid=fix-it]";
 /// The id of the popover with a remedy's whole text and code.
 const DETAILS: &str = "fix-details";
-/// More figures than this are listed in small type.
-const MAX_LARGE_FIGURES: usize = 2;
+/// The id of the menu of the other remedies.
+const OTHERS: &str = "fix-others";
 
 /// The state of the remedies' panel.
 pub(super) struct Fixes {
@@ -64,7 +64,7 @@ impl Fixes {
         let text = FixText(frame.locale);
         // While a fix is tried, the others are those of the run without it.
         let earlier = self.job.state.job.clone().filter(|_| report.fix.is_some());
-        let concern = report.board.concern;
+        let concern = playground.finding.map(Concern::Finding).or(report.board.concern);
         let is_offered = self.is_open || earlier.is_some() || concern.is_some();
         let name = if earlier.is_some() { text.other_fixes() } else { text.fix_it() };
 
@@ -90,7 +90,7 @@ impl Fixes {
             opened.set(Some(Rc::clone(frame.text())));
         });
 
-        html! { <button class="button" hidden={!is_offered} {onclick} data-testid="fix-it">{ name }</button> }
+        html! { <button class={classes!("button", (report.headline.kind == Headline::ANSWER).then_some("primary"))} hidden={!is_offered} {onclick} data-testid="fix-it">{ name }</button> }
     }
 
     fn close(&self) -> Callback<()> {
@@ -124,42 +124,44 @@ impl Fixes {
 
         let text = FixText(frame.locale);
         let fixes = &self.job.state.fixes;
-        let choices = fixes.iter().enumerate().map(|(index, fix)| self.choice(index, fix, text));
+        let close = FocusText(frame.locale).close();
 
         html! {
             <section ref={self.section.clone()} class="fixes" tabindex="-1" aria-label={text.remedies()}>
                 <div class="fixes-body" aria-live="polite">
                     if let Some(fix) = fixes.get(*self.shown) {
-                        <div class="fix-list" role="radiogroup" aria-label={text.remedies()}>{ for choices }</div>
                         { self.remedy(frame, playground, fix) }
                     } else {
                         { self.job.status(ToolsText(frame.locale), text.searching()) }
                     }
                 </div>
-                <button class="button" onclick={self.close().reform(drop)}>{ icon(Icon::Cross) }{ FocusText(frame.locale).close() }</button>
+                <button class="button" aria-label={close} title={close} onclick={self.close().reform(drop)}>{ icon(Icon::Cross) }</button>
             </section>
         }
     }
 
-    /// Renders a remedy's row in the list, with the worst figure that it improves.
-    fn choice(&self, index: usize, fix: &Fix, text: FixText) -> Html {
-        let shown = self.shown.setter();
-        let is_selected = index == *self.shown;
-        let figure = fix.figures.iter().find(|figure| figure.is_improved());
+    /// Renders the menu of the remedies that are not shown.
+    fn others(&self, text: FixText) -> Html {
+        let fixes = &self.job.state.fixes;
+        let others = fixes.iter().enumerate().filter(|(index, _)| *index != *self.shown);
+        let items = others.map(|(index, fix)| {
+            let shown = self.shown.setter();
+            html! {
+                <button class="menu-item" popovertarget={OTHERS} onclick={move |_| shown.set(index)}>{ &fix.title }</button>
+            }
+        });
 
         html! {
-            <label class={classes!(is_selected.then_some("is-selected"))}>
-                <input type="radio" name="remedy" checked={is_selected} onchange={move |_| shown.set(index)} />
-                <span>{ &fix.title }</span>
-                if let Some(figure) = figure { <small>{ &figure.name }{ " " }{ figure.change(text) }</small> }
-            </label>
+            if fixes.len() > 1 {
+                <button class="button fix-others" popovertarget={OTHERS}>{ text.other_remedies(fixes.len() - 1) }{ icon(Icon::Chevron) }</button>
+                <div id={OTHERS} class="fix-list" popover="auto">{ for items }</div>
+            }
         }
     }
 
     fn remedy(&self, frame: &Frame, playground: &Playground, fix: &Rc<Fix>) -> Html {
         let text = FixText(frame.locale);
-        let rating =
-            classes!("fix-rating", (fix.rating == Rating::Recommended).then_some("is-recommended"));
+        let space = frame.locale.pick(" ", "");
 
         let control = Control::Fix(Rc::clone(fix));
         let close = self.close();
@@ -170,15 +172,14 @@ impl Fixes {
 
         html! {<>
             <div class="fix">
-                <p class="fix-setting"><span class={rating}>{ text.rating(fix.rating) }</span>{ " " }{ with_code(frame, &fix.setting, false) }</p>
-                { details_button(fix, text) }
-                { cost(frame, fix.main_cost()) }
-                <small class="fix-release">{ "RocketMQ " }{ &fix.release }</small>
+                <p class="fix-setting"><b>{ &fix.title }</b>{ &fix.brief.rest }</p>
+                <p class="fix-cost">
+                    if !fix.brief.cost.is_empty() { { text.cost() }{ space }{ &fix.brief.cost }{ space } }
+                    { text.worse_figures(fix) }{ " " }{ details_button(text) }
+                </p>
             </div>
-            if fix.rating != Rating::Advice {
-                { figures(frame, fix) }
-                <button class="button primary" {onclick}>{ text.try_it() }</button>
-            }
+            { self.others(text) }
+            <button class="button primary" hidden={fix.is_advice()} {onclick}>{ text.try_it() }</button>
             { details(frame, fix) }
         </>}
     }
@@ -187,26 +188,20 @@ impl Fixes {
 fn figures(frame: &Frame, fix: &Fix) -> Html {
     let text = FixText(frame.locale);
     let is_longer = fix.until_ms > frame.until_ms;
-    let is_long = fix.figures.len() + usize::from(is_longer) > MAX_LARGE_FIGURES;
     let figures = fix.figures.iter().map(|figure| html! {
         <div><dt>{ &figure.name }</dt><dd class={classes!(figure.is_improved().then_some("is-improved"))}>{ figure.change(text) }</dd></div>
     });
 
     html! {
-        <dl class={classes!("fix-figures", is_long.then_some("is-long"))} tabindex={is_long.then_some("0")} title={text.method(&fix.release)}>
+        <dl class="fix-figures">
             { for figures }
             if is_longer { <div><dt>{ text.longer_run() }</dt><dd>{ left(fix.until_ms) }</dd></div> }
         </dl>
     }
 }
 
-fn cost(frame: &Frame, cost: &str) -> Html {
-    html! { <p class="fix-cost" hidden={cost.is_empty()}><b>{ FixText(frame.locale).cost() }</b>{ " " }{ with_code(frame, cost, false) }</p> }
-}
-
-pub(super) fn details_button(fix: &Fix, text: FixText) -> Html {
-    let name = if fix.code.is_empty() { text.details() } else { text.cost_and_code() };
-    html! { <button class="fix-more" popovertarget={DETAILS}>{ name }</button> }
+pub(super) fn details_button(text: FixText) -> Html {
+    html! { <button class="fix-more" popovertarget={DETAILS}>{ text.details() }</button> }
 }
 
 fn details(frame: &Frame, fix: &Fix) -> Html {
@@ -221,14 +216,19 @@ fn details(frame: &Frame, fix: &Fix) -> Html {
             </header>
             <p>{ with_code(frame, &fix.setting, false) }</p>
             if !fix.setting.contains(&fix.instructions) { <p>{ with_code(frame, &fix.instructions, false) }</p> }
-            { cost(frame, &fix.cost) }
+            <p hidden={fix.cost.is_empty()}><b>{ FixText(frame.locale).cost() }</b>{ " " }{ with_code(frame, &fix.cost, false) }</p>
             if !fix.code.is_empty() {
                 <div class="fix-code">
                     <pre tabindex="0">{ &fix.code }</pre>
                     <CopyButton text={fix.code.clone()} name={text.code()} label={text.copy()} done={text.copied()} hint={text.copy_hint()} />
                 </div>
             }
-            if fix.rating != Rating::Advice { <small>{ FixText(frame.locale).method(&fix.release) }</small> }
+            if fix.is_advice() {
+                <small>{ "RocketMQ " }{ &fix.release }</small>
+            } else {
+                { figures(frame, fix) }
+                <small>{ FixText(frame.locale).method(&fix.release) }</small>
+            }
         </div>
     }
 }

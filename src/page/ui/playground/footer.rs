@@ -23,7 +23,7 @@ use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::msg::Msg;
 use crate::state::playground::context::{use_playground, Playground, Request};
 use crate::state::playground::fix::FixText;
-use crate::state::playground::{Control, Counters, Headline, OutcomeText, Why};
+use crate::state::playground::{Control, Counters, Headline, OutcomeText, Report, Why};
 use crate::state::setup::use_setup;
 use crate::ui::focus;
 use crate::ui::icon::{die, icon, sized, Icon};
@@ -69,8 +69,8 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
         <section class={classes!("playground-footer", fixes.is_open.then_some("has-fixes"))} onkeydown={playground.why.is_some().then(|| on_escape(close_why(&playground))).or_else(|| fixes.on_escape())} aria-label={text.consequence()}>
             <p key="sentence" class={classes!("playground-sentence", size)} tabindex={if size.is_some() { "0" } else { "-1" }} data-kind={kind} data-testid="sentence">
                 if frame.pair.is_some() { { sign(Side::First) }{ " " } }
-                <b>if is_lucky { { die(20) } }{ with_code(frame, lead, has_events) }</b>{ " " }<span>{ with_code(frame, sentence, has_events && kind != Headline::MOTION && !is_lucky) }</span>{ " " }
-                <small>{ " " }{ with_code(frame, note, false) }if let Some(fix) = &report.fix { { " " }{ details_button(fix, FixText(frame.locale)) } }</small>
+                <b>if is_lucky { { die(20) } }{ with_code(frame, lead, has_events && kind != Headline::ANSWER) }</b>{ " " }<span>{ with_code(frame, sentence, has_events && ![Headline::MOTION, Headline::ANSWER].contains(&kind) && !is_lucky) }</span>{ " " }
+                <small>{ " " }{ with_code(frame, note, false) }if report.fix.is_some() { { " " }{ details_button(FixText(frame.locale)) } }</small>
             </p>
             <p key="status" class="visually-hidden" role="status">{ (*announced).clone() }</p>
             <div key="why" aria-live="polite">{ playground.why.as_ref().map(|why| why_card(frame, &playground, why, on)) }</div>
@@ -79,7 +79,7 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
                 { fixes.button(frame, &playground) }
                 { variation_button(frame, &playground) }
             </div>
-            { counters(report.counters, report.unfixed, text) }
+            { counters(report, text) }
             <key="fixes">{ fixes.panel(frame, &playground) }</>
             { transport(frame, &playground, can_undo, has_notes, on) }
             <div key="sending" class="playground-phone-sending" hidden={!has_sending}>
@@ -145,14 +145,16 @@ fn why_card(frame: &Frame, playground: &Playground, why: &Why, on: &Callback<Msg
     }
 }
 
-fn counters(counters: Counters, unfixed: Option<Counters>, text: LiveText) -> Html {
+fn counters(report: &Report, text: LiveText) -> Html {
+    let counters = report.counters;
+    let other = report.compared.or(report.unfixed).unwrap_or(counters);
     let words = OutcomeText(text.0);
     let duplicates =
         if counters.duplicates == 1 { &words.one_duplicate() } else { text.duplicates() };
     let dead_letters =
         if counters.dead_letters == 1 { &words.one_dead_letter() } else { text.dead_letters() };
 
-    let both = |of: fn(Counters) -> usize| [counters, unfixed.unwrap_or(counters)].map(of);
+    let both = |of: fn(Counters) -> usize| [counters, other].map(of);
     // At-least-once delivery allows duplicates, so they are no alert.
     let all = [
         ("processed", both(|run| run.processed), text.processed(), false),
@@ -170,9 +172,16 @@ fn counters(counters: Counters, unfixed: Option<Counters>, text: LiveText) -> Ht
     let rare = rare.into_iter().filter(|(_, counts, ..)| *counts != [0, 0]);
     let class = classes!("playground-counters", (rare.clone().count() > 0).then_some("is-crowded"));
 
-    let items = all.into_iter().chain(rare).map(|(id, [count, earlier], name, is_alert)| {
-        let class = (count > 0).then_some(if is_alert { "is-alert" } else { "is-counted" });
-        html! { <div {class}><dt>{ name }</dt><dd data-testid={id}>{ number(count as i64) }if earlier != count { <small>{ " " }{ FixText(text.0).was(earlier) }</small> }</dd></div> }
+    let items = all.into_iter().chain(rare).map(|(id, [count, other], name, is_alert)| {
+        let highest = if report.compared.is_some() { count.max(other) } else { count };
+        let class = (highest > 0).then_some(if is_alert { "is-alert" } else { "is-counted" });
+
+        let value = if report.compared.is_some() {
+            html! { <>{ sign(Side::First) }{ number(count as i64) }<small>{ " / " }</small>{ sign(Side::Second) }{ number(other as i64) }</> }
+        } else {
+            html! { <>{ number(count as i64) }if other != count { <small>{ " " }{ FixText(text.0).was(other) }</small> }</> }
+        };
+        html! { <div {class}><dt>{ name }</dt><dd data-testid={id}>{ value }</dd></div> }
     });
     html! { <dl key="counters" {class}>{ for items }</dl> }
 }

@@ -54,7 +54,6 @@ pub(crate) fn parts(page: &run_page::Props, playground: Playground) -> Parts {
     });
 
     let top = html! {<>
-        <style key="style">{ STYLE }</style>
         <header::Header key="header" frame={throttled.clone()} on={on.clone()} />
         <key="task">{ for task.or_else(|| questions::question_bar(throttled)) }</>
         <card::NodeButtons key="nodes" frame={throttled.clone()} on={on.clone()} />
@@ -68,7 +67,8 @@ pub(crate) fn parts(page: &run_page::Props, playground: Playground) -> Parts {
         heading: None,
         playground: Some(cue),
         overlay,
-        footer: html! { <footer::Footer frame={throttled.clone()} has_sending={is_phone(frame) && frame.pair.is_none()} on={on.clone()} /> },
+        // A comparison has only this part.
+        footer: html! { <><style>{ STYLE }</style><footer::Footer frame={throttled.clone()} has_sending={is_phone(frame) && frame.pair.is_none()} on={on.clone()} /></> },
     }
 }
 

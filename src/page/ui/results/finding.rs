@@ -31,44 +31,40 @@ fn showing(found: &FindingReport, seek: Msg, on: &Callback<Msg>) -> Callback<Mou
 #[derive(PartialEq, Properties)]
 struct FixItProps {
     locale: Locale,
-    /// Shows the problem in the diagram.
-    onshow: Callback<MouseEvent>,
+    /// The index of the finding.
+    index: usize,
 }
 
 #[component]
-fn FixIt(FixItProps { locale, onshow }: &FixItProps) -> Html {
-    let open = use_focus_view().on(Request::FixIt);
-    let onshow = onshow.clone();
-    let onclick = Callback::from(move |event: MouseEvent| {
-        onshow.emit(event.clone());
-        open.emit(event);
-    });
-
+fn FixIt(FixItProps { locale, index }: &FixItProps) -> Html {
+    let onclick = use_focus_view().on::<MouseEvent>(Request::FixIt(Some(*index)));
     html! { <button class="button small primary" {onclick} data-testid="results-fix">{ FixText(*locale).fix_it() }</button> }
 }
 
-/// Renders the button that opens the playground's remedies at the moment of a finding.
-fn fix_it(found: &FindingReport, frame: &Frame, on: &Callback<Msg>) -> Html {
-    if frame.pair.is_some() || frame.presenting {
-        return Html::default();
-    }
-
-    let onshow = showing(found, Msg::SeekTime(found.at_ms.unwrap_or(frame.now_ms)), on);
-    html! { <FixIt locale={frame.locale} {onshow} /> }
+/// Renders the button that opens a finding's remedies in the playground.
+fn fix_it(index: usize, frame: &Frame) -> Html {
+    html! { if frame.pair.is_none() && !frame.presenting { <FixIt locale={frame.locale} {index} /> } }
 }
 
-pub(super) fn plan(report: &RunReport, frame: &Frame, on: &Callback<Msg>) -> Html {
+/// Renders the plan. The worst finding's first remedy leads it, even if no replay could include that.
+pub(super) fn plan(report: &RunReport, frame: &Frame) -> Html {
     let Some(plan) = &report.plan else { return Html::default() };
     let locale = frame.locale;
     let text = SummaryText(locale);
-    let first = report.findings.iter().flatten().next();
+
+    let worst = report.findings.iter().flatten().next();
+    let lead = worst.and_then(|found| found.remedies.first()).filter(|first| !first.is_included);
+    let count = plan.steps.len() + usize::from(lead.is_some());
 
     html! {
         <section class="results-card finding-card results-plan" data-testid="plan">
-            <header><h2>{ if plan.steps.len() > 1 { text.plans() } else { text.plan() } }</h2></header>
+            <header><h2>{ if count > 1 { text.plans() } else { text.plan() } }</h2></header>
+            if let Some(lead) = lead {
+                <div class="finding-change">{ remedy(lead, locale) }<p class="finding-apply">{ fix_it(0, frame) }</p></div>
+            }
             { for plan.steps.iter().map(|step| html! { <div class="finding-change">{ remedy(step, locale) }</div> }) }
             <p class="finding-apply">
-                { first.map(|found| fix_it(found, frame, on)) }
+                if lead.is_none() { { fix_it(0, frame) } }
                 <span>{ PageText(locale).labelled(text.measured(), &plan.measured) }</span>
             </p>
         </section>
@@ -102,7 +98,7 @@ pub(super) fn finding(
                     <h3>{ text.production() }</h3>
                     { found.no_remedy.as_ref().map(|reason| html! { <p>{ prose(reason) }</p> }) }
                     { for best.iter().map(|one| remedy(one, locale)) }
-                    if !best.is_empty() { <p class="finding-apply">{ fix_it(found, frame, on) }</p> }
+                    if !best.is_empty() { <p class="finding-apply">{ fix_it(number as usize - 1, frame) }</p> }
                 </div>
             }
             if !others.is_empty() {

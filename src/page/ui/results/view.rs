@@ -79,7 +79,7 @@ pub(crate) fn ResultsView(props: &Props) -> Html {
                 </header>
                 <div key="status" class="results-status">{ status(&results, frame.locale) }</div>
                 <key="order">{ report.map(|report| order(report, frame, on)) }</>
-                <key="plan">{ report.map(|report| plan(report, frame, on)) }</>
+                <key="plan">{ report.map(|report| plan(report, frame)) }</>
                 <key="figures">{ report.map(|report| html! { <Figures report={report.clone()} locale={frame.locale} /> }) }</>
                 <key="findings">{ report.map(|report| findings(report, frame, on)) }</>
                 <key="sizing">if report.is_some() && frame.pair.is_none() { <Sizing source={frame.text().clone()} locale={frame.locale} {input} {job} /> }</>

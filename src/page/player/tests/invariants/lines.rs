@@ -18,7 +18,7 @@ const LEAST_LINE_MS: f64 = 1_200.0;
 fn line(film: &Film, playhead: &Playhead) -> Option<String> {
     let narrator = film.narrator();
     if playhead.passage.to.0 == Stop::Outcome {
-        narrator.sentence(playhead)
+        narrator.sentence(playhead, true)
     } else {
         narrator.line(playhead)
     }

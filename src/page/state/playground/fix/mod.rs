@@ -1,11 +1,13 @@
 //! "Fix it": the diagnosis's remedies for the problem that the sentence reports, in their own order,
 //! each as a source with its figures.
 
+mod brief;
 mod figures;
 mod text;
 
+use brief::Brief;
 pub(crate) use figures::Figure;
-use lockstep_analysis::counterfactual::{source_with_change, Change};
+use lockstep_analysis::counterfactual::source_with_change;
 use lockstep_analysis::diagnose::{slow_call_remedy, Diagnosis, Issue, Remedy, RemedyKind};
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
@@ -18,7 +20,6 @@ use lockstep_sim::session::Session;
 use serde::{Deserialize, Serialize};
 pub(crate) use text::FixText;
 
-use super::headline::sentences;
 use super::{Concern, Headline, Report};
 
 const MAX_FIXES: usize = 3;
@@ -31,13 +32,14 @@ const MAX_NARRATED_MS: Ms = 60_000;
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Fix {
     pub title: String,
+    #[serde(default)]
+    pub brief: Brief,
     /// What changes in the run; empty if the run's own sentence says it.
     #[serde(default)]
     pub effect: String,
-    pub rating: Rating,
-    /// RocketMQ's settings, or else what to do.
+    /// What to do, with RocketMQ's settings.
     pub setting: String,
-    /// The steps that have no Java snippet.
+    /// Further steps. Only a fix that an earlier release has stored has them.
     pub instructions: String,
     pub cost: String,
     pub code: String,
@@ -54,9 +56,9 @@ pub(crate) struct Fix {
 }
 
 impl Fix {
-    /// Returns the first sentence of its cost.
-    pub(crate) fn main_cost(&self) -> &str {
-        sentences(&self.cost).first().copied().unwrap_or_default()
+    /// Whether it cannot be tried.
+    pub(crate) fn is_advice(&self) -> bool {
+        self.source.is_empty()
     }
 }
 
@@ -66,16 +68,6 @@ pub(crate) struct TriedFix {
     pub fix: Fix,
     /// The source without it.
     pub before: String,
-}
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Rating {
-    Recommended,
-    Alternative,
-    TradeOff,
-    Partial,
-    #[default]
-    Advice,
 }
 
 struct Finder<'a> {
@@ -105,28 +97,25 @@ pub(crate) fn find(source: &str, concern: Concern, now_ms: Ms, locale: Locale) -
     if concern == Concern::Backlog && !is_bounded {
         bound = slow_call_remedy(&Run::of(&session, &index), now_ms);
     }
-    if let Some(bound) = &bound {
-        cards.insert(0, vec![bound]);
-    }
+    cards.extend(bound.as_ref().map(|bound| vec![bound]));
 
-    let mut fixes: Vec<Fix> =
-        cards.iter().filter_map(|steps| finder.fix(steps)).take(MAX_FIXES).collect();
-    if let Some(first) = fixes.first_mut() {
-        if matches!(first.rating, Rating::Alternative | Rating::Partial) {
-            first.rating = Rating::Recommended;
+    // The cause has chosen the first remedy, so that one stays even if it cannot be tried.
+    let mut fixes = Vec::new();
+    for (index, steps) in cards.iter().enumerate() {
+        if fixes.len() < MAX_FIXES {
+            fixes
+                .extend(finder.fix(steps).or_else(|| (index == 0).then(|| finder.describe(steps))));
         }
     }
 
-    let is_helped = fixes.iter().any(|fix| {
-        matches!(fix.rating, Rating::Recommended | Rating::Advice)
-            || !fix.figures.iter().any(Figure::remains)
-    });
-    if !is_helped && fixes.len() < 2 {
+    if fixes.is_empty() {
         let advice = issues.first().and_then(|issue| finder.speaker.general_advice(issue));
-        let words =
-            advice.map_or(text.without_issue(concern), |advice| [text.goal(concern), advice, ""]);
-        let [title, setting, cost] = words.map(str::to_owned);
-        fixes.push(Fix { title, setting, cost, ..Fix::default() });
+        let symptom = issues.first().and_then(|issue| issue.symptoms.first());
+        let concern = symptom.and_then(|one| Concern::with_symptom(one.kind)).unwrap_or(concern);
+
+        let [title, rest, cost] = text.without_remedy(concern).map(str::to_owned);
+        let setting = advice.map_or_else(|| format!("{title}{rest}"), str::to_owned);
+        fixes.push(Fix { title, setting, brief: Brief { rest, cost }, ..Fix::default() });
     }
 
     for fix in &mut fixes {
@@ -163,6 +152,10 @@ fn played(source: &str) -> Option<(Session, Ms)> {
 /// Returns the issues with the symptoms of a concern, and then those that cite one of their facts. A
 /// wait that has none of its own symptoms may lead to any other.
 fn issues_of(diagnosis: &Diagnosis, concern: Concern) -> Vec<&Issue> {
+    if let Concern::Finding(index) = concern {
+        return Vec::from_iter(diagnosis.issues.get(index));
+    }
+
     let is_own =
         |issue: &&Issue| issue.symptoms.iter().any(|one| concern.symptoms().contains(&one.kind));
     let (own, mut others): (Vec<&Issue>, Vec<&Issue>) = diagnosis.issues.iter().partition(is_own);
@@ -191,7 +184,11 @@ fn cards<'a>(diagnosis: &'a Diagnosis, issues: &[&'a Issue]) -> Vec<Vec<&'a Reme
             .symptoms
             .iter()
             .any(|one| plan.effects.iter().any(|effect| effect.kind == one.kind));
-        if is_reduced && (issue.still_out_of_order.is_some() || issue.remedies.is_empty()) {
+        let leads_plan = issue.remedies.first().is_none_or(|first| {
+            issue.still_out_of_order.is_some()
+                && plan.steps.first().is_some_and(|step| step.kind == first.kind)
+        });
+        if is_reduced && leads_plan {
             cards.push(whole_plan.clone());
         }
 
@@ -236,23 +233,13 @@ impl Finder<'_> {
                 source_with_change(&source, step.change.as_ref()?, self.now_ms)
             })?
         };
-        let fix = self.measure(fix, source)?;
-
-        let is_risky = matches!(steps, [only] if only.is_harmful || only.kind.is_trade_off());
-        let rating = if is_risky || fix.figures.iter().any(Figure::is_worse) {
-            Rating::TradeOff
-        } else if fix.figures.iter().any(Figure::remains) {
-            Rating::Partial
-        } else {
-            Rating::Alternative
-        };
-        Some(Fix { rating, ..fix })
+        self.measure(fix, source)
     }
 
     fn describe(&self, steps: &[&Remedy]) -> Fix {
-        let mut titles = Vec::new();
+        let locale = self.text.0;
+        let mut briefs = Vec::new();
         let mut settings = Vec::new();
-        let mut instructions = Vec::new();
         let mut costs = Vec::new();
         let mut code = Vec::new();
 
@@ -260,33 +247,28 @@ impl Finder<'_> {
             let words = if steps.len() > 1 {
                 self.speaker.step_of(&self.diagnosis.plan, step)
             } else {
-                // The card's rating says whether it is a trade-off.
-                let mut step = Remedy::clone(step);
-                step.is_harmful = false;
-                self.speaker.plan_step(&step)
+                self.speaker.plan_step(step)
             };
             // The wait is part of a graceful shutdown.
-            if titles.is_empty() || step.kind != RemedyKind::AwaitTermination {
-                titles.push(self.text.title_of(step));
+            if briefs.is_empty() || step.kind != RemedyKind::AwaitTermination {
+                briefs.push(brief::of(step, locale));
             }
-            let is_setting =
-                step.change.as_ref().is_some_and(|change| !matches!(change, Change::Now(_)));
-            let name = self.text.setting(step, words.code_label).filter(|_| is_setting);
-            settings.push(name.unwrap_or_else(|| words.setting.clone()));
-            if words.code_label != "Java" {
-                instructions.push(words.setting);
-            }
+            settings.push(words.setting);
             costs.extend(words.trade_off);
             code.extend(words.code);
         }
         code.dedup();
 
-        let space = self.text.0.pick(" ", "");
+        let titles: Vec<&str> = briefs.iter().map(|[title, ..]| *title).collect();
+        let [_, rest, cost] = briefs[0];
+        let rest = if titles.len() > 1 { locale.pick(".", "。") } else { rest };
+
+        let space = locale.pick(" ", "");
         Fix {
             title: titles.join(" + "),
+            brief: Brief { rest: rest.to_owned(), cost: cost.to_owned() },
             effect: steps.iter().find_map(|step| self.text.effect(step)).unwrap_or_default(),
-            setting: settings.join(" · "),
-            instructions: instructions.join(space),
+            setting: settings.join(space),
             cost: costs.join(space),
             code: code.join("\n"),
             ..Fix::default()

@@ -102,13 +102,8 @@ impl Writer<'_> {
         let run = self.run;
         let shared = &run.world.shared;
         let has_future = run.session.journal().iter().any(|(at_ms, _)| *at_ms > run.now_ms());
-        let prompt = if self.is_caption {
-            String::new()
-        } else if has_future {
-            words.actions_follow()
-        } else {
-            words.nothing_sent()
-        };
+        let prompt =
+            if self.is_caption || has_future { String::new() } else { words.nothing_sent() };
 
         let command = match change {
             Change::Action(command) => command,

@@ -3,6 +3,7 @@
 use lockstep_analysis::explain::Reason;
 use lockstep_analysis::processed::Mark;
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MsgId, Party};
+use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::pop::GrpcKind;
 
 use super::Writer;
@@ -46,10 +47,21 @@ impl Writer<'_> {
                 let late = entry.client.filter(|_| entry.is_discarded);
                 [late.and_then(|id| self.simple_consumer(id)), self.late_repeat(entry.msg, group)]
             }
+            Consequence::Anomaly(entry) if entry.mark == Mark::DeadLettered => {
+                [self.own_retry_limit(group), None]
+            }
             Consequence::TwoOwners { first, .. } => [self.simple_consumer(first), None],
             _ => return Vec::new(),
         };
         asides.into_iter().flatten().collect()
+    }
+
+    /// Says that an orderly listener's retry limit is not RocketMQ's default.
+    fn own_retry_limit(&self, id: GroupId) -> Option<String> {
+        let group = self.run.world.shared.group(id);
+        let is_orderly = self.run.is_classic(id) && group.listener == ListenerKind::Orderly;
+        (is_orderly && group.max_reconsume_times >= 0)
+            .then(|| self.words.own_retry_limit(group.max_reconsume_times))
     }
 
     /// Names the kind of a consumer whose invisible time the proxy does not extend.

@@ -488,10 +488,13 @@ fn before_changes(writer: &Writer<'_>, report: &mut Report) -> Option<Statement>
         return worst.map(Statement::of);
     }
 
-    let (lead, sentence) = if has_actions && report.goal.is_none() {
-        (String::new(), writer.words.actions_follow())
-    } else {
-        writer.invitation(&report.board.allowed)
+    let first = report.marks.iter().find(|mark| !mark.is_scripted && report.goal.is_none());
+    let (lead, sentence) = match first {
+        Some(mark) => {
+            let name = action_name(&writer.speaker, &mark.command);
+            (String::new(), writer.join([writer.words.upcoming(&name)]))
+        }
+        None => writer.invitation(&report.board.allowed),
     };
     report.lead = lead;
     report.sentence = Some(sentence);

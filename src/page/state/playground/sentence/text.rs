@@ -30,7 +30,7 @@ catalogue! {
         skipped_wait() = "You skipped the wait.", "你跳过了等待。";
 
         // Changes that no message shows yet
-        actions_follow() = "The next action is on the timeline.", "下一个操作已排在时间线上。";
+        upcoming(action: &str) = "Next: {action}.", "接下来：{action}。";
         nothing_sent() = "Send a message to see the effect.", "发送一条消息，看看效果。";
         limit_unused() = "No difference so far: the limit matters only when a message has failed that often.", "目前没有变化：只有消息的失败次数达到上限时，它才起作用。";
         idempotence_unused() = "No difference so far: it matters only when a processed message is delivered again.", "目前没有变化：只有已处理的消息被再次投递时，它才起作用。";
@@ -78,6 +78,7 @@ catalogue! {
         // Why?
         uncommitted(labels: &str) = "The broker has no committed offset for {labels}, although processing succeeded. The queue shows that as waiting, because the next consumer starts there. The lag on this page leaves it out, but that of `mqadmin consumerProgress` counts it.", "{labels} 已处理成功，但 Broker 上还没有相应的已提交位点。下一个消费者会从那里开始，所以队列仍将其显示为等待中。本页的堆积不含它，而 `mqadmin consumerProgress` 的堆积包含它。";
         repeat_is_in_order() = "A repeat counts as a duplicate and not as out of order, even after a later message.", "重复处理即使发生在后面的消息之后，也只计为重复，不计为乱序。";
+        own_retry_limit(limit: i32) = "This scenario sets the retry limit to {limit}. By default, an orderly listener retries without end.", "本场景把最大重试次数设成了 {limit}。顺序监听器默认会无限重试。";
         simple_consumer(client: &str) = "{client} is a SimpleConsumer, so only its own code could extend the invisible time.", "{client} 是 SimpleConsumer，只有它自己的代码才能延长不可见时间。";
         unaffected(label: &str, queue: &str) = "{label} is not held up, because it is not in {queue}: each queue is consumed independently.", "{label} 不在 {queue} 中，因此不受影响：各个队列是独立消费的。";
 

@@ -81,7 +81,7 @@ impl Page {
 
     /// Whether a condition of the scenario language holds for the run so far.
     #[track_caller]
-    pub(super) fn holds(&self, condition: &str) -> bool {
+    pub(crate) fn holds(&self, condition: &str) -> bool {
         let program = load(&format!("{}\nexpect {condition}\n", self.text())).unwrap();
         let session = self.session();
         let evidence = Evidence::of(&session, self.now_ms(), true);

@@ -46,7 +46,7 @@ fn two_producers_continue_the_same_order() {
     let mut page = Page::starter();
     page.send("A");
     page.add(Addition::Producer);
-    assert_eq!(buttons(&mut page), ["A2", "B1", "A2"]);
+    assert_eq!(buttons(&mut page), ["A2", "B1", "C1", "A2"]);
 
     let producer = ProducerId(1);
     page.use_control(&Control::SendFrom {
@@ -55,7 +55,7 @@ fn two_producers_continue_the_same_order() {
         style: SendStyle::Level(0),
     });
     assert_eq!(page.world().shared.message(page.message("A2")).producer, producer);
-    assert_eq!(buttons(&mut page), ["A3", "B1", "A3"]);
+    assert_eq!(buttons(&mut page), ["A3", "B1", "C1", "A3"]);
 }
 
 #[test]

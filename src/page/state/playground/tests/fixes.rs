@@ -1,6 +1,6 @@
 //! "Fix it".
 
-use super::super::fix::{find, Figure, Fix, FixText, Rating};
+use super::super::fix::{find, Figure, Fix, FixText};
 use super::super::{Behaviour, Clients, Concern, Control, Question, STARTER};
 use super::questions::{asked, WATCHED_MS};
 use super::{play_randomly, run_until, Page};
@@ -22,7 +22,7 @@ impl Page {
         let mut fixes = self.fixes();
         assert!((1..=3).contains(&fixes.len()), "{}", self.text());
         assert!(fixes.iter().all(|fix| !fix.setting.is_empty()), "{fixes:?}");
-        fixes.retain(|fix| fix.rating != Rating::Advice);
+        fixes.retain(|fix| !fix.is_advice());
 
         let hash = self.session().hash();
         let unfixed = self.text();
@@ -53,15 +53,11 @@ fn a_crash_gets_a_graceful_stop_a_shorter_lease_and_idempotence() {
     page.use_control(&Control::Crash(page.client("c1")));
 
     let fixes = page.fixes();
-    let cards: Vec<_> = fixes.iter().map(|fix| (fix.title.as_str(), fix.rating)).collect();
     assert_eq!(
-        cards,
-        [
-            ("Shut down gracefully", Rating::Recommended),
-            ("Let the lock expire sooner", Rating::TradeOff),
-            ("Ignore repeated messages", Rating::Partial)
-        ]
+        titles(&fixes),
+        ["Shut down gracefully", "Let the lock expire sooner", "Ignore repeated messages"]
     );
+    assert!(fixes[1].setting.starts_with("A trade-off"), "{:?}", fixes[1]);
     assert!(fixes[0].code.contains("setAwaitTerminationMillisWhenShutdown(10000)"));
     assert!((3_500..3_700).contains(&fixes[0].from_ms), "a second before the crash");
 
@@ -198,7 +194,7 @@ fn a_tried_fix_is_described_until_its_replay_rests_and_then_gives_one_figure() {
     assert!(headline.outcome.starts_with("Sending now pauses"), "{headline:?}");
 
     page.wait(WATCHED_MS);
-    assert_eq!(page.report().headline.outcome, "In a run of 10 m: out of order 1 → 0.");
+    assert_eq!(page.report().headline.outcome, "Result: out of order 1 → 0.");
 }
 
 #[test]

@@ -90,7 +90,7 @@ fn every_file_is_listed_under_a_subject_in_both_languages() {
 #[test]
 fn a_hot_key_lines_up_beside_an_idle_consumer() {
     let mut page = asked(Question::with_id("hot-key").unwrap(), Clients::Remoting);
-    assert_eq!(page.says().trim(), "The next action is on the timeline.");
+    assert_eq!(page.says().trim(), "Next: Shop sends A1 A2 A3 and 16 more.");
 
     page.wait(2_000);
     assert_eq!(page.report().note, "", "c2 is processing B1");

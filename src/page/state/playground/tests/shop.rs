@@ -81,3 +81,30 @@ fn the_capacity_counts_the_keys_of_the_traffic() {
     page.use_control(&Control::Traffic(10));
     page.expect_after(60, "220 to 250 messages handled");
 }
+
+#[test]
+fn traffic_keeps_its_keys_when_its_rate_changes() {
+    let mut page = Page::starter();
+    let mut counts = Vec::new();
+    for per_second in [1, 2, 0, 5] {
+        page.use_control(&Control::Traffic(per_second));
+        page.wait(10_000);
+        counts.push(page.world().shared.names.series.len());
+    }
+    assert_eq!(counts, [counts[0]; 4]);
+
+    // The numbers go on, so no message looks like a duplicate or a late one.
+    let counters = page.report().counters;
+    assert_eq!((counters.duplicates, counters.out_of_order), (0, 0));
+}
+
+#[test]
+fn why_says_that_the_retry_limit_is_the_shops() {
+    let mut page = Page::starter();
+    page.send("A");
+    page.toggle("A1", Behaviour::FailAlways);
+    page.wait(30_000);
+
+    let cause = page.why().unwrap().cause;
+    assert!(cause.contains("sets the retry limit to 5. By default"), "{cause}");
+}

@@ -62,7 +62,7 @@ fn every_ready_question_becomes_a_lesson() {
         for locale in Locale::ALL {
             let (source, _) = question.scenario(Clients::Remoting).unwrap();
             let beats = lesson(&proposed(&source, locale)).beats;
-            let prompt = OutcomeText(locale).actions_follow();
+            let prompt = OutcomeText(locale).nothing_sent();
             assert!(beats.iter().all(|beat| !beat.text.en.contains(&prompt)), "{}", question.id);
             assert!(beats.is_sorted_by(|a, b| a.at_ms < b.at_ms), "{}", question.id);
         }

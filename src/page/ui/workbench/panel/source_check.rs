@@ -5,7 +5,9 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use lockstep_scenario::{achieved, evaluate, Evidence, Judged, Program, Verdict, Warning};
+use lockstep_scenario::{
+    achieved, evaluate, Evidence, Judged, Program, Verdict, Warning, WarningKind,
+};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
@@ -17,6 +19,7 @@ use crate::i18n::{clock, number, Locale};
 use crate::platform::real_time;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::luck::{Doubt, GoalCheck, Standing};
+use crate::state::playground::is_shop;
 use crate::state::slice::{percent, Slice, Status, EVENTS_PER_UNIT, FIRST_SLICE_MS, SLICE_MS};
 use crate::ui::progress::{Progress, Task, TaskProgress};
 
@@ -59,7 +62,7 @@ impl Check {
             verdicts: Vec::new(),
             luck: None,
             standing: None,
-            warnings: Rc::new(lockstep_scenario::warnings(&text, None)),
+            warnings: warnings(&text, None),
             text,
             program,
             locale,
@@ -112,8 +115,7 @@ impl Check {
             }
             Phase::Warnings => {
                 if has_ended {
-                    self.warnings =
-                        Rc::new(lockstep_scenario::warnings(&self.text, Some(&evidence)));
+                    self.warnings = warnings(&self.text, Some(&evidence));
                 }
                 return Status::Done;
             }
@@ -271,4 +273,13 @@ pub(super) fn use_source_check(text: &Rc<str>, open: &Rc<Scenario>, locale: Loca
     };
     let doubt = report.as_ref().and_then(|report| report.doubt.clone());
     SourceCheck { checked, doubt, status, check_now }
+}
+
+/// The shop declares its orders before the user sends any, which is no mistake.
+fn warnings(text: &str, run: Option<&Evidence<'_>>) -> Rc<Vec<Warning>> {
+    let mut all = lockstep_scenario::warnings(text, run);
+    if is_shop(text) {
+        all.retain(|one| !matches!(one.kind, WarningKind::UnusedSeries(_)));
+    }
+    Rc::new(all)
 }
