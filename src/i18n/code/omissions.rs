@@ -18,6 +18,7 @@ crate::catalogue! {
     OmissionText;
     plain {
         blocking = "a failure blocks only its message group", "失败只阻塞所在的消息组";
+        whole_batch = "a failed batch does none of its work; the code processes the messages before the failing one each time", "失败的一批消息都不算处理过；实际的代码每次都会处理排在失败消息之前的那些";
         other_queues = "after a failure, a batch goes on with its other queues", "失败之后，同一批中其他队列的消息会继续处理";
     }
     with {
@@ -84,6 +85,12 @@ fn approximations(source: Source<'_>, text: OmissionText) -> Vec<String> {
     } else if can_fail(source) && has_ordered_batches_of_several_queues(source) {
         // A `MessageView` does not tell its queue, so the code has to leave the whole batch.
         all.push(text.other_queues().to_owned());
+    }
+
+    let has_batches =
+        |one: &Process| one.classic().is_some() && shared.group(one.group()).batch_max > 1;
+    if can_fail(source) && source.world.clients.iter().any(has_batches) {
+        all.push(text.whole_batch().to_owned());
     }
 
     for (process, name) in source.world.clients.iter().zip(&shared.names.clients) {

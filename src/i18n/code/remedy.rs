@@ -213,9 +213,12 @@ fn entries(world: &World, remedy: &Remedy) -> Option<(&'static str, String)> {
             format!("enableSlaveActingMaster=true\nlockInStrictMode=true\ntotalReplicas={replicas}")
         }
         Kind::HeartbeatTimeout if members.all(|one| one.grpc().is_some()) => {
+            // A proxy in local mode uses the broker's value.
+            let value = remedy.value;
+            let proxy = format!("rmq-proxy.json: \"channelExpiredTimeout\": {value}");
             return Some((
-                "rmq-proxy.json",
-                format!("\"channelExpiredTimeout\": {}", remedy.value),
+                "Config",
+                format!("{proxy}\nbroker.conf: channelExpiredTimeout={value}"),
             ));
         }
         Kind::HeartbeatTimeout => format!("channelExpiredTimeout={}", remedy.value),

@@ -18,9 +18,11 @@ pub(in crate::code) const SHUTDOWN_HOOK: &str =
     "Runtime.getRuntime().addShutdownHook(new Thread(consumer::shutdown));";
 
 const LOG_FAILURE: &str = r#"private static void logFailure(List<MessageExt> msgs, Exception e) {
-  MessageExt first = msgs.get(0);
-  int attempt = first.getReconsumeTimes() + 1;
-  LOG.log(ERROR, "Attempt " + attempt + " failed for " + first.getMsgId(), e);
+  // The whole batch fails, and is delivered again.
+  for (var msg : msgs) {
+    int attempt = msg.getReconsumeTimes() + 1;
+    LOG.log(ERROR, "Attempt " + attempt + " failed for " + msg.getMsgId(), e);
+  }
 }"#;
 
 /// Returns a listener of the 4.x client, whose calls start with the settings of their `context`.

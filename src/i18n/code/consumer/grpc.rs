@@ -146,9 +146,7 @@ impl Member<'_> {
         lines.extend(own_lines);
         lines.extend(java::lines(self.hook()));
 
-        if self.work.catches {
-            members.push(LOG_FAILURE.to_owned());
-        }
+        members.push(LOG_FAILURE.to_owned());
         let mut imports = JDK_IMPORTS.map(String::from).to_vec();
         imports.extend(java::imports(&[
             "client.apis.*",
@@ -234,7 +232,7 @@ impl Member<'_> {
     /// Returns the statements that receive and process one batch.
     fn batch(&self, Receive { batch_size, invisible_ms, .. }: Receive) -> Vec<Line> {
         let failure = if self.group.pop.orderly {
-            "break; // The rest must not overtake."
+            "break; // The rest waits, but loses an attempt."
         } else {
             "// Without an ack, it comes again."
         };

@@ -125,10 +125,10 @@ pub(super) fn listing(source: Source<'_>, id: GroupId, member: Option<ClientId>)
         matches!(command, Command::Handle(rule)
             if rule.outcome == Some(Outcome::Exception) && rule.group.as_ref().is_none_or(|of| *of == group.name))
     });
-    // Nothing else would catch the exception in a receive loop.
-    let is_simple = matches!(start.kind, Some(GrpcKind::Simple(_)));
+    // Nothing else would catch the exception in a receive loop, and gRPC client 5.0.8 discards its log.
+    let is_grpc = start.kind.is_some();
     let work = Work {
-        catches: is_simple || !throws,
+        catches: is_grpc || !throws,
         is_idempotent: shared.names.is_idempotent(id, source.world.now_ms()),
     };
 
