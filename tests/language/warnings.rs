@@ -208,3 +208,13 @@ fn an_orderly_group_of_grpc_consumers_is_reported() {
     assert_eq!(found(&text), []);
     assert_eq!(found(&text.replace("fifo", "orderly")), [(W::OrderlyWithGrpc, "orderly")]);
 }
+
+#[test]
+fn an_unused_series_is_suspect_only_beside_an_undeclared_one() {
+    let declared = format!("{HEAD}series A message-group a\nseries B message-group b\n{SEND}");
+    assert_eq!(found(&declared), []);
+    assert_eq!(
+        found(&format!("{declared}at 3s p1 sends C1\n")),
+        [(W::UnusedSeries("B".into()), "B")]
+    );
+}

@@ -20,6 +20,7 @@ use lockstep_analysis::summary::Summary;
 use lockstep_sim::base::ids::{GroupId, Ms};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
+pub(crate) use remedy::is_only_trade_off;
 pub use remedy::RemedyText;
 use remedy::{is_temporary, Length};
 pub(crate) use text::IssueText;

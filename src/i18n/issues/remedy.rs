@@ -29,6 +29,10 @@ pub struct RemedyText {
     pub trade_off: Option<String>,
 }
 
+pub(crate) fn is_only_trade_off(remedy: &Remedy) -> bool {
+    remedy.is_harmful && !remedy.is_recommended || remedy.kind.is_trade_off()
+}
+
 /// How much of a remedy is described.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Length {
@@ -202,7 +206,7 @@ impl Speaker<'_> {
             change = self.two(change, text.other_options().to_owned());
         }
 
-        if remedy.is_harmful && !remedy.is_recommended || remedy.kind.is_trade_off() {
+        if is_only_trade_off(remedy) {
             return PageText(self.locale).labelled(text.harmful(), &change);
         }
         change

@@ -6,7 +6,7 @@ use lockstep_sim::base::ids::Ms;
 use serde::{Deserialize, Serialize};
 
 use super::Reporter;
-use crate::issues::{is_same_change, RemedyText};
+use crate::issues::{is_only_trade_off, is_same_change, RemedyText};
 use crate::sentence::Speaker;
 
 /// One cause. In all prose, backticks mark code.
@@ -63,6 +63,9 @@ pub struct RemedyReport {
     pub source: Option<String>,
     /// Whether the plan or an earlier finding has its code and its trade-off, which are left out here.
     pub is_repeated: bool,
+    /// Whether it is stated only as a trade-off.
+    #[serde(default)]
+    pub is_trade_off: bool,
 }
 
 /// The smallest set of changes that was found to help.
@@ -87,6 +90,7 @@ impl RemedyReport {
             is_included,
             source: None,
             is_repeated: false,
+            is_trade_off: false,
         }
     }
 }
@@ -151,6 +155,7 @@ impl Reporter<'_> {
     fn remedy(&self, issue: &Issue, remedy: &Remedy, is_repeated: bool) -> RemedyReport {
         let mut report =
             RemedyReport::new(self.speaker().remedy(issue, remedy), remedy.is_recommended);
+        report.is_trade_off = is_only_trade_off(remedy);
         let change = remedy.change.as_ref();
         report.source =
             change.and_then(|change| source_with_change(self.source, change, self.until_ms));

@@ -1,6 +1,6 @@
 //! The one sentence that says what a run amounted to.
 
-use lockstep_analysis::summary::Summary;
+use lockstep_analysis::summary::{Figures, Summary};
 
 use crate::{number, Locale};
 
@@ -27,6 +27,7 @@ crate::catalogue! {
         dead_letters(count: &str) = "{count} ‹message became a dead letter|messages became dead letters›", "{count} 条消息成为死信";
         failed_sends(count: &str) = "{count} ‹send|sends› failed", "{count} 条消息发送失败";
         stalled(time: &str) = "a queue stalled for {time}", "队列最长停滞 {time}";
+        offset_stood(time: &str) = "a consumer offset did not advance for {time}", "消费位点最长 {time} 没有推进";
         duplicates(count: &str) = "the run had {count} ‹duplicate|duplicates›", "发生 {count} 次重复消费";
         stale(duplicates: &str, count: &str) = "{duplicates} ({count} after a later message of the same message group)", "{duplicates}（其中 {count} 次晚于同一消息组的后续消息）";
         waiting(count: &str) = "{count} ‹message was|messages were› unfinished at the end", "运行结束时仍有 {count} 条消息未完成";
@@ -77,6 +78,19 @@ pub(crate) fn planned_verdict(after: &Summary, changes: usize, locale: Locale) -
     }
 }
 
+/// A stall for which no message has waited is one of the offset alone.
+fn stall(total: &Figures, text: VerdictText) -> String {
+    let time = text.0.duration(total.longest_stall_ms);
+    let is_all_processed = total.waiting + total.lost + total.dead_letters + total.duplicates == 0;
+    let is_prompt = total.latency.is_some_and(|one| 2 * one.max_ms < total.longest_stall_ms);
+
+    if is_all_processed && is_prompt {
+        text.offset_stood(&time)
+    } else {
+        text.stalled(&time)
+    }
+}
+
 fn clause(summary: &Summary, text: VerdictText) -> String {
     let total = summary.total();
     let count = |value: u32, clause: fn(VerdictText, &str) -> String| {
@@ -104,7 +118,7 @@ fn clause(summary: &Summary, text: VerdictText) -> String {
                 &text.0.duration(summary.longest_send_wait_ms),
             )
         }),
-        total.is_stalled.then(|| text.stalled(&text.0.duration(total.longest_stall_ms))),
+        total.is_stalled.then(|| stall(&total, text)),
         duplicates,
         (total.is_lag_growing || total.has_backlog && !total.is_stalled)
             .then(|| text.lag_growing().to_owned()),

@@ -74,3 +74,12 @@ fn a_diagnosis_mentions_the_stall_of_the_verdict() {
     assert!(verdict(&diagnosis.summary, Locale::En).contains("stalled for 15.1 s"));
     assert!(report.contains("stall lasted 15.1 s"), "{report}");
 }
+
+#[test]
+fn an_offset_that_stands_while_messages_are_processed_is_no_stalled_queue() {
+    let text =
+        "topic t 1 queue\ngroup g reads t orderly, autocommit off\nproducer p selects by hash\n\
+                consumer c in g\nat 3s p sends A1\nat 30s p sends A2\nrun until 2m\n";
+    let sentence = verdict(&diagnosed(text).0.summary, Locale::En);
+    assert!(sentence.contains("a consumer offset did not advance for"), "{sentence}");
+}

@@ -102,13 +102,20 @@ fn sent_series(scenario: &Scenario) -> BTreeSet<&str> {
     labels.map(|label| &*label.value.series).collect()
 }
 
+/// An unused series can be a misspelling only if some message belongs to an undeclared one.
 fn unused_series(scenario: &Scenario) -> Vec<Warning> {
     let sent = sent_series(scenario);
-    let unused = actions(scenario).filter_map(|(_, _, action)| match action {
-        Action::Series { series, .. } if !sent.contains(&*series.value) => Some(series),
+    let declared = actions(scenario).filter_map(|(_, _, action)| match action {
+        Action::Series { series, .. } => Some(series),
         _ => None,
     });
+    let (used, unused): (Vec<_>, Vec<_>) = declared.partition(|name| sent.contains(&*name.value));
+    if sent.iter().all(|series| used.iter().any(|name| name.value == *series)) {
+        return Vec::new();
+    }
+
     unused
+        .into_iter()
         .map(|name| Warning::new(name.span, WarningKind::UnusedSeries(name.value.clone())))
         .collect()
 }

@@ -486,9 +486,9 @@ impl<'a> Writer<'a> {
                 self.words.send_lost(labels, producer, &self.time_until(until_ms))
             }
             Reason::Leaving { client, .. } if self.was_discarded(messages[0], client) => {
-                let result = self.words.was_discarded(&self.speaker.msg(messages[0]));
-                self.join([result, self.speaker.reason(Some(messages[0]), reason)])
+                self.ended_call(messages[0], reason)
             }
+            Reason::Uncommitted { .. } => self.ended_call(messages[0], reason),
             _ => {
                 let title = text.state(&self.speaker.reason_title(messages[0], reason));
                 // This passes too quickly for more to be read.
@@ -498,6 +498,11 @@ impl<'a> Writer<'a> {
                 self.join([title, self.speaker.reason(Some(messages[0]), reason)])
             }
         }
+    }
+
+    fn ended_call(&self, msg: MsgId, reason: &Reason) -> String {
+        let result = self.words.was_discarded(&self.speaker.msg(msg));
+        self.join([result, self.speaker.reason(Some(msg), reason)])
     }
 
     fn was_discarded(&self, msg: MsgId, id: ClientId) -> bool {

@@ -53,7 +53,8 @@ pub(super) fn plan(report: &RunReport, frame: &Frame) -> Html {
     let text = SummaryText(locale);
 
     let worst = report.findings.iter().flatten().next();
-    let lead = worst.and_then(|found| found.remedies.first()).filter(|first| !first.is_included);
+    let first = worst.and_then(|found| found.remedies.first());
+    let lead = first.filter(|first| !first.is_included && !first.is_trade_off);
     let count = plan.steps.len() + usize::from(lead.is_some());
 
     html! {

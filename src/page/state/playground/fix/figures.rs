@@ -89,10 +89,6 @@ impl Figure {
         self.after - self.before >= self.tolerance
     }
 
-    pub(crate) fn remains(&self) -> bool {
-        self.after >= self.tolerance
-    }
-
     /// Formats both values.
     pub(crate) fn change(&self, text: FixText) -> String {
         let format = |value, is_ongoing| {

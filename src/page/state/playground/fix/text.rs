@@ -32,6 +32,9 @@ catalogue! {
         peak_lag = "Peak lag", "堆积峰值";
         unfinished = "Still in a queue", "仍在队列中";
         longer_run = "In a longer run", "延长运行到";
+        keep_copy = "Keep a copy of each message", "保留每条消息的副本";
+        until_processed = " until it is processed, so that a missing one can be made up for.", "，确认处理完再删除，缺失时才能补偿。";
+        keep_copy_cost = "a resent message comes after later ones, and every reader gets it again.", "重发的消息会排在后续消息之后，所有订阅方都会再收到一次。";
         keep_order = "Keep the order", "保持顺序";
         same_queue = " by sending each order to one queue, and draining the topic before its queues change.", "：同一订单发往同一队列，队列变化之前先消费完存量消息。";
         same_queue_cost = "sending pauses while the topic drains.", "消费存量消息期间须暂停发送。";
@@ -131,7 +134,8 @@ impl FixText {
     pub(super) fn without_remedy(self, concern: Concern) -> Words {
         let locale = self.0;
         match concern {
-            Concern::Loss | Concern::FailedSend => brief::of_kind(Kind::Resend, locale),
+            Concern::Loss => [self.keep_copy(), self.until_processed(), self.keep_copy_cost()],
+            Concern::FailedSend => brief::of_kind(Kind::Resend, locale),
             Concern::Duplicate => brief::of_kind(Kind::Idempotence, locale),
             Concern::Failures => brief::of_kind(Kind::KeepRetrying, locale),
             Concern::Disorder => [self.keep_order(), self.same_queue(), self.same_queue_cost()],

@@ -215,3 +215,24 @@ fn the_whole_run_has_fixes_before_its_problem_appears() {
     let fixes = find(&source, Concern::Any, 0, crate::i18n::Locale::En).unwrap();
     assert_eq!(titles(&fixes)[0], "Shut down gracefully");
 }
+
+#[test]
+fn a_loss_without_a_remedy_does_not_get_the_advice_for_a_failed_send() {
+    let source = format!(
+        "{STARTER}message-model of billing is broadcasting\nat 3s p1 sends A1 A2 A3\n\
+         at 5.5s c1 crashes\nat 15s c1 starts\n"
+    );
+    let fixes = find(&source, Concern::Loss, 60_000, crate::i18n::Locale::En).unwrap();
+    assert_eq!(titles(&fixes), ["Keep a copy of each message"]);
+}
+
+#[test]
+fn a_processed_message_whose_offset_stands_is_not_said_to_wait() {
+    let source = STARTER.replace("handles in 2s", "handles in 2s, autocommit off");
+    let mut page = Page::starter_with(&source);
+    page.send("A");
+    page.player.jump_to(60_000);
+
+    let sentence = page.says();
+    assert!(sentence.contains("offset was not committed"), "{sentence}");
+}

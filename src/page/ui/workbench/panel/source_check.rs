@@ -5,9 +5,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use lockstep_scenario::{
-    achieved, evaluate, Evidence, Judged, Program, Verdict, Warning, WarningKind,
-};
+use lockstep_scenario::{achieved, evaluate, Evidence, Judged, Program, Verdict, Warning};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
@@ -19,7 +17,6 @@ use crate::i18n::{clock, number, Locale};
 use crate::platform::real_time;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::luck::{Doubt, GoalCheck, Standing};
-use crate::state::playground::is_shop;
 use crate::state::slice::{percent, Slice, Status, EVENTS_PER_UNIT, FIRST_SLICE_MS, SLICE_MS};
 use crate::ui::progress::{Progress, Task, TaskProgress};
 
@@ -62,7 +59,7 @@ impl Check {
             verdicts: Vec::new(),
             luck: None,
             standing: None,
-            warnings: warnings(&text, None),
+            warnings: Rc::new(lockstep_scenario::warnings(&text, None)),
             text,
             program,
             locale,
@@ -115,7 +112,8 @@ impl Check {
             }
             Phase::Warnings => {
                 if has_ended {
-                    self.warnings = warnings(&self.text, Some(&evidence));
+                    self.warnings =
+                        Rc::new(lockstep_scenario::warnings(&self.text, Some(&evidence)));
                 }
                 return Status::Done;
             }
@@ -273,13 +271,4 @@ pub(super) fn use_source_check(text: &Rc<str>, open: &Rc<Scenario>, locale: Loca
     };
     let doubt = report.as_ref().and_then(|report| report.doubt.clone());
     SourceCheck { checked, doubt, status, check_now }
-}
-
-/// The shop declares its orders before the user sends any, which is no mistake.
-fn warnings(text: &str, run: Option<&Evidence<'_>>) -> Rc<Vec<Warning>> {
-    let mut all = lockstep_scenario::warnings(text, run);
-    if is_shop(text) {
-        all.retain(|one| !matches!(one.kind, WarningKind::UnusedSeries(_)));
-    }
-    Rc::new(all)
 }
