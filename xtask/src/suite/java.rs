@@ -55,7 +55,8 @@ fn javac(folder: &Path, class_path: &str, java_release: &str) -> Result<Counts> 
         .env("CLASSPATH", class_path)
         // The optimising compiler does not pay off in a run of seconds.
         .args(["-J-XX:TieredStopAtLevel=1", "-Xlint:all", "-Werror", "-proc:none"])
-        .args(["-encoding", "UTF-8", "--release", java_release])
+        // The default charset of Chinese Windows, where the `-encoding` that the files name matters.
+        .args(["-J-Dfile.encoding=GBK", "-encoding", "UTF-8", "--release", java_release])
         .args([Path::new("-d"), &paths::root().join("target/java/classes")])
         .args(files)
         .run_streaming()?;

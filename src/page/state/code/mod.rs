@@ -14,6 +14,8 @@ use lockstep_sim::protocol::command::{Command, Selector, SendMode};
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 
+use crate::state::comments;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Part {
     Producer,
@@ -96,15 +98,16 @@ impl Code {
         let source = Source::new(world, journal);
         let producer = clients.producer.map(|id| source.producer(id));
         let consumer = clients.group.map(|id| source.consumer(id, clients.member));
+        let cluster = source.cluster(clients.group);
 
-        Self {
-            listings: [
-                producer.unwrap_or_default(),
-                consumer.unwrap_or_default(),
-                source.cluster(clients.group),
-            ],
-            omissions: source.omissions(locale),
+        let mut listings = [producer.unwrap_or_default(), consumer.unwrap_or_default(), cluster];
+        for listing in &mut listings {
+            let lines = listing.lines.iter_mut().map(|line| &mut line.text);
+            for code in lines.chain([&mut listing.file]) {
+                *code = comments::translate(code, locale);
+            }
         }
+        Self { listings, omissions: source.omissions(locale) }
     }
 
     pub(crate) fn listing(&self, part: Part) -> &Listing {

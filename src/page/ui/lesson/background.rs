@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::i18n::panel::PanelText;
+use crate::state::comments;
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::scenario::lang;
@@ -53,7 +54,7 @@ pub(crate) fn practice(frame: &Frame, texts: PanelText, shown: bool) -> Html {
         <section key="practice" class="lesson-part" data-part="practice" hidden={is_empty || !shown}>
             <h3 class="section-label">{ texts.practice() }</h3>
             { for found.practice.iter().map(|text| html! { <p class="read">{ prose(text.get(lang(frame.locale))) }</p> }) }
-            <pre class="lesson-code" hidden={found.code.is_empty()}>{ found.code.clone() }</pre>
+            <pre class="lesson-code" hidden={found.code.is_empty()}>{ comments::translate(&found.code, frame.locale) }</pre>
         </section>
     }
 }

@@ -6,6 +6,7 @@ use crate::i18n::explain::PageText;
 use crate::i18n::summary::{FindingReport, Moment, RemedyReport, RunReport, SummaryText};
 use crate::i18n::tools::ToolsText;
 use crate::i18n::{clock, Locale};
+use crate::state::comments;
 use crate::state::focus_view::{use_focus_view, Request};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
@@ -117,7 +118,8 @@ fn remedy(remedy: &RemedyReport, locale: Locale) -> Html {
     let text = SummaryText(locale);
     let row =
         |label: &'static str, value: &str| html! {<><dt>{ label }</dt><dd>{ prose(value) }</dd></>};
-    let code = remedy.code.as_ref().map(|(label, code)| html! {<>
+    let code = remedy.code.as_ref().map(|(label, code)| (label, comments::translate(code, locale)));
+    let code = code.map(|(label, code)| html! {<>
         <dt>{ label.clone() }</dt>
         <dd class="finding-code">
             <pre><code>{ code.clone() }</code></pre>

@@ -5,6 +5,8 @@ use std::fs;
 use std::path::Path;
 
 use super::{all_code, built_in, finished, named, Part, ODD_NAME};
+use crate::i18n::Locale;
+use crate::state::comments;
 
 const FOLDER: &str = "target/java/generated";
 
@@ -60,20 +62,27 @@ fn every_file_names_the_artifact_to_compile_it_with() {
     let mut files = BTreeSet::new();
     for mut session in sessions.chain(with_odd_names) {
         for code in all_code(&mut session) {
+            for part in Part::ALL {
+                assert_eq!(comments::untranslated(&code.listing(part).file), [""; 0]);
+            }
             files
                 .extend([Part::Producer, Part::Consumer].map(|one| code.listing(one).file.clone()));
         }
     }
     files.remove("");
 
+    // Comments do not change the code, so each file is compiled in one of the languages.
+    let locales = Locale::ALL.into_iter().cycle();
+    let files = files.iter().zip(locales).map(|(file, locale)| comments::translate(file, locale));
+
     let root = Path::new(env!("LOCKSTEP_ROOT")).join(FOLDER);
     if root.exists() {
         fs::remove_dir_all(&root).unwrap();
     }
-    for (index, file) in files.iter().enumerate() {
+    for (index, file) in files.enumerate() {
         let first_line = file.lines().next().unwrap();
-        let coordinates = first_line.strip_prefix("// Maven: org.apache.rocketmq:").expect(file);
-        let (artifact, version) = coordinates.split_once(':').expect(file);
+        let coordinates = first_line.strip_prefix("// Maven: org.apache.rocketmq:").expect(&file);
+        let (artifact, version) = coordinates.split_once(':').expect(&file);
 
         // The classes have the same names, so each needs a package of its own.
         let folder = root.join(artifact).join(version);

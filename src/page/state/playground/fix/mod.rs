@@ -22,6 +22,8 @@ pub(crate) use text::FixText;
 
 use super::{Concern, Headline, Report};
 
+use crate::state::comments;
+
 const MAX_FIXES: usize = 3;
 /// A replay starts this long before its first difference.
 const LEAD_IN_MS: Ms = 1_000;
@@ -255,7 +257,7 @@ impl Finder<'_> {
             }
             settings.push(words.setting);
             costs.extend(words.trade_off);
-            code.extend(words.code);
+            code.extend(words.code.map(|code| comments::translate(&code, locale)));
         }
         code.dedup();
 
