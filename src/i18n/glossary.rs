@@ -202,7 +202,7 @@ terms! {
     (1 . 2 Acknowledged) ["acknowledged", "acked"], ["已确认", "消费提交"];
         "The message has been processed and marked as consumed for this consumer group; it remains stored in the queue.",
         "消息已处理完成，在该消费组中标记为已消费，官方文档称为“消费提交”；消息本身仍保留在队列中。";
-    (1 . 2 Retry) ["waiting for a retry", "waiting for retry", "waits for its retry"], ["等待重试"];
+    (1 . 2 Retry) ["waiting for a retry", "waiting for retry", "waits for its retry"], ["待重试", "等待重试"];
         "Processing failed and the message will be retried.",
         "消息消费失败，稍后将重试。";
     (1 . 2 Blocked) ["blocked"], ["阻塞"];

@@ -95,7 +95,7 @@ crate::catalogue! {
         ask_version = "Which RocketMQ release does the broker run?", "Broker 使用哪个 RocketMQ 版本？";
         ask_starter = "Which version of rocketmq-spring is it? `consumeThreadMax` means something else in each.", "rocketmq-spring 是哪个版本？`consumeThreadMax` 在各版本中的含义不同。";
         ask_profile = "Which Spring profile is active?", "启用的是哪个 Spring profile？";
-        ask_binder = "Which version of the Spring Cloud Alibaba binder is it? The keys changed in 2.2.7 and 2021.0.1.0. Only 2.2.9, 2.2.10 and releases from 2023.0.3.2 have a retry limit, which is 0 by default.", "Spring Cloud Alibaba Binder 是哪个版本？配置项在 2.2.7 和 2021.0.1.0 有变化。只有 2.2.9、2.2.10 以及 2023.0.3.2 起的版本带有重试上限，默认为 0。";
+        ask_binder = "Which version of the Spring Cloud Alibaba binder is it? The keys changed in 2.2.7 and 2021.0.1.0. Only 2.2.9, 2.2.10 and releases from 2023.0.3.2 have a retry limit, which is 0 by default.", "Spring Cloud Alibaba Binder 是哪个版本？配置项在 2.2.7 和 2021.0.1.0 有变化。只有 2.2.9、2.2.10 以及 2023.0.3.2 起的版本带有最大重试次数，默认为 0。";
     }
     with {
         position(input: &str, line: u32) = "{input}, line {line}", "{input} 第 {line} 行";

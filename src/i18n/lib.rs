@@ -50,6 +50,7 @@ pub mod sequence;
 pub mod setup;
 pub mod shell;
 mod slots;
+mod spacing;
 pub mod stage;
 #[doc(hidden)]
 pub mod storage;
@@ -66,6 +67,8 @@ pub mod welcome;
 #[doc(hidden)]
 pub use compat::*;
 pub use plural::resolve_plurals;
+#[doc(hidden)]
+pub use spacing::{close_gaps, has_spaced_placeholder};
 
 /// A user interface language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
@@ -144,7 +147,14 @@ macro_rules! catalogue {
                 pub fn $with(self, $($arg: $kind),*) -> String {
                     match self.0 {
                         $crate::Locale::En => $crate::resolve_plurals(format!($with_en)),
-                        $crate::Locale::Zh => format!($with_zh),
+                        $crate::Locale::Zh => {
+                            let text = format!($with_zh);
+                            if const { $crate::has_spaced_placeholder($with_zh) } {
+                                $crate::close_gaps(text)
+                            } else {
+                                text
+                            }
+                        }
                     }
                 }
             )*

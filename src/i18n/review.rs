@@ -22,7 +22,7 @@ crate::catalogue! {
         orderly_listener = "Orderly listener", "顺序监听器";
         ordered_group = "Ordered consumer group", "顺序消费组";
         no_hand_off = "No hand-off to other threads", "不转交其他线程";
-        retry_limit = "Retry limit", "重试上限";
+        retry_limit = "Retry limit", "最大重试次数";
         equal_subscriptions = "Equal subscriptions", "订阅关系一致";
 
         // Sends
@@ -71,11 +71,11 @@ crate::catalogue! {
         no_listener_code = "The listener's code was not found.", "没有找到监听器的代码。";
         own_thread = "Each call of the listener was followed to the project's code, an accessor or a library that is known to block. None passes work to another thread.", "监听器的每个调用都已追踪到项目代码、属性访问方法或已知会同步执行的库，均未把工作交给其他线程。";
         finish_in_listener = "Finish the work that needs order before the listener returns.", "需要保持顺序的工作应在监听器返回之前完成。";
-        unknown_limit = "The inputs do not show whether a retry limit applies.", "从输入中看不出是否有重试上限。";
-        broadcasting_limit = "The effect of a retry limit in broadcasting mode is not checked.", "没有检查重试上限在广播模式下的效果。";
+        unknown_limit = "The inputs do not show whether a retry limit applies.", "从输入中看不出是否有最大重试次数。";
+        broadcasting_limit = "The effect of a retry limit in broadcasting mode is not checked.", "没有检查最大重试次数在广播模式下的效果。";
         has_no_limit = "An orderly listener retries without limit. That keeps the order, but a message that keeps failing blocks its queue for good.", "顺序监听器会无限重试。这能保持顺序，但一条持续失败的消息会永久阻塞所在的队列。";
         restore_selector = "The template's selector ignores the key. Remove the call to `setMessageQueueSelector`, or pass it `new SelectMessageQueueByHash()`.", "该模板的队列选择器忽略了分区键。请删除对 `setMessageQueueSelector` 的调用，或改为传入 `new SelectMessageQueueByHash()`。";
-        stream_limit = "This binder passes no retry limit. Catch the failures that cannot succeed in the listener, or use a binder that passes one (2.2.9, 2.2.10, or 2023.0.3.2 and later) and set `consumer.push.maxReconsumeTimes`: its default of 0 skips a failing message, and 600 outlasts an outage of at least ten minutes. A 5.x broker must be 5.1.1 or later.", "该版本的 Binder 不会传递重试上限。请在监听器中捕获不可能成功的失败，或改用会传递上限的 Binder（2.2.9、2.2.10，或 2023.0.3.2 及以上）并设置 `consumer.push.maxReconsumeTimes`：默认值 0 会跳过失败的消息，600 可撑过至少 10 分钟的故障。5.x 的 Broker 须为 5.1.1 及以上。";
+        stream_limit = "This binder passes no retry limit. Catch the failures that cannot succeed in the listener, or use a binder that passes one (2.2.9, 2.2.10, or 2023.0.3.2 and later) and set `consumer.push.maxReconsumeTimes`: its default of 0 skips a failing message, and 600 outlasts an outage of at least ten minutes. A 5.x broker must be 5.1.1 or later.", "该版本的 Binder 不会传递最大重试次数。请在监听器中捕获不可能成功的失败，或改用会传递上限的 Binder（2.2.9、2.2.10，或 2023.0.3.2 及以上）并设置 `consumer.push.maxReconsumeTimes`：默认值 0 会跳过失败的消息，600 可撑过至少 10 分钟的故障。5.x 的 Broker 须为 5.1.1 及以上。";
         unknown_subscription = "The inputs do not show what this consumer subscribes to.", "从输入中看不出该消费者订阅了什么。";
         unknown_group_name = "The name of this consumer's group is unknown, so it may share a group with others.", "该消费者所属消费组的名称未知，它可能与其他消费者同组。";
         subscribe_alike = "The consumers of the group that were read subscribe alike.", "已读取的该消费组的消费者订阅关系一致。";
@@ -84,8 +84,8 @@ crate::catalogue! {
 
         // Failures
         retry_in_place = "Retry in place", "原地重试";
-        no_retries = "The retry limit is 0, so a message that fails once is skipped and later ones overtake it.", "重试上限为 0，消息失败一次就会被跳过，后续消息会先于它被处理。";
-        binder_no_retries = "The retry limit is 0, which is this binder's default. Once the listener's `maxAttempts` (3 by default) are used up, the message is skipped and later ones overtake it.", "重试上限为 0，这是该版本 Binder 的默认值。监听器的 `maxAttempts`（默认 3 次）用完后，消息就会被跳过，后续消息会先于它被处理。";
+        no_retries = "The retry limit is 0, so a message that fails once is skipped and later ones overtake it.", "最大重试次数为 0，消息失败一次就会被跳过，后续消息会先于它被处理。";
+        binder_no_retries = "The retry limit is 0, which is this binder's default. Once the listener's `maxAttempts` (3 by default) are used up, the message is skipped and later ones overtake it.", "最大重试次数为 0，这是该版本 Binder 的默认值。监听器的 `maxAttempts`（默认 3 次）用完后，消息就会被跳过，后续消息会先于它被处理。";
         no_deliveries = "With `retryMaxTimes` -1, the proxy dead-letters every message without delivering it.", "`retryMaxTimes` 为 -1 时，Proxy 不投递任何消息，而是直接把它们转入死信队列。";
         raise_group_limit = "In the group's `mqadmin updateSubGroup` command, set `-r` high enough to outlast the usual outages; the default is 16. Keep the other options, because the command resets those that it omits.", "在该消费组的 `mqadmin updateSubGroup` 命令中调高 `-r`，使其足以撑过常见的故障（默认为 16）。请保留其他选项，因为省略的选项会被重置。";
         rollback = "With the default `autoCommit`, `ROLLBACK` commits the message, so it is neither retried nor dead-lettered.", "在默认的 `autoCommit` 下，`ROLLBACK` 会提交消息，它既不会重试，也不会进入死信队列。";
@@ -130,7 +130,7 @@ crate::catalogue! {
         set_limit(code: &str) = "Set `{code}` high enough to outlast the usual outages: at the default of one retry a second, 600 covers about ten minutes. Later messages overtake a dead letter, so watch the dead-letter queue, or have no limit if no message may be skipped. A 5.x broker must be 5.1.1 or later; earlier ones deliver the message again, late.", "设置 `{code}`，使其足以撑过常见的故障：默认每秒重试一次，600 约可撑过 10 分钟。后续消息会先于死信被处理，因此请监控死信队列；如果任何消息都不能跳过，就不要设上限。5.x 的 Broker 须为 5.1.1 及以上，更早的版本会在之后再次投递该消息。";
 
         limit_outlasts(count: i64, time: &str) = "A failing message is dead-lettered after {count} ‹retry|retries›, which outlasts an outage of about {time}. In a longer outage, good messages are dead-lettered and later ones overtake them.", "失败的消息重试 {count} 次后进入死信队列，可撑过约 {time} 的故障。故障更久时，正常消息也会进入死信队列，后续消息会先于它们被处理。";
-        old_starter(change: &str) = "The annotation has a retry limit only from starter 2.2.1. Upgrade, or implement `RocketMQPushConsumerLifecycleListener` and configure the consumer in `prepareStart`. {change}", "注解从 Starter 2.2.1 起才支持重试上限。请升级，或实现 `RocketMQPushConsumerLifecycleListener` 并在 `prepareStart` 中配置消费者。{change}";
+        old_starter(change: &str) = "The annotation has a retry limit only from starter 2.2.1. Upgrade, or implement `RocketMQPushConsumerLifecycleListener` and configure the consumer in `prepareStart`. {change}", "注解从 Starter 2.2.1 起才支持最大重试次数。请升级，或实现 `RocketMQPushConsumerLifecycleListener` 并在 `prepareStart` 中配置消费者。{change}";
         return_failure(code: &str) = "Return `{code}` instead, so that the message is retried before later ones.", "请改为返回 `{code}`，这样该消息会先于后续消息重试。";
         check_for_null(change: &str) = "{change} Starters 2.3.0 to 2.3.2 return null if that send fails, so check the result or use 2.3.3.", "{change}Starter 2.3.0 至 2.3.2 在发送失败时返回 null，请检查返回值或使用 2.3.3。";
         make_fifo_with(read: i64, write: i64) = "Run the topic's `mqadmin updateTopic` command with `-r {read} -w {write} -a +message.type=FIFO`; without the counts, it sets 8 queues. Send other messages to another topic.", "执行该主题的 `mqadmin updateTopic` 命令时带上 `-r {read} -w {write} -a +message.type=FIFO`；省略队列数时会被设为 8。其他类型的消息请发往另一个主题。";
@@ -160,7 +160,7 @@ crate::catalogue! {
         unordered = "Your consumer group is not ordered. A1 and A2 will go to one queue, and A1 takes longer.", "你的消费组不是顺序消费组。A1 和 A2 将进入同一个队列，A1 耗时更长。";
         hand_off = "Your listener hands its work to other threads. They are simulated as a concurrent listener. A1 takes longer than A2.", "你的监听器把工作交给了其他线程，这里用并发监听器来模拟它们。A1 比 A2 耗时更长。";
         overtaken = "A2 was processed before A1. Two threads worked on them at the same time, and A2 finished first.", "A2 先于 A1 处理完成。两个线程同时处理它们，A2 先完成。";
-        no_limit = "Your orderly listener has no retry limit. A1 and A2 will go to one queue, and A1 always fails.", "你的顺序监听器没有重试上限。A1 和 A2 将进入同一个队列，A1 总是失败。";
+        no_limit = "Your orderly listener has no retry limit. A1 and A2 will go to one queue, and A1 always fails.", "你的顺序监听器不限重试次数。A1 和 A2 将进入同一个队列，A1 总是失败。";
         no_limit_outcome = "A2 is still waiting. A1 is retried without end, and blocks everything after it in its queue.", "A2 仍在等待。A1 被无限重试，阻塞了队列中它后面的所有消息。";
         differ = "Your consumer group has two subscriptions. Here c2 subscribes to another topic than c1.", "你的消费组有两种订阅关系。这里 c2 订阅的主题与 c1 不同。";
         differ_outcome = "Nobody reads A1 and A2. Their queue is allocated to c2, which does not subscribe to the topic.", "没有消费者读取 A1 和 A2。它们的队列分配给了 c2，而 c2 没有订阅该主题。";
@@ -168,7 +168,7 @@ crate::catalogue! {
         unblock = "Get A2 processed.", "让 A2 得到处理。";
         control = "Example: With the fault | With the change", "示例：存在问题 | 修改之后";
         in_order = "With the change, A1 is processed before A2.", "修改之后，A1 先于 A2 被处理。";
-        unblocked = "With a limit, A1 is dead-lettered and A2 goes on. A real limit must outlast outages; 3 only keeps this example short.", "有了重试上限，A1 进入死信队列，A2 得以继续处理。实际的上限须能撑过故障，这里取 3 只是为了缩短示例。";
+        unblocked = "With a limit, A1 is dead-lettered and A2 goes on. A real limit must outlast outages; 3 only keeps this example short.", "有了最大重试次数，A1 进入死信队列，A2 得以继续处理。实际的上限须能撑过故障，这里取 3 只是为了缩短示例。";
     }
     with {
         title(condition: &str) = "Condition not met: {condition}", "未满足的条件：{condition}";

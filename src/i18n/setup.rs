@@ -125,7 +125,7 @@ impl SetupText {
             Key::Failures => ("Each message fails on", "每条消息的失败次数", ""),
             Key::Attempts => ("Fails on", "失败次数", ""),
             Key::MaxReconsumeTimes => ("Retry limit", "最大重试次数", "maxReconsumeTimes"),
-            Key::RetryMaxTimes => ("gRPC retries", "gRPC 重试上限", "retryMaxTimes"),
+            Key::RetryMaxTimes => ("gRPC retries", "gRPC 最大重试次数", "retryMaxTimes"),
             Key::ConsumeOrderly => {
                 ("Ordered delivery (gRPC)", "顺序投递（gRPC）", "consumeMessageOrderly")
             }

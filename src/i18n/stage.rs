@@ -40,7 +40,7 @@ crate::catalogue! {
         in_hand = "unacked", "未确认";
         invisible = "invisible", "不可见";
         not_held_back = "not blocked", "未阻塞";
-        backing_off = "waiting for retry", "等待重试";
+        backing_off = "waiting for retry", "待重试";
         asking_again = "waiting to resend the request", "等待重发请求";
         no_receive = "not polling", "未发起长轮询";
         waits = "polling, ", "长轮询，";
@@ -91,7 +91,7 @@ crate::catalogue! {
         ready = "ready", "待消费";
         in_flight = "in flight", "消费中";
         its_slot = "in flight (its position)", "消费中（原位置）";
-        waiting_for_retry = "waiting for retry", "等待重试";
+        waiting_for_retry = "waiting for retry", "待重试";
         blocked = "blocked", "被阻塞";
         stored_word = "stored", "已存储";
         scheduled = "scheduled", "定时中";

@@ -50,8 +50,8 @@ crate::catalogue! {
         applied(at: &str) = "The command is executed at {at}.", "该命令将在 {at} 执行。";
         kept(series: &str, group: &str) = "{group} consumes message group {series} in order.", "{group} 将按顺序消费消息组 {series}。";
         price_reset(group: &str) = "Trade-off: {group} skips unconsumed messages before the new offset, and messages from that offset onward are redelivered.", "代价：{group} 将跳过新位点之前尚未消费的消息，新位点之后的消息会重新投递。";
-        price_limit(group: &str) = "Trade-off: any message that reaches the retry limit in {group} is moved to the dead-letter queue.", "代价：{group} 中达到重试上限的消息都会进入死信队列。";
-        limit_outlasts(time: &str) = "That includes good messages once the listener has been failing for about {time}. A permanent limit should outlast an outage of at least ten minutes.", "监听器故障持续约 {time} 后，正常消息也会如此。不要长期使用撑不过十分钟故障的重试上限。";
+        price_limit(group: &str) = "Trade-off: any message that reaches the retry limit in {group} is moved to the dead-letter queue.", "代价：{group} 中达到最大重试次数的消息都会进入死信队列。";
+        limit_outlasts(time: &str) = "That includes good messages once the listener has been failing for about {time}. A permanent limit should outlast an outage of at least ten minutes.", "监听器故障持续约 {time} 后，正常消息也会如此。不要长期使用撑不过十分钟故障的最大重试次数。";
         price_stop(client: &str) = "Trade-off: messages that {client} has received but not acknowledged are redelivered.", "代价：{client} 已接收但未确认的消息会重新投递。";
         extend_run(line: &str) = "The statement comes after the end of the scenario, so also set `{line}`.", "该语句位于场景结束之后，因此还需要设置 `{line}`。";
         otherwise(at: &str) = "Without this change, the wait would last until {at}.", "若不修改，等待将持续到 {at}。";

@@ -61,8 +61,8 @@ crate::catalogue! {
         finer_group(series: &str) = "Split {series} into smaller message groups, one for each sequence that must stay in order.", "把 {series} 拆分为粒度更细的消息组，只把业务上必须有序的消息放在同一组。";
         no_delay(series: &str) = "Do not use delayed messages in message group {series}.", "不要在消息组 {series} 中使用延迟消息。";
         no_reset(group: &str) = "Do not reset the offsets of {group} while it has unconsumed messages.", "{group} 仍有消息未消费完时，不要重置位点。";
-        retry_max_times(group: &str) = "Set a retry limit (retryMaxTimes) so that {group} gives up on permanent failures but still retries transient ones.", "设置合理的重试上限（retryMaxTimes），使 {group} 放弃持续失败的消息，同时为暂时性故障保留足够的重试次数。";
-        retry_limit(group: &str) = "Set a retry limit (maxReconsumeTimes) so that {group} gives up on permanent failures but still retries transient ones.", "设置合理的重试上限（maxReconsumeTimes），使 {group} 放弃持续失败的消息，同时为暂时性故障保留足够的重试次数。";
+        retry_max_times(group: &str) = "Set a retry limit (retryMaxTimes) so that {group} gives up on permanent failures but still retries transient ones.", "设置合理的最大重试次数（retryMaxTimes），使 {group} 放弃持续失败的消息，同时为暂时性故障保留足够的重试次数。";
+        retry_limit(group: &str) = "Set a retry limit (maxReconsumeTimes) so that {group} gives up on permanent failures but still retries transient ones.", "设置合理的最大重试次数（maxReconsumeTimes），使 {group} 放弃持续失败的消息，同时为暂时性故障保留足够的重试次数。";
         await_termination(group: &str) = "Give consumers in {group} time to finish in-flight messages on shutdown (awaitTerminationMillisWhenShutdown).", "让 {group} 的消费者先处理完当前消息再停止（awaitTerminationMillisWhenShutdown）。";
         same_subscriptions(group: &str) = "Use the same subscription for all consumers in {group}. Another service needs its own consumer group.", "保持 {group} 内所有消费者的订阅关系一致。其他服务须使用单独的消费组。";
         retry_queues(group: &str) = "Configure at least one retry queue (retryQueueNums) for {group}.", "为 {group} 配置至少一个重试队列（retryQueueNums）。";

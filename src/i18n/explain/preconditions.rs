@@ -31,7 +31,7 @@ crate::catalogue! {
         coarse(series: &str) = "message group {series} holds unrelated messages", "消息组 {series} 包含互不相关的消息";
         delayed(series: &str) = "message group {series} has delayed messages", "消息组 {series} 包含延迟消息";
         reset(group: &str) = "the offsets of {group} are reset", "{group} 的位点被重置过";
-        no_limit(group: &str, setting: &str) = "{group} has no retry limit ({setting})", "{group} 没有设置重试上限（{setting}）";
+        no_limit(group: &str, setting: &str) = "{group} has no retry limit ({setting})", "{group} 没有设置最大重试次数（{setting}）";
         no_wait(group: &str) = "a consumer in {group} shuts down with awaitTerminationMillisWhenShutdown at 0", "{group} 的消费者停止时，awaitTerminationMillisWhenShutdown 为 0";
         same_id(group: &str) = "consumers in {group} share a client ID", "{group} 的多个消费者使用同一个客户端 ID";
         subscriptions(group: &str) = "consumers in {group} have different subscriptions", "{group} 内消费者的订阅关系不一致";

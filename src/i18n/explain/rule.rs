@@ -37,7 +37,7 @@ crate::catalogue! {
         pending_reset = "A pending offset reset takes effect on the next pull", "位点重置在下一次拉取时生效";
         legacy_reset = "A legacy (client-side) offset reset pauses all consumers in the consumer group", "旧版（客户端侧）位点重置会暂停消费组内的所有消费者";
         consumed = "Consuming a message advances the offset but does not delete the message", "消费只推进位点，不删除消息";
-        limit_goes_round = "In 5.0.0 to 5.1.0, an ordered message that reaches the retry limit goes to the retry topic, not the dead-letter queue", "在 5.0.0 至 5.1.0 中，达到重试上限的顺序消息进入重试主题，而非死信队列";
+        limit_goes_round = "In 5.0.0 to 5.1.0, an ordered message that reaches the retry limit goes to the retry topic, not the dead-letter queue", "在 5.0.0 至 5.1.0 中，达到最大重试次数的顺序消息进入重试主题，而非死信队列";
         attempts = "A message that exhausts its retries is moved to the dead-letter queue", "重试次数耗尽的消息进入死信队列";
         retry_queues = "Retrying a failed message requires a retry queue", "消费组必须有重试队列，才能重试消费失败的消息";
         members = "A consumer group needs at least one running consumer", "消费组内至少要有一个消费者在运行";

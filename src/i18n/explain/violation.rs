@@ -25,7 +25,7 @@ crate::catalogue! {
         acknowledged_late(earlier: &str, later: &str) = "{earlier} was acknowledged after {later}.", "{earlier} 的确认晚于 {later}。";
         queue_order(earlier: &str, later: &str) = "{earlier} precedes {later} in the queue but was not delivered until after it.", "{earlier} 在队列中排在 {later} 之前，首次投递的时间却比后者晚。";
         lost(msg: &str, group: &str) = "{msg} was lost before {group} finished consuming it.", "{msg} 在 {group} 消费完成之前丢失。";
-        attempts(msg: &str, group: &str) = "{group} processed {msg} more times than its retry limit allows.", "{group} 处理 {msg} 的次数超过了重试上限。";
+        attempts(msg: &str, group: &str) = "{group} processed {msg} more times than its retry limit allows.", "{group} 处理 {msg} 的次数超过了最大重试次数。";
     }
 }
 

@@ -32,7 +32,7 @@ const MOVES_KEYS: Wording = (
 pub(super) const SET_ASIDE: (Wording, Wording) = (
     (
         "For now, lower the retry limit of {group} to {value}, so that a failing message goes to the dead-letter queue.",
-        "暂时把 {group} 的重试上限调低到 {value}，让持续失败的消息尽快转入死信队列。",
+        "暂时把 {group} 的最大重试次数调低到 {value}，让持续失败的消息尽快转入死信队列。",
     ),
     ("Later messages overtake it.", "后续消息会先于它被处理。"),
 );
@@ -131,7 +131,7 @@ fn of_consumers(kind: Kind) -> Option<(Wording, Wording)> {
 fn of_failures(kind: Kind) -> Option<(Wording, Wording)> {
     Some(match kind {
         Kind::RetryLimit => (
-            ("Set the retry limit of {group} to {value}.", "把 {group} 的重试上限设为 {value}。"),
+            ("Set the retry limit of {group} to {value}.", "把 {group} 的最大重试次数设为 {value}。"),
             ("In ordered consumption, later messages wait during the retries, and overtake a message that is dead-lettered.", "顺序消费时，重试期间后续消息须等待；消息进入死信队列后，后续消息会先被处理。")),
         Kind::BrokerRetries => (
             ("Leave `delayLevelWhenNextConsume` at 0 in {group}, so that the broker retries a failed message.", "在 {group} 中保持 `delayLevelWhenNextConsume` 为 0，让 Broker 重试失败的消息。"),
@@ -153,10 +153,10 @@ fn of_failures(kind: Kind) -> Option<(Wording, Wording)> {
             ("A failing dependency is called more often.", "出故障的依赖会被更频繁地调用。")),
         Kind::KeepRetrying => (
             ("Keep the retry settings of {group}: the failures ended before the retries did.", "保持 {group} 的重试配置不变：重试次数用完之前，故障就已结束。"),
-            ("Later messages wait during the failures. A lower retry limit would dead-letter good messages instead.", "故障期间后续消息须等待。若调低重试上限，正常的消息反而会进入死信队列。")),
+            ("Later messages wait during the failures. A lower retry limit would dead-letter good messages instead.", "故障期间后续消息须等待。若调低最大重试次数，正常的消息反而会进入死信队列。")),
         Kind::FixListener => (
             ("Find out why the listener of {group} fails, and repair it, its data or the service that it depends on.", "查明 {group} 的监听器为何失败，并修复监听器、相关数据或它所依赖的服务。"),
-            ("Until then, the messages are retried up to the retry limit, if there is one.", "修复之前，消息会持续重试，直至达到重试上限（如已设置）。")),
+            ("Until then, the messages are retried up to the retry limit, if there is one.", "修复之前，消息会持续重试，直至达到最大重试次数（如已设置）。")),
         Kind::CatchErrors => (
             ("In the listener of {group}, catch the errors that no retry cures: store the message, raise an alert and return success.", "在 {group} 的监听器中捕获重试无法解决的错误：保存消息、发出告警，然后返回成功。"),
             ("Later messages of its message group overtake it, unless the listener stores those too.", "除非监听器同时保存同一消息组的后续消息，否则它们会先被处理。")),

@@ -112,7 +112,7 @@ crate::catalogue! {
         both(one: &str, other: &str) = "{one} and {other}", "{one}，并{other}";
         first(actions: &str) = "First {actions}.", "须先{actions}。";
         after_outage(total: &str, broker: &str) = "{total}, triggered by the outage of {broker}", "{total}，由 {broker} 停机引发";
-        with_limit(retries: u32) = "Also set the retry limit to {retries}.", "同时把重试上限设为 {retries}。";
+        with_limit(retries: u32) = "Also set the retry limit to {retries}.", "同时把最大重试次数设为 {retries}。";
         with_early_limit(effects: &str) = "{effects} (with the limit set from the start)", "{effects}（假定一开始就设置了该上限）";
         outlasts(time: &str) = "This limit outlasts an outage of about {time}; a longer one dead-letters good messages.", "该上限可以撑过约 {time} 的故障；故障持续更久时，正常的消息也会进入死信队列。";
         outlasts_briefly(time: &str) = "An outage of more than about {time} then dead-letters good messages too, so raise the limit again after the repair.", "此后只要故障超过约 {time}，正常的消息也会进入死信队列，因此修复之后应重新调高上限。";

@@ -115,7 +115,7 @@ catalogue! {
             "{label} after attempt {attempt}",
             "{label} 共尝试 {attempt} 次";
         attempt_of(number: u32, most: u32) = "Attempt {number} of {most}", "尝试 {number}/{most}";
-        retry_limit(limit: u32) = "retry limit {limit}", "重试上限 {limit}";
+        retry_limit(limit: u32) = "retry limit {limit}", "最大重试次数 {limit}";
         local_offset(offset: i64) = "local offset {offset}", "本地位点 {offset}";
         committed_at(offset: i64) = "committed offset {offset}", "已提交位点 {offset}";
         committed(offset: i64) = "committed {offset}", "已提交 {offset}";

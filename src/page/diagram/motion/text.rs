@@ -12,7 +12,7 @@ use crate::state::motion::{Decision, Kind, Request};
 catalogue! {
     MotionText;
     plain {
-        key = "key", "键";
+        key = "key", "分区键";
         hash = "hash", "哈希";
         selector = "by", "方式";
         queue = "queue", "队列";
@@ -54,7 +54,7 @@ catalogue! {
         shows_group(group: &str) = "The diagram now shows consumer group {group}", "图中现在显示消费组 {group}";
 
         sends(producer: &str, msg: &str) = "{producer} sends {msg}", "{producer} 发送 {msg}";
-        selects(node: &str, queue: &str, msg: &str) = "{node} selects {queue} for {msg}", "{node} 为 {msg} 选择 {queue}";
+        selects(node: &str, queue: &str, msg: &str) = "{node} selects {queue} for {msg}", "{node} 把 {msg} 发往 {queue}";
         stores(queue: &str, msg: &str) = "The broker stores {msg} in {queue}", "Broker 将 {msg} 存入 {queue}";
         delays(msg: &str) = "The broker holds {msg} back for a delay", "Broker 将 {msg} 延迟投递";
         commits_transaction(producer: &str, msg: &str) = "{producer} commits {msg}", "{producer} 提交 {msg}";

@@ -20,7 +20,7 @@ catalogue! {
         replace_with = "Replace with…", "替换为…";
         simulation_only = "simulation only", "仅用于模拟";
         own_code = "your own code", "由应用代码实现";
-        no_retry_limit = "The limit of 16 retries is gone: a 4.x orderly listener has none by default.", "16 次的重试上限不再适用：4.x 顺序监听器默认无限重试。";
+        no_retry_limit = "The limit of 16 retries is gone: a 4.x orderly listener has none by default.", "16 次的最大重试次数不再适用：4.x 顺序监听器默认无限重试。";
         longer_pauses = "By default, 5.x retries back off from 1 s to 2 h instead of pausing 1 s, so the same limit lasts longer.", "5.x 的重试间隔默认从 1 秒递增到 2 小时，而不是固定 1 秒，因此同样的上限持续得更久。";
         shorter_pauses = "By default, 4.x retries pause 1 s instead of backing off to 2 h, so the same limit runs out sooner.", "4.x 的重试间隔默认固定为 1 秒，不会递增到 2 小时，因此同样的上限用完得更快。";
         replace_action = "Replace", "替换";
@@ -55,7 +55,7 @@ catalogue! {
             "发送带 Tag {tag} 的 {message}";
         send_slowly(first: &Label, second: &Label) =
             "Send {first} from a delayed thread, then {second}",
-            "由一个被延误的线程发送 {first}，随即发送 {second}";
+            "用两个线程发送，让 {first} 比 {second} 晚到";
         send_slowly_with(first: &Label, second: &Label, other: &str) =
             "Send {first} over a slow network, and {second} from {other}",
             "经慢速网络发送 {first}，并由 {other} 发送 {second}";
@@ -138,7 +138,7 @@ impl ControlText {
             Difference::Delay(message) => self.no_delay(message),
             Difference::UnlimitedRetries => String::from(self.0.pick(
                 "A 5.x consumer group has no unlimited retries, so its default limit applies.",
-                "5.x 消费组不能无限重试，因此使用默认的重试上限。",
+                "5.x 消费组不能无限重试，因此使用默认的最大重试次数。",
             )),
             Difference::NoRetryLimit => self.no_retry_limit().to_owned(),
             Difference::RetryPauses(Clients::Grpc) => self.longer_pauses().to_owned(),

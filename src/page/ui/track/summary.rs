@@ -20,7 +20,7 @@ catalogue! {
     plain {
         name = "Summary page", "要点总结";
         title = "Keeping messages in order", "如何保证消息顺序";
-        lead = "RocketMQ orders the messages of one message group, such as one order (partition order). It does so only while all these conditions hold.", "RocketMQ 保证的是同一个消息组（例如同一个订单）内的顺序，即分区有序，而且只在以下条件全部成立时才有保证。";
+        lead = "RocketMQ orders the messages of one message group, such as one order (partition order). It does so only while all these conditions hold.", "RocketMQ 保证的是同一个消息组（例如同一个订单）内的顺序，即分区顺序，而且只在以下条件全部成立时才有保证。";
         broken_by = "Broken by", "破坏因素";
         remoting = "4.x client", "4.x 客户端";
         grpc = "5.x client", "5.x 客户端";

@@ -59,7 +59,7 @@ catalogue! {
         delay_legend =
             "Queue = level - 1. The tag field holds the due time.",
             "队列 ID = 级别 - 1。标签字段存放到期时间。";
-        real_queues = "Real queues", "实际队列";
+        real_queues = "Real queues", "目标队列";
         queues_legend = "Each entry points to its record.", "每个条目指向提交日志中的一条记录。";
         timer_wheel = "Timer wheel", "时间轮";
         half_messages = "Half messages", "半消息";

@@ -27,9 +27,11 @@ pub(super) fn is_attempt_at(original: &str, text: &str) -> bool {
         && changed_settings(original, text).into_iter().all(may_differ)
 }
 
+/// Returns the goal's condition. Its sentence may be worded differently in another release.
 fn goal_words(scenario: &Scenario) -> Option<Vec<&str>> {
     let line = scenario.program.goals.first()?.line as usize;
-    Some(scenario.text.lines().nth(line - 1)?.split_whitespace().collect())
+    let words = scenario.text.lines().nth(line - 1)?.split_whitespace();
+    Some(words.skip_while(|word| *word != "when").collect())
 }
 
 fn has_script(given: &Scenario, attempt: &Scenario) -> bool {

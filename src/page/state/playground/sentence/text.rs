@@ -32,9 +32,9 @@ catalogue! {
         // Changes that no message shows yet
         upcoming(action: &str) = "Next: {action}.", "接下来：{action}。";
         nothing_sent() = "Send a message to see the effect.", "发送一条消息，看看效果。";
-        limit_unused() = "No difference so far: the limit matters only when a message has failed that often.", "目前没有变化：只有消息的失败次数达到上限时，它才起作用。";
-        idempotence_unused() = "No difference so far: it matters only when a processed message is delivered again.", "目前没有变化：只有已处理的消息被再次投递时，它才起作用。";
-        listener_unused() = "No difference so far: it matters when a message arrives before the previous one has finished.", "目前没有变化：只有上一条消息还没处理完、下一条就已到达时，它才起作用。";
+        limit_unused() = "No difference so far: the limit matters only when a message has failed that often.", "目前没有变化：只有消息的失败次数达到上限时，这项设置才起作用。";
+        idempotence_unused() = "No difference so far: it matters only when a processed message is delivered again.", "目前没有变化：只有已处理的消息被再次投递时，这项设置才起作用。";
+        listener_unused() = "No difference so far: it matters when a message arrives before the previous one has finished.", "目前没有变化：只有上一条消息还没处理完、下一条就已到达时，这项设置才起作用。";
         master_down() = "It stores no message until it is back.", "恢复之前，它无法写入消息。";
         slave_down() = "It copies nothing from its master until it is back.", "恢复之前，它不再从主节点复制消息。";
         locks_forgotten() = "A broker keeps queue locks only in memory, so each goes to the first consumer that asks after the restart.", "Broker 只在内存中保存队列锁，重启后哪个消费者先申请，锁就归谁。";
@@ -50,36 +50,36 @@ catalogue! {
 
         // Outcomes
         cause(title: &str) = "Cause: {title}.", "原因：{title}。";
-        retries_exhausted() = "Its retries ran out.", "它的重试次数已用完。";
-        processed_without(next: &str) = "{next} was processed without that message.", "{next} 在缺少这条消息的情况下被处理了。";
+        retries_exhausted() = "Its retries ran out.", "重试次数用完了。";
+        processed_without(next: &str) = "{next} was processed without that message.", "少了这条消息，{next} 照样处理了。";
         two_owners(clients: &str, queue: &str) = "{clients} processed {queue} at the same time.", "{clients} 同时处理了 {queue}。";
         idle(client: &str, consumers: usize, queues: usize) = "{client} has no queue: {consumers} ‹consumer shares|consumers share› {queues} ‹queue|queues›, and a queue has only one owner.", "{client} 没有分到队列：{consumers} 个消费者分 {queues} 个队列，而每个队列只有一个持有者。";
-        started_before_ack(later: &str, earlier: &str) = "{later} started while {earlier} was unacknowledged.", "{earlier} 尚未被确认，{later} 就已开始处理。";
-        invisible(labels: &str, time: &str) = "The broker has no ack for {labels}, and redelivers only after the invisible time: at least {time} more.", "Broker 没有 {labels} 的确认，要等不可见时间结束才会重新投递，至少还要 {time}。";
-        behind_invisible(labels: &str, head: &str) = "{labels} must wait until {head} is acknowledged, because the consumer group is ordered.", "消费组按顺序消费，{labels} 必须等到 {head} 被确认。";
-        behind_call(labels: &str, client: &str, head: &str) = "{labels} must wait until {client} has finished {head}, which is ahead in line.", "{head} 排在前面，{labels} 必须等 {client} 处理完它。";
+        started_before_ack(later: &str, earlier: &str) = "{later} started while {earlier} was unacknowledged.", "{earlier} 还没确认，{later} 就已开始处理。";
+        invisible(labels: &str, time: &str) = "The broker has no ack for {labels}, and redelivers only after the invisible time: at least {time} more.", "Broker 没收到 {labels} 的确认，要等不可见时间结束才会重新投递，至少还要 {time}。";
+        behind_invisible(labels: &str, head: &str) = "{labels} must wait until {head} is acknowledged, because the consumer group is ordered.", "消费组按顺序消费，{labels} 要等 {head} 确认之后才投递。";
+        behind_call(labels: &str, client: &str, head: &str) = "{labels} must wait until {client} has finished {head}, which is ahead in line.", "{head} 排在前面，{client} 处理完才轮到 {labels}。";
         outlasts(client: &str, labels: &str) = "{client} needs longer for {labels} than the invisible time, after which the broker can deliver it again.", "{client} 处理 {labels} 的时间超过了不可见时间，到期后 Broker 可以再次投递它。";
-        lease_ran_out(owner: &str) = "{owner} neither released nor renewed its lock, so the broker kept it until the lease (`lockMaxLiveTime`) had run out.", "{owner} 既没有释放也没有续期它的锁，Broker 因此一直保留到租期（`lockMaxLiveTime`）结束。";
+        lease_ran_out(owner: &str) = "{owner} neither released nor renewed its lock, so the broker kept it until the lease (`lockMaxLiveTime`) had run out.", "{owner} 既没释放锁，也没续期，Broker 要等租约（`lockMaxLiveTime`）过期才收回。";
         stays_member() = "A hung consumer stays in its consumer group until its heartbeat times out.", "假死的消费者在心跳超时之前仍是消费组的成员。";
         not_fetched(client: &str, labels: &str) = "{client} has not fetched {labels} yet.", "{client} 还没有拉取到 {labels}。";
         is_next(client: &str, labels: &str) = "{client} has {labels} next in line.", "{client} 接下来处理 {labels}。";
         send_lost(labels: &str, producer: &str, time: &str) = "The network dropped the send of {labels}. {producer} waits {time} more for a response.", "{labels} 的发送请求在网络中丢失，{producer} 还会等待响应 {time}。";
         discarded(client: &str, labels: &str) = "{client} is still processing {labels}, but has stopped consuming that queue, so it will not commit the result.", "{client} 仍在处理 {labels}，但已停止消费该队列，因此不会提交处理结果。";
-        next_call(label: &str, time: &str) = "The next delivery of {label} is in {time}.", "{label} 的下一次投递在 {time} 后。";
+        next_call(label: &str, time: &str) = "The next delivery of {label} is in {time}.", "{time} 后再次投递 {label}。";
         was_discarded(label: &str) = "The call for {label} has ended, but its offset was not committed.", "{label} 的处理已结束，但位点没有提交。";
-        are_stalled(count: usize) = "{count} ‹queue is|queues are› stalled.", "{count} 个队列处于停滞状态。";
-        is_stalled(queue: &str) = "{queue} is stalled.", "{queue} 处于停滞状态。";
-        stranded(labels: &str) = "No consumer reads the queue of {labels} any more.", "{labels} 所在的队列已不再被任何消费者读取。";
-        uncopied(slave: &str) = "The slave {slave} had not copied it.", "从节点 {slave} 还没有复制它。";
-        no_retry_limit() = "The consumer group has no retry limit.", "该消费组没有重试上限。";
+        are_stalled(count: usize) = "{count} ‹queue is|queues are› stalled.", "{count} 个队列卡住了。";
+        is_stalled(queue: &str) = "{queue} is stalled.", "{queue} 卡住了。";
+        stranded(labels: &str) = "No consumer reads the queue of {labels} any more.", "{labels} 所在的队列已经没有消费者在读了。";
+        uncopied(slave: &str) = "The slave {slave} had not copied it.", "这条消息还没复制到从节点 {slave}。";
+        no_retry_limit() = "The consumer group has no retry limit.", "这个消费组不限重试次数。";
         route_updated(producer: &str, count: u16) = "{producer} has updated its route, which lists {count} ‹queue|queues›.", "{producer} 已更新路由，其中有 {count} 个队列。";
-        route_is_pinned() = "orderTopicConf pins the list of queues, so no key moves to another broker.", "orderTopicConf 固定了队列列表，因此任何键都不会改投其他 Broker。";
+        route_is_pinned() = "orderTopicConf pins the list of queues, so no key moves to another broker.", "orderTopicConf 固定了队列列表，分区键不会换到别的 Broker。";
 
         // Why?
         uncommitted(labels: &str) = "The broker has no committed offset for {labels}, although processing succeeded. The queue shows that as waiting, because the next consumer starts there. The lag on this page leaves it out, but that of `mqadmin consumerProgress` counts it.", "{labels} 已处理成功，但 Broker 上还没有相应的已提交位点。下一个消费者会从那里开始，所以队列仍将其显示为等待中。本页的堆积不含它，而 `mqadmin consumerProgress` 的堆积包含它。";
         repeat_is_in_order() = "A repeat counts as a duplicate and not as out of order, even after a later message.", "重复处理即使发生在后面的消息之后，也只计为重复，不计为乱序。";
         own_retry_limit(limit: i32) = "This scenario sets the retry limit to {limit}. By default, an orderly listener retries without end.", "本场景把最大重试次数设成了 {limit}。顺序监听器默认会无限重试。";
-        simple_consumer(client: &str) = "{client} is a SimpleConsumer, so only its own code could extend the invisible time.", "{client} 是 SimpleConsumer，只有它自己的代码才能延长不可见时间。";
+        simple_consumer(client: &str) = "{client} is a SimpleConsumer, so only its own code could extend the invisible time.", "{client} 是 SimpleConsumer，不可见时间只能由业务代码自己延长。";
         unaffected(label: &str, queue: &str) = "{label} is not held up, because it is not in {queue}: each queue is consumed independently.", "{label} 不在 {queue} 中，因此不受影响：各个队列是独立消费的。";
 
         // Failed sends
@@ -105,18 +105,18 @@ catalogue! {
         no_harm_so_far() = "So far, the Processed rows show no disorder, loss or duplicate.", "到目前为止，处理结果中没有乱序、丢失或重复。";
         backlog(time: &str, stored: usize, processed: usize) = "The backlog has grown: in the last {time}, {stored} ‹message|messages› arrived and the consumers finished {processed}.", "堆积有所增加：最近 {time} 内写入 {stored} 条，只处理完 {processed} 条。";
         hot_queue(count: usize, queue: &str, idle: &str) = "{count} ‹message waits its|messages wait their› turn in {queue}. {idle} is idle but cannot help, because they are processed in order.", "{queue} 中有 {count} 条消息在排队。它们必须按顺序处理，{idle} 虽然空闲也帮不上忙。";
-        broadcasts(group: &str) = "{group} broadcasts: each consumer reads every queue with its own offsets and takes no broker lock.", "{group} 是广播消费：每个消费者都按自己的位点读取所有队列，不向 Broker 加锁。";
+        broadcasts(group: &str) = "{group} broadcasts: each consumer reads every queue with its own offsets and takes no broker lock.", "{group} 是广播消费：每个消费者都按自己的位点读取所有队列，不向 Broker 申请锁。";
         all_in_order() = "Every message was processed once and in order.", "每条消息都按顺序处理了一次。";
         all_in_order_in_each_group() = "Each consumer group processed every message once and in order.", "每个消费组都按顺序把每条消息处理了一次。";
         latency(label: &str, time: &str) = "{label} finished {time} after its send.", "{label} 在发送 {time} 后才处理完成。";
 
         // Challenges
         watch() = "Watch the run", "观看经过";
-        succeeds() = "On track: let it run.", "方向正确，让它继续运行。";
+        succeeds() = "On track: let it run.", "方向对了，继续运行看看。";
         needs_setting() = "That helps. One more setting is needed.", "有进展，还需要再改一项设置。";
-        fails() = "As it stands, this will miss it. Change something, or undo.", "照目前这样将无法达成。请再做更改，或者撤销。";
+        fails() = "As it stands, this will miss it. Change something, or undo.", "这样下去达不成目标。再改改，或者撤销。";
         closer() = "That meets part of it. Keep going.", "已满足部分目标，请继续。";
-        insufficient() = "This alone will not reach it. Do more, or reset.", "仅凭这些还无法达成。请继续操作，或者重置。";
+        insufficient() = "Not there yet. What is your next move?", "还没达成，下一步怎么做？";
 
         // Counters
         one_duplicate() = "duplicate", "重复";

@@ -40,7 +40,7 @@ pub(crate) const CONDITIONS: [Condition; 6] = [
     },
     Condition {
         name: ["Skip nothing", "不跳过消息"],
-        broken_by: ["The retry limit, after which later messages go ahead; an offset reset that moves forward.", "达到重试上限后，后续消息继续处理；向前重置位点。"],
+        broken_by: ["The retry limit, after which later messages go ahead; an offset reset that moves forward.", "达到最大重试次数后，后续消息继续处理；向前重置位点。"],
         remoting: ["With `maxReconsumeTimes` at -1, an orderly listener retries forever and blocks the queue. Alert on that.", "`maxReconsumeTimes` 为 -1 时，顺序监听器会无限重试并阻塞队列，请为此设置告警。"],
         grpc: ["Set the group's `retryMaxTimes`, 16 by default, to outlast an outage. Monitor the dead-letter queue.", "把消费组的 `retryMaxTimes`（默认为 16）设得足以撑过故障。请监控死信队列。"],
         lessons: &["C8", "C9"],
