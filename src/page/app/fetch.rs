@@ -103,9 +103,12 @@ async fn lesson_text(id: &str) -> Option<String> {
     if id == FIRST {
         return Some(FIRST_TEXT.to_owned());
     }
-    let window = web_sys::window()?;
-    let response =
-        JsFuture::from(window.fetch_with_str(&format!("lessons/{id}.scn"))).await.ok()?;
+    fetch_text(&format!("lessons/{id}.scn")).await
+}
+
+/// Downloads a file by its path relative to the page.
+pub(super) async fn fetch_text(path: &str) -> Option<String> {
+    let response = JsFuture::from(web_sys::window()?.fetch_with_str(path)).await.ok()?;
     let response: web_sys::Response = response.dyn_into().ok()?;
     if !response.ok() {
         return None;

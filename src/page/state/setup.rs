@@ -39,6 +39,8 @@ pub(crate) struct Place {
 pub(crate) enum Exit {
     Course,
     Challenges,
+    /// The list of the track that has opened this challenge.
+    Track,
     /// The lesson or slide with this name.
     Origin(String),
 }

@@ -62,7 +62,7 @@ test('it shows the progress, and Continue opens the step at which the learner st
   await expect(page.getByRole('button', { name: /Failure and retry 1 of 8 done/ })).toBeVisible();
   await expect(page.locator('.course-preview .scene').first()).toContainText('A1');
   await page.getByRole('button', { name: '6 of 12 done' }).click();
-  await expect(page.getByRole('dialog', { name: 'My progress' })).toContainText('C1 Why order matters');
+  await expect(page.getByRole('dialog', { name: 'My progress' })).toContainText('Lesson 1: Why order matters');
   await page.keyboard.press('Escape');
   await page.getByTestId('continue').click();
   await expect(caption(page)).toContainText('step 2 of');

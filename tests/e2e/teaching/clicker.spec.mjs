@@ -2,7 +2,7 @@
 import { fromMenu } from '../header.mjs';
 import { expect, openLesson, test, until } from '../page.mjs';
 import { sample } from '../sampling.mjs';
-import { button, finishPassage, openDialog, openNotes, openTrack, present, slidesOf } from '../teaching.mjs';
+import { button, finishPassage, openDialog, openNotes, openTrack, present, slidePicker, slidesOf } from '../teaching.mjs';
 
 const atSlide = (page, name) => expect(page.locator('.focus-shell')).toHaveAttribute('data-slide', name);
 
@@ -128,7 +128,7 @@ test('a track continues after a reload and after a detour', { tag: '@slow' }, as
   const [first, second] = (await slidesOf('20-minutes')).filter((slide) => slide.name === 'intro');
   await page.reload();
   await until(page, (now) => now.scenario === first.lesson);
-  await expect(page.locator('.lesson-count')).toContainText('Lesson 1 of');
+  await expect(slidePicker(page).locator('option')).toHaveCount((await slidesOf('20-minutes')).length);
   await openLesson(page, '07-2-ticket-45m', 0);
   for (const key of ['End', 'PageDown', 'PageDown']) await page.keyboard.press(key);
   await until(page, (now) => now.scenario === second.lesson);

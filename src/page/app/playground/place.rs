@@ -19,6 +19,12 @@ impl Root {
 
         let playground = self.playground.as_ref().filter(|_| self.play.is_playground())?;
         let origin = playground.origin.as_ref();
+        let challenge = match &playground.controller.task {
+            Some(Task::Challenge(challenge)) => Some(challenge),
+            _ => None,
+        };
+        let number_in_track = challenge.and_then(|challenge| challenge_number::load(challenge));
+
         let exit = match (
             origin.and_then(|origin| origin.slide_number),
             LessonPosition::of_scenario(scenario),
@@ -29,18 +35,19 @@ impl Root {
             }
             (_, Some(lesson)) => Exit::Origin(text.numbered_lesson(&lesson.number_text())),
             _ if origin.is_some() => Exit::Origin(text.lesson().to_owned()),
+            _ if number_in_track.is_some() => Exit::Track,
             _ if self.is_challenge() => Exit::Challenges,
             _ => Exit::Course,
         };
 
-        let Some(Task::Challenge(challenge)) = &playground.controller.task else {
+        let Some(challenge) = challenge else {
             return Some(Place {
                 exit,
                 number: None,
                 title: WelcomeText(locale).playground().to_owned(),
             });
         };
-        let number = match (challenge_number::load(challenge), challenge.number) {
+        let number = match (number_in_track, challenge.number) {
             (Some(number), _) => WorkshopText(locale).challenge(number),
             (None, Some(number)) => ChallengeText(locale).numbered(number, Challenge::COUNT),
             (None, None) => ChallengeText(locale).challenge().to_owned(),

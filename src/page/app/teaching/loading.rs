@@ -7,7 +7,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 use yew::Callback;
 
-use super::slide_link::fragment_of;
+use super::slide_link::value_of;
 use super::TeachingState;
 use crate::app::fetch::{fetch_lesson, LatestRequest};
 use crate::app::link::{Entry, Link};
@@ -19,6 +19,7 @@ use crate::state::msg::Msg;
 use crate::state::settings::Settings;
 use crate::state::teaching::context::{Dialog, Purpose, Request};
 use crate::state::teaching::course::Course;
+use crate::state::teaching::joined::JoinedTrack;
 use crate::state::teaching::stopwatch::Stopwatch;
 use crate::state::teaching::track::link::{self, LinkError};
 use crate::state::teaching::track::{Content, Track};
@@ -116,21 +117,18 @@ pub(in crate::app) fn linked_track() -> Option<String> {
 }
 
 impl Root {
-    /// Whether the URL names a built-in track whose list is open. That address stays, because
-    /// participants bookmark it and go back to it.
-    pub(in crate::app) fn shows_linked_list(&self) -> bool {
-        matches!(self.teaching.shared.dialog, Some(Dialog::Tracks(_)))
-            && linked_track().is_some_and(|value| !value.contains(['.', '&']))
-    }
-
     /// Shows the track or the slide in the page's URL.
     pub(in crate::app) fn show_linked_track(&mut self) {
         let Some(parameters) = linked_track() else { return };
         let (value, slide) = link::split(&parameters);
         let value = js_sys::decode_uri_component(value).ok().and_then(|value| value.as_string());
-        let track = value.map_or(Err(LinkError::Damaged), |value| link::parse(&value));
-        let track = track.map_err(|error| error.message(self.settings.locale));
         self.play.pause();
+        if value.as_ref().is_some_and(|value| self.open_list(value)) {
+            return;
+        }
+
+        let track = value.as_ref().map_or(Err(LinkError::Damaged), |value| link::parse(value));
+        let track = track.map_err(|error| error.message(self.settings.locale));
 
         if let (Ok(track), Some(slide)) = (&track, slide) {
             let is_resuming = self.teaching.left.is_some() && self.teaching.shared.is_loading;
@@ -145,6 +143,9 @@ impl Root {
             return;
         }
 
+        if let Some(track) = track.as_ref().ok().filter(|track| track.is_built_in()) {
+            JoinedTrack::save(&parameters, &track.title);
+        }
         self.teaching.shared.dialog = Some(Dialog::Tracks(Some(track)));
         // The dialog stores the track, so a reload must not bring back its unedited version.
         self.update_url(Entry::Same, Some(self.play.now()));
@@ -171,7 +172,7 @@ impl Root {
 
         let is_open = shared.course.as_ref().is_some_and(|(open, _)| open.track == course.track);
         if purpose != Purpose::Handout {
-            self.teaching.track_fragment = fragment_of(&course.track);
+            self.teaching.track_value = value_of(&course.track);
             self.teaching.linked = None;
         }
 

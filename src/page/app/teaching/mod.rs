@@ -4,6 +4,7 @@ mod clip;
 mod countdown;
 mod drawing;
 mod handout;
+mod list;
 mod loading;
 mod notes;
 mod own_lesson;
@@ -39,8 +40,8 @@ pub(super) struct TeachingState {
     pub(super) visited: Option<(u32, Slide)>,
     /// The slide to return to after a reload, until it is shown.
     left: Option<resume::LeftSlide>,
-    /// The link to the current track, which is slow to compute.
-    track_fragment: String,
+    /// The `track` parameter of the current track, which is slow to compute.
+    track_value: String,
     /// The slide that was last written to the URL, and its run.
     linked: Option<(u32, LinkedSlide)>,
     /// Set while a link or a reload opens a slide, which must add no history entries.
@@ -64,7 +65,7 @@ impl TeachingState {
             shared: Teaching { send, ..Teaching::default() },
             visited: None,
             left: resume::LeftSlide::take(),
-            track_fragment: String::new(),
+            track_value: String::new(),
             linked: None,
             keeps_history_entry: false,
             timed_item: None,
@@ -146,11 +147,13 @@ impl Root {
                 (shared.dialog, shared.is_loading, shared.missing_lesson) = (dialog, false, None);
                 self.update_summary_link();
                 if was_linked {
+                    self.show_course();
                     self.update_url(Entry::Same, Some(self.play.now()));
                 }
                 self.state.picker_open = false;
                 self.play.pause();
             }
+            Request::Listed(file, track) => self.show_listed(&file, track),
             Request::Load(track, purpose) => self.teaching.load(track, purpose),
             Request::Loaded(course, purpose) => self.use_course(course, purpose),
             Request::Drawn(diagrams) => {

@@ -16,9 +16,9 @@ pub(super) fn linked_slide() -> Option<LinkedSlide> {
     track_link::split(&super::linked_track()?).1
 }
 
-/// Returns the fragment that names a track, without the `#`.
-pub(super) fn fragment_of(track: &Track) -> String {
-    format!("track={}", js_sys::encode_uri_component(&track_link::value(track)))
+/// Returns the encoded value of a track's `track` parameter.
+pub(super) fn value_of(track: &Track) -> String {
+    js_sys::encode_uri_component(&track_link::value(track)).into()
 }
 
 impl Root {
@@ -36,7 +36,8 @@ impl Root {
         }
         self.teaching.linked = shown;
 
-        let fragment = shown.map(|(_, slide)| format!("{}{slide}", self.teaching.track_fragment));
+        let value = &self.teaching.track_value;
+        let fragment = shown.map(|(_, slide)| format!("track={value}{}", slide.parameters(value)));
         match fragment.filter(|fragment| fragment.len() <= MAX_FRAGMENT_LEN) {
             Some(fragment) => link::write(Entry::Same, &fragment),
             None if linked_slide().is_some() => self.update_url(Entry::Same, Some(self.play.now())),

@@ -10,6 +10,7 @@ use crate::state::lesson::catalogue::next_of;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Msg, Start, Tab};
 use crate::state::teaching::context::{Dialog, Request};
+use crate::state::teaching::joined::JoinedTrack;
 use crate::state::teaching::position::Position;
 use crate::state::teaching::slides::{locate, slides_with, Ending, Slide, SlideKind};
 
@@ -97,7 +98,7 @@ impl Root {
     }
 
     /// Opens the next item of the track. A learner skips text slides and breaks, and returns to the
-    /// list of tracks after the last lesson.
+    /// list after the last lesson.
     pub(in crate::app) fn next_in_track(&mut self) {
         let Some((course, index)) = &self.teaching.shared.course else { return };
         let count = course.track.items.len();
@@ -106,7 +107,13 @@ impl Root {
         }
         match (index + 1..count).find(|index| course.scenario(*index).is_some()) {
             Some(index) => self.open_item(index),
-            None => self.teaching.shared.send.emit(Request::Show(Some(Dialog::Tracks(None)))),
+            None => {
+                let dialog = match JoinedTrack::of_tab() {
+                    Some(_) => Dialog::List(Some(Ok(course.track.clone()))),
+                    None => Dialog::Tracks(None),
+                };
+                self.teaching.shared.send.emit(Request::Show(Some(dialog)));
+            }
         }
     }
 

@@ -129,6 +129,16 @@ impl LessonPosition {
         }
     }
 
+    /// Puts the lesson's number before a title, in the words of the lesson's own page.
+    #[cfg(any(target_arch = "wasm32", test, fuzzing))]
+    pub(crate) fn numbered(&self, title: &str, locale: Locale) -> String {
+        match (self.is_core(), locale) {
+            (true, Locale::En) => format!("Lesson {}: {title}", self.number),
+            (true, Locale::Zh) => format!("第 {} 课：{title}", self.number),
+            (false, _) => format!("{} {title}", self.number_text()),
+        }
+    }
+
     pub(crate) fn is_core(&self) -> bool {
         self.chapter_number == CORE
     }

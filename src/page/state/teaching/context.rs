@@ -40,6 +40,8 @@ pub enum Request {
     CloseNotes,
     /// Opens a dialog, or closes it.
     Show(Option<Dialog>),
+    /// The downloaded track file with this name, or why it is unavailable.
+    Listed(String, Result<Track, String>),
     /// Loads a track's lessons for a purpose.
     Load(Track, Purpose),
     /// The result of [`Self::Load`]: the course, or the title of a lesson that failed to load.
@@ -80,6 +82,8 @@ pub enum Purpose {
 pub enum Dialog {
     /// The tracks, optionally with one from a link or the error in that link.
     Tracks(Option<Result<Track, String>>),
+    /// A participant's list, or the error in its address; `None` while it is being downloaded.
+    List(Option<Result<Track, String>>),
     Results,
     Export,
     Clip,

@@ -12,7 +12,10 @@ pub(crate) mod draft;
 pub mod format;
 #[cfg(all(any(test, fuzzing), not(target_arch = "wasm32")))]
 pub mod fuzz;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod joined;
 pub(crate) mod order_conditions;
+mod paragraphs;
 pub(crate) mod position;
 pub mod results;
 pub mod slides;

@@ -15,11 +15,14 @@ use super::SearchProps;
 use crate::i18n::course::CourseText;
 use crate::i18n::tracks::ResultsText;
 use crate::i18n::welcome::WelcomeText;
+use crate::i18n::Locale;
 use crate::state::focus_view::{use_focus_view, Request};
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::core_course;
+use crate::state::lesson::scenario::lang;
 use crate::state::msg::Msg;
 use crate::state::teaching::context::{self as teaching, use_teaching, Dialog};
+use crate::state::teaching::joined::JoinedTrack;
 use crate::ui::focus;
 use crate::ui::icon::{sized, Icon};
 use crate::ui::keys::is_typing;
@@ -42,6 +45,7 @@ pub(crate) fn CoursePage(Props { frame, focuses_search, on }: &Props) -> Html {
     let (locale, teaching, view) = (frame.locale, use_teaching(), use_focus_view());
     let (text, ways) = (CourseText(locale), WelcomeText(locale));
     let record = use_stored("", || Rc::new(Record::load()));
+    let redraw = use_force_update();
     let main = use_node_ref();
     use_effect_with((main.clone(), *focuses_search), |(main, focuses_search)| {
         match main.cast::<Element>() {
@@ -95,6 +99,7 @@ pub(crate) fn CoursePage(Props { frame, focuses_search, on }: &Props) -> Html {
             <PageHeader tab_title={HeaderText(locale).course().to_owned()} class="course-header" frame={frame.clone()} on={on.clone()} has_run=false beside_title={tabs} />
             <main class="course-main" id="stage" tabindex="-1" ref={main}>
                 { search(query, &onfilter.reform(Filter::Words), lazy(found, frame, on), locale) }
+                <>{ joined_track(locale, redraw) }</>
                 <div class="course-top">
                     <ContinueCard frame={frame.clone()} lessons={lessons.clone()} on={on.clone()} />
                     <button class="course-card course-entry" onclick={playground}>
@@ -125,7 +130,27 @@ pub(crate) fn CoursePage(Props { frame, focuses_search, on }: &Props) -> Html {
     }
 }
 
-fn entry(icon: Html, name: &'static str, note: &'static str) -> Html {
+/// Renders the way back to the list of a workshop whose address was opened.
+fn joined_track(locale: Locale, redraw: UseForceUpdateHandle) -> Html {
+    let Some(joined) = JoinedTrack::latest() else { return Html::default() };
+    let text = HeaderText(locale);
+    let forget = move |_| {
+        JoinedTrack::forget();
+        redraw.force_update();
+        focus::when_drawn("#stage");
+    };
+
+    html! {
+        <div class="course-joined">
+            <a class="course-card course-entry" href={joined.fragment}>
+                { entry(sized(Icon::Present, 22), text.list(), joined.title.get(lang(locale))) }
+            </a>
+            <button class="icon-button" aria-label={text.forget_list()} title={text.forget_list()} onclick={forget}>{ sized(Icon::Cross, 16) }</button>
+        </div>
+    }
+}
+
+fn entry(icon: Html, name: &str, note: &str) -> Html {
     html! {<>
         <span class="course-icon">{ icon }</span>
         <span class="course-text"><b>{ name }</b>{ " " }<span>{ note }</span></span>

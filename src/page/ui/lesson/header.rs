@@ -16,7 +16,7 @@ use crate::ui::icon::{icon, Icon};
 use crate::ui::lazy::{lazy, Part};
 use crate::ui::lesson_form::LessonButton;
 use crate::ui::page_header::{PageHeader, ScreenButton};
-use crate::ui::presenter::{lesson_count, track_heading};
+use crate::ui::presenter::track_heading;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -54,7 +54,6 @@ pub(crate) fn Header(Props { frame, on }: &Props) -> Html {
         <PageHeader class="focus-header" frame={frame.clone()} on={on.clone()} {heading}>
             <button class="button what-if" hidden={!has_run} title={playground_text.what_if_hint()} onclick={what_if} data-testid="what-if">{ icon(Icon::Branch) }{ playground_text.what_if() }</button>
             if frame.presenting {
-                <span class="lesson-count muted wide-only">{ position.and_then(|position| lesson_count(position, locale)) }</span>
                 { lazy(Part::SlidePicker, frame, on) }
                 <ScreenButton />
                 <button class="icon-button" onclick={open_notes} aria-label={text.notes()} title={text.open_notes()}>{ icon(Icon::External) }</button>

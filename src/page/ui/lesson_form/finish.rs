@@ -27,6 +27,7 @@ pub(super) fn FinishButtons(Props { draft, locale, onerror }: &Props) -> Html {
     let tracks = use_memo((), |()| store::tracks());
     let lists_tracks = use_state(|| false);
 
+    let has_notes = draft.steps.iter().any(|step| !step.notes.is_empty());
     let draft = draft.clone();
     let onerror = onerror.clone();
     let finish = Callback::from(move |purpose| match draft.to_source() {
@@ -58,6 +59,7 @@ pub(super) fn FinishButtons(Props { draft, locale, onerror }: &Props) -> Html {
             <button class="button" onclick={on(LessonUse::Share)}>{ icon(Icon::Share) }{ Shell(*locale).share() }</button>
             <button class="button" aria-expanded={is_expanded} onclick={add_to_track}>{ FormText(*locale).add_to_track() }</button>
             <p class="small muted">{ FormText(*locale).saving() }</p>
+            if has_notes { <p class="small muted">{ FormText(*locale).shares_notes() }</p> }
             if *lists_tracks {
                 <div class="lesson-tracks">
                     { for tracks.iter().map(|(key, track)| html! {

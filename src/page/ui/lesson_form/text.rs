@@ -10,17 +10,19 @@ catalogue! {
         make = "Make a lesson", "制作课程";
         edit = "Edit lesson", "编辑课程";
         title = "Lesson title", "课程标题";
+        names = "Names in the diagram", "图中的名称";
+        shares_notes = "The link from Share includes your notes.", "“分享”生成的链接里包含你的备注。";
         hint =
             "Each step pauses the run and shows its caption. The first sentence or line is the heading.",
-            "每个步骤会暂停运行并显示字幕，字幕的第一句话或第一行用作标题。";
+            "每个步骤会暂停运行并显示说明文字，说明文字的第一句话或第一行用作标题。";
         no_steps =
             "There are no steps yet. Close this dialog and send messages or crash a consumer: your actions become steps.",
             "还没有步骤。请关闭对话框，发送消息或让消费者崩溃：你的操作会成为步骤。";
         outdated =
             "The run has changed. Check that the text you edited still fits the picture.",
             "运行已发生变化。请检查你编辑过的文字是否仍与图一致。";
-        caption = "Caption", "字幕";
-        long_caption = "A slide may cut this caption off. Shorten it, or move the rest to a note.", "幻灯片可能显示不下这段字幕。请缩短，或把其余内容移到备注中。";
+        caption = "Caption", "说明文字";
+        long_caption = "A slide may cut this caption off. Shorten it, or move the rest to a note.", "幻灯片可能显示不下这段说明文字。请缩短，或把其余内容移到备注中。";
         note = "Speaker note", "演讲者备注";
         add_note = "Add a note", "添加备注";
         add_question = "Add a question", "添加问题";

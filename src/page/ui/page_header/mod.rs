@@ -76,7 +76,7 @@ pub(crate) fn PageHeader(props: &Props) -> Html {
         <header class={classes!("page-header", *class)} hidden={is_embedded()}>
             <>if *has_run && view.is_workbench { <a class="button skip-link" href={content}>{ Shell(frame.locale).skip() }</a> }</>
             <span class="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span>
-            <>if *has_run && !is_slide { { title::back_button(frame.locale, setup.place.as_ref(), &view.send) } }</>
+            <>if *has_run && !is_slide { { title::back_button(frame.locale, setup.place.as_ref(), teaching.course.is_some(), &view.send) } }</>
             <div class="scenario-picker">
                 if *has_run && (is_slide || view.is_workbench) {
                     <button class="scenario-button" onclick={on.reform(|_| Msg::TogglePicker)} aria-expanded={frame.picker_open.to_string()} aria-haspopup="dialog">{ title }if is_slide { { icon(Icon::Chevron) } }</button>

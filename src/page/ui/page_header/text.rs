@@ -5,6 +5,8 @@ use crate::i18n::catalogue;
 catalogue! {
     HeaderText;
     plain {
+        list = "Your workshop", "本次课程";
+        forget_list = "Remove this workshop from the course page", "从课程页移除本次课程";
         course = "Course", "课程";
         lesson = "Lesson", "本课";
         workbench = "Workbench", "工作台";

@@ -11,6 +11,7 @@ use crate::state::focus_view::Request;
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::setup::{Exit, Place};
+use crate::state::teaching::joined::JoinedTrack;
 use crate::ui::course::CourseLink;
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
@@ -60,14 +61,25 @@ pub(super) fn heading(
     </>}
 }
 
-pub(super) fn back_button(locale: Locale, place: Option<&Place>, send: &Callback<Request>) -> Html {
-    let (name, request, target) = match place.map(|place| &place.exit) {
+pub(super) fn back_button(
+    locale: Locale,
+    place: Option<&Place>,
+    has_track: bool,
+    send: &Callback<Request>,
+) -> Html {
+    let exit = place.map(|place| &place.exit);
+    let is_from_list = exit.map_or(has_track, |exit| *exit == Exit::Track);
+    if let Some(joined) = is_from_list.then(JoinedTrack::of_tab).flatten() {
+        return html! { <a class="back-button" href={joined.fragment}>{ icon(Icon::Left) }{ HeaderText(locale).list() }</a> };
+    }
+
+    let (name, request, target) = match exit {
         Some(Exit::Origin(name)) => (
             name.as_str(),
             Request::LeavePlayground,
             "[data-testid=what-if]:not([hidden]), [data-testid=open-challenge]",
         ),
-        Some(Exit::Challenges) => {
+        Some(Exit::Challenges | Exit::Track) => {
             (ChallengeText(locale).challenges(), Request::Course, ".course-later :is(a, button)")
         }
         _ => {

@@ -7,8 +7,10 @@ use qrcodegen::{QrCode, QrCodeEcc};
 use web_sys::Url;
 use yew::prelude::*;
 
+use crate::i18n::Locale;
 use crate::state::storage::{self, Area, File, Kind};
 use crate::state::teaching::challenge_number;
+use crate::state::teaching::track::participants::SEPARATOR;
 use crate::state::teaching::track::{TextSlide, Track};
 
 /// The light margin that the QR standard requires, in modules.
@@ -112,15 +114,34 @@ pub(crate) fn track_address(track: &Track) -> Option<String> {
     provided_address(track).or(answer)
 }
 
+/// Adds the participants' list to the address of a page, if the track has one.
+pub(crate) fn with_list(address: String, track: &Track, locale: Locale) -> String {
+    match track.audience_value(locale) {
+        Some(value) => track_link(&address, &value),
+        None => address,
+    }
+}
+
+/// Returns the address of a page with this `track` parameter.
+pub(crate) fn track_link(address: &str, value: &str) -> String {
+    let page = address.split('#').next().unwrap_or_default();
+    format!("{page}#track={}", js_sys::encode_uri_component(value))
+}
+
+/// Returns an address without the title of its list, which nobody has to type.
+pub(crate) fn readable(address: &str) -> &str {
+    let Some(start) = address.find("#track=") else { return address };
+    match address[start..].match_indices(SEPARATOR).nth(1) {
+        Some((end, _)) => &address[..start + end],
+        None => address,
+    }
+}
+
 /// Returns the address that a text slide shows.
-pub(crate) fn slide_address(slide: &TextSlide, track: &Track) -> Option<String> {
+pub(crate) fn slide_address(slide: &TextSlide, track: &Track, locale: Locale) -> Option<String> {
     let own = slide.address.as_ref()?;
     if own.is_empty() || is_local(own) {
-        let address = page_address().or_else(|| track_address(track))?;
-        match track.audience_fragment() {
-            Some(fragment) => Some(format!("{}{fragment}", address.split('#').next()?)),
-            None => Some(address),
-        }
+        Some(with_list(page_address().or_else(|| track_address(track))?, track, locale))
     } else {
         Some(own.clone())
     }
@@ -128,14 +149,15 @@ pub(crate) fn slide_address(slide: &TextSlide, track: &Track) -> Option<String> 
 
 /// Returns the address of the built-in challenge at `index`, which opens it under its slide's number.
 /// A track with a single address has that instead.
-pub(crate) fn challenge_address(track: &Track, index: usize) -> Option<String> {
-    let fragment = track.items.get(index)?.challenge()?.fragment()?;
+pub(crate) fn challenge_address(track: &Track, index: usize, locale: Locale) -> Option<String> {
+    let challenge = track.items.get(index)?.challenge()?;
     let address = track_address(track)?;
-    let page = address.split('#').next()?;
-    if let Some(fragment) = track.audience_fragment() {
-        return Some(format!("{page}{fragment}"));
+    if let Some(value) = track.audience_value(locale) {
+        return Some(track_link(&address, &value));
     }
 
+    let page = address.split('#').next()?;
+    let fragment = challenge.fragment()?;
     let number = track.challenge_number(index);
     Some(format!("{page}{fragment}{}{number}", challenge_number::PARAMETER))
 }

@@ -4,12 +4,13 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::address::{challenge_address, qr_code, slide_address};
+use super::address::{challenge_address, qr_code, readable, slide_address};
 use super::countdown::Countdown;
 use super::labels::{following, interlude_name, lesson_title};
 use crate::i18n::live::ChallengeText;
 use crate::i18n::presenter::PresenterText;
 use crate::i18n::Locale;
+use crate::state::comments;
 use crate::state::lesson::scenario::lang;
 use crate::state::playground::Challenge;
 use crate::state::teaching::context::{use_teaching, Dialog, Request};
@@ -43,13 +44,13 @@ impl Content {
             (Some(Interlude::Text(slide)), _) => Self {
                 heading: slide.heading.get(language).to_owned(),
                 lines: slide.lines.iter().map(|line| line.get(language).to_owned()).collect(),
-                address: slide_address(slide, &position.course.as_ref()?.0.track),
+                address: slide_address(slide, &position.course.as_ref()?.0.track, locale),
                 ..Self::default()
             },
             (Some(interlude @ Interlude::Challenge(challenge, number)), _) => {
                 let (course, index) = position.course.as_ref()?;
                 Self {
-                    address: challenge_address(&course.track, *index),
+                    address: challenge_address(&course.track, *index, locale),
                     challenge: Some((Rc::clone(challenge), number)),
                     ..card(interlude_name(interlude, locale), challenge.goal.get(language))
                 }
@@ -66,7 +67,7 @@ impl Content {
                 has_card.then(|| card(lesson_title(position, locale), question))?
             }
             (None, SlideKind::Takeaway) => Self {
-                code: scenario.annotations().code.clone(),
+                code: comments::translate(&scenario.annotations().code, locale),
                 ..card(text.takeaway().to_owned(), scenario.program.about.get(language))
             },
             (None, _) => return None,
@@ -102,7 +103,7 @@ pub(super) fn Card(
                     _ => html! { <ul>{ for lines.iter().map(|line| html! { <li>{ prose(line) }</li> }) }</ul> },
                 } }
                 if !code.is_empty() { <pre>{ code }</pre> }
-                if let Some(address) = address { <p class="present-address">{ breakable(address) }</p> }
+                if let Some(address) = address { <p class="present-address">{ breakable(readable(address)) }</p> }
                 <div class="present-controls">
                     if let Some(locale) = locale { <Countdown {locale} has_controls=true /> }
                     { open }

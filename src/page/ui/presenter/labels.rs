@@ -41,12 +41,13 @@ pub(crate) fn switched(control: &Control, locale: Locale) -> String {
     PresenterText(locale).switched(control.name.get(lang(locale)), control.after.get(lang(locale)))
 }
 
-/// Returns the title of the open lesson, with its number. A track numbers its core lessons itself.
+/// Returns the title of the open lesson, with its number.
 pub fn lesson_title(position: &Position, locale: Locale) -> String {
-    let place = LessonPosition::of_scenario(&position.scenario);
-    let place = place.filter(|place| !(place.is_core() && position.item().is_some()));
-    place.map(|place| place.number_text() + " ").unwrap_or_default()
-        + position.scenario.title(locale)
+    let title = position.scenario.title(locale);
+    match LessonPosition::of_scenario(&position.scenario) {
+        Some(place) => place.numbered(title, locale),
+        None => title.to_owned(),
+    }
 }
 
 /// Returns the title above a track's slide; `None` for a detour or an edit of the presenter's.
@@ -58,13 +59,6 @@ pub(crate) fn track_heading(position: &Position, locale: Locale) -> Option<Strin
     is_planned.then(|| lesson_title(position, locale)).filter(|title| !title.is_empty())
 }
 
-/// Returns `Lesson 2 of 5` for a lesson of the current track.
-pub fn lesson_count(position: &Position, locale: Locale) -> Option<String> {
-    let (course, index) = position.item().and(position.course.as_ref())?;
-    let number = course.track.lessons().take_while(|(other, _)| other <= index).count();
-    Some(PresenterText(locale).lesson_of(number, course.track.lessons().count()))
-}
-
 /// Returns the name of what follows the open lesson, text slide or break; `None` if nothing does.
 pub fn following(position: &Position, locale: Locale) -> Option<String> {
     let Some((course, index)) = &position.course else {
@@ -72,10 +66,7 @@ pub fn following(position: &Position, locale: Locale) -> Option<String> {
         return Some(Content::Lesson(next).title(locale));
     };
     match position.next_item() {
-        Some(item) => Some(match &item.content {
-            Content::Lesson(place) if place.is_core() => place.lesson.title(locale).to_owned(),
-            _ => course.track.item_title(index + 1, locale),
-        }),
+        Some(_) => Some(course.track.item_title(index + 1, locale)),
         None if matches!(position.interlude(), Some(Interlude::End | Interlude::Text(_))) => None,
         None => Some(interlude_name(Interlude::End, locale)),
     }

@@ -16,12 +16,11 @@ mod timer;
 use web_sys::KeyboardEvent;
 
 pub(crate) use address::{
-    challenge_address, is_local, lacks_address, must_ask_address, slide_address, track_address,
-    web_address,
+    challenge_address, is_local, lacks_address, must_ask_address, readable, slide_address,
+    track_address, track_link, web_address, with_list,
 };
 pub(crate) use address_dialog::{AddressButton, AddressDialog};
 pub(crate) use countdown::Countdown;
-pub use labels::lesson_count;
 pub(crate) use labels::{switched, track_heading};
 pub use notes::Notes;
 pub(crate) use picker::SlidePicker;

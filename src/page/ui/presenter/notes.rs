@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::card::Content;
 use super::countdown::Countdown;
-use super::labels::{following, interlude_name, lesson_count, lesson_title, slide_name, switched};
+use super::labels::{following, interlude_name, lesson_title, slide_name, switched};
 use super::preview::{caption, Preview};
 use super::slide_key;
 use super::text::WorkshopText;
@@ -52,13 +52,12 @@ pub fn Notes(props: &Props) -> Html {
     let title =
         interlude.map_or_else(|| lesson_title(position, locale), |i| interlude_name(i, locale));
     let track = position.course.as_ref().map(|(course, _)| course.track.title(locale).to_owned());
-    let count = lesson_count(position, locale);
     let program = &position.scenario.program;
     let slides = position.slides.iter().enumerate().filter(|_| interlude.is_none());
     html! {
         <div class="notes" data-slide={position.name()}>
             <header>
-                <p class="muted">{ track.into_iter().chain(count).collect::<Vec<_>>().join(" · ") }</p>
+                <p class="muted">{ track }</p>
                 <h1>{ title.clone() }</h1>
                 <Countdown {locale} />
             </header>

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::library::Library;
+use super::participants::List;
 use super::results::ResultsView;
 use super::summary::{OrderSummaryText, SummaryPage};
 use crate::i18n::presenter::PresenterText;
@@ -17,11 +18,13 @@ use crate::ui::export::{ClipForm, ClipText, ExportForm};
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::lesson_form::{FormText, LessonForm};
+use crate::ui::page_header::HeaderText;
 use crate::ui::storage::StorageWarning;
 
 fn title(dialog: &Dialog, locale: Locale) -> &'static str {
     match dialog {
         Dialog::Tracks(_) => TrackText(locale).tracks(),
+        Dialog::List(_) => HeaderText(locale).list(),
         Dialog::Results => ResultsText(locale).title(),
         Dialog::Export => ExportText(locale).title(),
         Dialog::Clip => ClipText(locale).title(),
@@ -45,6 +48,7 @@ pub fn TeachingDialog(Props { dialog, frame }: &Props) -> Html {
         Dialog::Tracks(linked) => {
             html! { <Library linked={linked.clone()} source={frame.text().clone()} {locale} /> }
         }
+        Dialog::List(track) => html! { <List track={track.clone()} {locale} /> },
         Dialog::Results => html! { <ResultsView {locale} /> },
         Dialog::Clip => html! { <ClipForm frame={frame.clone()} /> },
         Dialog::Export => html! { <ExportForm frame={frame.clone()} /> },

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::file_button::FileButton;
 use super::item_form::item_form;
+use super::participants::HostedFile;
 use super::typing::{use_typing, Field, Typing};
 use crate::i18n::diagnostics::sentence;
 use crate::i18n::teaching_files::FileText;
@@ -105,10 +106,10 @@ pub fn Editor(props: &Props) -> Html {
     let add_open = {
         let source = Rc::clone(&props.source);
         props.try_edit(move |track, _: MouseEvent| {
-            own_lesson(&source, locale).map(|item| track.items.push(item))
+            own_lesson(&source, locale).map(|item| track.add_own(item))
         })
     };
-    let add_item = props.edit(|track, item| track.items.push(item));
+    let add_item = props.edit(Track::add_own);
     let add_file =
         move |source: String| own_lesson(&source, locale).map(|item| add_item.emit(item));
     let done = props.ondone.reform(|_: MouseEvent| focus::when_drawn(".track-entry[aria-current]"));
@@ -133,6 +134,7 @@ pub fn Editor(props: &Props) -> Html {
                 <button class="button" onclick={add_open}>{ text.add_open() }</button>
                 <FileButton label={text.add_file()} {locale} ontext={add_file} onerror={props.onerror.clone()} />
             </div>
+            <HostedFile track={track.clone()} {locale} />
             <div class="teaching-actions track-finish">
                 <button class="button primary" onclick={done}>{ text.done() }</button>
                 <DeleteButton label={text.delete()} {locale} ondelete={props.ondelete.clone()} />

@@ -10,7 +10,7 @@ use crate::i18n::tracks::{HandoutText, ResultsText, TrackText};
 use crate::i18n::Locale;
 use crate::state::teaching::context::{use_teaching, Handout, Request};
 use crate::ui::focus;
-use crate::ui::presenter::{lacks_address, track_address, AddressButton};
+use crate::ui::presenter::{lacks_address, readable, track_address, with_list, AddressButton};
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -26,7 +26,9 @@ pub fn HandoutPage(Props { handout, locale }: &Props) -> Html {
     let (answers, with_notes) = (use_state(|| false), use_state(|| false));
     let with_summary = use_state(|| track.is_built_in());
     let address = track_address(track);
-    use_page(teaching.on(Request::CloseHandout), address.clone());
+    let list =
+        address.clone().map(|address| readable(&with_list(address, track, locale)).to_owned());
+    use_page(teaching.on(Request::CloseHandout), list.clone());
     let option = |label: &'static str, state: &UseStateHandle<bool>| {
         let own = state.clone();
         html! { <label><input type="checkbox" checked={**state} onchange={move |_| own.set(!*own)} />{ label }</label> }
@@ -53,7 +55,7 @@ pub fn HandoutPage(Props { handout, locale }: &Props) -> Html {
             </div>
             <article class="handout">
                 <h1>{ track.title(locale) }</h1>
-                if let Some(address) = &address { <p class="handout-address">{ text.online(address) }</p> }
+                if let Some(list) = &list { <p class="handout-address">{ text.online(list) }</p> }
                 <table>
                     <thead><tr><th>{ text.start() }</th><th>{ ResultsText(locale).lesson() }</th><th>{ text.minutes() }</th></tr></thead>
                     <tbody>

@@ -6,13 +6,14 @@ use yew::prelude::*;
 use crate::i18n::presenter::PresenterText;
 use crate::i18n::tracks::HandoutText;
 use crate::i18n::{span, Locale};
+use crate::state::comments;
 use crate::state::lesson::choices::{reason, shown_choices};
 use crate::state::lesson::scenario::{lang, Scenario};
 use crate::state::playground::Challenge;
 use crate::state::teaching::context::Handout;
 use crate::state::teaching::slides::{notes, slides, slides_with, Ending, Slide, SlideKind};
 use crate::state::teaching::track::{Content, Item, NoteTarget, TextSlide};
-use crate::ui::presenter::{challenge_address, slide_address, switched, Still};
+use crate::ui::presenter::{challenge_address, readable, slide_address, switched, Still};
 use crate::ui::workbench::panel::prose;
 
 /// Returns the slides that are printed with their diagram: each question, and the last step.
@@ -51,7 +52,7 @@ impl Section<'_> {
         html! {<>
             if !slide.heading.en.is_empty() { <h2>{ self.text(&slide.heading) }</h2> }
             { for slide.lines.iter().map(|line| self.paragraph("", line)) }
-            if let Some(address) = slide_address(slide, &self.handout.course.track) { <p class="handout-address">{ address }</p> }
+            if let Some(address) = slide_address(slide, &self.handout.course.track, self.locale) { <p class="handout-address">{ readable(&address) }</p> }
             { self.notes(self.item.notes_for(NoteTarget::Slide).collect()) }
         </>}
     }
@@ -66,7 +67,7 @@ impl Section<'_> {
         html! {<>
             <h2>{ track.item_title(self.index, self.locale) }</h2>
             { self.paragraph("", &challenge.goal) }
-            if let Some(address) = challenge_address(track, self.index) { <p class="handout-address">{ address }</p> }
+            if let Some(address) = challenge_address(track, self.index, self.locale) { <p class="handout-address">{ readable(&address) }</p> }
             { answer(text.solution(), challenge.hints.last()) }
             { answer(text.takeaway(), Some(&challenge.takeaway)) }
             { self.notes(self.item.notes_for(NoteTarget::Slide).collect()) }
@@ -196,7 +197,7 @@ impl Section<'_> {
                 <h3>{ text.practice() }</h3>
                 { for annotations.practice.iter().map(|advice| self.paragraph("", advice)) }
             }
-            if !annotations.code.is_empty() { <pre>{ &annotations.code }</pre> }
+            if !annotations.code.is_empty() { <pre>{ comments::translate(&annotations.code, self.locale) }</pre> }
         </>}
     }
 

@@ -68,7 +68,7 @@ impl FinishedLesson {
         // A track's notes refer to steps by number, so a version that has some is not replaced.
         match track.items.iter_mut().find(|item| self.is_version(item) && item.notes.is_empty()) {
             Some(item) => item.content = self.content.clone(),
-            None => track.items.push(Item::new(self.content.clone())),
+            None => track.add_own(Item::new(self.content.clone())),
         }
         store::change_track(key, &text, &track.print());
         Some(track)

@@ -1,6 +1,7 @@
 //! The draft of "Make a lesson": a title and steps that a form edits, over the source of a run.
 
 mod keep;
+mod names;
 mod read;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -15,6 +16,7 @@ use crate::state::lesson::scenario::Scenario;
 use crate::state::playground::{is_shop, moved_step_ms, Proposal};
 use crate::state::storage::{self, title_of, Area, File, Kind};
 pub(crate) use keep::FinishedLesson;
+pub(crate) use names::Name;
 pub(crate) use write::{DraftError, Problem};
 
 /// The start of a storage key. The title of the run's scenario follows, and a `+` for each
@@ -96,6 +98,9 @@ pub(crate) struct Step {
     pub quiz: Option<Quiz>,
     /// Whether the user has changed it in this draft.
     pub is_edited: bool,
+    /// The caption as it was proposed, with the run's original names.
+    #[serde(default)]
+    proposed: Option<String>,
     /// Its `show` and `callout` lines.
     other_lines: String,
 }
@@ -103,13 +108,15 @@ pub(crate) struct Step {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Draft {
     pub title: Prose,
+    #[serde(default)]
+    pub names: Vec<Name>,
     /// In time order, at most one for each time.
     pub steps: Vec<Step>,
     /// Whether some steps were written for another version of the run.
     pub has_outdated_steps: bool,
     /// The source that it was made from.
     source: String,
-    /// That source without the title and the steps.
+    /// That source without the title, the names and the steps.
     body: String,
     /// The time of the run's first action.
     first_action_ms: Ms,
@@ -128,25 +135,31 @@ impl Draft {
         for proposal in proposals.into_iter().filter(|proposal| Some(proposal.at_ms) > last_ms) {
             draft.steps.push(Step {
                 at_ms: proposal.at_ms,
-                caption: Prose { text: proposal.caption, chinese: None },
+                proposed: Some(proposal.caption),
                 other_lines: if proposal.is_about_lock { "show locks\n" } else { "" }.to_owned(),
                 ..Step::default()
             });
         }
+        draft.update_captions();
         draft
     }
 
-    /// Returns the stored draft of this run. If the run has changed since, only its title and its
-    /// edited steps are carried over.
+    /// Returns the stored draft of this run. If the run has changed since, only its title, its
+    /// names and its edited steps are carried over.
     pub(crate) fn restored(mut self) -> Self {
         let Some((_, stored)) = self.stored() else { return self };
         if stored.source == self.source {
+            // A draft of an earlier release has its names in its body.
+            if stored.names.is_empty() {
+                return Self { names: self.names, body: self.body, ..stored };
+            }
             return stored;
         }
 
         self.saved = stored.saved;
-
         self.title = stored.title;
+        self.keep_names(stored.names);
+
         let edited: Vec<Step> = stored.steps.into_iter().filter(|step| step.is_edited).collect();
         let mut taken_ms: Vec<Ms> = edited.iter().map(|step| step.at_ms).collect();
         for step in edited {

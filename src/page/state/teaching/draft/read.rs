@@ -1,45 +1,15 @@
 //! Separates the title, the steps and their questions from the rest of a source.
 
-use lockstep_scenario::{load, normalize, parse, Ask, LineKind, Program, Text};
+use lockstep_scenario::{load, normalize, Ask, Program, Text};
 
+use super::names::take_names;
 use super::{Answer, Draft, Prose, Quiz, Step};
 use crate::i18n::panel::new_scenario;
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::titled;
 use crate::state::lesson::scenario::{is_told, Scenario};
 use crate::state::playground::is_shop;
-
-/// A line with its continuation lines and its translation.
-struct Paragraph {
-    keyword: String,
-    text: String,
-    /// The line number of the step or question that it belongs to, or else its own.
-    owner: u32,
-}
-
-fn paragraphs(source: &str) -> Vec<Paragraph> {
-    let mut all: Vec<Paragraph> = Vec::new();
-    for line in parse(source).scenario.lines {
-        let keyword = line.text.split_whitespace().next().filter(|word| !word.starts_with('#'));
-        let keyword = keyword.unwrap_or_default().to_owned();
-        let text = line.text + "\n";
-
-        match all.iter_mut().rfind(|above| !above.keyword.is_empty()) {
-            Some(above) if line.kind == LineKind::Continuation || keyword == "zh" => {
-                above.text += &text
-            }
-            _ => {
-                let is_attached = matches!(&*keyword, "note" | "show" | "callout" | "reason");
-                let step = all.iter().rfind(|above| {
-                    is_attached && matches!(&*above.keyword, "beat" | "ask" | "goal")
-                });
-                let owner = step.map_or(line.number, |step| step.owner);
-                all.push(Paragraph { keyword, text, owner });
-            }
-        }
-    }
-    all
-}
+use crate::state::teaching::paragraphs::{paragraphs, Paragraph};
 
 /// Removes the paragraphs of a step or question, and returns those with one of `keywords`.
 fn take(paragraphs: &mut Vec<Paragraph>, owner: u32, keywords: &[&str]) -> String {
@@ -88,6 +58,7 @@ pub(super) fn read(scenario: &Scenario) -> Draft {
     }
 
     paragraphs.retain(|paragraph| paragraph.keyword != "title");
+    draft.names = take_names(&mut paragraphs);
     draft.body = paragraphs.into_iter().map(|paragraph| paragraph.text).collect();
     draft
 }
@@ -112,6 +83,7 @@ fn steps(scenario: &Scenario, paragraphs: &mut Vec<Paragraph>) -> Vec<Step> {
             notes: beat.notes.iter().map(Prose::from).collect(),
             quiz: ask.map(|ask| quiz(scenario, ask, paragraphs)),
             is_edited: false,
+            proposed: None,
             other_lines: take(paragraphs, beat.line, &["show", "callout"]),
         });
     }

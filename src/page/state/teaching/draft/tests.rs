@@ -281,3 +281,49 @@ fn a_draft_follows_its_run_after_a_rehearsal_and_no_other() {
     assert_eq!((&longer.title, &longer.steps[0]), (&draft.title, &draft.steps[0]));
     assert_eq!(longer.finish(), draft.to_source().unwrap(), "it replaces the presented lesson");
 }
+
+fn rename(draft: &mut Draft, head: &str, locale: Locale, text: &str) {
+    let index = draft.names.iter().position(|name| name.head.starts_with(head)).unwrap();
+    draft.rename(index, locale, text.to_owned());
+}
+
+#[test]
+fn new_names_replace_those_of_the_shop_in_both_languages_and_in_the_captions() {
+    let mut draft = proposed(&format!("{STARTER}{CRASH}"), Locale::Zh);
+    for typed in ["", "A", "退款服务"] {
+        rename(&mut draft, "label p1", Locale::Zh, typed);
+    }
+    rename(&mut draft, "label A", Locale::Zh, "退款单 7");
+    rename(&mut draft, "event A1", Locale::Zh, "申请");
+
+    let caption = lesson(&draft).beats.remove(0).text.en;
+    assert!(caption.starts_with("退款服务发送") && caption.contains("A1"), "{caption}");
+
+    let source = draft.to_source().unwrap();
+    for line in ["label p1: 退款服务", "label A: 退款单 7", "event A1 B1 C1 D1 E1 F1: 申请"]
+    {
+        assert!(source.lines().any(|own| own == line), "{source}");
+    }
+    assert!(["Shop", "商城", "订单 1064"].iter().all(|old| !source.contains(old)), "{source}");
+}
+
+#[test]
+fn a_name_survives_a_change_of_the_run() {
+    let mut draft = shop(CRASH);
+    rename(&mut draft, "label p1", Locale::En, "Refunds");
+    draft.save();
+
+    let longer = shop(&format!("{CRASH}at 70s p1 sends A3\n")).restored();
+    assert!(lesson(&longer).beats[0].text.en.starts_with("Refunds sends"));
+}
+
+#[test]
+fn an_own_lesson_goes_before_the_closing_slides() {
+    let track = "track 2\nslide Welcome\nlesson C1\nslide Summary\nslide Thanks\n";
+    let key = store::add_track(track);
+    let source = shop(CRASH).to_source().unwrap();
+
+    let track = FinishedLesson::new(&source, &source).unwrap().add_to_track(Some(&key));
+    let titles = Vec::from_iter(track.items.iter().map(|item| item.content.title(Locale::En)));
+    assert_eq!(titles[2..], ["Mine", "Summary", "Thanks"]);
+}

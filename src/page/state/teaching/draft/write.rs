@@ -46,6 +46,7 @@ impl Draft {
     pub(crate) fn to_source(&self) -> Result<String, DraftError> {
         let of_lesson = |problem| DraftError { step: None, problem };
         self.check_title().map_err(of_lesson)?;
+        self.names.iter().try_for_each(|name| name.text.check()).map_err(of_lesson)?;
         if self.steps.is_empty() {
             return Err(of_lesson(Problem::NoSteps));
         }
@@ -89,6 +90,7 @@ impl Draft {
             source += &format!("run until {}\n", write_time(last_ms.max(min_end_ms) + RUN_OUT_MS));
         }
         source += &format!("\n{}\n\n", self.body.trim());
+        source.extend(self.names.iter().map(|name| name.text.print(&format!("{}:", name.head))));
 
         // A question has the picture of the step before, which cannot reveal the answer.
         let mut question_ms = (self.first_action_ms - 1).max(0);

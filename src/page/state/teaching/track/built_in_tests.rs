@@ -81,16 +81,45 @@ fn the_workshop_leaves_15_of_its_90_minutes_spare_and_has_time_to_set_up() {
 }
 
 #[test]
-fn the_address_of_the_workshop_has_its_eight_lessons_and_five_challenges() {
-    let fragment = Track::built_in(WORKSHOP).unwrap().audience_fragment().unwrap();
-    let mut track = link::parse(fragment.strip_prefix("#track=").unwrap()).unwrap();
-    assert_eq!(track.lessons().count(), 8);
-    assert_eq!(track.items.iter().filter_map(Item::challenge).count(), 5);
+fn the_address_of_the_workshop_has_its_nine_lessons_and_four_challenges() {
+    let value = Track::built_in(WORKSHOP).unwrap().audience_value(Locale::En).unwrap();
+    let mut track = link::parse(&value).unwrap();
+    assert_eq!(track.lessons().count(), 9);
+    assert_eq!(track.items.iter().filter_map(Item::challenge).count(), 4);
 
-    // That link would not open an edited copy.
     track.items.pop();
-    assert_eq!(track.audience_fragment(), None);
-    assert_eq!(Track::built_in(HANDS_ON).unwrap().audience_fragment(), None);
+    let edited = track.audience_value(Locale::En).unwrap();
+    assert!(edited.contains("~C1-C2-C3-C8-X1-C9-X2-C6-C7-C10-X3-X4-C12~"), "{edited}");
+    assert_eq!(Track::built_in(HANDS_ON).unwrap().audience_value(Locale::En), None);
+}
+
+/// The numbers are those of commit b892ec1f, whose slide 80 was a challenge on delays.
+#[test]
+fn released_links_to_the_slides_of_the_workshop_keep_their_meaning() {
+    let mut titles = Vec::new();
+    for item in Track::built_in(WORKSHOP).unwrap().items {
+        let count = match item.content.result_id() {
+            Some(id) => slides_with(&program(&id), true, item.ending).len(),
+            None => 1,
+        };
+        titles.extend(vec![item.content.title(Locale::En); count]);
+    }
+    let linked = |parameters: &str| link::split(&format!("{WORKSHOP}{parameters}")).1.unwrap();
+
+    let released = [
+        (78, "Challenge 4: Ship before payment"),
+        (79, "A message can be delayed"),
+        (80, "Lesson 12: Delay levels"),
+        (81, "To keep the order"),
+        (83, "Homework: a real RocketMQ"),
+    ];
+    for (number, title) in released {
+        assert_eq!(titles[linked(&format!("&slide={number}")).number - 1], title);
+    }
+    for number in 1..=titles.len() {
+        let slide = link::LinkedSlide { number, is_fixed: number % 2 == 0 };
+        assert_eq!(linked(&slide.parameters(WORKSHOP)), slide);
+    }
 }
 
 #[test]

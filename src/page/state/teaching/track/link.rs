@@ -1,15 +1,20 @@
 //! Track links: `#track=half-day` for a built-in track, and `#track=CHECKSUM.FILE` for any other.
 //! The checksum comes first, so that a truncated link is recognized. This module handles the
-//! parameter's value after percent-decoding. `&slide=21` after it names a slide.
-
-use std::fmt;
+//! parameter's value after percent-decoding. `&slide=21` after it names a slide. The forms for
+//! participants are in [`super::participants`].
 
 use lockstep_sim::base::hash::StableHasher;
 
-use super::{built_in, Track};
+use super::{built_in, Track, WORKSHOP};
 use crate::i18n::teaching_files::FileText;
 use crate::i18n::Locale;
 use crate::state::teaching::format::FormatError;
+
+/// In released links, this slide of the workshop is a challenge, which a lesson has replaced. A link
+/// to a later slide counts the lesson's further slides only if it has [`SECOND_EDITION`].
+const REPLACED_SLIDE: usize = 80;
+const ADDED_SLIDES: usize = 8;
+const SECOND_EDITION: &str = "edition=2";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LinkError {
@@ -26,7 +31,7 @@ impl LinkError {
     }
 }
 
-/// The slide that a link names. It displays as the parameters that follow the track.
+/// The slide that a link names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct LinkedSlide {
     /// Its number in the track, from 1.
@@ -35,20 +40,34 @@ pub(crate) struct LinkedSlide {
     pub is_fixed: bool,
 }
 
-impl fmt::Display for LinkedSlide {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "&slide={}{}", self.number, if self.is_fixed { "&fixed" } else { "" })
+impl LinkedSlide {
+    /// Returns the parameters that follow the track with this `value`.
+    pub(crate) fn parameters(self, value: &str) -> String {
+        let mut parameters = format!("&slide={}", self.number);
+        if self.is_fixed {
+            parameters += "&fixed";
+        }
+        if has_moved(value, self.number) {
+            parameters += &format!("&{SECOND_EDITION}");
+        }
+        parameters
     }
+}
+
+fn has_moved(value: &str, number: usize) -> bool {
+    value == WORKSHOP && number > REPLACED_SLIDE
 }
 
 /// Splits the text after `#track=` into the encoded value and the slide, if it names a valid one.
 pub(crate) fn split(parameters: &str) -> (&str, Option<LinkedSlide>) {
     let Some((value, rest)) = parameters.split_once("&slide=") else { return (parameters, None) };
-    let mut parts = rest.split('&');
-    let number = parts.next().and_then(|number| number.parse().ok()).filter(|number| *number > 0);
-    let is_fixed = parts.any(|part| part == "fixed");
+    let parts: Vec<&str> = rest.split('&').collect();
+    let Ok(mut number @ 1..) = parts[0].parse::<usize>() else { return (value, None) };
+    if has_moved(value, number) && !parts.contains(&SECOND_EDITION) {
+        number = number.saturating_add(ADDED_SLIDES);
+    }
 
-    (value, number.map(|number| LinkedSlide { number, is_fixed }))
+    (value, Some(LinkedSlide { number, is_fixed: parts.contains(&"fixed") }))
 }
 
 fn checksum(text: &str) -> String {

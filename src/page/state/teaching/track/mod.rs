@@ -5,6 +5,7 @@
 mod built_in_tests;
 pub mod link;
 mod parse;
+pub(crate) mod participants;
 mod print;
 #[cfg(test)]
 mod tests;
@@ -225,9 +226,7 @@ impl Content {
     /// Returns the localized title, with the number of a catalogue lesson.
     pub fn title(&self, locale: Locale) -> String {
         match self {
-            Self::Lesson(position) => {
-                format!("{} {}", position.number_text(), position.lesson.title(locale))
-            }
+            Self::Lesson(position) => position.numbered(position.lesson.title(locale), locale),
             Self::Own(own) if own.title.en.is_empty() => TrackText(locale).untitled_lesson().into(),
             Self::Own(own) => own.title.get(lang(locale)).to_owned(),
             Self::Challenge(challenge) => challenge.heading(locale),
@@ -316,16 +315,30 @@ impl Track {
         Self::parse(source).ok()
     }
 
-    #[cfg(target_arch = "wasm32")]
     pub(crate) fn is_built_in(&self) -> bool {
         built_in().any(|(_, known)| known == *self)
     }
 
-    /// Returns the fragment of the track's own link, if its slides show that as their only address.
-    #[cfg(any(test, target_arch = "wasm32"))]
-    pub(crate) fn audience_fragment(&self) -> Option<String> {
-        let workshop = Self::built_in(WORKSHOP)?;
-        (workshop == *self).then(|| format!("#track={WORKSHOP}"))
+    /// Returns the `track` parameter of the participants' list, if all slides show that as their only
+    /// address: in the workshop, and in a teacher's track with a slide that shows one.
+    pub(crate) fn audience_value(&self, locale: Locale) -> Option<String> {
+        self.items.iter().find_map(|item| item.text_slide()?.address.as_ref())?;
+
+        match built_in().find(|(_, known)| known == self) {
+            Some((id, _)) => (id == WORKSHOP).then(|| id.to_owned()),
+            None => self.has_tasks().then(|| self.delivery(locale).value().to_owned()),
+        }
+    }
+
+    /// Whether it has a lesson or a challenge.
+    pub(crate) fn has_tasks(&self) -> bool {
+        self.items.iter().any(|item| item.content.is_lesson() || item.challenge().is_some())
+    }
+
+    /// Adds a teacher's lesson at the end, but before the closing slides.
+    pub(crate) fn add_own(&mut self, item: Item) {
+        let last = self.items.iter().rposition(|item| item.text_slide().is_none());
+        self.items.insert(last.map_or(self.items.len(), |last| last + 1), item);
     }
 
     /// Returns the localized title.
