@@ -97,10 +97,11 @@ fn calls(session: &Session) -> String {
             Fact::HandlingEnded { client, msg, outcome, .. } => {
                 let label = session.world().shared.label(msg);
                 let attempt = attempts[&(client, msg)];
+                let is_classic = session.world().clients[client.index()].classic().is_some();
                 let result = match outcome {
                     Outcome::Success => "processed",
-                    // The exception reaches the client, which has a log of its own.
-                    Outcome::Exception => "failed",
+                    // The exception reaches the 4.x client, which has a log of its own.
+                    Outcome::Exception if is_classic => "failed",
                     _ => "failed, logged",
                 };
                 text += &format!("{label} attempt {attempt} {result}\n");
