@@ -55,7 +55,7 @@ fn placeholders<'a>(pattern: &str, comment: &'a str) -> Option<Vec<&'a str>> {
 
 /// Returns the comments that are still English sentences after translation. Commands and entries of
 /// configuration files may be commented out.
-#[cfg(test)]
+#[cfg(all(test, not(target_arch = "wasm32")))]
 pub(crate) fn untranslated(code: &str) -> Vec<String> {
     let is_code = |comment: &str| {
         ["mqadmin ", "import ", "Maven: "].iter().any(|start| comment.starts_with(start))

@@ -8,7 +8,7 @@ pub(crate) mod activity;
 pub mod clock;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod code;
-#[cfg(any(target_arch = "wasm32", test))]
+#[cfg(any(target_arch = "wasm32", test, fuzzing))]
 pub(crate) mod comments;
 #[cfg(target_arch = "wasm32")]
 pub mod comparison;

@@ -1,7 +1,7 @@
 // The course page: Continue, the core course, the search and the library.
 import AxeBuilder from '@axe-core/playwright';
 
-import { caption, next, openAt, skipToNext } from '../focus-view.mjs';
+import { caption, next, openAt } from '../focus-view.mjs';
 import { expect, state, test, until } from '../page.mjs';
 import { displayVariants, lessonIds } from '../sampling.mjs';
 
