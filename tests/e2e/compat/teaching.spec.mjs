@@ -55,6 +55,9 @@ test('the built-in tracks keep their links', async ({ page }) => {
   }
 });
 
+// A released link to a later slide is renumbered; see `state::teaching::track::link`.
+const REPLACED = { workshop: { 'challenge 5: 1': 'lesson core-12-delay-levels: 9' } };
+
 // Each item with its number of slides, counted in the release's track and lesson files.
 for (const [id, released] of Object.entries({ ...recorded('68070456/track-slides'), ...recorded('3ea264bd/track-slides'), ...recorded('07225928/track-slides') })) {
   test(`the link to ${id} opens the released slides`, async ({ page }) => {
@@ -65,7 +68,7 @@ for (const [id, released] of Object.entries({ ...recorded('68070456/track-slides
     const names = await page.getByRole('combobox', { name: 'Go to slide' }).locator('option').allTextContents();
     // A dash marks the slides that follow an item's first.
     const counts = names.join('\n').split(/\n(?!\d+\. —)/).map((slides) => slides.split('\n').length);
-    expect(items.map((item, index) => `${item}: ${counts[index]}`)).toEqual(released);
+    expect(items.map((item, index) => `${item}: ${counts[index]}`)).toEqual(released.map((item) => REPLACED[id]?.[item] ?? item));
   });
 }
 

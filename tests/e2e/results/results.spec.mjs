@@ -154,7 +154,8 @@ test('Fix it leads from a finding to its remedies, and Results has the run with 
   await expect(page.getByTestId('lag')).toHaveAccessibleName(/Before: peak \d+; After: peak \d+/);
 
   await page.getByTestId('results-fix').first().click();
-  await expect(page.locator('.fix')).toContainText('Send the dead letters again');
+  // At this moment there is no dead letter to send again yet.
+  await expect(page.locator('.fix')).toContainText('Repair the listener');
   expect((await state(page)).time).toBe(1000);
   await page.getByRole('button', { name: /other remed/ }).click();
   await page.getByRole('button', { name: 'Raise the retry limit' }).click();
@@ -237,7 +238,7 @@ run until 10m
 `, 60_000);
   await showResults(page);
   const plan = page.getByTestId('plan');
-  await expect(plan).toContainText(/MessageListenerOrderly[^]*hash of the sharding key[^]*out of order \d+ → 0/);
+  await expect(plan).toContainText(/hash of the sharding key[^]*MessageListenerOrderly[^]*out of order \d+ → 0/);
   await expect(plan.getByTestId('results-fix')).toBeInViewport();
   await expect(figure(page, 'Failed to send').first()).not.toHaveText('0');
   await expect(page.getByTestId('lag')).toContainText('10 m');

@@ -122,7 +122,12 @@ impl Scope<'_> {
             Kind::DrainBeforeResize => self.has_command(
                 |one| matches!(one, Command::UpdateTopic { name, .. } if Some(&**name) == self.topic_name()),
             ),
-            Kind::PinnedQueues | Kind::DrainBeforeMaintenance => has_masters,
+            Kind::DrainBeforeMaintenance => has_masters,
+            // A proxy leaves a stopped broker out of the list, even if that is pinned.
+            Kind::PinnedQueues => {
+                has_masters
+                    && (self.has_selector_other_than(Selector::MessageGroup) || !self.has_stopped_broker())
+            }
             Kind::UnpinnedQueues => {
                 self.has_command(|one| matches!(one, Command::SetOrderConf { conf: Some(_), .. }))
             }
@@ -141,7 +146,7 @@ impl Scope<'_> {
             Kind::SyncFlush => self.has_command(|one| {
                 matches!(one, Command::StopBroker { how: BrokerStop::PowerLoss, .. })
             }),
-            Kind::AutomaticFailover => self.has_fact(|fact| matches!(fact, Fact::BrokerStopped { .. })),
+            Kind::AutomaticFailover => self.has_stopped_broker(),
             Kind::MoreProxies => self.has_stopped_proxy(),
             Kind::StartServer => {
                 world.brokers.iter().any(|broker| !broker.up) || self.has_stopped_proxy()
@@ -209,6 +214,10 @@ impl Scope<'_> {
         self.has_command(|command| {
             matches!(command, Command::StopConsumer { name, how } if *how == kind && self.has_consumer(name))
         })
+    }
+
+    fn has_stopped_broker(&self) -> bool {
+        self.has_fact(|fact| matches!(fact, Fact::BrokerStopped { .. }))
     }
 
     fn has_stopped_proxy(&self) -> bool {
