@@ -18,7 +18,7 @@ const field = (page, name) => page.locator('.fields > div', { has: page.getByTex
 
 test('a blocked span says its cause, and a fault has its word beside the beat of its instant', async ({ page }) => {
   await openLesson(page, '04-1-kill-minus-nine', 30_000);
-  await expect(page.locator('.tl-cause:visible')).toHaveText(Array(4).fill("waiting for c1's lock"));
+  await expect(page.locator('.tl-cause:visible')).toHaveText(Array(2).fill("waiting for c1's lock"));
   await expect(page.locator('.tl-mark', { hasText: 'c1' })).toHaveCount(1);
   await openLesson(page, '06-2-invisible-time', 15_500);
   await expect(page.locator('.tl-cause:visible')).toHaveText(['A1 invisible', 'A1 invisible']);
@@ -68,12 +68,24 @@ test('sends that are under way at once can all be read', async ({ page }) => {
   await expectApart();
 });
 
+const LONG_STALL = `seed 1
+model 5.3
+topic orders FIFO 4 queues
+series A message-group order-1003
+group billing reads orders orderly, handles in 200ms
+producer p1 selects by hash
+consumer c1 in billing
+at 3.5s p1 sends A1..A40, every 1s
+at 25s c1 crashes
+at 26s c2 joins billing
+`;
+
 test('a queue marks the records that do not fit, and its lag counts them', async ({ page }) => {
   const hidden = scene(page).locator('[data-of="q4.0.1"] > .sliver');
-  await openLesson(page, '04-1-kill-minus-nine', 5_000);
+  await openText(page, LONG_STALL, 5_000);
   await expect(scene(page).locator('.tok[data-of="q4.0.1"]')).toHaveCount(2);
   await expect(hidden).toHaveCount(0);
-  await openLesson(page, '04-1-kill-minus-nine', 40_000);
+  await openText(page, LONG_STALL, 40_000);
   await expect(hidden).toHaveCount(2);
   await expect(textsOf(page, 'q4.0.1')).toContainText(['16 waiting']);
 });
@@ -112,9 +124,21 @@ test('the log is narrowed to a message group by its name or its key', async ({ p
   }
 });
 
+const LONG_PARTITION = `seed 1
+model 5.3
+topic orders FIFO 2 queues
+series A message-group order-1002
+group billing reads orders orderly, handles in 1s
+producer p1 selects by hash
+consumer c1 in billing
+consumer c2 in billing
+at 3s p1 sends A1..A60
+at 21.5s cut c1 from broker
+at 66.5s heal c1 and broker
+`;
+
 test('Fields has constants under their names, and the place of a message that is out of sight', async ({ page }) => {
-  await openLesson(page, '04-3-cut-off-45-s', 46_000);
-  await page.getByRole('button', { name: 'Time chart' }).click();
+  await openText(page, LONG_PARTITION, 46_000);
   await page.locator('.tl-name').first().click();
   await page.keyboard.press('3');
   await expect(field(page, 'lockMaxLiveTime')).toHaveText(/^60\s000 ms$/);

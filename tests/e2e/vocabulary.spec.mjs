@@ -124,8 +124,8 @@ test.describe('on a telephone', () => {
   test('a topic that a beat is about is brought into view', async ({ page }) => {
     await page.goto('./#s=01-4-topic-types&b=5');
     await until(page, (now) => now.scenario === '01-4-topic-types' && !now.playing);
-    // The step declares the topic and A3, which is stored in its q3.
-    await expect(token(page, 'A3', 'q6.0.3')).toBeInViewport();
+    // The step declares the topic and A3, which is stored in its q0.
+    await expect(token(page, 'A3', 'q6.0.0')).toBeInViewport();
   });
 
   test('the sheet covers neither the caption nor the way on', async ({ page }) => {

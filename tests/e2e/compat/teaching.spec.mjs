@@ -111,7 +111,7 @@ test.describe('browser storage', () => {
     await showView(page, 'Workbench');
     const dialog = await openDialog(page, 'Tracks');
     await dialog.getByRole('button', { name: /^Team talk/ }).click();
-    await expect(dialog.locator('.picker-item[aria-current]')).toContainText('C7');
+    await expect(dialog.locator('.picker-item[aria-current]')).toContainText('Lesson 7:');
     await expect(button(dialog, 'Edit track')).toBeVisible();
     expect(await saved(page, 'Save as file')).toBe(TALK);
   });

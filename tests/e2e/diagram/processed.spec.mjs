@@ -59,7 +59,7 @@ test.describe('in Chinese', () => {
 
   test('it uses the translated names and events', async ({ page }) => {
     await openText(page, ORDER, 4_000);
-    await expect(rows(page)).toHaveText('订单 1002：A1 已创建、A3 已发货（乱序）；已发货 先于 已支付；未完成 1 条');
+    await expect(rows(page)).toHaveText('订单 1002：A1 已创建、A3 已发货（乱序）；已发货先于已支付；未完成 1 条');
   });
 });
 

@@ -125,7 +125,6 @@ test("in a low window, a lesson about a producer shows that producer and its exe
   await button(page, 'Code').click();
   await expect(part(page, 'Producer')).toContainText('producer.send(msg);');
 
-  await button(page, 'Try it').click();
   await page.getByText('By order ID', { exact: true }).click();
   await expect(part(page, 'Producer').locator('.code-row.is-changed').last()).toContainText('SelectMessageQueueByHash');
 

@@ -18,10 +18,10 @@ for (const [width, height] of sample([[1440, 900], [1280, 720], [390, 844]], ([w
     await openLesson(page, '03-4-four-combinations', 3_700);
     await openOverview(page);
     const cards = page.locator('.overview-card');
-    await expect(cards.locator('.overview-verdict')).toHaveText(['', 'violated', 'reordered', 'reordered']);
+    await expect(cards.locator('.overview-verdict')).toHaveText(['', 'violated', 'violated', 'violated']);
     for (const card of await cards.all()) {
       await expect(card).toBeInViewport({ ratio: 1 });
-      await expect(card.locator('.overview-token')).toHaveCount(6);
+      await expect(card.locator('.overview-token')).toHaveCount(2);
     }
     await expect(cards.nth(1).locator('.overview-token.is-violated')).toHaveText('A1');
     await cards.nth(3).click();
@@ -33,8 +33,8 @@ for (const [width, height] of sample([[1440, 900], [1280, 720], [390, 844]], ([w
 test('global and partitioned order are compared side by side', async ({ page }) => {
   await openLesson(page, '09-4-global-order', 3_550);
   await openOverview(page);
-  await expect(page.locator('.overview-topic')).toHaveText(['global · 1 queue · by key', 'parted · 4 queues · by key']);
-  await expect(page.locator('.overview-counts')).toHaveText(['0 processed · lag 20', '15 processed · lag 5']);
+  await expect(page.locator('.overview-topic')).toHaveText(['global · 1 queue · by key', 'parted · 2 queues · by key']);
+  await expect(page.locator('.overview-counts')).toHaveText(['0 processed · lag 4', '1 processed · lag 3']);
 });
 
 test('acknowledged work runs in the thread pool until the consumer crashes', async ({ page }) => {

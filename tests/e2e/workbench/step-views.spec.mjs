@@ -72,7 +72,7 @@ test('a link to a time opens the Why tab', async ({ page }) => {
 test('without a declaration, the topic that the caption names is scrolled into view', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const lesson = readFileSync(new URL('../../../www/lessons/01-4-topic-types.scn', import.meta.url), 'utf8');
-  await openText(page, lesson.replace(/^(show .*|callout .*\nzh .*)\n/gm, ''), 7_000);
+  await openText(page, lesson.replace(/^(show .*|callout .*\nzh .*)\n/gm, '').replace(/^(topic .*) \d queues?/gm, '$1 4 queues'), 7_000);
   await expect(scene(page).getByText('everything q3')).toBeInViewport();
 });
 
@@ -94,6 +94,6 @@ test('on a phone the sheet opens at the view that a step declares', async ({ pag
 test("in a short window, the diagram and the timeline show the step's queue", async ({ page }) => {
   await page.setViewportSize({ width: 844, height: 390 });
   await openStep(page, '09-3-four-to-eight', 4);
-  await expect(page.locator(`${QUEUE}[data-subject="q4.0.6"]`)).toBeInViewport();
-  await expect(page.locator('.tl-name').filter({ hasText: /^q6/ })).toBeInViewport({ ratio: 1 });
+  await expect(page.locator(`${QUEUE}[data-subject="q4.0.3"]`)).toBeInViewport();
+  await expect(page.locator('.tl-name').filter({ hasText: /^q3/ })).toBeInViewport({ ratio: 1 });
 });
