@@ -92,9 +92,12 @@ fn judge(original: &str, present: &Present<'_>, has_actions: bool) -> Option<Out
 
 fn needs_one_setting(original: &str, text: &str, allowed: &Allowed, is_contradicted: bool) -> bool {
     let Some(setup) = Setup::read(text) else { return false };
+
+    // A setting that has to be changed again has not helped.
+    let changed = changed_settings(original, text);
     let mut edits = Vec::new();
     for section in &setup.sections {
-        for field in &section.fields {
+        for field in section.fields.iter().filter(|field| !changed.contains(&field.key)) {
             if setting_control(field.key).is_some_and(|control| allowed.has(control)) {
                 let others =
                     setting_values(field).into_iter().filter(|value| *value != field.value);

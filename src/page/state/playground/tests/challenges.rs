@@ -318,6 +318,7 @@ fn an_attempt_is_judged_before_its_outcome() {
     };
     assert_eq!(outlook(6, &[]), None);
     assert_eq!(outlook(6, &[ORDERLY]), Some(Outlook::NeedsSetting));
+    assert_eq!(outlook(6, &[ORDERLY, Selector("by message-group")]), Some(Outlook::Insufficient));
     assert_eq!(outlook(8, &[limit("0")]), Some(Outlook::Fails));
     assert_eq!(outlook(9, &[Send("A")]), Some(Outlook::Fails));
     assert_eq!(outlook(3, &[Crash("c2")]), Some(Outlook::Insufficient));
