@@ -34,6 +34,12 @@ fn a_decimal_comma_or_stray_punctuation_gets_a_fix() {
 }
 
 #[test]
+fn a_missing_time_is_not_taken_for_a_misspelt_keyword() {
+    assert_eq!(marked("A1 fails always"), ("A1".to_owned(), None));
+    assert_eq!(marked("a 5s p1 sends A1"), ("a".to_owned(), Some("at".to_owned())));
+}
+
+#[test]
 fn a_suggestion_never_changes_a_number() {
     for line in [
         "run until 5 weeks",

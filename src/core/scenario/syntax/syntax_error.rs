@@ -126,7 +126,11 @@ pub(crate) fn problem(reading: &Matcher<'_>, tokens: &[Token<'_>]) -> Diagnostic
         }
         None => misses.expected.clone(),
     };
-    let replacement = found.as_deref().and_then(|word| suggest(word, &expected));
+
+    // The first word of an action without its time is a subject, and no misspelt `at`.
+    let is_subject = |word| reading.declared.is_name(word) || value::label(word).is_some();
+    let word = found.as_deref().filter(|word| misses.position > 0 || !is_subject(word));
+    let replacement = word.and_then(|word| suggest(word, &expected));
     if let Some(problem) = setting(reading, tokens, replacement.clone()) {
         return problem;
     }
