@@ -41,6 +41,7 @@ crate::catalogue! {
         nothing_delivered = "This expectation passes only because none of the messages it refers to was delivered. Check that the sends succeed and that a consumer subscribes to them", "该预期之所以通过，只是因为相关消息均未投递。请检查发送是否成功，以及是否有消费者订阅了这些消息";
         no_ordered_messages = "This expectation passes only because the delivered messages have no message group, so no ordering applies. Assign message groups, for example with `over 10 groups`", "该预期之所以通过，只是因为已投递的消息均未设置消息组，没有顺序要求。请为它们指定消息组，例如 `over 10 groups`";
         suspicious = "This line may not do what you intend", "这一行的效果可能与预期不符";
+        unused_variation = "This variation tests no choice: no statement has its first text, or replacing it gives an error. Copy the first text from a statement, and check the second", "这条 `variation` 检验不了任何选项：没有语句包含第一段文本，或者替换后会出错。请从语句中复制第一段文本，并检查第二段";
         bars_in_question = "This `||` is read as the end of the question. Write each literal bar as `\\|`, and end the question with `||`", "这里的 `||` 被视为问题的结尾。普通的竖线请写成 `\\|`，并用 `||` 结束问题";
         orderly_with_grpc = "`orderly` is the listener of the 4.x client, so these gRPC consumers get their messages in no guaranteed order. Write `fifo`", "`orderly` 指 4.x 客户端的监听器，因此这些 gRPC 消费者收到的消息没有顺序保证。请改为 `fifo`";
     }
@@ -186,6 +187,7 @@ pub fn warning(locale: Locale, warning: &Warning) -> String {
         WarningKind::UnknownMessage(label) => text.unknown_message(label),
         WarningKind::UnknownSeries(name) => text.unknown_series(name),
         WarningKind::BarsInQuestion => text.bars_in_question().to_owned(),
+        WarningKind::UnusedVariation => text.unused_variation().to_owned(),
         WarningKind::OrderlyWithGrpc => text.orderly_with_grpc().to_owned(),
         WarningKind::EverySendRejected(topic, kind) => text.every_send_rejected(topic, kind),
         WarningKind::UnusedSeries(name) => text.unused_series(name),

@@ -385,6 +385,21 @@ fn a_chart_that_starts_after_its_step_has_a_warning() {
 }
 
 #[test]
+fn a_variation_that_applies_to_no_choice_has_a_warning() {
+    let found = |change: &str| {
+        let hint = "hint In the line `topic`, replace `2 queues` with `3 queues`.";
+        let source = format!("{RUN}{GOAL}{hint}\nvariation {change}: Other | Try it | Broken.\n");
+        let all = lockstep_scenario::warnings(&source, None);
+        Vec::from_iter(all.iter().map(|warning| (warning.span.line, warning.code())))
+    };
+
+    assert_eq!(found(r#""at 1s" to "at 2s""#), []);
+    assert_eq!(found(r#""3 queues" to "4 queues""#), []);
+    assert_eq!(found(r#""at 9s" to "at 2s""#), [(9, "unused-variation")]);
+    assert_eq!(found(r#""at 1s" to "at once""#), [(9, "unused-variation")]);
+}
+
+#[test]
 fn a_reason_belongs_to_one_answer_of_its_question() {
     let source = |reasons: &str| format!("topic t 1 queue\nask 1s Now? Yes | No *\n{reasons}");
     let all = lockstep_scenario::presentation(

@@ -239,6 +239,7 @@ A warning marks source that is valid but probably does not do what its author me
 | `adjusted-value` | A constant is clamped or rounded up, or `retry-max-times -1` is read as `default`. | no |
 | `empty-range` | A time range in an expectation ends before it starts. | no |
 | `ambiguous-question` | The `\|\|` that ends a question may be part of a tag expression. | no |
+| `unused-variation` | A `variation` applies to no choice of its exercise. | no |
 | `rejected-sends` | The type of a topic rejects every message that is sent to it, in a scenario without expectations. | yes |
 | `after-the-run` | An expectation holds, but names a time after the end of the run and is not fully tested. | yes |
 | `no-evidence` | An expectation holds only because none of its messages was delivered, or because the delivered messages have no message group. | yes |

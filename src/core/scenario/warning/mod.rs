@@ -10,6 +10,7 @@ mod sends;
 mod settings;
 mod source;
 mod values;
+mod variations;
 
 use std::ops::RangeInclusive;
 
@@ -118,6 +119,8 @@ pub enum WarningKind {
     OrderlyWithGrpc,
     /// Every send to this topic is rejected, because its messages are of this other type.
     EverySendRejected(String, &'static str),
+    /// No choice of the exercise has the text that a `variation` replaces, or the result is invalid.
+    UnusedVariation,
 }
 
 impl Warning {
@@ -164,6 +167,7 @@ impl Warning {
             WarningKind::ReadAsGbk(_) => "read-as-gbk",
             WarningKind::BarsInQuestion => "ambiguous-question",
             WarningKind::EverySendRejected(..) => "rejected-sends",
+            WarningKind::UnusedVariation => "unused-variation",
         }
     }
 }
@@ -182,6 +186,7 @@ pub fn warnings(text: &str, run: Option<&Evidence<'_>>) -> Vec<Warning> {
     found.extend(settings::check(scenario, &program));
     found.extend(charts::check(scenario, &program));
     found.extend(questions::check(scenario));
+    found.extend(variations::check(text, scenario));
     found.extend(evidence::check(&program, run));
     if let Some(run) = run {
         found.extend(names::check(scenario, &program, run));
