@@ -20,17 +20,16 @@ const HEAD_MAX: usize = 14;
 const COMMENT_MAX: usize = 60;
 /// Minimum number of spaces before a trailing comment.
 const COMMENT_GAP: usize = 2;
-/// Maximum number of repeated formatting passes.
-const MAX_PASSES: usize = 8;
+/// Maximum number of formatting passes.
+const MAX_PASSES: usize = 9;
 
 /// Formats scenario source in its [canonical spelling](normalize). Other words, comments and line
 /// endings are preserved; an unparsable line loses its indentation. Formatting is idempotent.
 pub fn format(text: &str) -> String {
-    let once = |text: &str| parse(&normalize(text)).scenario.format();
-    let mut text = once(text);
+    let mut text = text.to_owned();
     // Removing the indentation of an unparsable line can change how it is read.
     for _ in 0..MAX_PASSES {
-        let again = once(&text);
+        let again = parse(&normalize(&text)).scenario.format();
         if again == text {
             break;
         }

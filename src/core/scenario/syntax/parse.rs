@@ -9,7 +9,7 @@ use super::names::Declared;
 use super::prose::{first_word, lex_statement, question, PROSE};
 use super::show::{is_show, show};
 use super::span::{split, Eol, SourceLine, Span, Spanned};
-use super::statement::statement;
+use super::statement::{captures, statement};
 use super::value::label_range;
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 
@@ -196,19 +196,21 @@ impl Reader {
     }
 
     fn statement(&mut self, place: SourceLine<'_>, rest: &[(SourceLine<'_>, Eol)]) -> LineKind {
-        let rest: Vec<SourceLine<'_>> = rest.iter().map(|(place, _)| *place).collect();
-        let read = match std::iter::once(&place).chain(&rest).find_map(|p| control_character(*p)) {
-            Some(problem) => Err(problem),
-            None => statement(place, &rest, &self.declared),
-        };
         // A valid statement takes precedence, because `show` and `allow` are not reserved as names.
-        if read.is_err() && (is_show(place.text) || is_allow(place.text)) {
+        let has_keyword = is_show(place.text) || is_allow(place.text);
+        if has_keyword && captures(place, &self.declared).is_none() {
             let parse = || if is_show(place.text) { show(place).err() } else { allow(place).err() };
             let problem = control_character(place).or_else(parse);
             let kind = if problem.is_some() { LineKind::Unreadable } else { LineKind::Comment };
             self.problems.extend(problem.map(|problem| *problem));
             return kind;
         }
+
+        let rest: Vec<SourceLine<'_>> = rest.iter().map(|(place, _)| *place).collect();
+        let read = match std::iter::once(&place).chain(&rest).find_map(|p| control_character(*p)) {
+            Some(problem) => Err(problem),
+            None => statement(place, &rest, &self.declared),
+        };
         match read.and_then(|s| self.complete(s, place)) {
             Ok(statement) => {
                 self.text_above = match &*statement {

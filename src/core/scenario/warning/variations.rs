@@ -9,11 +9,13 @@ pub(super) fn check(text: &str, scenario: &Scenario) -> Option<Warning> {
     let presentation = crate::presentation(scenario);
     let variation = presentation.variation()?;
 
+    let applies_to = |choice: String| variation.apply(&choice).is_some();
     let options = presentation.options().iter();
-    let mut choices = vec![text.to_owned()];
-    choices.extend(solution(text));
-    choices.extend(options.filter_map(|option| solution_with(text, &option.replacement)));
-    if choices.iter().any(|choice| variation.apply(choice).is_some()) {
+    let mut of_options = options.filter_map(|option| solution_with(text, &option.replacement));
+    let is_used = variation.apply(text).is_some()
+        || solution(text).is_some_and(applies_to)
+        || of_options.any(applies_to);
+    if is_used {
         return None;
     }
 

@@ -37,9 +37,10 @@ pub(super) struct Props {
 pub(super) fn BeforeAfter(Props { frame, changed, varied, shows_after }: &Props) -> Html {
     let text = FocusText(frame.locale);
     let plain = varied.as_ref().map(|(_, plain)| Rc::clone(plain));
-    let sources = (use_focus_view().original, plain, changed.clone());
-    let comparison = use_memo(sources, |(lesson, plain, changed)| {
-        compare(&frame.scenario, lesson.as_deref()?, plain.as_deref(), changed.as_deref())
+    let lesson = use_focus_view().original;
+    let runs = use_memo(lesson.clone(), |lesson| LessonRuns::of(&frame.scenario, lesson.as_ref()?));
+    let comparison = use_memo((lesson, plain, changed.clone()), |(_, plain, changed)| {
+        compare(&frame.scenario, runs.as_ref().as_ref()?, plain.as_deref(), changed.as_deref())
     });
     let contrast = match &*comparison {
         Some(Comparison::Waits(waits)) => return wait_bars(frame, waits, *shows_after),
@@ -66,50 +67,63 @@ enum Comparison {
     Order(Contrast),
 }
 
+/// The runs that are the same for every change.
+struct LessonRuns {
+    before: Outcomes,
+    solved: Option<Outcomes>,
+}
+
+impl LessonRuns {
+    fn of(scenario: &Scenario, lesson: &str) -> Option<Self> {
+        let before = outcomes(scenario, lesson)?;
+        let solved = solution(lesson).and_then(|source| outcomes(scenario, &source));
+        Some(Self { before, solved })
+    }
+}
+
+fn outcomes(scenario: &Scenario, source: &str) -> Option<Outcomes> {
+    let shows_repeats = |line| scenario.presentation().part(line, Part::Repeats) == Some(true);
+    let is_merged = scenario.program.beats.iter().any(|step| shows_repeats(step.line));
+
+    let outcomes = Outcomes::of(&load(source).ok()?);
+    Some(if is_merged { outcomes.merged() } else { outcomes })
+}
+
 /// Compares a change with the lesson or, under a variation, with its own `plain` run.
 fn compare(
     scenario: &Scenario,
-    lesson: &str,
+    LessonRuns { before, solved }: &LessonRuns,
     plain: Option<&str>,
     changed: Option<&str>,
 ) -> Option<Comparison> {
-    let program = &scenario.program;
-    let shows_repeats = |line| scenario.presentation().part(line, Part::Repeats) == Some(true);
-    let is_merged = program.beats.iter().any(|step| shows_repeats(step.line));
-    let outcomes = |source: &str| {
-        let outcomes = Outcomes::of(&load(source).ok()?);
-        Some(if is_merged { outcomes.merged() } else { outcomes })
-    };
-
-    let goal = program.goals.first()?;
+    let goal = scenario.program.goals.first()?;
     let mut words = labels::pieces(goal.text.get(Lang::En));
     let series = words.find_map(|(word, _)| Some(labels::split(word)?.0));
-    let before = outcomes(lesson)?;
-    let solved = solution(lesson).and_then(|source| outcomes(&source));
+    let solved = solved.as_ref();
     let after = match changed {
-        Some(changed) => outcomes(changed)?,
-        None => solved.clone()?,
+        Some(changed) => outcomes(scenario, changed)?,
+        None => solved?.clone(),
     };
 
     if let Some(plain) = plain {
         // A choice that survives has the same order twice. Its times are not the point.
-        let plain = outcomes(plain)?;
+        let plain = outcomes(scenario, plain)?;
         let differing = Contrast::of(&plain, &after, series).filter(|own| own.times.is_none());
-        let unchanged = || Contrast::of(&after, &before, series).map(Contrast::unchanged);
+        let unchanged = || Contrast::of(&after, before, series).map(Contrast::unchanged);
         return differing.or_else(unchanged).map(Comparison::Order);
     }
 
-    let waits = solved.as_ref().and_then(|solved| Waits::of(&goal.when, [&before, solved, &after]));
+    let waits = solved.and_then(|solved| Waits::of(&goal.when, [before, solved, &after]));
     if let Some(waits) = waits {
         return Some(Comparison::Waits(waits));
     }
 
     // If a change has no effect on the order, the solution decides which part is worth showing.
-    let solved = solved.filter(|_| after.has_rows_of(&before));
-    let of_solution = solved.and_then(|solved| Contrast::of(&before, &solved, series));
+    let solved = solved.filter(|_| after.has_rows_of(before));
+    let of_solution = solved.and_then(|solved| Contrast::of(before, solved, series));
     let is_about_order = of_solution.as_ref().is_some_and(|one| one.times.is_none());
 
-    let own = Contrast::of(&before, &after, series);
+    let own = Contrast::of(before, &after, series);
     let own = own.filter(|own| own.times.is_none() || !is_about_order);
     own.or(of_solution.map(Contrast::unchanged)).map(Comparison::Order)
 }
