@@ -21,17 +21,17 @@ const STATEMENTS = {
       `${LABEL} went to ${QUEUE}, and ${CONSUMER} has processed it`,
       `${LABEL} (was processed|finished)`,
       `已处理 ${LABEL}`,
-      `${LABEL} 进入了 ${QUEUE}，${CONSUMER} 已将其处理完成`,
-      `${LABEL} (先于|按顺序处理了|比没有此更改时|在发送)`,
+      `${LABEL} 进了 ${QUEUE}，${CONSUMER} 已处理完`,
+      `${LABEL} (比 \\S+ 先处理完|按顺序处理了|比更改前|在发送)`,
     ],
     isDrawn: (picture, { label }) => count(picture, 'Processed', label) > 0,
   },
   repeated: {
-    patterns: [`${LABEL} was processed again`, `${LABEL} 被再次处理`],
+    patterns: [`${LABEL} was processed again`, `又处理了一遍 ${LABEL}`],
     isDrawn: (picture, { label }) => count(picture, 'Processed', label) > 1,
   },
   delayed: {
-    patterns: [`holds ${LABEL} at delay level`, `将 ${LABEL} 保留在延迟级别`],
+    patterns: [`holds ${LABEL} at delay level`, `${LABEL} 暂存在延迟级别`],
     isDrawn: (picture, { label }) => count(picture, 'a delay level', label) > 0,
   },
   released: {
