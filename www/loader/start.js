@@ -64,7 +64,12 @@ async function importBindings() {
 /** Asks a downloaded update to take over. Resolves to whether it has, so that the page must reload. */
 async function applyUpdate() {
   const container = navigator.serviceWorker;
-  const waiting = container?.controller && (await container.getRegistration())?.waiting;
+  if (!container) return false;
+
+  // Sent by unregister.js, which the browser may install before the module has started.
+  container.onmessage = ({ data }) => data === 'reload' && location.reload();
+
+  const waiting = container.controller && (await container.getRegistration())?.waiting;
   if (!waiting) return false;
   return new Promise((resolve) => {
     container.addEventListener('controllerchange', () => resolve(true));
@@ -80,8 +85,6 @@ async function applyUpdate() {
 async function cacheForOffline() {
   // Readers of a page that embeds a player have not asked for all the lessons.
   if (!workerUrl || document.documentElement.hasAttribute('data-embedded') || !navigator.serviceWorker) return;
-  // Sent by unregister.js.
-  navigator.serviceWorker.onmessage = ({ data }) => data === 'reload' && location.reload();
   navigator.serviceWorker.ready.then(() => document.documentElement.toggleAttribute('data-offline-ready', true));
   const registration = await navigator.serviceWorker.register(workerUrl, { updateViaCache: 'none' });
   // The browser's own check for an update may come much later.

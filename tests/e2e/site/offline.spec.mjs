@@ -121,9 +121,8 @@ test('a partly uploaded update is not installed', { tag: '@slow' }, async ({ pag
   expect(await build(page)).toBeNull();
 });
 
-test('`trunk serve` at the same address removes the offline copy and installs none', { tag: '@slow' }, async ({ page, site }, testInfo) => {
-  await firstVisit(page, site);
-  // What trunk writes for its development server, around the module of the hosted site.
+/** Replaces the site with what trunk writes for its development server, around the same module. */
+function serveWithTrunk(site, folder) {
   const hosted = (pattern) => [...site.files].find(([path]) => pattern.test(path))[1];
   const served = {
     'index.html': `<!doctype html><html data-build="served"><meta charset="utf-8"><title>Lockstep</title><link rel="icon" href="data:,">
@@ -132,17 +131,37 @@ test('`trunk serve` at the same address removes the offline copy and installs no
     'page.js': hosted(/^lockstep-page.*\.js$/),
     'page.wasm': hosted(/_bg\.wasm$/),
   };
-  const folder = testInfo.outputPath('served');
   mkdirSync(folder);
   for (const [name, content] of Object.entries(served)) writeFileSync(join(folder, name), content);
   const finish = fileURLToPath(new URL('../../../xtask/src/site/finish.mjs', import.meta.url));
   execFileSync(process.execPath, [finish, folder]);
   for (const name of [...Object.keys(served), 'service-worker.js']) site.files.set(name, readFileSync(join(folder, name)));
+}
+
+const servedPage = (page) => page.locator('[data-build="served"] body');
+
+test('`trunk serve` at the same address removes the offline copy and installs none', { tag: '@slow' }, async ({ page, site }, testInfo) => {
+  await firstVisit(page, site);
+  serveWithTrunk(site, testInfo.outputPath('served'));
 
   await page.reload({ waitUntil: 'commit' });
-  await expect(page.locator('[data-build="served"] body')).toHaveAttribute('data-scenario', POISON);
+  await expect(servedPage(page)).toHaveAttribute('data-scenario', POISON);
   expect(await cacheNames(page)).toEqual([]);
   expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0);
+});
+
+test('`trunk serve` also replaces an offline copy that is still starting', { tag: '@slow' }, async ({ page, site }, testInfo) => {
+  await firstVisit(page, site);
+  await page.addInitScript(() => {
+    const { instantiate } = WebAssembly;
+    WebAssembly.instantiate = (...args) => (document.documentElement.dataset.build ? instantiate(...args) : new Promise(() => {}));
+  });
+  await page.reload();
+
+  serveWithTrunk(site, testInfo.outputPath('served'));
+  // Stands for the browser's own check, which follows a navigation.
+  await page.evaluate(async () => void (await navigator.serviceWorker.getRegistration()).update());
+  await expect(servedPage(page)).toHaveAttribute('data-scenario', POISON);
 });
 
 test('the single file plays and diagnoses from file:// and requests nothing', async ({ page, request }, testInfo) => {
