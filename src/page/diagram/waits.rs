@@ -25,12 +25,11 @@ pub(crate) struct Waits {
 impl Waits {
     /// Compares the message that the solution moves furthest. Returns `None` if the solution changes
     /// more than times, or if `after` has a harm of its own, which a bar would hide. If the
-    /// goal sets a time, a wrong order is only the effect of a wrong wait.
+    /// goal sets a time, a wrong order is only the effect of a wrong wait. Otherwise the solution
+    /// must shorten the wait.
     pub(crate) fn of(goal: &Condition, [before, solved, after]: [&Outcomes; 3]) -> Option<Self> {
-        let ignores_order = sets_time(goal);
-        if results(before, ignores_order) != results(solved, ignores_order)
-            || harms(after) > harms(before)
-        {
+        let has_time = sets_time(goal);
+        if results(before, has_time) != results(solved, has_time) || harms(after) > harms(before) {
             return None;
         }
 
@@ -41,6 +40,9 @@ impl Waits {
         });
         let shifts = shifts.filter(|(shift_ms, ..)| *shift_ms >= MIN_SHIFT_MS);
         let (_, row, label, own) = shifts.min_by_key(|(shift_ms, ..)| u64::MAX - shift_ms)?;
+        if !has_time && wait(solved, row, label)?.ms > own.ms {
+            return None;
+        }
 
         Some(Self { label: label.clone(), before: own, after: wait(after, row, label)? })
     }

@@ -97,6 +97,11 @@ fn an_exercise_about_time_compares_the_waits_of_one_message() {
 }
 
 #[test]
+fn a_longer_wait_is_no_subject_unless_the_goal_sets_a_time() {
+    assert_eq!(waits("03-2-demo-orderly", None), None);
+}
+
+#[test]
 fn no_bar_hides_a_harm() {
     assert_eq!(waits("core-03-sending-in-order", None), None);
     assert_eq!(waits("core-09-dead-letters", None), None);
