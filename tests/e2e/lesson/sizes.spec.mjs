@@ -23,7 +23,7 @@ const LESSONS = [
 ];
 
 /** Returns a sentence for each size that the caption misses. Runs in the page. */
-function captionFaults(wanted) {
+function captionFaults({ mayGrow, ...wanted }) {
   const found = [];
   const all = (selector) => [...document.querySelectorAll(selector)].filter((element) => element.checkVisibility());
   const box = (element) => element.getBoundingClientRect();
@@ -33,12 +33,12 @@ function captionFaults(wanted) {
   }
   const [whole, body] = ['.caption', '.caption-body'].map((selector) => document.querySelector(selector));
   const [least, most] = wanted.captionArea;
-  const mayGrow = wanted.growingCaptions?.includes(whole.dataset.kind);
   if (box(whole).height < least || (box(whole).height > most && !mayGrow)) found.push(`the caption area is ${box(whole).height} px high`);
   if (box(whole).top < box(document.querySelector('.diagram')).bottom - 1) found.push('the caption covers the diagram');
   if (body.scrollHeight > body.clientHeight + 1 || body.scrollWidth > body.clientWidth + 1) found.push('the caption does not fit');
-  // The view switch counts as one, and Code comes in addition to the limit.
-  const controls = all('button, a[href], input, select').filter((control) => !control.closest('.diagram, .code-button, #view-menu > [aria-pressed=false]'));
+  // The view switch and the last step's switch each count as one, and Code comes in addition to the limit.
+  const uncounted = '.diagram, .code-button, :is(#view-menu, [data-kind=step] .exercise-switch > .segment) > [aria-pressed=false]';
+  const controls = all('button, a[href], input, select').filter((control) => !control.closest(uncounted));
   if (controls.length > 15) found.push(`${controls.length} controls`);
   return found;
 }
@@ -60,13 +60,18 @@ for (const [name, wanted] of Object.entries(WINDOWS)) {
           // The shortest lessons have three steps, and slides have no takeaway.
           expect(count).toBeGreaterThan(name === 'slide' ? 5 : 6);
           for (let stop = 0; stop < count; stop += 1) {
-            if (stop > 0) await (name === 'slide' ? dots.nth(stop).click() : skipToNext(page));
+            if (name === 'slide' && stop > 0) await dots.nth(stop).click();
+            // The last step has the exercise's controls, so Next passes the exercise's own stop.
+            else if (stop === count - 2) await dots.nth(stop).dispatchEvent('click');
+            else if (stop > 0) await skipToNext(page);
             await settled(page);
             await expect(dots.nth(stop)).toHaveClass(/is-current/);
             const kind = await caption(page).getAttribute('data-kind');
             // Above a caption that grows, the diagram may scroll.
-            const area = wanted.growingCaptions?.includes(kind) ? '.stage-canvas' : undefined;
-            const faults = [...(await page.evaluate(diagramFaults, { ...wanted, area })), ...(await page.evaluate(captionFaults, wanted))];
+            const hasExercise = await caption(page).locator('.exercise').isVisible();
+            const mayGrow = wanted.growingCaptions?.includes(hasExercise ? 'exercise' : kind);
+            const area = mayGrow ? '.stage-canvas' : undefined;
+            const faults = [...(await page.evaluate(diagramFaults, { ...wanted, area })), ...(await page.evaluate(captionFaults, { ...wanted, mayGrow }))];
             found.push(...faults.map((fault) => `${id}, ${kind} at dot ${stop}: ${fault}`));
           }
         }
