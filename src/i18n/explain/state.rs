@@ -81,8 +81,11 @@ crate::catalogue! {
         ahead(at: &str, what: &str) = "Scheduled for {at}: {what}.", "将于 {at} 执行：{what}。";
         refused(what: &str, why: &str) = "Rejected: {what}. Reason: {why}.", "被拒绝：{what}。原因：{why}。";
         title_command(number: u32) = "Command {number}", "命令 {number}";
-        collateral(head: &str, same: u32, others: u32, groups: u32) = "{head} also blocks {same} ‹message|messages› in the same message group and {others} unrelated ‹message|messages› (in {groups} other message ‹group|groups›).", "{head} 还阻塞了同一消息组的 {same} 条消息，以及 {others} 条无关消息（涉及另外 {groups} 个消息组）。";
-        collateral_own(head: &str, same: u32) = "{head} also blocks {same} ‹message|messages› in the same message group.", "同一消息组中还有 {same} 条消息被 {head} 阻塞。";
+        collateral_one(head: &str, what: &str) = "{head} also blocks {what}.", "{head} 还阻塞了 {what}。";
+        collateral_two(head: &str, first: &str, second: &str) = "{head} also blocks {first} and {second}.", "{head} 还阻塞了 {first}，以及 {second}。";
+        collateral_same(count: u32) = "{count} ‹message|messages› in the same message group", "同一消息组的 {count} 条消息";
+        collateral_others(count: u32, groups: u32) = "{count} unrelated ‹message|messages› (in {groups} other message ‹group|groups›)", "{count} 条无关消息（涉及另外 {groups} 个消息组）";
+        collateral_ungrouped(count: u32) = "{count} ‹message|messages› without a message group", "{count} 条不属于任何消息组的消息";
         collateral_more(text: &str) = "{text} Messages further back in the queue were not counted.", "{text}以上统计不含队列中更靠后的消息。";
     }
 }
@@ -355,14 +358,21 @@ impl Speaker<'_> {
     /// Describes the other messages that are blocked; `None` if there are none.
     pub fn collateral(&self, with: &Collateral) -> Option<String> {
         let text = StateText(self.locale);
-        if (with.same_group, with.others) == (0, 0) {
-            return None;
-        }
         let head = self.msg(with.behind?);
-        let said = match with.others {
-            0 => text.collateral_own(&head, with.same_group),
-            others => text.collateral(&head, with.same_group, others, with.other_groups),
+
+        let same = text.collateral_same(with.same_group);
+        let others = match with.other_groups {
+            0 => text.collateral_ungrouped(with.others),
+            groups => text.collateral_others(with.others, groups),
         };
+
+        let said = match (with.same_group, with.others) {
+            (0, 0) => return None,
+            (_, 0) => text.collateral_one(&head, &same),
+            (0, _) => text.collateral_one(&head, &others),
+            _ => text.collateral_two(&head, &same, &others),
+        };
+
         Some(if with.more { text.collateral_more(&said) } else { said })
     }
 }

@@ -5,6 +5,8 @@ use lockstep_analysis::explain::{
     resolve_subject, why_not, Bound, Collateral, Doing, Headline, LockState, Reason, Rule, Run,
     Wanted, WhyNot,
 };
+use lockstep_i18n::sentence::Speaker;
+use lockstep_i18n::Locale;
 use lockstep_sim::base::ids::Party;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::{Fact, StopKind};
@@ -293,5 +295,50 @@ at 1s c1 joins billing grpc push
     for (thing, others) in [("B1", 49), ("q1", 49), ("c1", 50), ("A2", 50)] {
         let with = at(text, 10_000, thing).1.collateral;
         assert_eq!((with.same_group, with.others, with.other_groups), (3, others, 1), "{thing}");
+    }
+}
+
+#[test]
+fn blocked_messages_are_described_without_a_count_of_zero() {
+    let cases = [
+        (
+            "A1 A2",
+            "A1 also blocks 1 message in the same message group.",
+            "A1 还阻塞了同一消息组的 1 条消息。",
+        ),
+        (
+            "A1 B1 B2",
+            "A1 also blocks 2 unrelated messages (in 1 other message group).",
+            "A1 还阻塞了 2 条无关消息（涉及另外 1 个消息组）。",
+        ),
+        (
+            "A1 A2 C1",
+            "A1 also blocks 1 message in the same message group and 1 message without a message \
+             group.",
+            "A1 还阻塞了同一消息组的 1 条消息，以及 1 条不属于任何消息组的消息。",
+        ),
+    ];
+
+    for (sent, english, chinese) in cases {
+        let text = format!(
+            "topic orders MIXED 1 queue
+series A message-group A
+series B message-group B
+series C without message-group
+group billing reads orders orderly
+producer p1
+consumer c1 in billing
+at 0s A1 fails always
+at 0s p1 sends {sent}
+"
+        );
+        let (session, explanation) = at(&text, 6_000, "A1");
+
+        let sentences = Locale::ALL.map(|locale| {
+            let speaker = Speaker { world: session.world(), locale };
+            speaker.collateral(&explanation.collateral).unwrap()
+        });
+
+        assert_eq!(sentences, [english, chinese]);
     }
 }
