@@ -134,3 +134,10 @@ test('the title is not shortened on a laptop or a tablet', async ({ page }) => {
     await expect.poll(() => title.evaluate((element) => element.scrollWidth - element.clientWidth), `at ${width} px`).toBe(0);
   }
 });
+
+test('a send button shows its icon on a laptop', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto('./#playground');
+
+  await expect(page.locator('.playground-send .icon').first()).toBeInViewport({ ratio: 0.9 });
+});
