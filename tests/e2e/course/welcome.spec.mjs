@@ -122,3 +122,34 @@ test('a link opens directly on a first visit', async ({ page }) => {
   expect((await state(page)).time).toBe(4000);
   await expect(banner(page)).toHaveCount(0);
 });
+
+/** Returns the text of each line of an element. Runs in the page. */
+function linesOf(element) {
+  const text = element.firstChild;
+  const range = new Range();
+  const lines = new Map();
+
+  for (let index = 0; index < text.length; index += 1) {
+    range.setStart(text, index);
+    range.setEnd(text, index + 1);
+    const { top } = range.getBoundingClientRect();
+    lines.set(top, (lines.get(top) ?? '') + text.data[index]);
+  }
+
+  return [...lines.values()];
+}
+
+test.describe('on a narrow phone in Chinese', () => {
+  test.use({ viewport: { width: 360, height: 800 }, locale: 'zh-CN' });
+
+  test('a long question breaks at its comma', async ({ page }) => {
+    const lines = () => page.getByRole('heading', { level: 1 }).evaluate(linesOf);
+    await page.goto('./');
+
+    await sceneTab(page, LOCKS.tab).click();
+    await expect.poll(lines).toEqual(['一个消费者崩溃了，', '另一个多久才能接管？']);
+
+    await sceneTab(page, ROUTING.tab).click();
+    await expect.poll(lines).toEqual(['同一个订单，', '为什么必须进同一个队列？']);
+  });
+});
