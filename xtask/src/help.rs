@@ -17,6 +17,7 @@ Usage: cargo xtask COMMAND
   e2e [--dev] [ARGS...]     run browser tests against dist/ or a development build
   compat [--freeze]         check compatibility with the released versions
   api                       rewrite the listing of the public Rust API
+  dump FOLDER [PROGRAM]     save the command line's output for every scenario
   lessons                   rewrite the lesson catalogue from www/lessons
   lint-js                   run ESLint and the TypeScript checker
   soak [--minutes N]        run the exhaustive tests and random simulations
@@ -128,6 +129,13 @@ Usage: cargo xtask api
 Rewrites tests/data/compat/public-api.txt from the source, without building the crates,
 and fails if a released item has changed. Review the diff: the next release freezes
 every line of it.";
+
+const DUMP: &str = "\
+Usage: cargo xtask dump FOLDER [PROGRAM]
+
+Saves the trace, check, summary, diagnosis, comparison and explanations of every scenario
+file in the repository. Run it before and after a change, and compare the two folders with
+`diff -r`. PROGRAM is another build of `lockstep`, such as that of a release.";
 
 const LESSONS: &str = "\
 Usage: cargo xtask lessons
@@ -258,6 +266,7 @@ pub fn for_command(command: &str) -> Result<&'static str> {
         "e2e" => Ok(E2E),
         "compat" => Ok(COMPAT),
         "api" => Ok(API),
+        "dump" => Ok(DUMP),
         "lessons" => Ok(LESSONS),
         "lint-js" => Ok(LINT_JS),
         "bench" => Ok(BENCH),

@@ -8,6 +8,7 @@ mod baseline;
 mod bench;
 mod browser;
 mod build;
+mod dump;
 mod help;
 mod labs;
 mod maven;
@@ -90,6 +91,8 @@ fn run(args: &[&str]) -> Result<ExitCode> {
         ("compat", []) => return suite::compat(),
         ("compat", ["--freeze"]) => baseline::freeze()?,
         ("api", []) => baseline::record_api()?,
+        ("dump", [folder]) => dump::dump(folder, None)?,
+        ("dump", [folder, program]) => dump::dump(folder, Some(program))?,
         ("lessons", []) => baseline::record_lessons()?,
         ("lint-js", []) => return suite::lint_js(),
         ("e2e", rest) => return suite::e2e(rest),

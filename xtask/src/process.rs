@@ -169,6 +169,12 @@ impl Process {
         }
     }
 
+    /// Runs the process silently and returns its exit status and both output streams.
+    pub fn output(mut self) -> Result<std::process::Output> {
+        self.command.stdout(Stdio::piped()).stderr(Stdio::piped());
+        Ok(self.spawn()?.wait_with_output()?)
+    }
+
     /// Runs the process, printing both output streams and returning a copy of them.
     pub fn run_streaming(mut self) -> Result<Output> {
         println!("$ {}", self.command_line());
