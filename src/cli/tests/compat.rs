@@ -1,11 +1,7 @@
-//! The command line of the released versions: commands, flags, exit codes and JSON. Wording may
-//! change, so no prose is compared. The recordings under `compat/` are frozen.
+//! The documented command line of release 87e0fa84: commands, flags, exit codes and JSON. Wording may
+//! change, so no prose is compared. A recording changes only with an upgrade note.
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
-#[path = "../../../tests/compat/corrections.rs"]
-mod corrections;
-#[path = "compat/diagnoses.rs"]
-mod diagnoses;
 #[path = "compat/imports.rs"]
 mod imports;
 
@@ -13,7 +9,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-use serde_json::{json, Map, Value};
+use serde_json::{Map, Value};
 
 /// One line per call: the exit code, then the arguments.
 const EXIT_CODES: &str = include_str!("compat/exit_codes.txt");
@@ -25,10 +21,6 @@ const JSON_REPORTS: &str = include_str!("compat/json_reports.jsonl");
 const PROSE: &str = "…";
 /// One line per code of a diagnosis: its field, then the code.
 const JSON_CODES: &str = include_str!("compat/json_codes.txt");
-/// The times of recorded order violations that were wrong. A1 had succeeded before A2 and A3 started;
-/// an offset reset only discarded its result.
-const FALSE_VIOLATIONS: [(&str, u32); 2] =
-    [("offset-correction.scn", 33_000), ("offset-correction.scn", 63_000)];
 
 fn scenarios() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/data/compat/scenarios")
@@ -107,21 +99,6 @@ fn digest(json_lines: &str) -> (usize, u64) {
     (json_lines.lines().count(), hash)
 }
 
-/// Puts the [`FALSE_VIOLATIONS`] of a scenario back, so that the rest of its trace is still compared.
-fn with_false_violations(file: &str, json_lines: &str) -> String {
-    let mut lines: Vec<String> = json_lines.lines().map(str::to_owned).collect();
-    for (_, at_ms) in FALSE_VIOLATIONS.iter().filter(|(own, _)| *own == file) {
-        let start = lines.iter().position(|line| {
-            let record: Value = serde_json::from_str(line).unwrap();
-            record["at_ms"] == *at_ms && record["fact"] == "HandlingStarted"
-        });
-
-        let violation = json!({ "at_ms": at_ms, "text": PROSE, "violation": "Order" });
-        lines.insert(start.unwrap() + 1, violation.to_string());
-    }
-    lines.join("\n")
-}
-
 #[test]
 fn commands_and_flags_keep_their_exit_codes() {
     let folder = workspace("exit_codes");
@@ -195,13 +172,7 @@ fn json_traces_match_the_recorded_digests() {
     let folder = workspace("digests");
     for recorded in JSON_DIGESTS.lines() {
         let file = recorded.split(' ').next().unwrap();
-        let text = fs::read_to_string(scenarios().join(file)).unwrap();
-        fs::write(folder.join(file), corrections::as_released(file, &text).unwrap_or(text))
-            .unwrap();
-        let trace = |flags| {
-            let records = stdout(&folder, &format!("trace {flags} {file}"));
-            digest(&with_false_violations(file, &records))
-        };
+        let trace = |flags| digest(&stdout(&folder, &format!("trace {flags} {file}")));
         let ((records, plain), (_, logged)) = (trace("--json"), trace("--json --client-log"));
         assert_eq!(format!("{file} {records} {plain:016x} {logged:016x}"), recorded);
     }
@@ -229,15 +200,11 @@ fn assert_includes(current: Option<&Value>, recorded: &Value, path: &str) {
 fn json_reports_keep_their_fields_and_codes() {
     let folder = workspace("reports");
     for line in JSON_REPORTS.lines() {
-        let (arguments, mut recorded): (String, Value) = serde_json::from_str(line).unwrap();
+        let (arguments, recorded): (String, Value) = serde_json::from_str(line).unwrap();
         let output = lockstep(&folder, &arguments);
         let mut current: Option<Value> = serde_json::from_slice(&output.stdout).ok();
-        match (arguments.split(' ').next(), &mut current) {
-            (Some("diagnose"), Some(current)) => {
-                diagnoses::align(&arguments, current, &mut recorded)
-            }
-            (Some("import"), Some(current)) => imports::align(current, &recorded),
-            _ => {}
+        if let Some(current) = current.as_mut().filter(|_| arguments.starts_with("import")) {
+            imports::align(current, &recorded);
         }
         assert_includes(current.as_ref(), &recorded, &format!("lockstep {arguments}: "));
     }

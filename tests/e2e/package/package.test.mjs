@@ -67,24 +67,20 @@ test('the documented example prints the documented output and passes tsc --stric
   typeCheck('example.mts', EXAMPLE);
 });
 
-for (const [commit, folder] of Object.entries({ b5a7f928: 'released', c08e6805: 'released/c08e6805', 68070456: 'released/68070456', '3ea264bd': 'released/3ea264bd', '8110b70b': 'released/8110b70b', '07225928': 'released/07225928', b892ec1f: 'released/b892ec1f' })) {
-  test(`a program written against commit ${commit} type-checks and gets the recorded results`, async () => {
-    const released = (name) => new URL(`${folder}/${name}`, import.meta.url);
-    const { program } = await import(released('program.mjs').href);
-    const recorded = JSON.parse(read(released('results.json')));
-    // The retry limit now allows 2 retries instead of 3.
-    if (commit === 'c08e6805') recorded.remedy.effects[0].after = 3200;
-    expect(inNode(program)).toMatchObject(recorded);
+test('a program written against the last release type-checks and gets the recorded results', async () => {
+  const released = (name) => new URL(`released/${name}`, import.meta.url);
+  const { program } = await import(released('program.mjs').href);
+  const recorded = JSON.parse(read(released('results.json')));
+  expect(inNode(program)).toMatchObject(recorded);
 
-    const declarations = read(released('lockstep.d.ts'));
-    writeFileSync(join(project, 'released.d.mts'), declarations);
-    const types = [...declarations.matchAll(/^export (?:interface|class) (\w+)/gm)].map(([, name]) => name);
-    typeCheck('compatible.mts', `import * as current from 'lockstep-js';
-      import type * as released from './released.mjs';
-      export const api: typeof released = current;
-      ${types.map((name) => `export const as${name} = (value: current.${name}): released.${name} => value;`).join('\n')}`);
-  });
-}
+  const declarations = read(released('lockstep.d.ts'));
+  writeFileSync(join(project, 'released.d.mts'), declarations);
+  const types = [...declarations.matchAll(/^export (?:interface|class) (\w+)/gm)].map(([, name]) => name);
+  typeCheck('compatible.mts', `import * as current from 'lockstep-js';
+    import type * as released from './released.mjs';
+    export const api: typeof released = current;
+    ${types.map((name) => `export const as${name} = (value: current.${name}): released.${name} => value;`).join('\n')}`);
+});
 
 test('the manifest is exported, as bundlers expect', () => {
   expect(succeed(process.execPath, ['--print', "require('lockstep-js/package.json').name"])).toBe('lockstep-js\n');

@@ -25,6 +25,8 @@ export interface Simulation {
   check(): CheckResult;
   /** Explains a subject such as `B2` or `lock q1` at the current time, optionally in one consumer group. */
   explain(subject: string, group?: string): ExplainResult;
+  /** Returns the verdict and the figures of the whole run. The position does not change. */
+  summary(): Summary;
   /** Lists the problems of the whole run. The position does not change. */
   diagnose(): Diagnosis;
   /** Releases the run's memory without waiting for garbage collection. */
@@ -57,6 +59,14 @@ export interface Fact {
   /** The kind, such as `MessageStored`. */
   fact: string;
   text: string;
+  /** The slave that took part in the event. */
+  slave?: string;
+  /** The result of the event's send, unless it is `SEND_OK`. */
+  send_status?: string;
+  /** Whether the event's send timed out while its master was waiting for slaves. */
+  awaited_slaves?: boolean;
+  /** Whether the event is due to a lost disk. */
+  disk_lost?: boolean;
   /** A message label, such as `A2`. */
   message?: string;
   topic?: string;
@@ -102,6 +112,8 @@ export interface Consumer {
   consumer_id: number;
   group: string;
   status: 'running' | 'stopping' | 'hung' | 'stopped';
+  /** The lag of a broadcasting consumer, which has its own offsets. */
+  lag?: number;
 }
 
 export interface Violation {
@@ -129,6 +141,84 @@ export interface Failure {
   evidence: Fact[];
 }
 
+export interface Summary {
+  /** The verdict, in one sentence. */
+  text: string;
+  /** The end of the run. */
+  until_ms: number;
+  sent: number;
+  failed_sends: number;
+  /** Messages that a broker stored although their send reported a failure. */
+  unconfirmed_sends: number;
+  /** Delayed messages that became available too early, and too late. */
+  early: number;
+  late: number;
+  /** Messages that got the opposite result to their local transaction. */
+  mismatched_transactions: number;
+  /** Whether the run got far enough for the absence of symptoms to mean that all is well. */
+  conclusive: boolean;
+  /** The sums of the counts, and the maxima of the other figures, over all groups. */
+  total: Figures;
+  /** One entry for each consumer group, or for each consumer of a broadcasting group. */
+  groups: GroupSummary[];
+}
+
+/** The number of messages in each state. Every message that was passed to a producer is in one. */
+export interface Account {
+  processed: number;
+  dead_lettered: number;
+  lost: number;
+  skipped: number;
+  unfinished: number;
+  failed_to_send: number;
+  rolled_back: number;
+  pending: number;
+  filtered: number;
+  /** In none of the other states, which is a fault in Lockstep. */
+  unaccounted: number;
+}
+
+export interface Figures {
+  account: Account;
+  /** The lag that `mqadmin consumerProgress` would show at the end; `null` in broadcasting mode. */
+  broker_lag: number | null;
+  peak_broker_lag: number | null;
+  /** Distinct messages that were processed successfully. */
+  processed: number;
+  /** Successful listener calls beyond the first for a message. */
+  duplicates: number;
+  /** Duplicates that followed a later message of their message group. */
+  stale_duplicates: number;
+  /** Repeats that an idempotent listener ignored. */
+  deduplicated: number;
+  out_of_order: number;
+  /** Messages that were unfinished when a later one was processed. Reports call them "out of order". */
+  overtaken: number;
+  /** Other messages that were unfinished when the call for a later one started. */
+  overlapped: number;
+  lost: number;
+  dead_letters: number;
+  /** Messages that are unfinished at the end of the run. */
+  waiting: number;
+  peak_lag: number;
+  lag_growing: boolean;
+  longest_stall_ms: number;
+  /** Whether a stall was long enough to be a symptom. */
+  stalled: boolean;
+  /** `null` if no message was processed. */
+  latency: { p50_ms: number; p95_ms: number; p99_ms: number; max_ms: number } | null;
+  utilisation_percent: number | null;
+}
+
+export interface GroupSummary extends Figures {
+  group: string;
+  /** The consumer, if the group is broadcasting. */
+  consumer: string | null;
+  peak_lag_at_ms: number;
+  /** The lag over time, reduced to a few hundred points that include its peaks. */
+  lag: [atMs: number, lag: number][];
+}
+
 export interface ExplainResult {
   at_ms: number;
   /** One entry for each matching subject and consumer group. */
@@ -147,12 +237,47 @@ export interface Explanation {
   /** The main rule is first. `source` is the RocketMQ class. */
   rules: { name: string; source: string; text: string }[];
   fixes: { text: string; effect: string; effect_at_ms: number | null }[];
+  /** The remedies of the finding that concerns the subject, if there is one. */
+  remedies: Remedy[];
 }
 
 export interface Diagnosis {
   findings: Finding[];
   symptoms: Symptom[];
   guarantees: Guarantee[];
+  /** The order verdict of each consumer group. */
+  order: Order[];
+  /** Whether the run got far enough for the absence of findings to mean that all is well. */
+  conclusive: boolean;
+  /** Waits and circumstances that are no finding. */
+  notes: string[];
+  plan: Plan | null;
+  /** Why the plan does not address the first finding, if it does not. */
+  unaddressed: string | null;
+  /** The same figures as `summary()` returns. */
+  summary: Summary;
+}
+
+/** Whether the order of a consumer group is guaranteed, or kept by luck. */
+export interface Order {
+  group: string;
+  verdict: 'broken' | 'guaranteed' | 'only-this-time' | 'not-guaranteed' | 'not-checked';
+  text: string;
+  /** The conditions of ordered messaging that fail. */
+  conditions: { code: string; subject: string; text: string; remedy: string }[];
+  /** A variation of the run in which `later` overtakes `earlier`. `source` is its whole scenario. */
+  counterexample: { earlier: string; later: string; text: string; source: string } | null;
+}
+
+/** The smallest set of changes that was found to help, replayed together. */
+export interface Plan {
+  steps: { code: string; text: string; snippet: string | null; trade_off: string | null }[];
+  effects: { kind: string; before: number; after: number }[];
+  side_effects: { kind: string; before: number; after: number }[];
+  /** The order verdicts with these changes; empty unless they reduce disorder. */
+  order: Order[];
+  /** The scenario with all of the changes. */
+  source: string | null;
 }
 
 /** One kind of measured symptom, for one consumer group and finding. */
@@ -162,6 +287,8 @@ export interface Symptom {
   group: string | null;
   /** The number of affected messages. */
   count: number;
+  /** The count in the unit of the summary: repeated calls, stalls, overlaps or messages. */
+  total: number;
   /** An example, whose symptom began at `at_ms`. */
   message: string;
   at_ms: number;
@@ -174,16 +301,47 @@ export interface Symptom {
 }
 
 export interface Finding {
+  /** The one consumer whose failures or slow calls bring it about. */
+  consumer: string | null;
   symptom: string;
   /** The cause, such as `poison-message`. */
   code: string;
+  title: string;
   text: string;
   /** Oldest first. */
   evidence: Fact[];
   advice: string | null;
-  /** Alternative changes that fix the problem in this run. */
+  /** Changes to make in production, in the order in which to act. */
+  remedies: Remedy[];
+  /** The `change` of each remedy that has one. */
   fixes: string[];
+  /** Changes that remove the incident from the scenario. They confirm the cause, but are no fixes. */
+  checks: string[];
   still_out_of_order: [string, string] | null;
+}
+
+export interface Remedy {
+  /** Such as `retry-limit`. */
+  code: string;
+  text: string;
+  /** The lines to paste. */
+  snippet: string | null;
+  trade_off: string | null;
+  /** The change to the scenario that was replayed. */
+  change: string | null;
+  effects: RemedyEffect[];
+  /** The symptoms that the replay made worse. */
+  side_effects: RemedyEffect[];
+  recommended: boolean;
+  /** Whether it adds loss, disorder, failed sends, dead letters of good messages or a backlog. */
+  harmful: boolean;
+}
+
+/** The total of a symptom without and with a change; for `stalled`, the longest stall in ms. */
+export interface RemedyEffect {
+  kind: string;
+  before: number;
+  after: number;
 }
 
 export interface Guarantee {

@@ -1,5 +1,5 @@
-// A program written against commit b5a7f928. It is frozen, as are that release's type declarations
-// and the program's results beside it.
+// A program written against commit 87e0fa84. That release's type declarations and the program's
+// results are beside it.
 
 export async function program({ load, LockstepError }) {
   const run = await load(`topic orders FIFO 2 queues
@@ -30,6 +30,8 @@ expect every message handled
   };
   run.seek(Infinity);
   results.end = [run.state().at_ms, run.step()];
+  results.figures = run.summary().total;
+  results.order = run.diagnose().order.map(({ group, verdict }) => [group, verdict]);
   for (const call of [
     () => load('topik orders'),
     () => run.apply('c2 joins biling'),
