@@ -5,6 +5,7 @@
 #[path = "support/account.rs"]
 mod account;
 mod analysis;
+mod compat;
 mod language;
 mod lessons;
 mod random;

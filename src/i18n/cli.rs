@@ -19,8 +19,6 @@ crate::catalogue! {
 
         // Causes of file errors
         no_such_file = "file not found", "文件不存在";
-        #[deprecated = "unused by Lockstep"]
-        not_text = "the file is not valid UTF-8; save it as UTF-8", "文件不是有效的 UTF-8 文本，请以 UTF-8 编码保存";
         permission_denied = "permission denied", "权限不足";
         is_directory = "it is a directory, but this command requires a file", "该路径是目录，此命令需要指定文件";
 

@@ -57,7 +57,6 @@ impl ExploreText {
             Goal::OneOwner => self.one_owner(),
             Goal::NoLoss => self.no_loss(),
             Goal::NoDuplicates => self.no_duplicates(),
-            _ => goal.name(),
         }
     }
 
@@ -71,7 +70,6 @@ impl ExploreText {
             FaultKind::Join => self.join(),
             FaultKind::Resize => self.resize(),
             FaultKind::ListenerFailure => self.listener_failure(),
-            _ => kind.name(),
         }
     }
 
@@ -82,7 +80,6 @@ impl ExploreText {
             Goal::OneOwner => self.one_owner_title(),
             Goal::NoLoss => self.no_loss_title(),
             Goal::NoDuplicates => self.no_duplicates_title(),
-            _ => self.violated(),
         }
     }
 
@@ -123,7 +120,6 @@ impl ExploreText {
             Violation::Duplicate { group, message, .. } => {
                 self.duplicate(&time, group, &message.to_string())
             }
-            _ => self.violated().to_owned(),
         }
     }
 }

@@ -156,8 +156,6 @@ crate::catalogue! {
         goal(text: &str) = "Goal: {text}", "目标：{text}";
         wrong_because(chosen: &str, reason: &str) = "“{chosen}” is incorrect. {reason}", "“{chosen}”不正确。{reason}";
         wrong_answer(chosen: &str, right: &str) = "“{chosen}” is incorrect. The answer is “{right}”.", "“{chosen}”不正确。正确答案是“{right}”。";
-        #[deprecated = "unused by Lockstep"]
-        wrong(chosen: &str) = "Not “{chosen}”.", "不是“{chosen}”。";
     }
 }
 

@@ -96,7 +96,6 @@ pub fn error(locale: Locale, error: InputError) -> String {
         InputError::Binary => text.binary().to_owned(),
         InputError::UnknownEncoding { line } => text.unknown_encoding(line),
         InputError::NotAScenario { line } => text.not_a_scenario(line),
-        _ => text.unreadable().to_owned(),
     })
 }
 
@@ -193,7 +192,6 @@ pub fn warning(locale: Locale, warning: &Warning) -> String {
         WarningKind::UnusedSeries(name) => text.unused_series(name),
         WarningKind::UnknownTag(tag) => text.unknown_tag(tag),
         WarningKind::UnfinishedLoad(sent, count) => text.unfinished_load(*sent, *count),
-        _ => text.suspicious().to_owned(),
     };
 
     // Some warnings already say what to write.

@@ -3,12 +3,9 @@
 
 pub mod actions;
 pub mod cli;
-#[doc(hidden)]
 pub mod code;
 pub mod commit_log;
 pub mod compare;
-mod compat;
-#[doc(hidden)]
 pub mod course;
 mod deployment;
 pub mod diagnostics;
@@ -17,7 +14,6 @@ pub mod embed;
 pub mod expectations;
 pub mod explain;
 pub mod explore;
-#[doc(hidden)]
 pub mod focus_view;
 pub mod glossary;
 mod guesses;
@@ -52,7 +48,6 @@ pub mod shell;
 mod slots;
 mod spacing;
 pub mod stage;
-#[doc(hidden)]
 pub mod storage;
 pub mod summary;
 pub mod sweep;
@@ -64,10 +59,7 @@ pub mod tracks;
 pub mod views;
 pub mod welcome;
 
-#[doc(hidden)]
-pub use compat::*;
 pub use plural::resolve_plurals;
-#[doc(hidden)]
 pub use spacing::{close_gaps, has_spaced_placeholder};
 
 /// A user interface language.

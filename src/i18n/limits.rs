@@ -78,7 +78,6 @@ impl LimitsText {
             Capacity::Consumers => self.max_consumers(&count),
             Capacity::Topics => self.max_topics(&count),
             Capacity::MessageGroups => self.max_message_groups(&count),
-            _ => return None,
         })
     }
 }

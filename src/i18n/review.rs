@@ -41,8 +41,6 @@ crate::catalogue! {
         different_keys = "This send and another make their keys differently. Check that both give one entity the same key.", "这次发送与另一处发送生成键的方式不同。请确认两者对同一业务实体给出相同的键。";
         unknown_destination = "A topic's name is unknown, so this send may or may not go to this topic.", "有主题的名称未知，无法确定这次发送是否发往该主题。";
         no_producer = "No send to this topic was read. Add the producer's code.", "没有读取到发往该主题的发送。请补充生产者的代码。";
-        #[deprecated = "unused by Lockstep"]
-        unread_code = "This code uses RocketMQ and was not read. It may send to this topic.", "这段代码使用了 RocketMQ 但未被读取，它可能向该主题发送消息。";
         waits = "The sends that were read wait for their response, and none is in a task. Whether two requests or processes send one key at the same time is not checked.", "已读取的发送都会等待响应，且都不在异步任务中。两个请求或进程是否同时发送同一个键不在检查范围内。";
         does_not_wait = "This send does not wait for the broker's response, so the next message can be stored first.", "这次发送不等待 Broker 的响应，下一条消息可能先被存储。";
         unknown_mode = "The inputs do not show that this send ends before the next one of its key begins.", "从输入中看不出这次发送是否在同一个键的下一次发送开始之前结束。";

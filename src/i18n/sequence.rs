@@ -57,7 +57,6 @@ crate::catalogue! {
 
 /// A sequence diagram whose parts are texts.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Diagram {
     /// The heading, which names the queue or message.
     pub title: String,
@@ -69,7 +68,6 @@ pub struct Diagram {
 
 /// One row of a [`Diagram`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Step {
     /// The lifelines of the sender and the receiver.
     pub ends: (usize, usize),
@@ -89,7 +87,6 @@ impl Diagram {
         let title = SequenceText(speaker.locale).title(&match scope {
             Scope::Queue(queue, _) => speaker.queue(queue),
             Scope::Message(msg, _) => speaker.msg(msg),
-            _ => String::new(),
         });
         let rank = |party: &Party| match party {
             Party::Producer(_) => 0,

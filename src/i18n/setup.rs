@@ -38,8 +38,6 @@ crate::catalogue! {
         producer = "Producer", "生产者";
         rate = "Messages/s", "每秒消息数";
         groups = "Message groups", "消息组数量";
-        #[deprecated = "unused by Lockstep"]
-        skew = "Skew (0 = even)", "倾斜度（0 表示均匀）";
         zipf = "Hot keys (Zipf)", "热点键（Zipf）";
         reset_to = "Reset offsets to time", "按时间重置位点";
         reset_now = "Reset now", "立即重置";
@@ -169,7 +167,6 @@ impl SetupText {
             Key::RestartAt => ("Restart begins at", "重启开始时刻", ""),
             Key::RestartEvery => ("Restart interval", "重启间隔", ""),
             Key::RestartDown => ("Time down", "停机时长", ""),
-            _ => ("", "", ""),
         };
         // RocketMQ has no `maxAttempts`: that is the name in Spring Cloud Stream.
         let property = key.property().filter(|_| key != Key::MaxAttempts);

@@ -2,7 +2,6 @@
 //! are Latin names or numbers. They must go where the value is Chinese too.
 
 /// Whether a template has a space beside a placeholder.
-#[doc(hidden)]
 pub const fn has_spaced_placeholder(template: &str) -> bool {
     let mut rest = template.as_bytes();
     while let [first, after @ ..] = rest {
@@ -15,7 +14,6 @@ pub const fn has_spaced_placeholder(template: &str) -> bool {
 }
 
 /// Removes each single space between two Chinese characters, except in code and in quotations.
-#[doc(hidden)]
 pub fn close_gaps(text: String) -> String {
     let mut closed = String::with_capacity(text.len());
     let mut characters = text.chars().peekable();

@@ -76,7 +76,6 @@ crate::catalogue! {
 
 /// The result of a sweep.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct SweepReport {
     /// The values with which the consumer group keeps up, and what limits it.
     pub verdict: Vec<String>,
@@ -92,7 +91,6 @@ pub struct SweepReport {
 
 /// The figures of one value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct SweepRow {
     /// The cells, starting with the value.
     pub cells: Vec<String>,
@@ -117,7 +115,6 @@ impl SweepText {
             Parameter::Rate => ("Messages/s", "每秒消息数"),
             Parameter::ProcessingTime => ("Processing time", "处理耗时"),
             Parameter::RetryLimit => ("Retry limit", "最大重试次数"),
-            other => (other.name(), other.name()),
         };
         self.0.pick(en, zh)
     }

@@ -10,8 +10,6 @@ crate::catalogue! {
         no_fix = "This lesson has no goal whose last hint gives the edit that solves it. Add one, or remove “fix”.", "本课没有在最后一条提示中给出修改方法的目标。请添加这样的目标，或删除 “fix”。";
         no_takeaway = "This lesson has no “about” line to show as its takeaway. Add one, or remove “takeaway”.", "本课没有可作为要点的 “about” 行。请添加该行，或删除 “takeaway”。";
         damaged_link = "This track link is incomplete or damaged. Copy the whole link again, or ask for the track as a file.", "此学习路线链接不完整或已损坏。请重新复制完整链接，或向对方索取路线文件。";
-        #[deprecated = "unused by Lockstep"]
-        not_saved = "Browser storage is full or blocked, so this change was not saved. Save the track as a file to keep it.", "浏览器存储已满或被禁用，此更改未能保存。请将学习路线保存为文件。";
         not_imported = "Browser storage is full or blocked, so the imported progress lasts only until you leave this page.", "浏览器存储已满或被禁用，导入的进度仅保留到离开此页面为止。";
     }
     with {

@@ -6,15 +6,7 @@ crate::catalogue! {
     plain {
         views = "Analysis tools", "分析工具";
         selection = "Selection", "所选对象";
-        #[deprecated = "unused by Lockstep"]
-        diagnosis = "Diagnosis", "诊断";
         search = "Try to break it", "故障搜索";
-        #[deprecated = "unused by Lockstep"]
-        diagnosing = "Diagnosing…", "正在诊断…";
-        #[deprecated = "unused by Lockstep"]
-        apply = "Apply fix", "应用修复";
-        #[deprecated = "unused by Lockstep"]
-        apply_hint = "Apply the fix to the scenario and compare the result with the original run", "修改场景，并对比修改前后的运行结果";
         search_intro = "Adds random faults to this scenario to break the guarantees that its configuration provides. Lists each distinct cause with only the faults that it needs.", "向当前场景随机注入故障，检验其配置所提供的保证。每种不同的原因只列出一次，并只保留复现所必需的故障。";
         goals = "Guarantees to test", "要检验的保证";
         faults = "Faults to inject", "注入的故障";
@@ -44,10 +36,6 @@ crate::catalogue! {
         close = "Close", "关闭";
     }
     with {
-        #[deprecated = "unused by Lockstep"]
-        problems(count: usize) = "{count} ‹problem|problems› found.", "发现 {count} 个问题。";
-        #[deprecated = "unused by Lockstep"]
-        until(time: &str) = "Diagnosed up to {time}.", "诊断范围截至 {time}。";
         cut_short(time: &str) = "The run reached its size limit at {time}; the results do not include later events.", "模拟于 {time} 达到规模上限，结果不包含此后的事件。";
         bad_runs(most: u32) = "The number of fault schedules must be between 1 and {most}.", "故障组合数必须在 1 到 {most} 之间。";
         previous_instance(name: &str) = "the previous instance of {name}", "重启前的 {name}";

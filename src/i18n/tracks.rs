@@ -108,7 +108,6 @@ crate::catalogue! {
 
 crate::catalogue! {
     /// Texts of the dialog that adds a lesson step.
-    #[doc(hidden)]
     AddStepText;
     plain {
         title = "Add a step here", "在此添加步骤";

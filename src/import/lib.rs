@@ -46,7 +46,6 @@ pub const MAX_BYTES: usize = 1_000_000;
 
 /// The way in which a value was handled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Status {
     /// An input could not be read.
     Error,
@@ -91,7 +90,6 @@ impl Status {
 
 /// One value, and what has become of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Entry {
     /// The way in which it was handled.
     pub status: Status,
@@ -105,7 +103,6 @@ pub struct Entry {
 
 /// Something that the inputs do not say and that changes the outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Question {
     /// The name by which it is answered.
     pub id: String,
@@ -121,7 +118,6 @@ pub struct Question {
 
 /// A topic whose name the inputs do not give.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct UnknownTopic {
     /// Its placeholder, such as `topic-1`, which is also the id of the answer that names it.
     pub placeholder: String,
@@ -135,7 +131,6 @@ pub struct UnknownTopic {
 
 /// The result of an import.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Import {
     /// The scenario, unless no input could be read.
     pub scenario: Option<String>,
@@ -149,25 +144,15 @@ pub struct Import {
     pub headline: String,
     /// The topics that an answer can name.
     pub unknown_topics: Vec<UnknownTopic>,
-    groups: Vec<String>,
 }
 
 impl Import {
-    /// Whether an answer fits a question of this import, or one that an earlier release asked about
-    /// a value that is now read.
+    /// Whether an answer fits a question of this import.
     pub fn accepts(&self, id: &str, answer: &str) -> bool {
         if let Some(question) = self.questions.iter().find(|question| question.id == id) {
             return question.choices.iter().any(|choice| choice == answer);
         }
-        if let Some(topic) = self.unknown_topics.iter().find(|topic| topic.placeholder == id) {
-            return topic.name.is_some();
-        }
-        match id.rsplit_once('.') {
-            Some((group, "listener" | "client" | "ordered" | "topic")) => {
-                self.groups.iter().any(|name| name == group)
-            }
-            _ => false,
-        }
+        self.unknown_topics.iter().any(|topic| topic.placeholder == id && topic.name.is_some())
     }
 }
 
@@ -193,7 +178,6 @@ pub fn import_sources(sources: &[Source], answers: &[(String, String)], locale: 
         result.headline =
             review::headline(&result.reviews, !reader.system.unread.is_empty(), locale);
         result.scenario = Some(write::scenario(&mut reader));
-        result.groups = reader.system.groups.iter().map(|group| group.name.clone()).collect();
     }
     reader.report.finish();
     Import {

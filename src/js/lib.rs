@@ -2,5 +2,4 @@
 //! `package/`, which validates arguments and turns a thrown array of issues into a `LockstepError`.
 
 #[cfg(target_arch = "wasm32")]
-#[cfg_attr(doc, doc(hidden))]
 pub mod engine;

@@ -30,7 +30,7 @@ impl Page {
     /// Opens a source in which the commands that `script` lacks are the user's.
     pub(crate) fn with_script(script: &str, source: &str, at_ms: Ms) -> Self {
         let blank = Scenario::read("", "").expect("an empty source is valid");
-        let scenario = Scenario::of_own_deferred(source, &blank)
+        let scenario = Scenario::of_own(source, &blank)
             .unwrap_or_else(|errors| panic!("{errors:?} in {source}"));
 
         let mut player = Player::with_real_time(Rc::new(scenario), || 0.0);

@@ -1,32 +1,42 @@
-//! The Lockstep web application, a Yew front end for the simulation. Texts, clock and geometry are
-//! independent of the browser and tested natively; everything else builds only for wasm32.
+//! The Lockstep web application, a Yew front end for the simulation. To use the simulation itself,
+//! depend on `lockstep-core`.
 //!
-//! The modules are the page's internals, so the documentation omits them. `cfg_attr` keeps the
-//! `missing_docs` lint active in them. To use the simulation, depend on `lockstep-core`.
+//! The page runs only on wasm32. Its state, player and geometry also build for native tests.
+#![cfg(any(target_arch = "wasm32", test, fuzzing))]
+#![cfg_attr(
+    not(target_arch = "wasm32"),
+    allow(
+        dead_code,
+        unused_imports,
+        reason = "the wasm32 build has all the callers, and reports these"
+    )
+)]
 
-#[cfg_attr(doc, doc(hidden))]
-pub mod app;
-mod compat;
+#[cfg(target_arch = "wasm32")]
+mod app;
 mod diagram;
 #[cfg(test)]
 mod fixtures;
 #[cfg(target_arch = "wasm32")]
-#[cfg_attr(doc, doc(hidden))]
-pub mod measure;
+mod measure;
 #[cfg(target_arch = "wasm32")]
 mod platform;
-#[cfg(any(target_arch = "wasm32", test))]
 mod player;
-#[cfg_attr(doc, doc(hidden))]
-pub mod state;
-#[cfg_attr(doc, doc(hidden))]
-pub mod ui;
+mod state;
+mod ui;
 
-pub use lockstep_i18n as i18n;
+use lockstep_i18n as i18n;
 #[cfg(fuzzing)]
 pub use state::teaching::fuzz;
 
-/// Runs the Rust example of the crates' README as a doctest.
-#[cfg(doctest)]
-#[doc = include_str!("../README.md")]
-struct CratesReadme;
+/// Starts the page, the worker or a benchmark, whichever has loaded the module.
+#[cfg(target_arch = "wasm32")]
+pub fn start() {
+    if app::run_worker_job() {
+        return;
+    }
+    match measure::asked() {
+        Some(asked) => measure::run(asked),
+        None => app::mount(),
+    }
+}

@@ -1,7 +1,7 @@
 //! Released `ask` and `reason` lines keep their meaning. They do not affect the run, so its hash
 //! cannot tell.
 
-use lockstep_core::scenario::{load, parse, presentation};
+use lockstep_scenario::{load, parse, presentation};
 
 const SOURCE: &str = include_str!("../data/compat/scenarios/question-lines.scn");
 

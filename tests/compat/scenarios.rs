@@ -3,9 +3,9 @@
 use std::fs;
 use std::path::Path;
 
-use lockstep_core::scenario::{check, load, play, Evidence, State};
+use lockstep_scenario::{check, load, play, Evidence, State};
 
-use crate::corrections::as_released;
+use super::corrections::as_released;
 
 /// One line per file: name, number of events, run hash.
 const RECORDED: &str = include_str!("../data/compat/scenarios/hashes.txt");

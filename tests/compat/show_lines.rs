@@ -1,6 +1,6 @@
 //! Released `show` lines keep their meaning. They do not affect the run, so its hash cannot tell.
 
-use lockstep_core::scenario::{load, parse, presentation, Part, Presentation, Subject};
+use lockstep_scenario::{load, parse, presentation, Part, Presentation, Subject};
 
 const SOURCE: &str = include_str!("../data/compat/scenarios/show-parts.scn");
 

@@ -47,7 +47,6 @@ fn value(field: &SetupField, rng: &mut Rng) -> String {
         SetupInput::RetryPolicy => format!("customized 1s {}s", rng.u8(2..60)),
         SetupInput::Share => format!("{}%", rng.u8(1..50)),
         SetupInput::Text => rng.choice(["", "order 7", "a#b", "订单"]).expect("a name").to_owned(),
-        other => panic!("add a value for {other:?}"),
     }
 }
 

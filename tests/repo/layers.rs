@@ -1,5 +1,4 @@
-//! Import rules that Cargo cannot enforce: the order of modules within a crate, and no use of the
-//! compatibility paths by workspace code.
+//! Import rules that Cargo cannot enforce: the order of modules within a crate.
 
 use std::path::Path;
 
@@ -40,8 +39,6 @@ struct Import {
     file: String,
     line: usize,
     segments: Vec<String>,
-    /// Whether this is a `#[doc(hidden)] pub use` that publishes a compatibility module.
-    is_compat_export: bool,
 }
 
 impl Import {
@@ -71,7 +68,6 @@ fn imports(crate_dir: &str, module: &str) -> Vec<Import> {
     let mut imports = Vec::new();
     for file in files_below(&path, "rs") {
         let source = std::fs::read_to_string(&file).unwrap();
-        let lines: Vec<&str> = source.lines().map(str::trim).collect();
         let mut module = vec!["crate".to_owned()];
         module.extend(relative(&file.with_extension(""), &crate_dir));
         module.pop_if(|name| name == "mod");
@@ -80,11 +76,6 @@ fn imports(crate_dir: &str, module: &str) -> Vec<Import> {
             file: file.clone(),
             line: path.line,
             segments: path.segments,
-            is_compat_export: matches!(
-                lines[..path.line],
-                [.., "#[doc(hidden)]", line]
-                    if line.starts_with("pub use crate::compat::") || line == "pub use compat::*;"
-            ),
         }));
     }
     assert!(!imports.is_empty(), "no paths found in {}", path.display());
@@ -98,7 +89,7 @@ fn layer_violations(crate_dir: &str, layers: &[&str], always_allowed: &[&str]) -
         let allowed = [always_allowed, &layers[..=index]].concat();
         let rule = format!("`{layer}` may import only {}", allowed.join(", "));
         let all = imports(crate_dir, layer);
-        let internal = all.iter().filter(|i| i.segment(0) == "crate" && !i.is_compat_export);
+        let internal = all.iter().filter(|i| i.segment(0) == "crate");
         let forbidden = internal.filter(|i| !allowed.contains(&i.segment(1)));
         violations.extend(forbidden.map(|i| i.describe(&rule)));
     }
@@ -133,28 +124,6 @@ fn node_kinds_do_not_import_each_other() {
 fn page_modules_import_only_lower_layers() {
     // `crate::i18n` is a re-export of `lockstep-i18n`, and `crate::fixtures` exists only in tests.
     let violations = layer_violations("src/page", &PAGE_LAYERS, &["i18n", "fixtures"]);
-    assert!(violations.is_empty(), "\n{}", violations.join("\n"));
-}
-
-/// These fields are released, so the compiler cannot keep them private.
-#[test]
-fn the_app_reaches_no_field_of_the_player() {
-    let app = Path::new(env!("LOCKSTEP_ROOT")).join("src/page/app");
-    let fields = ["clock", "scenario", "stop", "given", "bookmarks", "run", "second", "written"];
-
-    let mut violations = Vec::new();
-    for file in files_below(&app, "rs") {
-        let source = std::fs::read_to_string(&file).unwrap();
-        let code = source.lines().map(str::trim).collect::<String>();
-
-        for rest in code.split("play.").skip(1) {
-            let end = rest.find(|c: char| !c.is_alphanumeric() && c != '_').unwrap_or(rest.len());
-            let (member, after) = rest.split_at(end);
-            if fields.contains(&member) && !after.starts_with('(') {
-                violations.push(format!("{}: `play.{member}`: call a method", file.display()));
-            }
-        }
-    }
     assert!(violations.is_empty(), "\n{}", violations.join("\n"));
 }
 
@@ -193,28 +162,6 @@ fn the_scene_and_the_layout_reach_no_node_or_fact_through_the_world() {
             .chain(["session.facts".to_owned()]);
         for access in accesses.filter(|access| code.contains(access)) {
             violations.push(format!("{}: `{access}`: ask `SystemState` or `Past`", file.display()));
-        }
-    }
-    assert!(violations.is_empty(), "\n{}", violations.join("\n"));
-}
-
-#[test]
-fn workspace_code_uses_no_compatibility_path() {
-    let mut violations = Vec::new();
-    for module in ["src", "tests", "xtask", "fuzz", "build"] {
-        for import in imports("", module) {
-            let is_exempt = import.is_compat_export
-                || import.file == "src/core/src/lib.rs"
-                || import.file.starts_with("src/page/compat/")
-                || import.file.starts_with("tests/compat/");
-            let uses_facade = import.segment(0) == "lockstep_core" && import.segment(1) != "bench";
-            let uses_compat = import
-                .segments
-                .windows(2)
-                .any(|pair| pair[0] == "compat" || pair == ["crate", "compat"]);
-            if !is_exempt && (uses_facade || uses_compat) {
-                violations.push(import.describe("import the item from where it is defined"));
-            }
         }
     }
     assert!(violations.is_empty(), "\n{}", violations.join("\n"));

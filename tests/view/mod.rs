@@ -3,3 +3,4 @@
 mod itinerary;
 mod processed;
 mod routing;
+mod stage;

@@ -8,24 +8,15 @@ use crate::{paths, Error, Result};
 /// The versions that have been recorded as released, one per line.
 const FROZEN_VERSIONS: &str = "tests/data/compat/frozen-versions.txt";
 
-/// Cargo's arguments for the test of the public API listing.
-pub const API_TEST: [&str; 5] = ["test", "--package", "xtask", "--test", "public_api"];
-
-/// Rewrites the listing of the current public API.
-pub fn record_api() -> Result {
-    cargo_with("LOCKSTEP_BLESS", &API_TEST)
-}
-
 /// Rewrites the lesson catalogue, and the results on the course page's cards.
 pub fn record_lessons() -> Result {
     cargo_with("LOCKSTEP_BLESS", &["test", "--package", "lockstep-tests", "lessons::catalogue::"])?;
     cargo_with("LOCKSTEP_BLESS", &["test", "--package", "lockstep", "--lib", "::course_results::"])
 }
 
-/// Records the current public API, lessons and version as released.
+/// Records the current lessons and version as released.
 pub fn freeze() -> Result {
-    cargo_with("LOCKSTEP_FREEZE", &API_TEST)?;
-    cargo_with("LOCKSTEP_FREEZE", &["test", "--test", "compat", "lesson"])?;
+    cargo_with("LOCKSTEP_FREEZE", &["test", "--package", "lockstep", "--lib", "::released::"])?;
     let (file, version) = (paths::root().join(FROZEN_VERSIONS), env!("CARGO_PKG_VERSION"));
     let frozen = fs::read_to_string(&file)?;
     if !frozen.lines().any(|line| line == version) {

@@ -16,7 +16,6 @@ Usage: cargo xtask COMMAND
   test --quick              run only the native checks and tests
   e2e [--dev] [ARGS...]     run browser tests against dist/ or a development build
   compat [--freeze]         check compatibility with the released versions
-  api                       rewrite the listing of the public Rust API
   dump FOLDER [PROGRAM]     save the command line's output for every scenario
   lessons                   rewrite the lesson catalogue from www/lessons
   lint-js                   run ESLint and the TypeScript checker
@@ -115,20 +114,11 @@ LOCKSTEP_LESSONS=04-3,09 selects the lessons whose ids begin with these prefixes
 const COMPAT: &str = "\
 Usage: cargo xtask compat [--freeze]
 
-Runs only the checks for compatibility with the released versions: the public API
-listing, the `compat` tests of the library (also type-checked for wasm32) and of the
-command line, the npm package's tests, and the compat specs against a development
-build. `.ci/run` includes them.
+Runs only the checks that stored data of every release opens whole, and that documented
+commands and JavaScript calls keep their results: the native tests, the npm package's
+tests, and the compat specs against a development build. `.ci/run` includes them.
 
-  --freeze  for a release: record the current version, public API and lessons as
-            released";
-
-const API: &str = "\
-Usage: cargo xtask api
-
-Rewrites tests/data/compat/public-api.txt from the source, without building the crates,
-and fails if a released item has changed. Review the diff: the next release freezes
-every line of it.";
+  --freeze  for a release: record the current version and lessons as released";
 
 const DUMP: &str = "\
 Usage: cargo xtask dump FOLDER [PROGRAM]
@@ -265,7 +255,6 @@ pub fn for_command(command: &str) -> Result<&'static str> {
         "test" => Ok(TEST),
         "e2e" => Ok(E2E),
         "compat" => Ok(COMPAT),
-        "api" => Ok(API),
         "dump" => Ok(DUMP),
         "lessons" => Ok(LESSONS),
         "lint-js" => Ok(LINT_JS),

@@ -90,7 +90,6 @@ fn run(args: &[&str]) -> Result<ExitCode> {
         ("test", ["--quick"]) => return suite::quick(),
         ("compat", []) => return suite::compat(),
         ("compat", ["--freeze"]) => baseline::freeze()?,
-        ("api", []) => baseline::record_api()?,
         ("dump", [folder]) => dump::dump(folder, None)?,
         ("dump", [folder, program]) => dump::dump(folder, Some(program))?,
         ("lessons", []) => baseline::record_lessons()?,

@@ -84,7 +84,6 @@ fn subject_json(explanation: &Explanation, run: &Run<'_>, program: &Program) -> 
         }
         About::ConsumerGroup(_) => f.set("kind", "consumer-group"),
         About::Level(level) => f.set("kind", "delay-level").set("level", level),
-        About::Timer(_) => f.set("kind", "timer"),
         About::Command(index) => {
             f.set("kind", "command").set("command", index).set("line", program.line_of(index))
         }
@@ -97,9 +96,7 @@ fn subject_json(explanation: &Explanation, run: &Run<'_>, program: &Program) -> 
 
 fn state_name(headline: &Headline) -> String {
     match headline {
-        Headline::Message { reason, .. } | Headline::NotOwner { reason, .. } => {
-            variant_name(reason)
-        }
+        Headline::Message { reason, .. } => variant_name(reason),
         Headline::Queue { state, .. } => variant_name(state),
         Headline::Lock { state, .. } => variant_name(state),
         Headline::Consumer { state, .. } | Headline::Thread { state, .. } => variant_name(state),
@@ -107,7 +104,6 @@ fn state_name(headline: &Headline) -> String {
             variant_name(state)
         }
         Headline::Level { state, .. } => variant_name(state),
-        Headline::Timer { state, .. } => variant_name(state),
         Headline::Applied { .. } | Headline::Refused { .. } | Headline::Ahead { .. } => {
             variant_name(headline)
         }

@@ -1,7 +1,6 @@
 //! Parsing of the command line and dispatch to a command.
 
 use std::ffi::OsString;
-use std::path::Path;
 
 use clap::error::ErrorKind;
 use lockstep_i18n::cli::CliText;
@@ -29,7 +28,7 @@ pub(crate) fn run(mut arguments: Vec<OsString>, console: &mut Console) -> Outcom
         return Outcome::Good;
     }
 
-    let words = std::iter::once("lockstep".into()).chain(protect_file_names(arguments));
+    let words = std::iter::once("lockstep".into()).chain(arguments);
     let matches = match cli.try_get_matches_from_mut(words) {
         Ok(matches) => matches,
         Err(error) if error.kind() == ErrorKind::DisplayVersion => {
@@ -72,18 +71,4 @@ fn take_language(arguments: &mut Vec<OsString>) -> Result<Locale, String> {
         };
     }
     Ok(locale)
-}
-
-/// Prefixes `./` to the name of an existing file such as `-a.scn`, which would otherwise be parsed
-/// as short options. Release 0.1.0 accepts such names without `--`.
-fn protect_file_names(mut arguments: Vec<OsString>) -> Vec<OsString> {
-    let end = end_of_options(&arguments);
-    for word in arguments[..end].iter_mut().skip(1) {
-        let looks_like_option =
-            matches!(word.as_encoded_bytes(), [b'-', next, ..] if *next != b'-');
-        if looks_like_option && Path::new(word).is_file() {
-            *word = Path::new(".").join(&word).into();
-        }
-    }
-    arguments
 }

@@ -23,7 +23,6 @@ const LAG_INTERVALS: Ms = 120;
 
 /// The summary of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Summary {
     /// The end of the measured time, in ms.
     pub until_ms: Ms,
@@ -51,7 +50,6 @@ pub struct Summary {
 
 /// The figures of one consumer group.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct GroupSummary {
     /// The consumer group's name.
     pub group: String,
@@ -67,7 +65,6 @@ pub struct GroupSummary {
 
 /// Counts and times of a consumer group, or of several.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Figures {
     /// The state of every message, from which `lost` and `waiting` derive.
     pub account: Account,
@@ -121,7 +118,6 @@ pub struct Figures {
 
 /// Percentiles of a latency by the nearest-rank method, in ms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the fields are what their names say")]
 pub struct Latency {
     pub p50_ms: Ms,

@@ -6,7 +6,6 @@ use crate::syntax::span::{Name, Spanned};
 
 /// The subject of a lesson step or question, and the view that it opens.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Focus {
     /// Line of the `beat` or `ask`, as in [`Beat::line`](crate::Beat::line).
     pub step_line: u32,
@@ -26,7 +25,6 @@ pub struct Focus {
 
 /// A view that a lesson step can open.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum StepView {
     /// The explanation of the subject's state.
     Why,

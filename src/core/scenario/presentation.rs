@@ -124,7 +124,6 @@ impl Presentation {
 
 /// A control of the playground, which a challenge may allow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum PlaygroundControl {
     /// Sending the next message of a series.
     Send,
@@ -160,7 +159,6 @@ pub enum PlaygroundControl {
 
 /// A short text that points at one item of the diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Callout {
     /// The item.
     pub subject: Subject,
@@ -170,7 +168,6 @@ pub struct Callout {
 
 /// The item that a callout points at.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Subject {
     /// A message, by its label.
     Message(String),
@@ -189,7 +186,6 @@ pub enum Subject {
 
 /// An optional part of the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum Part {
     /// The message groups between the producer and the queues.
     RoutingKeys,
@@ -239,7 +235,6 @@ pub enum Part {
 
 /// A further position of an exercise's switch.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ExerciseOption {
     /// The text to pass to [`solution_with`](crate::solution_with).
     pub replacement: String,
@@ -253,7 +248,6 @@ pub struct ExerciseOption {
 
 /// A change of circumstances that a solution of the exercise has to survive.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ExerciseVariation {
     pub(crate) old: String,
     pub(crate) new: String,
@@ -275,7 +269,6 @@ impl ExerciseVariation {
 
 /// The words of an exercise's two-way switch.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Control {
     /// The setting that the switch changes.
     pub name: Text,

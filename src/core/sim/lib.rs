@@ -8,10 +8,8 @@
 //! crates and for programs written against earlier releases.
 
 pub mod base;
-mod compat;
 pub mod model;
 pub mod monitor;
-#[doc(hidden)]
 pub mod nodes;
 pub mod protocol;
 pub mod rules;

@@ -101,15 +101,14 @@
 //! ```
 
 pub mod bench;
-mod compat;
 
-#[doc(hidden)]
-pub use compat::*;
 #[doc(inline)]
 pub use lockstep_analysis as analysis;
 pub use lockstep_analysis::diagnose::diagnose;
 pub use lockstep_analysis::explain::{why, About, Explanation, Run};
 pub use lockstep_analysis::index::FactIndex;
+#[doc(inline)]
+pub use lockstep_scenario as scenario;
 pub use lockstep_scenario::{load, play, Diagnostic, Program};
 #[doc(inline)]
 pub use lockstep_sim as sim;
@@ -118,21 +117,10 @@ pub use lockstep_sim::protocol::command::Command;
 pub use lockstep_sim::protocol::fact::{Fact, FactRecord};
 pub use lockstep_sim::session::Session;
 pub use lockstep_sim::world::World;
+#[doc(inline)]
+pub use lockstep_view as view;
 
-/// The scenario language: parser, compiler, printer and expectations.
-pub mod scenario {
-    pub use lockstep_scenario::*;
-
-    #[doc(hidden)]
-    pub use crate::compat::scenario::*;
-}
-
-/// Projections for display: stage, timeline, log and charts.
-pub mod view {
-    pub use lockstep_view::*;
-
-    #[doc(hidden)]
-    pub use crate::compat::view::*;
-    // These two add released names to the modules of the same name above.
-    pub use crate::compat::view::{log, stage};
-}
+/// Runs the example of the crates' README as a doctest.
+#[cfg(doctest)]
+#[doc = include_str!("../../README.md")]
+struct CratesReadme;

@@ -19,7 +19,6 @@ const ENTRIES_PER_LEVEL: i64 = 2;
 
 /// The end of a commit log and the queues of the delay levels.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct CommitLogView {
     /// Name of the broker.
     pub broker: String,
@@ -31,7 +30,6 @@ pub struct CommitLogView {
 
 /// A record of the commit log.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct RecordView {
     /// Position in the log, counted in records from 0.
     pub number: u32,
@@ -49,7 +47,6 @@ pub struct RecordView {
 
 /// The queue of one delay level.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct LevelQueueView {
     /// The level, from 1. Its queue id is one less.
     pub level: u8,
@@ -61,7 +58,6 @@ pub struct LevelQueueView {
 
 /// An index entry of a delay level's queue.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct EntryView {
     /// Number of the record that it points to.
     pub record: u32,

@@ -28,7 +28,6 @@ type Subscription = (TopicId, GroupId);
 
 /// How producers select the queues of a topic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Routing {
     /// By message group or sharding key.
     ByKey,
@@ -60,7 +59,6 @@ impl Routing {
 
 /// Verdict on the handling order of a message or of a whole card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Verdict {
     /// In order.
     InOrder,
@@ -73,7 +71,6 @@ pub enum Verdict {
 
 /// The consumption of one topic by one consumer group.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Card {
     /// The topic.
     pub topic: TopicId,

@@ -17,7 +17,6 @@ use crate::stage::Named;
 
 /// The unfinished work of one consumer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Pool {
     /// The consumer.
     pub client: ClientId,
@@ -29,7 +28,6 @@ pub struct Pool {
 
 /// The work on one acknowledged message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Task {
     /// The message.
     pub name: Named,

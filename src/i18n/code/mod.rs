@@ -20,7 +20,6 @@ use crate::Locale;
 
 /// The call in a line of code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Call {
     /// The producer's send.
     Send,
@@ -34,7 +33,6 @@ pub enum Call {
 
 /// A line of code.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Line {
     /// The code, with its indentation.
     pub text: String,
@@ -69,7 +67,6 @@ impl From<&str> for Line {
 
 /// The code of a producer, of a consumer or of the cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Listing {
     /// The lines that decide the run. Defaults are left out.
     pub lines: Vec<Line>,

@@ -33,7 +33,6 @@ crate::catalogue! {
 
 /// The reason why a statement has no code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Omission {
     /// It happens to the program.
     Fault,

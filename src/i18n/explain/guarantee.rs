@@ -42,11 +42,7 @@ crate::catalogue! {
     }
     with {
         broken(count: u32) = "violated {count} ‹time|times›", "违反 {count} 次";
-        #[deprecated = "unused by Lockstep"]
-        not_promised(needs: &str) = "not guaranteed. Required change: {needs}", "无法保证。所需修改：{needs}";
         duplicates(retries: u32, hand_overs: u32, resets: u32, expiries: u32) = "redeliveries: {retries} after failures, {hand_overs} by another or a restarted queue owner, {resets} after offset resets, {expiries} without an acknowledgement in time", "重新投递次数（按原因）：失败重试 {retries} 次，由另一个或重启后的队列持有者消费 {hand_overs} 次，位点重置 {resets} 次，未及时确认 {expiries} 次";
-        #[deprecated = "unused by Lockstep"]
-        longest(queue: &str, span: &str, from: &str) = "longest stall: {span} on {queue}, starting at {from}", "最长停滞：{queue}，自 {from} 起持续 {span}";
         not_guaranteed(why: &str) = "not guaranteed, because {why}", "无法保证，原因：{why}";
         upgrade_to_await(group: &str) = "Upgrade the consumers in {group} to 4.7.1 or later, which can wait for running listeners on shutdown.", "将 {group} 的消费者升级到 4.7.1 或更高版本，这些版本才支持在停止时等待监听器返回。";
         first(at: &str, msg: &str) = "first violation: {msg} at {at}", "首次违反：{at}，消息 {msg}";

@@ -248,7 +248,6 @@ impl Speaker<'_> {
                 text.not_its_topic(self.client(client))
             }
             Reason::OfOtherReader { client } => text.other_reader(self.client(client)),
-            Reason::AllocatedTo { client } => text.allocated_to(self.client(client)),
             Reason::Hangs { client } => text.hangs(self.client(client)),
             Reason::CutOff { client, from } => text.cut_off(self.client(client), self.party(from)),
             Reason::BrokerDown { broker, due_ms: None }

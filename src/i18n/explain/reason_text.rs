@@ -97,7 +97,6 @@ crate::catalogue! {
         absent(client: &str, until: &str) = "The queue is assigned to {client}, which is offline but remains in the consumer group until at least {until}. No other consumer can take over before then.", "该队列仍分配给已下线的 {client}。该消费者最早要到 {until} 才会被移出消费组，此前其他消费者无法接管队列。";
         not_its_topic(client: &str) = "{client} does not subscribe to this topic, so it does not fetch the message.", "{client} 未订阅此主题，不会获取该消息。";
         other_reader(client: &str) = "The queue is assigned to {client}, which does not subscribe to the topic. Queues are allocated across all consumers in a consumer group, regardless of their subscriptions.", "该队列分配给了 {client}，但该消费者未订阅此主题。队列在消费组的所有消费者之间分配，不考虑各自的订阅关系。";
-        allocated_to(client: &str) = "The queue is assigned to {client}.", "该队列已分配给 {client}。";
         hangs(client: &str) = "{client} is hung: it is neither processing nor releasing its messages.", "{client} 已假死，既不处理消息，也不释放已持有的消息。";
         cut_off(client: &str, from: &str) = "There is a network partition between {client} and {from}. They cannot communicate until it heals.", "{client} 与 {from} 之间发生网络分区，恢复之前无法通信。";
         broker_down(broker: &str) = "{broker} is down, so the messages stored on it cannot be consumed.", "{broker} 已停机，其存储的消息无法消费。";

@@ -137,7 +137,6 @@ impl Speaker<'_> {
                     self.locale.span(self.world.shared.model.poll_name_server_interval_ms);
                 replication.outdated_route(self.client(client), broker(uses), &interval)
             }
-            _ => return None,
         })
     }
 }

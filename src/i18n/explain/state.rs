@@ -2,8 +2,8 @@
 
 use lockstep_analysis::diagnose::is_blocking;
 use lockstep_analysis::explain::{
-    Collateral, Explanation, GroupState, Headline, LevelState, LockState, Part, QueueState, Reason,
-    TimerState, WorkState,
+    Collateral, Explanation, GroupState, Headline, LevelState, LockState, QueueState, Reason,
+    WorkState,
 };
 use lockstep_sim::base::ids::{ClientId, Party};
 use lockstep_sim::model::Blocking;
@@ -32,18 +32,10 @@ crate::catalogue! {
         thread_idle = "The thread is idle.", "该线程处于空闲状态。";
         group_quiet = "There are no pending messages.", "没有待消费的消息。";
         level_empty = "No messages are waiting at this delay level.", "该延迟级别没有等待投递的消息。";
-        timer_off = "The timer is not running.", "定时器未运行。";
         ended_clean = "shut down gracefully", "已正常停止";
         ended_crash = "crashed", "已崩溃";
         ended_silent = "went offline because its host failed", "因主机宕机而下线";
         ended_hang = "is hung", "已假死";
-        lease = "Lock lease", "锁租约";
-        client_lock = "Local lease expiry", "本地租约有效期";
-        suspend = "Queue suspension", "队列挂起";
-        invisible = "Invisible time", "不可见时间";
-        due = "Delay", "延迟";
-        handler = "Listener call", "监听器调用";
-        round = "Next rebalance", "下一轮重平衡";
     }
     with {
         title_moves(name: &str) = "{name} is active", "{name} 消费中";
@@ -52,7 +44,6 @@ crate::catalogue! {
         title_lock(queue: &str) = "Lock on {queue}", "{queue} 的锁";
         title_thread(client: &str, number: u32) = "Thread {number} of {client}", "{client} 的线程 {number}";
         title_level(level: u8) = "Delay level {level}", "延迟级别 {level}";
-        title_not_owner(client: &str, queue: &str) = "{client} does not own {queue}", "{client} 未持有 {queue}";
         title_group(name: &str) = "Consumer group {name}", "消费组 {name}";
         title_series(name: &str) = "Message group {name}", "消息组 {name}";
         first(msg: &str, why: &str) = "The first message is {msg}. {why}", "第一条消息是 {msg}。{why}";
@@ -74,9 +65,6 @@ crate::catalogue! {
         level_full(head: &str, due: &str, waiting: &str, broker: &str) = "{waiting} ‹message is|messages are› waiting at this delay level. The first, {head}, was due at {due}, but the disk on {broker} is full, so delivery is blocked until space is freed.", "该延迟级别有 {waiting} 条消息等待投递，队首的 {head} 已于 {due} 到期。{broker} 的磁盘已满，释放空间之前，消息无法写入目标队列。";
         level_down(head: &str, due: &str, waiting: &str, broker: &str) = "{waiting} ‹message is|messages are› waiting at this delay level. The first, {head}, is scheduled for {due}, but {broker} is down, so delivery is blocked until it recovers.", "该延迟级别有 {waiting} 条消息等待投递，队首的 {head} 到期时间为 {due}。{broker} 已停机，Broker 恢复之前，消息无法写入目标队列。";
         level_head(head: &str, due: &str, waiting: &str) = "{waiting} ‹message is|messages are› waiting at this delay level. The broker checks only the first, {head}, which is due at {due}.", "该延迟级别有 {waiting} 条消息等待投递。Broker 只检查队首消息 {head}，该消息将于 {due} 到期。";
-        timer_runs(until: &str) = "The timer expires at {until}.", "定时器将于 {until} 到期。";
-        timer_over(at: &str) = "The timer expired at {at}, but the expiry has not been detected yet.", "定时器已于 {at} 到期，但系统尚未检测到这一情况。";
-        title_timer(what: &str, of: &str) = "{what}: {of}", "{what}：{of}";
         applied(what: &str) = "Executed: {what}.", "已执行：{what}。";
         ahead(at: &str, what: &str) = "Scheduled for {at}: {what}.", "将于 {at} 执行：{what}。";
         refused(what: &str, why: &str) = "Rejected: {what}. Reason: {why}.", "被拒绝：{what}。原因：{why}。";
@@ -143,28 +131,10 @@ impl Speaker<'_> {
             }
             Headline::ConsumerGroup { group, .. } => text.title_group(self.group(group)),
             Headline::Level { level, .. } => text.title_level(level),
-            Headline::Timer { part, .. } => self.timer_title(part),
-            Headline::NotOwner { queue, client, .. } => {
-                text.title_not_owner(self.client(client), &self.queue(queue))
-            }
             Headline::Applied { index }
             | Headline::Refused { index }
             | Headline::Ahead { index } => text.title_command(index + 1),
         }
-    }
-
-    fn timer_title(&self, part: Part) -> String {
-        let text = StateText(self.locale);
-        let (what, of) = match part {
-            Part::Lease { queue, .. } => (text.lease(), self.queue(queue)),
-            Part::ClientLock { queue, .. } => (text.client_lock(), self.queue(queue)),
-            Part::Suspend { queue, .. } => (text.suspend(), self.queue(queue)),
-            Part::Invisible { msg, .. } => (text.invisible(), self.msg(msg)),
-            Part::Due(msg) => (text.due(), self.msg(msg)),
-            Part::Handler { msg, .. } => (text.handler(), self.msg(msg)),
-            Part::Round(client) => (text.round(), self.client(client).to_owned()),
-        };
-        text.title_timer(what, &of)
     }
 
     /// Returns the main sentence of an explanation. `command` is the command that it concerns, if
@@ -180,7 +150,6 @@ impl Speaker<'_> {
                 super::reason_text::ReasonText(self.locale).nobody_reads().to_owned()
             }
             Headline::Message { msg, reason, .. } => self.reason(Some(msg), &reason),
-            Headline::NotOwner { reason, .. } => self.reason(None, &reason),
             Headline::Queue { state, .. } => match state {
                 QueueState::Empty => text.queue_empty().to_owned(),
                 QueueState::Moves { msg, reason } | QueueState::Waits { msg, reason } => {
@@ -214,11 +183,6 @@ impl Speaker<'_> {
             Headline::Level { state: LevelState::NotDue { head, due_ms, waiting }, .. } => {
                 text.level_head(&self.msg(head), &clock(due_ms), &number(i64::from(waiting)))
             }
-            Headline::Timer { state, .. } => match state {
-                TimerState::Runs { until_ms } => text.timer_runs(&clock(until_ms)),
-                TimerState::Over { at_ms } => text.timer_over(&clock(at_ms)),
-                TimerState::Off => text.timer_off().to_owned(),
-            },
             Headline::Applied { .. } | Headline::Refused { .. } | Headline::Ahead { .. } => {
                 self.command_state(headline, command)
             }

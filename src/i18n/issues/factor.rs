@@ -163,7 +163,6 @@ impl Speaker<'_> {
                 &self.locale.duration(of_others_ms),
             ),
             BadConsumer::Crashing { crashes, .. } => text.crashed(name, crashes),
-            _ => String::new(),
         }
     }
 
@@ -251,7 +250,6 @@ impl Speaker<'_> {
                 }
             }
             RootFactor::NoConsumer { for_ms, .. } => text.no_consumer(&self.locale.left(for_ms)),
-            _ => String::new(),
         }
     }
 }

@@ -15,7 +15,6 @@ use crate::{clock, number, resolve_plurals};
 
 /// The description of a [`Remedy`]. Backticks mark code in the prose.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RemedyText {
     /// The change in words, with whatever must be done before `code` is run.
     pub setting: String,

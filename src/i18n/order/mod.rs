@@ -16,7 +16,6 @@ mod text;
 
 /// The verdict of one consumer group, in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct OrderReport {
     /// The [code](OrderVerdict::code) of the verdict.
     pub verdict: String,

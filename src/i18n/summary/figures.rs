@@ -40,7 +40,6 @@ pub(crate) const NO_VALUE: &str = "\u{2013}";
 
 /// The figures of a consumer group, or of one broadcasting consumer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct GroupReport {
     /// Its name.
     pub name: String,
@@ -56,7 +55,6 @@ pub struct GroupReport {
 
 /// One figure in each run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct FigureRow {
     /// The name of the figure.
     pub label: String,

@@ -11,7 +11,6 @@ use crate::sentence::Speaker;
 
 /// One cause. In all prose, backticks mark code.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct FindingReport {
     /// The cause.
     pub title: String,
@@ -35,7 +34,6 @@ pub struct FindingReport {
 
 /// A fact of the run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Moment {
     /// Its time.
     pub at_ms: Ms,
@@ -47,7 +45,6 @@ pub struct Moment {
 
 /// A change in production.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct RemedyReport {
     /// What to change.
     pub setting: String,
@@ -70,7 +67,6 @@ pub struct RemedyReport {
 
 /// The smallest set of changes that was found to help.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PlanReport {
     /// The changes.
     pub steps: Vec<RemedyReport>,

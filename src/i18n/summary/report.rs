@@ -26,7 +26,6 @@ const MAX_CHANGES: usize = 4;
 
 /// The results of a run, or of two compared runs, in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct RunReport {
     /// The title of the scenario.
     pub title: String,

@@ -5,7 +5,6 @@ use lockstep_i18n::Locale;
 
 /// The answer to whether a condition, or all conditions, hold. The worst is the least.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Verdict {
     /// The inputs show that it does not hold.
     NotSafe,
@@ -42,7 +41,6 @@ impl Verdict {
 
 /// A condition of ordered processing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Condition {
     /// Every send chooses its queue by a key.
     KeyedSends,

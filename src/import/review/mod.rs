@@ -24,7 +24,6 @@ const MAX_PLACES: usize = 30;
 
 /// The verdict on one condition, at one place in the inputs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Check {
     /// The condition.
     pub condition: Condition,
@@ -46,7 +45,6 @@ pub struct Check {
 
 /// The review of one consumer group of one topic.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Review {
     /// The topic's name or its placeholder; `?` if it is not known what the group reads.
     pub topic: String,

@@ -13,7 +13,6 @@ const MAX_NAMED: usize = 3;
 
 /// Something that the inputs do not show, with all that it leaves open.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Doubt<'a> {
     /// The first check with its place and its reason.
     pub check: &'a Check,

@@ -10,7 +10,6 @@ use lockstep_view::stage::TokenState;
 
 use super::slices::addressed;
 use super::Root;
-pub use crate::player::EditedSource;
 use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::msg::Msg;
 use crate::state::selected_violation::SelectedViolation;
@@ -78,7 +77,6 @@ impl Root {
         };
         let what = match menu.what {
             MenuKind::Send(None) => MenuKind::Send(selected),
-            MenuKind::Faults(None) => MenuKind::Faults(selected),
             what => what,
         };
         ActionMenu { what, side, ..menu }

@@ -18,7 +18,7 @@ use crate::state::lesson::scenario::{lang, Scenario};
 use crate::state::run::RunData;
 use crate::state::selected_violation::SelectedViolation;
 use crate::state::settings::Settings;
-use crate::ui::workbench::stage::MAX_LANES;
+use crate::ui::workbench::MAX_LANES;
 
 /// The records around a consumer offset whose states the panels can look up.
 const SLOTS_PER_QUEUE: usize = 12;
@@ -128,7 +128,6 @@ impl View<'_> {
             panel_open: state.panel_open,
             panel_full: state.panel_full,
             selection: self.selection.filter(|subject| subject.is_in(core.session.world())),
-            chosen: self.selection,
             told: self.violation.clone(),
             hover: self.hover,
             lit: Rc::clone(&self.lit),
@@ -139,7 +138,6 @@ impl View<'_> {
             parting: Rc::clone(&self.parting),
             pair: None,
             beat: self.scenario.beat_at(play.caption_ms()),
-            turned: state.turned,
             given: Rc::clone(play.answers()),
             asked: play.asked(),
             open_ms: play.open_ms(),
@@ -154,7 +152,6 @@ impl View<'_> {
             presenting: state.presenting,
             help_open: state.help_open,
             compare_open: state.compare_open,
-            shared: state.shared,
             notice: state.notice.clone(),
             hands: state.action_menu,
             done: state.done.clone(),
@@ -163,7 +160,6 @@ impl View<'_> {
             zoom: state.zoom,
             offered: state.offered.clone(),
             locale: settings.locale,
-            theme: settings.theme,
             dark: state.dark,
         }
     }

@@ -4,7 +4,6 @@ use super::welcome::{is_first_visit, start_tour};
 use crate::state::lesson::scenario::{lang, Scenario, FIRST, FIRST_TEXT};
 use crate::state::lesson::scenes::SceneId;
 use crate::state::lesson::stops::Stop;
-use std::cell::OnceCell;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
@@ -16,10 +15,8 @@ use super::comparison::ComparisonState;
 use super::course::{CourseState, Resumed};
 use super::fetch::LatestRequest;
 use super::focus_view::FocusState;
-use super::lesson_focus::Follower;
 use super::link::Link;
 use super::persistence::Persistence;
-use super::render_schedule::{RenderSchedule, RenderScope};
 use super::slices::Slices;
 use super::startup::StartupPhase;
 use super::teaching::TeachingState;
@@ -33,20 +30,22 @@ use crate::platform::paint::{Instant, Painter};
 use crate::player::{Player, Viewer};
 use crate::state::focus_view::{self, FocusView};
 use crate::state::frame::Frame;
+use crate::state::lesson::follower::Follower;
 use crate::state::msg::{Msg, Notice};
 use crate::state::playground;
+use crate::state::render_schedule::{RenderSchedule, RenderScope};
 use crate::state::settings::Settings;
 use crate::state::setup;
 use crate::state::teaching::context::{self as teaching, Teaching};
 use crate::ui::focus::{self, FocusKeeper};
 use crate::ui::storage::PageWarning;
 use crate::ui::workbench::splitter;
-use crate::ui::workbench::stage::MAX_LANES;
+use crate::ui::workbench::MAX_LANES;
 
 /// Stage size in the reference window, used until the stage is measured.
 const DEFAULT_SIZE: (u32, u32) = (1_064, 612);
 
-/// A message to the root component. [`Msg`] is a released type and cannot gain variants.
+/// A message to the root component.
 pub(super) enum RootMsg {
     Public(Msg),
     Focus(focus_view::Request),
@@ -59,12 +58,6 @@ pub(super) enum RootMsg {
     LessonChunk,
     /// The download of the main chunk has ended.
     Chunk(Option<&'static Code>),
-}
-
-#[derive(PartialEq, Properties)]
-pub(super) struct Props {
-    /// Receives the callback for public messages.
-    pub sender: Rc<OnceCell<Callback<Msg>>>,
 }
 
 /// The root component, and the only one that mutates application state.
@@ -125,7 +118,7 @@ fn listeners(on: &Callback<Msg>) -> Vec<EventListener> {
 
 impl Component for Root {
     type Message = RootMsg;
-    type Properties = Props;
+    type Properties = ();
 
     fn create(ctx: &Context<Self>) -> Self {
         let settings = Settings::load();
@@ -155,7 +148,7 @@ impl Component for Root {
         if is_embedded() {
             play.embed();
         }
-        let on = ctx.props().sender.get_or_init(|| send.reform(RootMsg::Public)).clone();
+        let on = send.reform(RootMsg::Public);
         let tick = on.clone();
         let frames = Frames::new(move |real_ms| tick.emit(Msg::Tick(real_ms)));
         ctx.link().send_message(RootMsg::Public(Msg::Follow));
@@ -208,7 +201,6 @@ impl Component for Root {
             return render;
         }
         self.frames.request();
-        self.state.shared = false;
         let walks = matches!(&msg, RootMsg::Public(msg) if msg.walks()) && self.shows_workbench();
         let was_open = self.state.panel_open;
         let awaited_link = self.awaits_link();
@@ -414,7 +406,6 @@ impl Root {
         let core = play.data();
         let followed = self.follower.follow(place, play.scenario(), &core.session, shown);
         drop(core);
-        self.state.turned = followed.is_some() || (self.state.turned && !moves);
         self.state.group = followed.unwrap_or(shown);
         self.follow_declaration(moves);
     }

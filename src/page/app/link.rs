@@ -298,9 +298,7 @@ impl Link {
                 format!("&y={}", js_sys::encode_uri_component(text))
             }
             // A previewed change has no source form.
-            Some(With::Run(Against::Before | Against::Tried(_)) | With::Damaged) | None => {
-                String::new()
-            }
+            Some(With::Run(Against::Before) | With::Damaged) | None => String::new(),
         };
         match self.source_len() {
             0 => format!("{what}{at}{with}"),

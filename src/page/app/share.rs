@@ -31,7 +31,6 @@ impl Root {
     pub(super) fn share(&mut self) {
         let sharing = &mut self.state.sharing;
         if let Some(shared) = sharing.arrived.take() {
-            self.state.shared = shared.is_copied;
             sharing.shown = Some(Rc::new(shared));
             sharing.count += 1;
             return;

@@ -12,7 +12,7 @@ use super::Root;
 use crate::platform::real_time;
 use crate::player::SeekKind;
 use crate::state::lesson::divergence::DivergenceSearch;
-use crate::state::msg::{Against, Msg, StepSize};
+use crate::state::msg::{Msg, StepSize};
 use crate::state::slice::{Slice, Status, FIRST_SLICE_MS, SLICE_MS};
 use crate::ui::progress::{Progress, Task, TaskProgress};
 
@@ -73,8 +73,7 @@ impl Root {
             | Msg::NextDue
             | Msg::Do(_)
             | Msg::TakeBack
-            | Msg::Hands(Some(_))
-            | Msg::Compare(Against::Tried(_)) => {
+            | Msg::Hands(Some(_)) => {
                 if matches!(kind, SeekKind::Time | SeekKind::Event) {
                     self.cancel_seek();
                 }

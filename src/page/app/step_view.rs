@@ -3,10 +3,10 @@
 
 use std::rc::Rc;
 
-use super::lesson_focus::{Follower, Place};
 use super::Root;
 use crate::platform::media::{is_narrow, is_phone};
 use crate::state::lesson::focus;
+use crate::state::lesson::follower::{Follower, Place};
 use crate::state::msg::Tab;
 
 /// The view that a step has opened.

@@ -55,8 +55,8 @@ impl Root {
             Msg::OpenScenario(id) => self.request_lesson(id),
             Msg::Opened { id, text, at, with } => self.open_fetched_lesson(id, &text, at, with),
             Msg::Changed { lesson, text, at, with } => {
-                let lesson = lesson
-                    .and_then(|(id, lesson)| Scenario::of_link_deferred(&text, &id, &lesson).ok());
+                let lesson =
+                    lesson.and_then(|(id, lesson)| Scenario::of_link(&text, &id, &lesson).ok());
                 match lesson {
                     Some(scenario) => self.open(scenario, at),
                     None => drop(self.run("", &text, at)),
@@ -306,7 +306,7 @@ impl Root {
     /// editor shows the errors.
     pub(super) fn run(&mut self, id: &str, text: &str, at: Option<Start>) -> bool {
         let scenario = match id {
-            "" => Scenario::of_own_deferred(text, self.play.scenario()),
+            "" => Scenario::of_own(text, self.play.scenario()),
             id => Scenario::read(id, text),
         };
         let Ok(scenario) = scenario else { return false };

@@ -31,8 +31,6 @@ pub(super) struct ViewState {
     pub violation: Option<Rc<SelectedViolation>>,
     pub hover: Option<Subject>,
     pub lit: Rc<[Subject]>,
-    /// Whether the last action was copying a link.
-    pub shared: bool,
     pub sharing: super::share::Sharing,
     pub size: (u32, u32),
     pub previous_text: Option<Rc<str>>,
@@ -41,8 +39,6 @@ pub(super) struct ViewState {
     pub offered: Option<Rc<str>>,
     /// Index of the consumer group on the stage.
     pub group: usize,
-    /// Whether the current beat switched the stage to another consumer group.
-    pub turned: bool,
     /// The open action menu.
     pub action_menu: Option<ActionMenu>,
     /// Whether playback resumes when the action menu closes.

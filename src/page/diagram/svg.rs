@@ -99,7 +99,6 @@ impl Path {
         self.reach(Stroke::Line, x + dx, y + dy)
     }
 
-    #[cfg(any(target_arch = "wasm32", test))]
     pub(crate) fn strokes(&self) -> &[(Stroke, Point)] {
         &self.strokes
     }
@@ -134,11 +133,6 @@ impl Path {
     /// Adds a relative line.
     pub fn l(self, dx: f64, dy: f64) -> Self {
         self.reach_by(dx, dy).put('l', &[dx, dy])
-    }
-
-    /// Adds a relative clockwise quarter circle.
-    pub fn arc(self, r: f64, dx: f64, dy: f64) -> Self {
-        self.reach_by(dx, dy).put('a', &[r, r, 0.0, 0.0, 1.0, dx, dy])
     }
 
     /// Adds a cubic Bézier curve with horizontal tangents and control points at half the distance.

@@ -3,12 +3,6 @@
 use js_sys::Promise;
 use wasm_bindgen_futures::{spawn_local, JsFuture};
 
-/// Starts copying text to the clipboard. Returns false if the Clipboard API is unavailable; true
-/// does not mean that the browser has allowed the write.
-pub fn copy(text: &str) -> bool {
-    write(text).is_some()
-}
-
 /// Copies text to the clipboard and later calls `done` with whether that succeeded. Browsers allow
 /// the write only during a click or key press.
 pub(crate) fn copy_then(text: &str, done: impl FnOnce(bool) + 'static) {

@@ -1,10 +1,6 @@
 //! The [`Player`]: the sessions, their clock and the passage that is playing.
 //!
 //! It decides all pacing, and needs no browser. The app passes it requests and animation frames.
-#![cfg_attr(
-    not(target_arch = "wasm32"),
-    allow(dead_code, reason = "used in the page, tested here")
-)]
 
 mod actions;
 mod animation;
@@ -67,28 +63,25 @@ pub(crate) use seeking::SeekKind;
 pub(crate) type RealTime = fn() -> f64;
 
 /// Plays a run, or the two runs of a comparison.
-///
-/// The public fields are released. Code outside this module uses the methods instead.
-#[doc(alias = "Playback")]
 pub struct Player {
     /// The session and its derived data.
     core: RunOwner,
     /// The playback clock.
-    pub clock: Clock,
+    clock: Clock,
     /// The scenario being played.
-    pub scenario: Rc<Scenario>,
+    scenario: Rc<Scenario>,
     /// The auto-pause condition.
-    pub stop: StopAt,
+    stop: StopAt,
     /// The user's answers and revealed hints. Answered questions do not pause playback.
-    pub given: Rc<Answers>,
+    given: Rc<Answers>,
     /// The user's bookmarks.
-    pub bookmarks: Bookmarks,
+    bookmarks: Bookmarks,
     /// Run counter, incremented whenever a run is opened or closed.
-    pub run: u32,
+    run: u32,
     /// The second run of a comparison, driven by the same clock.
-    pub second: Option<SecondRun>,
+    second: Option<SecondRun>,
     /// The source including manual actions, if there are any.
-    pub written: Option<EditedSource>,
+    written: Option<EditedSource>,
     /// The run before the current one, until the playground takes it to compare the two.
     replaced: Option<Replay>,
     /// The versions of the source that Undo and Redo return to.

@@ -14,13 +14,6 @@ impl Player {
         self.clock.playing()
     }
 
-    /// Starts playing and runs the events at time 0 at once, instead of in the first animation
-    /// frame.
-    pub fn begin(&mut self) {
-        self.resume();
-        self.runs(|runs| runs.seek_time(0));
-    }
-
     /// Runs the events at time 0, unless the run is past its first event.
     pub(crate) fn run_declarations(&mut self) {
         if self.data().session.event() == 0 {

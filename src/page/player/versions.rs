@@ -40,7 +40,7 @@ impl Player {
 
     /// Like [`Self::reopen`], at another time than the present.
     pub(super) fn reopen_at(&mut self, version: &Version, at_ms: Ms) {
-        let Ok(scenario) = Scenario::of_own_deferred(&version.text, &self.scenario) else { return };
+        let Ok(scenario) = Scenario::of_own(&version.text, &self.scenario) else { return };
 
         let replaced = self.text();
         let was_playing = self.is_playing();

@@ -22,8 +22,6 @@ pub struct ActionMenu {
 pub enum MenuKind {
     /// Actions available for one target.
     To(ActionTarget),
-    /// All faults, with those for the given subject first.
-    Faults(Option<Subject>),
     /// The send form, prefilled from the given subject.
     Send(Option<Subject>),
     /// Sends and faults, for layouts with one button for both.

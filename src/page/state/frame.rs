@@ -14,7 +14,7 @@ use super::actions::{ActionMenu, LastAction};
 use super::comparison::ComparisonFrame;
 use super::lesson::answers::Answers;
 use super::lesson::scenario::{Changed, Scenario};
-use super::msg::{Notice, StepSize, StopAt, Tab, Theme};
+use super::msg::{Notice, StepSize, StopAt, Tab};
 use super::run::RunHandle;
 use super::selected_violation::SelectedViolation;
 use crate::i18n::Locale;
@@ -45,8 +45,6 @@ pub struct Frame {
     pub panel_full: bool,
     /// The selected entity, if it exists at the current time.
     pub selection: Option<Subject>,
-    /// The selected entity, even if it does not exist yet.
-    pub chosen: Option<Subject>,
     /// The selected violation, which the panel explains.
     pub told: Option<Rc<SelectedViolation>>,
     /// The hovered entity.
@@ -67,8 +65,6 @@ pub struct Frame {
     pub pair: Option<Rc<ComparisonFrame>>,
     /// Index of the current beat (lesson step); `None` before the first.
     pub beat: Option<usize>,
-    /// Whether the current beat switched the stage to another consumer group.
-    pub turned: bool,
     /// The user's answers and revealed hints.
     pub given: Rc<Answers>,
     /// Index of the unanswered question at which playback is paused.
@@ -97,8 +93,6 @@ pub struct Frame {
     pub presenting: bool,
     /// Whether the keyboard help is open.
     pub help_open: bool,
-    /// Whether a link was just copied.
-    pub shared: bool,
     /// The error notice to display.
     pub notice: Option<Notice>,
     /// The open action menu.
@@ -115,8 +109,6 @@ pub struct Frame {
     pub offered: Option<Rc<str>>,
     /// The language.
     pub locale: Locale,
-    /// The user's theme setting.
-    pub theme: Theme,
     /// Whether the effective theme is dark, by user setting or system preference.
     pub dark: bool,
 }
@@ -138,11 +130,6 @@ impl Frame {
         self.generation == later.generation
             && self.event <= later.event
             && seconds.all(|(own, later)| own.second.is_past_of(&later.second))
-    }
-
-    /// Whether playback is paused at a question, answered or not.
-    pub fn is_at_question(&self) -> bool {
-        !self.playing && self.scenario.program.asks.iter().any(|ask| ask.at_ms == self.now_ms)
     }
 
     /// Whether the panel is a drawer or a bottom sheet, which is visible only while open.

@@ -1,8 +1,5 @@
 //! Guided pacing, in which a lesson waits while each caption is read.
 
-#[doc(hidden)]
-pub use crate::compat::guide::Guide;
-
 /// The value of `Msg::SetSpeed` that selects guided pacing instead of a fixed speed.
 pub const GUIDED: f64 = 0.0;
 

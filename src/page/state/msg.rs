@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use lockstep_analysis::counterfactual::Change;
 use lockstep_scenario::Variant;
 use lockstep_sim::base::ids::{Ms, TopicId};
 use lockstep_sim::monitor::tracker::Breach;
@@ -191,8 +190,6 @@ pub enum Against {
     Text(Rc<str>),
     /// The previous source, which becomes the first run; the current one becomes the second.
     Before,
-    /// The same run with a previewed change.
-    Tried(Box<Change>),
 }
 
 /// The comparison that a link requests.

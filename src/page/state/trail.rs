@@ -62,8 +62,6 @@ const RAMP: f64 = 0.85;
 pub enum Pace {
     /// The user stepped forward; the clock is stopped.
     Step,
-    /// The clock waits for the trail. The value is the target real time of a wave.
-    Guided(f64),
     /// The clock runs at this speed and never waits.
     Fixed(f64),
     /// The load is too heavy for single tokens.
@@ -183,7 +181,7 @@ impl Trail {
         let has_many_queues = self.queue_count > MAX_LOADED_QUEUES;
         let is_heavy = match pace {
             _ if self.queue_count > MAX_TRAVEL_QUEUES => true,
-            Pace::Step | Pace::Guided(_) => self.queue.len() + movements > MAX_STEP_MOVEMENTS,
+            Pace::Step => self.queue.len() + movements > MAX_STEP_MOVEMENTS,
             Pace::Fixed(speed) => {
                 let waiting = self.queue.len() + movements;
                 self.load += movements as f64;
@@ -214,7 +212,6 @@ impl Trail {
         self.queue.extend(waves.into_iter().map(|wave| (wave, due_ms)));
         let target_ms = match pace {
             Pace::Step => Some(STEP_MS / self.queue.len().max(1) as f64),
-            Pace::Guided(wave_ms) => Some(wave_ms),
             Pace::Fixed(_) | Pace::Flow => None,
         };
         if target_ms != self.target_ms && (self.travel.is_none() || pace != Pace::Step) {
@@ -309,7 +306,6 @@ impl Trail {
     }
 }
 
-#[cfg(any(target_arch = "wasm32", test))]
 impl Trail {
     /// Whether the traffic is light enough to show single decisions.
     pub(crate) fn is_light(&self) -> bool {

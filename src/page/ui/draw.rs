@@ -16,9 +16,6 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::svg::{num, subject_id, translate};
 use crate::platform::paint;
 
-#[doc(hidden)]
-pub use crate::compat::draw::*;
-
 /// One or more CSS classes.
 pub(crate) type Class = Cow<'static, str>;
 

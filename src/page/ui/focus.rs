@@ -11,8 +11,6 @@ use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement};
 use yew::Callback;
 
-#[doc(hidden)]
-pub use crate::compat::ui::focus::*;
 use crate::platform::viewport;
 
 /// Delay that lets the page re-render after a click, in ms.

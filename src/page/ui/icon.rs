@@ -8,7 +8,6 @@ use yew::prelude::*;
 pub enum Icon {
     Play,
     Pause,
-    First,
     Back,
     Forward,
     NextDue,
@@ -21,8 +20,6 @@ pub enum Icon {
     Share,
     Present,
     More,
-    Sun,
-    Moon,
     Help,
     Chevron,
     Left,
@@ -50,7 +47,6 @@ impl Icon {
         match self {
             Self::Play => ("", "M4.6 2.7v10.6a.7.7 0 0 0 1.07.6l8.3-5.3a.7.7 0 0 0 0-1.2l-8.3-5.3a.7.7 0 0 0-1.07.6z"),
             Self::Pause => ("M5.5 3.2v9.6M10.5 3.2v9.6", ""),
-            Self::First => ("M2.8 3.4v9.2", "M8.6 3.6v8.8L3.9 8zM13.6 3.6v8.8L8.9 8z"),
             Self::Back => ("M4.4 3.4v9.2", "M12 3.3v9.4L5.9 8z"),
             Self::Forward => ("M11.6 3.4v9.2", "M4 3.3v9.4L10.1 8z"),
             Self::NextDue => ("M13.2 3.4v9.2", "M7.4 3.6v8.8L12.1 8zM2.4 3.6v8.8L7.1 8z"),
@@ -63,8 +59,6 @@ impl Icon {
             Self::Share => ("M8 10V2.4M4.8 5.2L8 2.2l3.2 3M2.8 9.4v4h10.4v-4", ""),
             Self::Present => ("M2 3h12v7.4H2zM8 10.4v3M5.2 13.6h5.6", ""),
             Self::More => ("", "M2.2 8a1.2 1.2 0 1 0 2.4 0a1.2 1.2 0 1 0-2.4 0M6.8 8a1.2 1.2 0 1 0 2.4 0a1.2 1.2 0 1 0-2.4 0M11.4 8a1.2 1.2 0 1 0 2.4 0a1.2 1.2 0 1 0-2.4 0"),
-            Self::Sun => ("M8 4.9a3.1 3.1 0 1 0 0 6.2a3.1 3.1 0 1 0 0-6.2M8 1.2v1.4M8 13.4v1.4M1.2 8h1.4M13.4 8h1.4M3.2 3.2l1 1M11.8 11.8l1 1M3.2 12.8l1-1M11.8 4.2l1-1", ""),
-            Self::Moon => ("M12.9 9.6A5.6 5.6 0 0 1 6.4 3.1a5.6 5.6 0 1 0 6.5 6.5z", ""),
             Self::Help => ("M5.6 5.9a2.4 2.4 0 1 1 3.6 2.1c-.8.5-1.2.9-1.2 1.8M8 12.2v.5", ""),
             Self::Chevron => ("M4.4 6.2L8 9.8l3.6-3.6", ""),
             Self::Left => ("M9.8 4L5.8 8l4 4", ""),

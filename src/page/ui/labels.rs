@@ -1,13 +1,11 @@
 //! Recognition, colouring and rendering of message labels such as `A2` in prose.
 
-use lockstep_sim::base::ids::{MessageGroupId, Ms};
-use lockstep_sim::protocol::command::Command;
+use lockstep_sim::base::ids::MessageGroupId;
 use lockstep_sim::runtime::names::Names;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::stage;
-use yew::prelude::*;
 
-use super::token::{size, Hue, Look, Token, TokenState};
+use super::token::Hue;
 use crate::state::frame::Frame;
 
 /// Splits text into words and separators, and flags those that look like a label (letters, then
@@ -43,29 +41,6 @@ pub fn hue(names: &Names, word: &str) -> Option<Hue> {
     let (series, _) = split(word)?;
     let id: MessageGroupId = names.series(series)?;
     Some(Hue(stage::hue(names, id)))
-}
-
-/// Renders a token for the label at the start of `text`, if the run sends that message. The token
-/// always shows the ready state, because the real state could reveal the answer to a question.
-pub fn token(frame: &Frame, text: &str) -> Option<Html> {
-    let core = frame.core.read();
-    let names = &core.session.world().shared.names;
-    let label = pieces(text).next().filter(|(_, is_label)| *is_label)?.0;
-    let hue = hue(names, label).filter(|_| is_sent(core.session.journal(), label))?;
-    let state = TokenState::Ready;
-    let label = AttrValue::from(label.to_owned());
-    let look = Look { label, hue, state, size: size::STANDARD, again: false };
-    Some(html! { <Token {look} /> })
-}
-
-/// Whether the run may send a message with this label. Generated load always counts, because its
-/// messages are created during the run.
-fn is_sent(journal: &[(Ms, Command)], label: &str) -> bool {
-    journal.iter().any(|(_, command)| match command {
-        Command::Send { messages, .. } => messages.iter().any(|m| m.label.to_string() == label),
-        Command::SendLoad { .. } => true,
-        _ => false,
-    })
 }
 
 /// Returns the first message, queue, consumer or producer that `text` names and the stage shows.

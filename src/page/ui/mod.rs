@@ -23,8 +23,6 @@ pub mod draw;
 mod element_width;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod embed;
-#[cfg(any(target_arch = "wasm32", test))]
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
 pub(crate) mod export;
 #[cfg(target_arch = "wasm32")]
 pub mod focus;
@@ -75,6 +73,7 @@ pub(crate) mod setup;
 pub(crate) mod share;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod storage;
+pub(crate) mod text_width;
 #[cfg(target_arch = "wasm32")]
 mod time_slider;
 #[cfg(target_arch = "wasm32")]
@@ -84,6 +83,3 @@ pub(crate) mod track;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod welcome;
 pub(crate) mod workbench;
-
-#[doc(hidden)]
-pub use crate::compat::ui::*;

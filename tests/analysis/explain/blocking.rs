@@ -1,10 +1,7 @@
 //! Head-of-line blocking: the message that blocks a queue, the reason, and the fixes.
 
 use lockstep_analysis::counterfactual::{verified_fixes, Change, Effect};
-use lockstep_analysis::explain::{
-    resolve_subject, why_not, Bound, Collateral, Doing, Headline, LockState, Reason, Rule, Run,
-    Wanted, WhyNot,
-};
+use lockstep_analysis::explain::{Bound, Collateral, Doing, Headline, LockState, Reason, Rule};
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
 use lockstep_sim::base::ids::Party;
@@ -91,16 +88,6 @@ fn dead_owner_is_reported_with_its_lease() {
         lock.headline,
         Headline::Lock { state: LockState::Held { gone: true, .. }, .. }
     ));
-    let run = Run::of(&session, &fact_index);
-    let queue = resolve_subject(&run, &["q0"], None).unwrap()[0];
-    let c2 = session.world().shared.names.client("c2").unwrap();
-    match why_not(&run, queue, Wanted::Owner(c2)).unwrap() {
-        WhyNot::Because(because) => {
-            let reason = because.headline.reason();
-            assert!(matches!(reason, Some(Reason::LockHeld { gone: true, .. })), "{reason:?}");
-        }
-        WhyNot::ItIs => panic!("c2 has it"),
-    }
 }
 
 #[test]

@@ -7,9 +7,7 @@
 use std::collections::BTreeSet;
 
 use lockstep_analysis::counterfactual::Change;
-use lockstep_analysis::explain::{
-    waiting, why, About, Explanation, Part, Reason, Refusing, Rule, Run,
-};
+use lockstep_analysis::explain::{waiting, why, About, Explanation, Reason, Refusing, Rule, Run};
 use lockstep_analysis::guarantee::verdicts;
 use lockstep_analysis::index::FactIndex;
 use lockstep_i18n::sentence::Speaker;
@@ -49,13 +47,6 @@ fn things(session: &Session, run: &Run<'_>) -> Vec<About> {
                 let group = *group;
                 things.push(About::Queue { queue, group });
                 things.push(About::Lock { queue, group });
-                for part in [
-                    Part::Lease { queue, group },
-                    Part::ClientLock { queue, group },
-                    Part::Suspend { queue, group },
-                ] {
-                    things.push(About::Timer(part));
-                }
             }
         }
         for series in (0..names.series.len().min(4) as u16).map(MessageGroupId) {
@@ -65,14 +56,6 @@ fn things(session: &Session, run: &Run<'_>) -> Vec<About> {
     for client in (0..session.world().clients.len() as u16).map(ClientId) {
         things.push(About::Consumer(client));
         things.push(About::Thread { client, number: 0 });
-        things.push(About::Timer(Part::Round(client)));
-    }
-    for (msg, group) in waiting(run).take(8) {
-        things.push(About::Timer(Part::Due(msg)));
-        if let Some(group) = group {
-            things.push(About::Timer(Part::Invisible { msg, group }));
-            things.push(About::Timer(Part::Handler { msg, group }));
-        }
     }
     things.extend((1..=18).map(About::Level));
     things.extend((0..session.journal().len().min(40) as u32).map(About::Command));

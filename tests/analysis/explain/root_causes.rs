@@ -9,15 +9,15 @@ use lockstep_sim::protocol::command::{Command, GroupSetting};
 
 use crate::analysis::helpers::played;
 
-/// Returns the root cause and candidate fixes of each order violation.
-fn explained(text: &str) -> Vec<Option<(RootCause, Vec<Change>)>> {
+/// Returns the root cause of each order violation.
+fn explained(text: &str) -> Vec<Option<RootCause>> {
     let session = played(text);
     let index = FactIndex::of(session.facts());
     let breaches = session.violations().iter().map(|v| (v, of_check(&session, v).unwrap()));
     let all = breaches.filter(|(_, breach)| breach.earlier.is_some()).map(|(violation, breach)| {
         assert!(violation_report(&session, &index, &breach).is_some());
         let one = explain(&Run::of(&session, &index), violation)?;
-        Some((one.guilt, one.would_keep.into_iter().map(|fix| fix.change).collect()))
+        Some(one.guilt)
     });
     all.collect()
 }
@@ -36,7 +36,7 @@ fn producers_with_different_selectors_are_named() {
         series A message-group 3\nproducer p1 selects by modulo\nproducer p2 selects by message-group\n\
         consumer c1 in billing\nat 3s p1 sends A1\nat 4s p2 sends A2\nrun until 3m";
     let found = explained(text);
-    assert!(matches!(found[..], [Some((RootCause::DifferentChoice { .. }, _))]), "{found:?}");
+    assert!(matches!(found[..], [Some(RootCause::DifferentChoice { .. })]), "{found:?}");
 }
 
 #[test]

@@ -1,26 +1,12 @@
 //! Resolving the subject of an explanation from its name.
 
 use lockstep_analysis::explain::{
-    resolve_later_subject, resolve_subject, why_not, About, Headline, Reason, ResolveError, Run,
-    Wanted, WhyNot,
+    resolve_later_subject, resolve_subject, About, Headline, Reason, ResolveError, Run,
 };
 use lockstep_analysis::index::FactIndex;
 use lockstep_sim::session::Session;
 
 use crate::analysis::helpers::{at, played, reason_at, run_to, ALL_LEAVE, HANGS, POISON};
-
-#[test]
-fn why_not_reports_that_the_event_did_happen() {
-    let (session, fact_index) = run_to(POISON, 3_100);
-    let run = Run::of(&session, &fact_index);
-    let a1 = resolve_subject(&run, &["A1"], None).unwrap()[0];
-    assert_eq!(why_not(&run, a1, Wanted::Handled), Some(WhyNot::ItIs));
-    assert!(matches!(why_not(&run, a1, Wanted::Finished), Some(WhyNot::Because(_))));
-    assert_eq!(why_not(&run, a1, Wanted::Stored), Some(WhyNot::ItIs));
-    let queue = resolve_subject(&run, &["q0"], None).unwrap()[0];
-    let c1 = session.world().shared.names.client("c1").unwrap();
-    assert_eq!(why_not(&run, queue, Wanted::Owner(c1)), Some(WhyNot::ItIs));
-}
 
 #[test]
 fn a_suggested_message_group_resolves_by_its_name_alone() {

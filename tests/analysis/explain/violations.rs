@@ -3,7 +3,6 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_analysis::counterfactual::attempt;
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::guarantee::verdicts;
 use lockstep_analysis::index::FactIndex;
@@ -100,10 +99,6 @@ fn violation_names_the_pair_and_the_root_cause() {
         }
         let rooted = broke.later_causes.iter().any(|c| c.command.is_some());
         assert!(rooted, "{name}: no command at the end of {:?}", broke.later_causes);
-        let works = broke.would_keep.iter().filter(|one| attempt(session, one).works).count();
-        if broke.earlier.is_some() && got.2 != "Application" {
-            assert!(works > 0, "{name}: nothing keeps the order: {:?}", broke.would_keep);
-        }
         (found, faults)
     });
     let found: u32 = results.iter().map(|(found, _)| found).sum();

@@ -53,10 +53,7 @@ pub fn quick() -> Result<ExitCode> {
 pub fn compat() -> Result<ExitCode> {
     let wasm = setup::for_browser_tests(Profile::Dev)?;
     let mut report = Report::default();
-    report.step("public API listing", steps::public_api);
-    report.step("library, native", || steps::compat_native("lockstep"));
-    report.step("library, wasm32", || steps::compat_wasm(wasm));
-    report.step("command line", || steps::compat_native("lockstep-cli"));
+    report.step("tests, native", steps::compat_native);
     report.step("npm package", || steps::package_tests(wasm));
     test_development_build(&mut report, wasm, Scope::Full, &["e2e/compat/"]);
     report.finish()

@@ -145,28 +145,19 @@ pub fn package_tests(wasm: WasmToolchain) -> Result<Counts> {
     Ok(Runner::Playwright.count(output.success, &output.text))
 }
 
-/// Compares the public API with its committed listings.
-pub fn public_api() -> Result<Counts> {
-    cargo(&crate::baseline::API_TEST, Runner::Libtest)
-}
+/// Runs the native tests of released scenario files, lessons and commands.
+pub fn compat_native() -> Result<Counts> {
+    let selections: [&[&str]; 3] = [
+        &["lockstep-tests", "--test", "engine", "compat::"],
+        &["lockstep", "--lib", "released"],
+        &["lockstep-cli", "--test", "compat"],
+    ];
 
-/// Runs the compatibility tests of one package.
-pub fn compat_native(package: &str) -> Result<Counts> {
-    cargo(&["test", "--package", package, "--test", "compat"], Runner::Libtest)
-}
-
-/// Type-checks the compatibility tests for wasm32, which covers the browser-only API.
-pub fn compat_wasm(wasm: WasmToolchain) -> Result<Counts> {
-    let process = Process::new("cargo")?.args([
-        "check",
-        "--package",
-        "lockstep",
-        "--test",
-        "compat",
-        "--target",
-        TARGET,
-    ]);
-    run(wasm.configure(process), Runner::ExitStatus)
+    let mut counts = Counts::default();
+    for selection in selections {
+        counts += cargo(&[&["test", "--package"], selection].concat(), Runner::Libtest)?;
+    }
+    Ok(counts)
 }
 
 /// Makes a development build of the page.

@@ -26,11 +26,6 @@ fn everything_after_two_dashes_is_a_file() {
 }
 
 #[test]
-fn an_existing_file_may_start_with_one_dash() {
-    assert_contains(&Folder::new(&[("-a.scn", GOOD)]).run("check -a.scn").exits(0).out, "-a.scn");
-}
-
-#[test]
 fn options_may_come_between_the_words_of_a_subject() {
     let folder = Folder::new(&[("a.scn", POISON)]);
     let expected = folder.run("explain a.scn lock q0 --at 6s").exits(0);

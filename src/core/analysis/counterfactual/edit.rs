@@ -1,9 +1,8 @@
 //! Builds changes to the journal of a run.
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MsgId};
+use lockstep_sim::base::ids::{ClientId, MsgId};
 use lockstep_sim::model::Version;
-use lockstep_sim::protocol::command::{Command, GroupSetting, TransactionScript};
-use lockstep_sim::protocol::fact::StopKind;
+use lockstep_sim::protocol::command::{Command, TransactionScript};
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
 
 use super::Change;
@@ -31,16 +30,6 @@ pub(crate) fn without(run: &Run<'_>, gone: impl Fn(&Command) -> bool) -> Option<
     (!gone.is_empty()).then_some(Change::Without(gone))
 }
 
-/// Returns a change that applies a setting from a consumer group's creation.
-pub(crate) fn at_creation(run: &Run<'_>, group: GroupId, setting: GroupSetting) -> Option<Change> {
-    let of = run.world.shared.group(group).name.clone();
-    let at_ms = run.journal.iter().find_map(|(at_ms, c)| match c {
-        Command::CreateGroup { name, .. } if *name == of => Some(*at_ms),
-        _ => None,
-    })?;
-    Some(Change::From { at_ms, commands: vec![Command::SetGroup { group: of, setting }] })
-}
-
 /// Returns a change that multiplies a `SimpleConsumer`'s invisible duration by ten, up to 12 hours.
 pub(crate) fn longer_invisible(run: &Run<'_>, client: ClientId) -> Option<Change> {
     let name = &run.world.shared.names.clients[client.index()];
@@ -56,15 +45,6 @@ pub(crate) fn longer_invisible(run: &Run<'_>, client: ClientId) -> Option<Change
             *invisible_ms = (*invisible_ms * 10).min(43_200_000);
             true
         }
-        _ => false,
-    })
-}
-
-/// Returns a change that removes a consumer's hangs and resumes.
-pub(crate) fn without_hangs(run: &Run<'_>, name: &str) -> Option<Change> {
-    without(run, |c| match c {
-        Command::StopConsumer { name: of, how: StopKind::Hang }
-        | Command::ResumeConsumer { name: of } => of == name,
         _ => false,
     })
 }

@@ -13,7 +13,6 @@ pub type Quoted<'a> = &'a dyn Fn(u32) -> Option<Quote>;
 
 /// The scenario lines affected by a change.
 #[derive(Default)]
-#[non_exhaustive]
 pub struct Lines {
     /// Lines that are replaced.
     pub before: Vec<String>,

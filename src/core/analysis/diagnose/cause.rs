@@ -14,7 +14,6 @@ use crate::status::{ownership, FailoverObstacle, Reason};
 
 /// The cause of a symptom. Of the symptoms with one kind of cause, an issue describes one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "each variant's sentence names its fields")]
 #[rustfmt::skip]
 pub enum Cause {
@@ -158,10 +157,8 @@ pub enum Cause {
     RollbackAcknowledged { client: ClientId },
     /// The application sent the label of `first` again, as `second`. With `had_failed`, the producer
     /// had reported the first send as failed.
-    #[non_exhaustive]
     Resent { first: MsgId, second: MsgId, had_failed: bool },
     /// `group` subscribed to the tag of `msg` at `at_ms`, after its filter had skipped that message.
-    #[non_exhaustive]
     SubscribedLate { group: GroupId, msg: MsgId, at_ms: Ms },
 }
 
@@ -257,12 +254,10 @@ impl Cause {
 
 /// The circumstance behind a cause that describes only its effect, such as a failed send.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RootFactor {
     /// The resource that the traffic exceeds.
     Limit(Throughput),
     /// An outage or a partition on the way of a send.
-    #[non_exhaustive]
     SendPath {
         /// The obstacle.
         by: Held,
@@ -272,7 +267,6 @@ pub enum RootFactor {
         is_ongoing: bool,
     },
     /// The producer's timeout is no longer than the master's wait for its slaves.
-    #[non_exhaustive]
     SendTimeout {
         /// The producer's timeout, in ms.
         timeout_ms: Ms,
@@ -280,7 +274,6 @@ pub enum RootFactor {
         wait_ms: Ms,
     },
     /// A change of the queue count made the consumers hand queues over.
-    #[non_exhaustive]
     Resize {
         /// The topic.
         topic: TopicId,
@@ -288,7 +281,6 @@ pub enum RootFactor {
         at_ms: Ms,
     },
     /// A long pause after a message's last failure prolonged its stall.
-    #[non_exhaustive]
     RetryPause {
         /// The consumer that made the next attempt.
         client: ClientId,
@@ -296,7 +288,6 @@ pub enum RootFactor {
         pause_ms: Ms,
     },
     /// The long listener call for the example.
-    #[non_exhaustive]
     LongCall {
         /// The consumer.
         client: ClientId,
@@ -310,7 +301,6 @@ pub enum RootFactor {
         invisible_ms: Option<Ms>,
     },
     /// For a part of the stall, no consumer of the group was running.
-    #[non_exhaustive]
     NoConsumer {
         /// That time, in ms.
         for_ms: Ms,
@@ -319,17 +309,13 @@ pub enum RootFactor {
 
 /// A consumer that does worse than the others of its group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "each variant's sentence names its fields")]
 pub enum BadConsumer {
     /// `client` had `failures` failed calls, and all the others together `of_others`.
-    #[non_exhaustive]
     Failing { client: ClientId, failures: u32, of_others: u32 },
     /// The mean call took `call_ms` on `client`, and `of_others_ms` on the others.
-    #[non_exhaustive]
     Slow { client: ClientId, call_ms: Ms, of_others_ms: Ms },
     /// The consumer whose latest process is `client` died `crashes` times.
-    #[non_exhaustive]
     Crashing { client: ClientId, crashes: u32 },
 }
 

@@ -9,7 +9,6 @@ use crate::processed::Disorder;
 
 /// A change to an application or to RocketMQ's configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Remedy {
     /// The kind of change.
     pub kind: RemedyKind,
@@ -63,7 +62,6 @@ impl Remedy {
 
 /// A retry limit, with the outage of the listener that it outlasts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RetryLimit {
     /// The number of retries.
     pub retries: u32,
@@ -75,7 +73,6 @@ pub struct RetryLimit {
 
 /// The smallest set of remedies that was found to help, replayed together.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Plan {
     /// The remedies. One that helps only together with others has no effects of its own, and is not
     /// among the remedies of any issue.
@@ -90,14 +87,11 @@ pub struct Plan {
 
 /// The reason why a plan does not address an issue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Unaddressed {
     /// The failures ended and the retries succeeded, so no change is needed.
     Recovered,
     /// Each change that helps makes something else worse.
     TradeOff,
-    /// No longer reported. The change took effect only after the end of the run.
-    RunTooShort,
     /// The remedies are actions or advice, which a replay from the start cannot include.
     NotReplayed,
     /// No change was found that helps.
@@ -108,7 +102,6 @@ pub enum Unaddressed {
 /// the summary's figure for reordering, and otherwise the sum of
 /// [`Observation::total`](super::Observation::total).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the fields are what their names say")]
 pub struct RemedyEffect {
     pub kind: SymptomKind,
@@ -124,7 +117,6 @@ macro_rules! kinds {
     ($($kind:ident $code:literal $doc:literal,)*) => {
         /// A kind of [`Remedy`].
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-        #[non_exhaustive]
         pub enum RemedyKind {
             $(#[doc = $doc] $kind,)*
         }

@@ -25,7 +25,6 @@ const MIN_OVERLOAD_LAG: u32 = 5;
 
 /// The diagnosis of a run. Every symptom belongs to exactly one issue, even if its cause is unknown.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Diagnosis {
     /// One issue for each cause, worst first; empty only if the run has no symptoms.
     pub issues: Vec<Issue>,
@@ -52,7 +51,6 @@ pub struct Diagnosis {
 
 /// A cause with the symptoms that it explains, its evidence and its fixes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Issue {
     /// The measured symptoms, starting with the one that `cause` describes. Some causes have none,
     /// for example an unevenly used topic.

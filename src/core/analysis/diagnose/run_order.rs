@@ -8,7 +8,6 @@ use crate::order::GroupOrder;
 
 /// The order verdicts that accompany a [`Diagnosis`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RunOrder {
     /// The verdict of each consumer group.
     pub groups: Vec<GroupOrder>,

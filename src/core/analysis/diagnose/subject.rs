@@ -32,9 +32,7 @@ struct Subject {
 impl Subject {
     fn of(run: &Run<'_>, explanation: &Explanation) -> Option<Self> {
         let msg = match explanation.headline {
-            Headline::Lock { queue, group, .. } | Headline::NotOwner { queue, group, .. } => {
-                first_in_queue(run, queue, group)?.0
-            }
+            Headline::Lock { queue, group, .. } => first_in_queue(run, queue, group)?.0,
             Headline::Consumer { state, .. } | Headline::Thread { state, .. } => match state {
                 WorkState::Handles { msg, .. } | WorkState::Waits { msg, .. } => msg,
                 _ => return None,

@@ -10,13 +10,8 @@
 //! - [`attempt`](crate::counterfactual::attempt) simulates a [`Counterfactual`](crate::counterfactual::Counterfactual) in a branch, and
 //!   [`verified_fixes`](crate::counterfactual::verified_fixes) keeps those that work.
 
-mod compat;
-
 use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
-
-#[doc(hidden)]
-pub use compat::*;
 
 use crate::status::{
     blocked_messages, broadcasting, causes, refinement, secondary_reasons, subject, values,
@@ -24,9 +19,9 @@ use crate::status::{
 pub use crate::status::{
     lies_at, lies_in, own_lag, reason, resolve_later_subject, resolve_subject, waiting, About,
     Amount, Bound, Cause, Collateral, Constant, Counted, DiscardReason, Doing, Explanation,
-    FailoverObstacle, GroupState, Headline, LevelState, LockState, Longer, Part, QueueState,
-    Reason, Refinement, Refusing, ResolveError, Rule, Run, SecondaryReason, SkippedBy, TimerState,
-    Undone, Value, ValueName, Wanted, WhyNot, WorkState, MAX_BEHIND,
+    FailoverObstacle, GroupState, Headline, LevelState, LockState, Longer, QueueState, Reason,
+    Refinement, Refusing, ResolveError, Rule, Run, SecondaryReason, SkippedBy, Undone, Value,
+    ValueName, WorkState, MAX_BEHIND,
 };
 
 /// Explains a subject. Returns `None` if it does not exist in the run.

@@ -15,20 +15,15 @@ use crate::processed::LiveOutcomes;
 
 /// A broken guarantee, with the names that the scenario uses.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "each variant's sentence names its fields")]
 pub enum Violation {
     /// Consumer group `group` started `later` before `earlier` was finished.
-    #[non_exhaustive]
     Order { group: String, earlier: Label, later: Label },
     /// Consumers `first` and `second` of `group` processed `queue` of `topic` at the same time.
-    #[non_exhaustive]
     TwoOwners { group: String, topic: String, queue: u16, first: String, second: String },
     /// `message` was destroyed before consumer group `group` processed it.
-    #[non_exhaustive]
     Lost { group: String, message: Label },
     /// Consumer group `group` processed `message` successfully for the second time.
-    #[non_exhaustive]
     Duplicate { group: String, message: Label },
 }
 

@@ -2,7 +2,6 @@
 
 /// A guarantee that a search tries to break.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[non_exhaustive]
 pub enum Goal {
     /// A consumer group starts no message before the messages stored earlier in its message group
     /// are finished. The scenario condition is `order kept`.
@@ -41,7 +40,6 @@ impl Goal {
 
 /// A kind of fault that a search may add.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[non_exhaustive]
 pub enum FaultKind {
     /// A consumer, broker or proxy shuts down, crashes or loses its host, and may restart. In a
     /// scenario with slaves, a master or slave may also lose its disk.

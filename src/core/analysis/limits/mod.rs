@@ -17,7 +17,6 @@ const SAMPLES: usize = 2_003;
 
 /// A run that ended at a limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LimitReport {
     /// The limit.
     pub limit: RunLimit,
@@ -31,7 +30,6 @@ pub struct LimitReport {
 
 /// A kind of activity that uses events and records facts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Activity {
     /// Sending and consuming messages.
     Messages,

@@ -13,7 +13,6 @@ use lockstep_sim::world::World;
 
 /// A consumer group that keeps more long polls at a broker than the broker parks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RejectedPolls {
     /// The consumer group.
     pub group: GroupId,

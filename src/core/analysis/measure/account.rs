@@ -15,7 +15,6 @@ use crate::status::{ownership, Reason};
 /// The number of messages in each state. Every message that an application passed to a producer is
 /// in exactly one, the first of this list that applies.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Account {
     /// A listener call succeeded.
     pub processed: u32,

@@ -19,7 +19,6 @@ const PEAK_TO_START: usize = 50;
 
 /// The waiting in a consumer group whose lag reached 20, and in which 20 messages waited 10 s.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Backlog {
     /// The consumer group. In broadcasting mode, each consumer has its own backlog.
     pub group: GroupId,

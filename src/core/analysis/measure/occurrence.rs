@@ -14,7 +14,6 @@ use crate::status::Reason;
 
 /// A kind of symptom.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[non_exhaustive]
 pub enum SymptomKind {
     /// A later message of the same message group was stored or processed first.
     Reordered,
@@ -112,7 +111,6 @@ impl SymptomKind {
 
 /// The messages that show one kind of symptom in one consumer group.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Observation {
     /// The kind of symptom.
     pub kind: SymptomKind,

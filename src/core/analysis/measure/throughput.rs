@@ -43,7 +43,6 @@ const MEMBER_SAMPLES: Ms = 5;
 
 /// A resource that limits throughput.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Bottleneck {
     /// The busiest queue, which is processed one call at a time.
     Queues,
@@ -57,7 +56,6 @@ pub enum Bottleneck {
 
 /// The traffic of a consumer group and the most that it can sustain.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Throughput {
     /// The messages per second while there was traffic, with the sends that failed in an outage.
     pub rate: f64,

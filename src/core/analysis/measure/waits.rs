@@ -21,7 +21,6 @@ const ROUND_TRIP_MS: Ms = 1_000;
 
 /// The state of a queue while a message waits in it. If several apply, the first counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum WaitKind {
     /// A successful call was running, or the consumer's threads were busy with other queues.
     Work,

@@ -2,7 +2,6 @@
 
 /// A condition of ordered messaging that a run does not meet.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub struct Flaw {
     /// The condition.
     pub kind: FlawKind,
@@ -12,7 +11,6 @@ pub struct Flaw {
 
 /// The conditions, in the order of a message's way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum FlawKind {
     /// Several producers send the message group.
     SeveralProducers,
@@ -48,7 +46,6 @@ pub enum FlawKind {
 
 /// A part of a message's way at which an ordinary variation can change the order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Link {
     /// From the application to the queue.
     Producer,
@@ -106,7 +103,6 @@ impl FlawKind {
 
 /// The reason why the order of some messages is not checked.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Unchecked {
     /// The consumer group has no consumer.
     NoConsumer,

@@ -31,7 +31,6 @@ pub use variation::{Counterexample, Slowdown, Variation};
 
 /// The verdict on the order of one consumer group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum OrderVerdict {
     /// A message overtook or overlapped an earlier one in this run.
     Broken,
@@ -60,7 +59,6 @@ impl OrderVerdict {
 
 /// The verdict of a consumer group, with its reasons.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct GroupOrder {
     /// The name of the consumer group.
     pub group: String,

@@ -12,7 +12,6 @@ use crate::counterfactual::{source_with_change, Change};
 
 /// A variation of a run in which a message overtakes an earlier one, verified by a replay.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Counterexample {
     /// The condition whose failure allows it.
     pub flaw: Flaw,
@@ -24,7 +23,6 @@ pub struct Counterexample {
 
 /// A change to the timing of two messages of one message group.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Variation {
     /// The message that is overtaken.
     pub earlier: Label,
@@ -48,7 +46,6 @@ pub struct Variation {
 
 /// An ordinary way in which a message is held up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Slowdown {
     /// Its send takes this long, which is less than the send timeout.
     Send(Ms),

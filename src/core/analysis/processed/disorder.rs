@@ -4,7 +4,6 @@ use std::ops::Add;
 
 /// The messages that a later one of their message group did not wait for. Each counts once.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Disorder {
     /// Messages that were unfinished when a later one was processed. They are shown as "out of order".
     pub overtaken: u32,

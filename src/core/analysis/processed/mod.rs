@@ -63,7 +63,6 @@ pub struct Processed {
 
 /// The outcomes of one message group, or of one series of messages without a message group.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Row {
     /// Name of the series. If several series share the message group, that of the first.
     pub series: String,
@@ -112,7 +111,6 @@ impl Row {
 
 /// One outcome of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Entry {
     /// The message.
     pub msg: MsgId,
@@ -132,7 +130,6 @@ pub struct Entry {
 
 /// The kind of an outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Mark {
     /// Processed for the first time, without overtaking an earlier message.
     InOrder,

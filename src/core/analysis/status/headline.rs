@@ -3,17 +3,17 @@
 use lockstep_sim::base::ids::{ClientId, GroupId};
 use lockstep_sim::nodes::consumer::process::Process;
 
-use super::rule_selection::{pop_rule, rule_of, suspend_rule, threads_of};
+use super::rule_selection::{pop_rule, rule_of, threads_of};
 use super::{
-    causes, ownership, GroupState, Headline, LevelState, LockState, Part, QueueState, Reason, Rule,
-    Run, WorkState,
+    causes, ownership, GroupState, Headline, LevelState, LockState, QueueState, Reason, Rule, Run,
+    WorkState,
 };
 
 impl Headline {
     /// Returns the reason of the message that determines this state, if there is one.
     pub fn reason(&self) -> Option<Reason> {
         match *self {
-            Self::Message { reason, .. } | Self::NotOwner { reason, .. } => Some(reason),
+            Self::Message { reason, .. } => Some(reason),
             Self::Queue { state, .. } => match state {
                 QueueState::Moves { reason, .. } | QueueState::Waits { reason, .. } => Some(reason),
                 QueueState::Empty => None,
@@ -73,17 +73,7 @@ impl Headline {
             Self::Level { state: LevelState::Down { .. }, .. } => Rule::BrokerRuns,
             Self::Level { state: LevelState::Full { .. }, .. } => Rule::DiskFull,
             Self::Level { .. } => Rule::DelayLevel,
-            Self::Timer { part, .. } => match part {
-                Part::Lease { .. } => Rule::Lease,
-                Part::ClientLock { .. } => Rule::ClientLock,
-                Part::Suspend { .. } => suspend_rule(run),
-                Part::Invisible { .. } => Rule::Invisible,
-                Part::Due(_) => Rule::DelayLevel,
-                Part::Handler { .. } => self.threads(run),
-                Part::Round(_) => Rule::Allocation,
-            },
             Self::Message { .. }
-            | Self::NotOwner { .. }
             | Self::Applied { .. }
             | Self::Refused { .. }
             | Self::Ahead { .. } => Rule::Refusal,
@@ -136,18 +126,8 @@ impl Headline {
             Self::Queue { group, .. }
             | Self::Lock { group, .. }
             | Self::MessageGroup { group, .. }
-            | Self::ConsumerGroup { group, .. }
-            | Self::NotOwner { group, .. } => Some(group),
+            | Self::ConsumerGroup { group, .. } => Some(group),
             Self::Consumer { client, .. } | Self::Thread { client, .. } => of_client(client),
-            Self::Timer { part, .. } => match part {
-                Part::Lease { group, .. }
-                | Part::ClientLock { group, .. }
-                | Part::Suspend { group, .. }
-                | Part::Invisible { group, .. }
-                | Part::Handler { group, .. } => Some(group),
-                Part::Due(_) => None,
-                Part::Round(client) => of_client(client),
-            },
             Self::Level { .. }
             | Self::Applied { .. }
             | Self::Refused { .. }

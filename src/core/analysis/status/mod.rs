@@ -57,8 +57,8 @@ pub use replicas::FailoverObstacle;
 pub use resolve::{resolve_later_subject, resolve_subject, Counted, ResolveError};
 pub use rule::{Constant, Rule};
 pub use secondary_reasons::SecondaryReason;
-pub use states::{GroupState, LevelState, LockState, Part, QueueState, TimerState, WorkState};
-pub use subject::{About, Headline, Wanted, WhyNot};
+pub use states::{GroupState, LevelState, LockState, QueueState, WorkState};
+pub use subject::{About, Headline};
 pub use transactions::Undone;
 pub use values::{Amount, Value, ValueName};
 

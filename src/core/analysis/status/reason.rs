@@ -99,8 +99,6 @@ pub enum Reason {
     /// The queue is allocated to a member that does not subscribe to the topic, or a
     /// `SimpleConsumer` does not subscribe to it.
     OfOtherReader { client: ClientId },
-    /// The queue is allocated to another consumer, which has taken it or will take it.
-    AllocatedTo { client: ClientId },
     /// The consumer is hung.
     Hangs { client: ClientId },
     /// A network partition separates the consumer from a node that it needs.

@@ -24,89 +24,64 @@ const LONG_POLL_MS: Ms = 30_000;
 
 /// A circumstance that qualifies the [`Reason`] of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "each variant's sentence names its fields")]
 pub enum Refinement {
     /// The receive of the `SimpleConsumer` `client` is held on the broker `held_on` until
     /// `until_ms`, and the message is on `stored_on`.
-    #[non_exhaustive]
     ReceiveOnOtherBroker { client: ClientId, held_on: BrokerId, stored_on: BrokerId, until_ms: Ms },
     /// The receive of the `SimpleConsumer` `client` is for another `topic`, and is held until
     /// `until_ms`.
-    #[non_exhaustive]
     ReceiveForOtherTopic { client: ClientId, topic: TopicId, until_ms: Ms },
     /// `client` sent the message back at `at_ms`, after `consumeTimeout`, while its call runs until
     /// `until_ms`. With `sends_back_again`, that call fails and causes another retry.
-    #[non_exhaustive]
     TimedOut { client: ClientId, at_ms: Ms, until_ms: Ms, sends_back_again: bool },
     /// The message is finished, but the unfinished message `head` holds the consumer offset at
     /// `offset`.
-    #[non_exhaustive]
     OffsetHeld { head: MsgId, offset: i64 },
     /// The offset reset at `at_ms` moved past the message, but not past its copy for a retry.
-    #[non_exhaustive]
     RetryNotReset { at_ms: Ms },
     /// A check rolled the transaction back, but the local transaction commits at `at_ms`.
-    #[non_exhaustive]
     CommitPending { at_ms: Ms },
     /// The transaction was rolled back at `rolled_back_ms` and committed at `committed_ms`.
-    #[non_exhaustive]
     CommittedAfterRollback { rolled_back_ms: Ms, committed_ms: Ms },
     /// The decision at `at_ms` did not apply to the copy of the half message that a check had made.
     /// With `is_discarded`, that copy has had its last check.
-    #[non_exhaustive]
     DecidedOlderCopy { at_ms: Ms, is_discarded: bool },
     /// `later` started before `earlier`, which precedes it in their message group, was finished.
-    #[non_exhaustive]
     OutOfOrder { earlier: MsgId, later: MsgId },
     /// The listener of `group` asked for no retry, so the first failure dead-lettered the message.
-    #[non_exhaustive]
     RetriesSkipped { group: GroupId },
     /// The status of the message for one consumer of a broadcasting group.
-    #[non_exhaustive]
     ForConsumer { client: ClientId, reason: Reason },
     /// The broadcasting consumer `client` is `lag` messages behind.
-    #[non_exhaustive]
     OwnLag { client: ClientId, lag: u32 },
     /// The send failed at `at_ms`, although the broker stored the message.
-    #[non_exhaustive]
     StoredDespiteFailure { at_ms: Ms },
     /// The master has stored the message, and its response waits for the slaves.
     AwaitsSlaves,
     /// The send ended with `status` instead of `SEND_OK`.
-    #[non_exhaustive]
     SendStatus { status: SendStatus },
     /// The message was lost with the disk of `broker`. With `on_restart`, a slave had it until the
     /// broker started again.
-    #[non_exhaustive]
     DiskLost { broker: BrokerId, on_restart: bool },
     /// The master is down, and `obstacle` keeps the consumer group from using `slave`.
-    #[non_exhaustive]
     NoFailover { slave: BrokerId, obstacle: FailoverObstacle },
     /// With `lockInStrictMode`, too few replicas of the running `master` are left to grant a lock.
-    #[non_exhaustive]
     NoLockQuorum { master: BrokerId },
     /// The master is down, and `client` reads from `slave`.
-    #[non_exhaustive]
     UsesSlave { client: ClientId, slave: BrokerId },
     /// The route of `client` predates the master's stop or return, so it still `uses` this replica.
-    #[non_exhaustive]
     OutdatedRoute { client: ClientId, uses: BrokerId },
     /// The proxy renews the invisible time for `client`, whose death it has not noticed.
-    #[non_exhaustive]
     RenewedForDeadConsumer { client: ClientId },
     /// The orderly consumer `client` has a backlog in the queue, although `idle` of its `threads` are free.
-    #[non_exhaustive]
     IdleThreads { client: ClientId, idle: u16, threads: u16 },
     /// `group` had no running consumer from `from_ms` until `until_ms`.
-    #[non_exhaustive]
     WithoutConsumers { group: GroupId, from_ms: Ms, until_ms: Ms },
     /// The `consumeFromWhere` of `group` had no effect, because the queue was young or the group
     /// `has_offset`.
-    #[non_exhaustive]
     StartIgnored { group: GroupId, has_offset: bool },
     /// `client` died while its receive was waiting for messages, and the response went to that receive.
-    #[non_exhaustive]
     ReceiverDied { client: ClientId },
 }
 

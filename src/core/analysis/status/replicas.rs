@@ -14,7 +14,6 @@ use super::{message, ownership, Doing, Reason, Refinement, Run};
 
 /// A reason why a consumer group does not continue from a slave.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum FailoverObstacle {
     /// Only a master grants the queue locks that an orderly consumer needs.
     NoLocks,

@@ -117,7 +117,7 @@ pub(crate) fn rule_of(run: &Run<'_>, reason: &Reason, group: Option<GroupId>) ->
         Reason::SentNowhere => Rule::RetryQueues,
         Reason::NoConsumer { .. } => Rule::Members,
         Reason::Starting { .. } => Rule::FirstRound,
-        Reason::Rebalancing { .. } | Reason::AllocatedTo { .. } => Rule::Allocation,
+        Reason::Rebalancing { .. } => Rule::Allocation,
         Reason::LockHeld { gives_ms: Some(_), .. } => Rule::HandOver,
         Reason::LockHeld { .. } => Rule::Lease,
         Reason::OfAbsentMember { .. } => Rule::SilentMember,

@@ -1,70 +1,9 @@
 //! State types for timers, queues, locks, consumers, groups and delay levels.
 
-use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::base::ids::{BrokerId, ClientId, Ms, MsgId};
 use lockstep_sim::protocol::fact::StopKind;
 
 use super::Reason;
-
-/// A timer whose state can be explained.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Part {
-    /// The lease of a queue lock at the broker.
-    Lease {
-        /// Queue.
-        queue: MessageQueue,
-        /// Consumer group.
-        group: GroupId,
-    },
-    /// The validity period of the owner's local copy of a lock.
-    ClientLock {
-        /// Queue.
-        queue: MessageQueue,
-        /// Consumer group.
-        group: GroupId,
-    },
-    /// The suspension of a queue after a failure.
-    Suspend {
-        /// Queue.
-        queue: MessageQueue,
-        /// Consumer group.
-        group: GroupId,
-    },
-    /// The invisible time of a delivered message.
-    Invisible {
-        /// Message.
-        msg: MsgId,
-        /// Consumer group.
-        group: GroupId,
-    },
-    /// The time until a scheduled message is due.
-    Due(MsgId),
-    /// A listener call.
-    Handler {
-        /// Message.
-        msg: MsgId,
-        /// Consumer group.
-        group: GroupId,
-    },
-    /// The next rebalance of a consumer.
-    Round(ClientId),
-}
-
-/// The state of a timer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum TimerState {
-    /// Running.
-    Runs {
-        /// Expiry time, in ms.
-        until_ms: Ms,
-    },
-    /// Expired, but the expiry has not been acted on yet.
-    Over {
-        /// Expiry time, in ms.
-        at_ms: Ms,
-    },
-    /// Not running.
-    Off,
-}
 
 /// The state of a queue for one consumer group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -5,8 +5,8 @@ use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::fact::Fact;
 
 use super::{
-    entity_states, message, timers, Core, Explanation, GroupState, LevelState, LockState, Part,
-    QueueState, Reason, Run, TimerState, WorkState,
+    entity_states, message, timers, Core, GroupState, LevelState, LockState, QueueState, Reason,
+    Run, WorkState,
 };
 
 /// The subject of an explanation.
@@ -30,8 +30,6 @@ pub enum About {
     ConsumerGroup(GroupId),
     /// A delay level, from 1.
     Level(u8),
-    /// A timer.
-    Timer(Part),
     /// A command, by journal index.
     Command(u32),
 }
@@ -49,7 +47,6 @@ pub enum Headline {
     MessageGroup { series: MessageGroupId, group: GroupId, state: GroupState },
     ConsumerGroup { group: GroupId, state: GroupState },
     Level { level: u8, state: LevelState },
-    Timer { part: Part, state: TimerState },
     /// A command was applied.
     Applied { index: u32 },
     /// A command was rejected; the reason is in
@@ -57,30 +54,6 @@ pub enum Headline {
     Refused { index: u32 },
     /// A command is scheduled for a later time.
     Ahead { index: u32 },
-    /// A consumer does not own a queue.
-    NotOwner { queue: MessageQueue, group: GroupId, client: ClientId, reason: Reason },
-}
-
-/// An expected outcome, as asked about with `why_not`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Wanted {
-    /// The message is being processed or has been.
-    Handled,
-    /// The consumer group has finished the message.
-    Finished,
-    /// The message is stored where the consumer group can read it.
-    Stored,
-    /// This consumer owns the queue.
-    Owner(ClientId),
-}
-
-/// The answer to `why_not`.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum WhyNot {
-    /// The expected outcome already holds.
-    ItIs,
-    /// The explanation of the obstacle.
-    Because(Box<Explanation>),
 }
 
 /// Returns a subject's state and the message that determines it; `None` if the subject does not
@@ -143,10 +116,6 @@ pub(crate) fn state(run: &Run<'_>, about: About) -> Option<(Headline, Core)> {
             };
             (Headline::Level { level, state }, core)
         }
-        About::Timer(part) => {
-            let state = timers::timer(run, part);
-            (Headline::Timer { part, state }, of_part(run, part))
-        }
         About::Command(index) => {
             run.journal.get(index as usize)?;
             let fact = run.ledger.command(index, run.facts.len());
@@ -175,18 +144,5 @@ fn of_group(group: GroupId, state: GroupState) -> Core {
     match state {
         GroupState::Quiet => None,
         GroupState::Moves { msg, .. } | GroupState::Waits { msg, .. } => Some((msg, Some(group))),
-    }
-}
-
-fn of_part(run: &Run<'_>, part: Part) -> Core {
-    match part {
-        Part::Lease { queue, group }
-        | Part::ClientLock { queue, group }
-        | Part::Suspend { queue, group } => {
-            entity_states::head(run, queue, group).map(|(msg, _)| (msg, Some(group)))
-        }
-        Part::Invisible { msg, group } | Part::Handler { msg, group } => Some((msg, Some(group))),
-        Part::Due(msg) => Some((msg, None)),
-        Part::Round(_) => None,
     }
 }

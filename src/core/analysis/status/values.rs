@@ -122,7 +122,7 @@ pub(crate) fn of(run: &Run<'_>, about: About, core: Core) -> Vec<Value> {
                 value(ValueName::HeadDue, due.min().map_or(Amount::Nothing, Amount::Instant)),
             ]
         }
-        About::MessageGroup { .. } | About::Timer(_) => match core {
+        About::MessageGroup { .. } => match core {
             Some((msg, Some(group))) => of(run, About::Message { msg, group: Some(group) }, core),
             _ => Vec::new(),
         },

@@ -19,7 +19,6 @@ pub const DEFAULT_SEEDS: u32 = 3;
 
 /// The reason why a sweep cannot be made.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SweepError {
     /// The source has errors.
     Source,
@@ -44,7 +43,6 @@ pub struct Sweep {
 
 /// One run.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Trial {
     /// Its seed.
     pub seed: u64,
@@ -60,7 +58,6 @@ pub struct Trial {
 
 /// The runs of one value.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Point<'a> {
     /// The value and its scenario.
     pub variant: &'a Varied,

@@ -4,7 +4,6 @@
 mod report;
 mod root_cause;
 pub(crate) mod storage_order;
-mod would_keep;
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party};
 use lockstep_sim::monitor::invariants::{second_call, Violation, ViolationKind};
@@ -14,7 +13,6 @@ use lockstep_sim::protocol::pop::PopFact;
 pub use report::{violation_report, ViolationReport};
 use root_cause::find_root_cause;
 
-use crate::counterfactual::Counterfactual;
 use crate::index::Category;
 pub use crate::problem::RootCause;
 use crate::status::causes::Chain;
@@ -39,19 +37,10 @@ pub struct ViolationExplanation {
     pub earlier_causes: Vec<Cause>,
     /// Causal chain of the later message being started, newest first.
     pub later_causes: Vec<Cause>,
-    /// Unverified changes to the scenario. A [`Diagnosis`](crate::diagnose::Diagnosis) has the remedies.
-    pub would_keep: Vec<Counterfactual>,
 }
 
 /// Explains a violation of a run. Returns `None` if the facts show no root cause.
 pub fn explain(run: &Run<'_>, violation: &Violation) -> Option<ViolationExplanation> {
-    let explanation = explain_causes(run, violation)?;
-    let would_keep = would_keep::keeps(run, violation, &explanation.guilt);
-    Some(ViolationExplanation { would_keep, ..explanation })
-}
-
-/// Like [`explain`], without `would_keep`.
-pub(crate) fn explain_causes(run: &Run<'_>, violation: &Violation) -> Option<ViolationExplanation> {
     let group = violation.group;
     match violation.broken {
         ViolationKind::Order { earlier, later, .. } => {
@@ -106,7 +95,6 @@ fn explanation(
         rule: root_cause.rule(),
         earlier_causes: earlier.map(|msg| chain(&before, msg, group, step)).unwrap_or_default(),
         later_causes: with_root(&before, later_chain, &root_cause),
-        would_keep: Vec::new(),
     }
 }
 

@@ -10,7 +10,6 @@ use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::session::Session;
 
 use super::{chain, explain, find_root_cause, first_begun, stored, RootCause};
-use crate::counterfactual::Counterfactual;
 use crate::index::FactIndex;
 use crate::problem::Problem;
 use crate::status::{ownership, rule_selection, Cause, Rule, Run};
@@ -31,8 +30,6 @@ pub struct ViolationReport {
     /// Causal chain of the message that should have come first, newest first. Empty if only one
     /// message is involved.
     pub earlier: Vec<Cause>,
-    /// Unverified candidate fixes.
-    pub would_keep: Vec<Counterfactual>,
 }
 
 /// Builds the report for a breach. The session must be at or after the breach, and `ledger` must be
@@ -60,7 +57,6 @@ pub fn violation_report(
             rule: explanation.rule,
             later: explanation.later_causes,
             earlier: explanation.earlier_causes,
-            would_keep: explanation.would_keep,
         });
     }
     let until = run.facts.partition_point(|r| r.event <= breach.event);
@@ -87,7 +83,6 @@ pub fn violation_report(
         rule,
         later: chain_of(breach.msg),
         earlier: breach.earlier.map(chain_of).unwrap_or_default(),
-        would_keep: Vec::new(),
     })
 }
 

@@ -9,7 +9,6 @@ use crate::syntax::parse::parse;
 
 /// A statement that was changed, added or removed. A changed one omits the options that stayed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct StatementChange {
     /// The statement in the first source; `None` if it was added.
     pub before: Option<String>,

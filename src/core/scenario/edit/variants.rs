@@ -79,7 +79,6 @@ impl Variant {
 
 /// A change that a run can be compared with: a [`Variant`], or a release that is newer than those.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Variation {
     /// A variant.
     Variant(Variant),

@@ -5,7 +5,6 @@ use super::InputError;
 
 /// An encoding other than UTF-8 that scenario files may have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Encoding {
     /// UTF-16, little-endian: "Unicode" in Windows programs.
     Utf16Le,

@@ -38,7 +38,6 @@ use crate::syntax::span::{split, SourceLine, Span};
 
 /// The reason why a file cannot be read as a scenario at all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum InputError {
     /// The bytes are not text.
     Binary,

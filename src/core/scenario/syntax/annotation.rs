@@ -16,7 +16,6 @@ pub(crate) const ANNOTATIONS: [&str; 3] = [PRACTICE, CODE, "keywords"];
 
 /// How to apply a lesson at work, and the words that find it.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
-#[non_exhaustive]
 pub struct Annotations {
     /// The advice of the `practice` lines.
     pub practice: Vec<Text>,

@@ -5,7 +5,6 @@ use crate::input::{is_keyword, option_names};
 
 /// A RocketMQ feature that Lockstep does not simulate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum NotModelled {
     /// The election of a master, by DLedger or a controller.
     Replication,

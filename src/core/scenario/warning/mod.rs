@@ -31,7 +31,6 @@ use crate::syntax::span::{SourceLine, Span};
 
 /// A warning about scenario source.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Warning {
     /// Location in the source.
     pub span: Span,
@@ -43,7 +42,6 @@ pub struct Warning {
 
 /// The kind of a [`Warning`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum WarningKind {
     /// The source declares nothing and sends nothing.
     NoStatements,

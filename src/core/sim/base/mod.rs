@@ -1,14 +1,11 @@
 //! Ids, hashing, randomness and small containers.
 
-#[doc(hidden)]
 pub mod chunked_log;
-#[doc(hidden)]
 pub mod compact_sort;
 pub(crate) mod derived;
 pub mod hash;
 pub mod ids;
 pub mod listener;
-#[doc(hidden)]
 pub mod rng;
 pub(crate) mod sparse;
 pub(crate) mod time;

@@ -16,7 +16,6 @@ pub struct Constant {
 
 /// The unit of a constant in RocketMQ's configuration. [`Model`] uses the same unit unless noted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Unit {
     /// Milliseconds.
     Milliseconds,

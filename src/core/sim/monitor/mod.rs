@@ -2,5 +2,4 @@
 
 pub mod guarantee;
 pub mod invariants;
-#[doc(hidden)]
 pub mod tracker;

@@ -5,7 +5,6 @@ use crate::base::ids::BrokerId;
 
 /// The part of an event that its facts cannot express.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum Detail {
     /// This slave received the request, or sent the response.
     AtSlave(BrokerId),
@@ -19,7 +18,6 @@ pub enum Detail {
 
 /// The result of a send that a `SYNC_MASTER` could not replicate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum SendStatus {
     /// No slave is connected (4.x). The message is stored.
     SlaveNotAvailable,

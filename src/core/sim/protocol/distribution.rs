@@ -10,7 +10,6 @@ const ZIPF_FROM: u32 = u32::MAX - 2 * MAX_EXPONENT;
 
 /// A distribution. The numbers are in hundredths, and 0 is uniform.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Distribution {
     /// With skew s, the first k of n groups get the share (k/n)^(1/(1+s)).
     Skew(u32),

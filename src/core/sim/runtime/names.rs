@@ -446,18 +446,6 @@ impl Names {
         intern(&mut self.keys, name)
     }
 
-    /// Queues of a topic that may be written, in the order of the route: broker, then id.
-    #[deprecated = "unused by Lockstep"]
-    pub fn write_queue(&self, topic: TopicId, index: usize) -> Option<MessageQueue> {
-        let n = usize::from(self.topics[topic.index()].write_queues);
-        let broker = index.checked_div(n)?;
-        (broker < self.brokers.len()).then(|| MessageQueue {
-            topic,
-            broker: BrokerId(broker as u8),
-            id: (index % n) as u16,
-        })
-    }
-
     /// Number of queues that may be written, over all brokers.
     pub fn write_queue_count(&self, topic: TopicId) -> usize {
         usize::from(self.topics[topic.index()].write_queues) * self.master_count()

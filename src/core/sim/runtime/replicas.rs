@@ -21,7 +21,6 @@ pub(crate) struct Replicas {
 
 /// The replication settings of a running broker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ReplicaConfig {
     /// The number of slaves that must confirm a message before its send succeeds.
     pub required_slaves: usize,

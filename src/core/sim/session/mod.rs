@@ -37,7 +37,6 @@ pub const MAX_SCHEDULED_EVENTS: u64 = 1_000_000;
 
 /// A limit that ends a run early.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RunLimit {
     /// [`MAX_EVENTS`].
     Events,
@@ -300,7 +299,6 @@ impl Session {
 
     /// Steps a separate world of this run, without recording anything, and returns the event that it
     /// has run. A world at the start of the run is [`Self::first_world`].
-    #[doc(hidden)]
     pub fn step_apart(&self, world: &mut World) -> Option<Event> {
         let event = match injection_due(&self.injected, world.event()) {
             Some(index) => Event::Command(index),
@@ -310,7 +308,6 @@ impl Session {
     }
 
     /// Returns the state before the first event.
-    #[doc(hidden)]
     pub fn first_world(&self) -> World {
         self.snapshots.latest_at(0).clone()
     }

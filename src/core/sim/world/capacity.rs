@@ -7,7 +7,6 @@ use crate::runtime::names::{MAX_SERIES, MAX_TOPICS};
 
 /// A kind of entity of which a run can have only a limited number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Capacity {
     /// Brokers, including the initial one.
     Brokers,

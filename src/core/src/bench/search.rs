@@ -22,7 +22,6 @@ const ROUNDS: u32 = 3;
 
 /// Benchmark results. Rates are per second of the caller's clock.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Report {
     /// Schedules generated, run and checked per second.
     pub schedules_per_second: f64,

@@ -21,7 +21,6 @@ pub use waves::{
 /// A stop on a message's path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are named by their types")]
-#[non_exhaustive]
 pub enum Station {
     /// In the producer: built, or returned by a failed send.
     Producer(ProducerId),
@@ -49,7 +48,6 @@ pub enum Station {
 
 /// The move of a message from one station to the next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Leg {
     /// The message.
     pub msg: MsgId,

@@ -13,7 +13,6 @@ use super::{inner, legs, Ending, Leg, Station};
 
 /// One animation step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Wave {
     /// Legs that travel together. They share one virtual millisecond.
     pub legs: Vec<Leg>,

@@ -11,7 +11,6 @@ use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 
 /// A state of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum State {
     /// Built, but not stored yet.
     Initialized,
@@ -49,7 +48,6 @@ impl State {
 
 /// One stay in a state. It lasts until the next visit starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Visit {
     /// The state.
     pub state: State,
@@ -61,7 +59,6 @@ pub struct Visit {
 
 /// The path of a message through its states.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Lifecycle {
     /// The consumer group; None if no group subscribes to the message's topic.
     pub group: Option<GroupId>,

@@ -16,7 +16,6 @@ pub use record::Recording;
 
 /// The subject of a diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Scope {
     /// A queue, for one consumer group or for all.
     Queue(MessageQueue, Option<GroupId>),
@@ -26,7 +25,6 @@ pub enum Scope {
 
 /// The way a row is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Line {
     /// A request or a one-way message.
     Request,
@@ -40,7 +38,6 @@ pub enum Line {
 
 /// The result of a request, or the subject of a note.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Label {
     /// A status as RocketMQ names it.
     Code(&'static str),
@@ -60,7 +57,6 @@ pub enum Label {
 
 /// One row, which stands for all its repeats since the last change of membership or lock ownership.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Row {
     /// The sender, or the node of a note.
     pub from: Party,

@@ -188,12 +188,6 @@ impl Timeline {
         self.rows.keys().copied()
     }
 
-    /// Whether the queue has any listener call.
-    #[deprecated = "unused by Lockstep"]
-    pub fn has_bars(&self, queue: MessageQueue) -> bool {
-        self.rows.get(&queue).is_some_and(|row| !row.bars.is_empty())
-    }
-
     /// Returns the time of the latest fact read.
     pub fn last_ms(&self) -> Ms {
         self.last_ms
@@ -223,14 +217,6 @@ impl Timeline {
             }
         }
         soonest
-    }
-
-    /// Returns the listener call on `queue` that was running at `at_ms`; the latest if there are
-    /// several.
-    #[deprecated = "unused by Lockstep"]
-    pub fn bar_at(&self, queue: MessageQueue, at_ms: Ms, facts: u32) -> Option<Bar> {
-        let bars = &self.rows.get(&queue)?.bars;
-        bars.touching(at_ms, at_ms).filter(|s| s.life.begun(facts)).last().map(|s| s.what)
     }
 }
 

@@ -6,7 +6,6 @@ mod update;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use lockstep_analysis::counterfactual::with_change;
 use lockstep_scenario::{vary, Variant};
 use lockstep_sim::base::ids::{MessageQueue, Ms, TopicId};
 use lockstep_sim::protocol::participants::participants;
@@ -80,14 +79,6 @@ impl ComparisonState {
         let text = vary(&play.scenario().text, variant).map_err(|_| Notice::NoComparison)?;
         let text = text.ok_or(Notice::NothingToCompare)?;
         Self::open(play, Against::Variant(variant), &text)
-    }
-
-    /// Starts a comparison with the current run plus a previewed change.
-    pub fn tried(play: &mut Player, against: Against) -> Option<Self> {
-        let Against::Tried(change) = &against else { return None };
-        let run = with_change(&play.data().session, change, play.now());
-        let scenario = Rc::clone(play.scenario());
-        Some(Self::of(play, against, scenario, run))
     }
 
     fn of(play: &mut Player, against: Against, scenario: Rc<Scenario>, run: Session) -> Self {
@@ -172,8 +163,6 @@ impl ComparisonState {
                 _ => its_own(),
             },
             Against::Text(_) | Against::Before => its_own(),
-            Against::Tried(change) if change.is_now() => its_own(),
-            Against::Tried(_) => None,
             Against::Lesson(_) => Some(self.against.clone()),
         }
     }

@@ -68,10 +68,6 @@ impl Root {
             Against::Text(text) => {
                 ComparisonState::open(play, Against::Text(Rc::clone(&text)), &text)
             }
-            Against::Tried(_) => match ComparisonState::tried(play, against) {
-                Some(comparison) => Ok(comparison),
-                None => return,
-            },
             Against::Before => {
                 let (Some(before), now) = (self.state.previous_text.clone(), self.play.now())
                 else {

@@ -8,13 +8,13 @@ use lockstep_sim::base::ids::Ms;
 use yew::Callback;
 
 use crate::app::build_frame::frame;
-use crate::app::lesson_focus::Follower;
 use crate::app::view_state::ViewState;
 use crate::app::Root;
 use crate::diagram::outline::Outline;
 use crate::player::Player;
 use crate::state::frame::Frame;
 use crate::state::lesson::focus;
+use crate::state::lesson::follower::Follower;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::lesson::stops::Stop;
 use crate::state::opened::Opened;

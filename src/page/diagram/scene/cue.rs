@@ -229,7 +229,6 @@ impl Callout {
                 let label = scenario.presentation().label(name);
                 label.map_or(name.as_str(), |label| label.get(lang(locale))).to_owned()
             }
-            _ => return Self { with_name: text.clone(), text },
         };
         let is_named = words(&text).next() == Some(&name);
         let with_name = if is_named { text.clone() } else { SceneText(locale).about(&name, &text) };
@@ -531,7 +530,6 @@ pub(super) fn resolve(
         Declared::Lock(id) => Subject::Lock(queue(*id, topic)?),
         Declared::Consumer(name) => Subject::Client(names.client(name)?),
         Declared::Producer(name) => Subject::Producer(names.producer(name)?),
-        _ => return None,
     }))
 }
 

@@ -26,7 +26,7 @@ const VIEWPORTS: [Viewport; 4] = [
 pub(super) fn pictures(page: &mut Page) -> [Picture; 4] {
     install_rows();
     let playground = PlaygroundCue::of(&page.report());
-    let (scenario, session, locale) = (&page.player.scenario, &page.session(), page.locale());
+    let (scenario, session, locale) = (&page.player.scenario(), &page.session(), page.locale());
     let outline = &Outline::of(session, page.now_ms()).left_open(&playground.orders);
     let (world, cue) = (session.world(), &Cue::playground(outline, &playground));
     let (mut history, mut processed) = (History::default(), Processed::default());

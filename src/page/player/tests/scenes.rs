@@ -12,7 +12,6 @@ use crate::player::Player;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::scenes::{Phase, SceneId, Tour, SCENES};
 use crate::state::lesson::stops::Stop;
-use crate::state::lesson::welcome::{is_welcome, start_ms};
 
 const OUTCOME_WITHIN_MS: f64 = 5_000.0;
 
@@ -62,8 +61,6 @@ fn each_scene_is_translated_and_has_its_name_and_its_lesson() {
         assert_eq!(missing_translations(&parse(file.source).scenario), []);
         assert_eq!((&*title.en, title.zh.as_deref().unwrap()), file.name);
         assert!(LessonPosition::of(file.lesson).is_some_and(|place| place.is_core()));
-        assert_eq!(is_welcome(&scenario), index == 0);
-        assert!(start_ms(&scenario) > 0);
     }
 }
 

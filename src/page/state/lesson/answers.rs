@@ -18,19 +18,9 @@ impl Answers {
         self.answers.get(&ask).copied()
     }
 
-    /// Returns the number of answered questions.
-    pub fn answered(&self) -> usize {
-        self.answers.len()
-    }
-
     /// Returns the number of revealed hints for a goal.
     pub fn hints(&self, goal: usize) -> usize {
         self.hints.get(&goal).copied().unwrap_or(0)
-    }
-
-    /// Whether there are no answers and no revealed hints.
-    pub fn is_empty(&self) -> bool {
-        self.answers.is_empty() && self.hints.is_empty()
     }
 
     /// Records an answer unless the question already has one.
@@ -39,7 +29,6 @@ impl Answers {
     }
 
     /// Shows the correct option of a question that has no answer. It still counts as skipped.
-    #[cfg(any(target_arch = "wasm32", test))]
     pub(crate) fn reveal(&mut self, ask: usize, option: usize) {
         if self.answer(ask).is_none() {
             self.answers.insert(ask, option);
@@ -48,13 +37,11 @@ impl Answers {
     }
 
     /// Whether the user has chosen no option for a question.
-    #[cfg(any(target_arch = "wasm32", test))]
     pub(crate) fn is_skipped(&self, ask: usize) -> bool {
         self.answer(ask).is_none() || self.revealed.contains_key(&ask)
     }
 
     /// Returns the first skipped question of a lesson that has `count` questions.
-    #[cfg(any(target_arch = "wasm32", test))]
     pub(crate) fn first_skipped(&self, count: usize) -> Option<usize> {
         (0..count).find(|ask| self.is_skipped(*ask))
     }
@@ -110,7 +97,7 @@ mod tests {
     #[test]
     fn answers_round_trip_and_invalid_entries_are_skipped() {
         let mut given = Answers::default();
-        assert!(given.is_empty() && Answers::parse("").is_empty());
+        assert_eq!(Answers::parse(""), given);
         given.give(1, 0);
         given.give(0, 2);
         given.open_hint(0);
@@ -139,7 +126,7 @@ mod tests {
         let mut given = Answers::default();
         given.give(0, 2);
         given.give(0, 1);
-        assert_eq!((given.answer(0), given.answered()), (Some(2), 1));
+        assert_eq!((given.answer(0), given.answers.len()), (Some(2), 1));
         given.take_back(0);
         given.give(0, 1);
         assert_eq!((given.answer(0), given.answer(1), given.hints(0)), (Some(1), None, 0));

@@ -5,10 +5,8 @@ use std::sync::OnceLock;
 
 use lockstep_sim::base::ids::Ms;
 
-#[doc(hidden)]
-pub use crate::compat::find;
 use crate::i18n::course::CourseText;
-use crate::i18n::picker::{chapter_title, Chapter, PickerText};
+use crate::i18n::picker::{chapter_title, Chapter};
 use crate::i18n::Locale;
 use crate::state::lesson::released;
 use crate::state::lesson::scenario::Scenario;
@@ -78,7 +76,6 @@ pub(crate) static INDEX: [Lesson; LESSONS.len()] = {
 const CORE: usize = 0;
 
 /// Id of the lesson with which a new user starts.
-#[cfg(any(target_arch = "wasm32", test))]
 pub(crate) const FIRST_CORE_LESSON: &str = "core-01-why-order-matters";
 
 /// A lesson's position in the catalogue.
@@ -110,17 +107,6 @@ impl LessonPosition {
         scenario.lesson_id().and_then(Self::of)
     }
 
-    /// Formats the position, as in `Failure and retry · lesson 1 of 4 · 4 min`.
-    pub fn text(&self, locale: Locale) -> String {
-        let texts = PickerText(locale);
-        let lesson = texts.lesson_of(self.nth, self.count);
-        let last = match self.lesson.is_repaired() {
-            true => texts.repaired().to_owned(),
-            false => texts.minutes(self.lesson.minutes),
-        };
-        format!("{} · {lesson} · {last}", self.section_name(locale))
-    }
-
     /// Formats the lesson number: `5.1` in the library, `C7` in the core course.
     pub fn number_text(&self) -> String {
         match self.is_core() {
@@ -130,7 +116,6 @@ impl LessonPosition {
     }
 
     /// Puts the lesson's number before a title, in the words of the lesson's own page.
-    #[cfg(any(target_arch = "wasm32", test, fuzzing))]
     pub(crate) fn numbered(&self, title: &str, locale: Locale) -> String {
         match (self.is_core(), locale) {
             (true, Locale::En) => format!("Lesson {}: {title}", self.number),
@@ -235,8 +220,6 @@ mod tests {
         let numbers: Vec<String> = sequence.map(|place| place.number_text()).collect();
         assert_eq!(numbers, (1..=12).map(|number| format!("C{number}")).collect::<Vec<_>>());
         assert!(all().all(|place| place.section_name(Locale::En) != Chapter::More.name(Locale::En)));
-        let seventh = LessonPosition::of("core-07-consumer-crash").map(|p| p.text(Locale::En));
-        assert!(seventh.is_some_and(|text| text.starts_with("Core course · lesson 7 of 12 · ")));
     }
 
     #[test]

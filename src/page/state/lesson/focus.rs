@@ -45,7 +45,6 @@ pub(crate) fn tab(view: &StepView) -> Tab {
         StepView::Charts => Tab::Charts,
         StepView::OrderStrips => Tab::Order,
         StepView::Routing => Tab::Routing,
-        _ => Tab::Lesson,
     }
 }
 

@@ -2,7 +2,7 @@
 //! open question declares or, without a declaration, mentions. The user's own choice holds until
 //! the next beat.
 
-use lockstep_scenario::{Focus, Lang, Program};
+use lockstep_scenario::{Focus, Lang};
 use lockstep_sim::base::ids::{ClientId, GroupId, TopicId};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
@@ -40,29 +40,9 @@ impl Follower {
         session: &Session,
         shown: usize,
     ) -> Option<usize> {
-        let declared = [scenario.focus(None, place.2), scenario.focus(place.1, None)];
-        self.choose(place, &scenario.program, declared, session, shown)
-    }
-
-    /// Like [`Self::follow`], but uses only the English texts.
-    pub fn group(
-        &mut self,
-        place: Place,
-        program: &Program,
-        session: &Session,
-        shown: usize,
-    ) -> Option<usize> {
-        self.choose(place, program, [None, None], session, shown)
-    }
-
-    fn choose(
-        &mut self,
-        place: Place,
-        program: &Program,
-        [ask_focus, beat_focus]: [Option<&Focus>; 2],
-        session: &Session,
-        shown: usize,
-    ) -> Option<usize> {
+        let program = &scenario.program;
+        let (ask_focus, beat_focus) =
+            (scenario.focus(None, place.2), scenario.focus(place.1, None));
         let is_new = self.moves(place);
         let last = std::mem::replace(&mut self.at, place);
         let (_, beat, ask) = place;
@@ -212,7 +192,8 @@ mod tests {
     /// Returns the group shown at each beat and question of a lesson, in time order.
     fn followed(id: &str) -> Vec<(i64, String)> {
         let text = std::fs::read_to_string(format!("www/lessons/{id}.scn")).unwrap();
-        let program = lockstep_scenario::load(&text).unwrap();
+        let scenario = Scenario::read("", &text).unwrap();
+        let program = &scenario.program;
         let mut session = Session::new(program.seed, program.model.clone(), program.journal());
         let mut instants: Vec<i64> = program.beats.iter().map(|beat| beat.at_ms).collect();
         instants.extend(program.asks.iter().map(|ask| ask.at_ms));
@@ -223,7 +204,7 @@ mod tests {
             let beat = program.beats.iter().take_while(|beat| beat.at_ms <= at_ms).count();
             let ask = program.asks.iter().position(|ask| ask.at_ms == at_ms);
             let place = (1, beat.checked_sub(1), ask);
-            shown = follower.group(place, &program, &session, shown).unwrap_or(shown);
+            shown = follower.follow(place, &scenario, &session, shown).unwrap_or(shown);
             (at_ms, session.world().shared.names.groups[shown].name.clone())
         };
         instants.into_iter().map(step).collect()
@@ -278,17 +259,18 @@ mod tests {
     #[test]
     fn the_users_choice_holds_until_the_next_beat() {
         let text = std::fs::read_to_string("www/lessons/05-2-max-reconsume.scn").unwrap();
-        let program = lockstep_scenario::load(&text).unwrap();
+        let scenario = Scenario::read("", &text).unwrap();
+        let program = &scenario.program;
         let mut session = Session::new(program.seed, program.model.clone(), program.journal());
         session.seek_time(5_500);
         let mut follower = Follower::default();
         // The second beat names no group, and the question names a group that is not shown.
-        assert_eq!(follower.group((1, Some(1), None), &program, &session, 0), None);
+        assert_eq!(follower.follow((1, Some(1), None), &scenario, &session, 0), None);
         follower.chosen();
-        assert_eq!(follower.group((1, Some(1), Some(0)), &program, &session, 0), None);
-        assert_eq!(follower.group((1, Some(2), None), &program, &session, 0), Some(1));
+        assert_eq!(follower.follow((1, Some(1), Some(0)), &scenario, &session, 0), None);
+        assert_eq!(follower.follow((1, Some(2), None), &scenario, &session, 0), Some(1));
         // A new run resets the user's choice.
         follower.chosen();
-        assert_eq!(follower.group((2, Some(2), None), &program, &session, 0), Some(1));
+        assert_eq!(follower.follow((2, Some(2), None), &scenario, &session, 0), Some(1));
     }
 }

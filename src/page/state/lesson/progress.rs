@@ -43,11 +43,6 @@ impl Progress {
         Self::parse(&storage::read(Area::Shared, PROGRESS).unwrap_or_default())
     }
 
-    /// Whether no lesson other than the default one has been started.
-    pub fn is_new(&self) -> bool {
-        self.0.keys().all(|id| id == super::scenario::FIRST)
-    }
-
     /// Returns a lesson's status; `None` if it was never started.
     pub fn of(&self, id: &str) -> Option<Mark> {
         self.0.get(id).copied()

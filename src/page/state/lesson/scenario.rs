@@ -3,15 +3,13 @@
 use std::rc::Rc;
 use std::sync::OnceLock;
 
-use lockstep_scenario::{Annotations, Diagnostic, Focus, Lang, Presentation, Program, Quote};
+use lockstep_scenario::{Annotations, Diagnostic, Focus, Lang, Presentation, Program};
 use lockstep_sim::base::ids::Ms;
-use lockstep_sim::protocol::command::Command;
 
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::titled;
 use crate::state::lesson::divergence::DivergenceSearch;
 use crate::state::lesson::released::is_released;
-use crate::state::slice::Status;
 
 /// Id of the lesson that is open until a link's scenario has loaded, and if that fails. Its source
 /// is embedded.
@@ -41,7 +39,6 @@ pub struct Scenario {
     /// The result of a divergence search that ran after parsing; overrides [`Changed::parts_ms`].
     found_divergence_ms: OnceLock<Option<Ms>>,
     /// The scene of the first screen that this is.
-    #[cfg(any(target_arch = "wasm32", test))]
     pub(crate) scene: Option<super::scenes::SceneId>,
 }
 
@@ -89,7 +86,6 @@ impl Scenario {
             annotations: lockstep_scenario::annotations(&tree),
             presentation: lockstep_scenario::presentation(&tree),
             found_divergence_ms: OnceLock::new(),
-            #[cfg(any(target_arch = "wasm32", test))]
             scene: None,
         })
     }
@@ -106,7 +102,6 @@ impl Scenario {
 
     /// Gives the nodes in a sentence their names in the diagram. Only a name such as `p1` cannot be
     /// an ordinary word of the sentence.
-    #[cfg(any(target_arch = "wasm32", test, fuzzing))]
     pub(crate) fn with_labels(&self, sentence: &str, locale: Locale) -> String {
         let is_separator = |c: char| !c.is_ascii_alphanumeric() && c != '-' && c != '_';
         let mut labelled = String::with_capacity(sentence.len());
@@ -145,36 +140,15 @@ impl Scenario {
         self.focuses.iter().find(|focus| focus.step_line == line)
     }
 
-    /// Returns the source line of a journal command, or `None` if the command is not from this
-    /// source, as with a manual action or a modified run.
-    pub fn quote(&self, journal: &[(Ms, Command)], index: u32) -> Option<Quote> {
-        let quote = self.program.quote(&self.text, index)?;
-        let is_its = |index: &u32| {
-            let planned = self.program.commands.get(*index as usize);
-            let given = journal.get(*index as usize);
-            planned.zip(given).is_some_and(|(planned, (at_ms, command))| {
-                (planned.at_ms, &planned.command) == (*at_ms, command)
-            })
-        };
-        quote.commands.iter().all(is_its).then_some(quote)
-    }
-
     /// Parses a user's source, where `open` is the previously open scenario. A source with a
     /// lesson's title is an edit of that lesson; one identical to the lesson, or to a released
     /// version of it, is the lesson itself.
     ///
-    /// # Errors
-    /// See [`Self::read`].
-    pub fn of_own(text: &str, open: &Self) -> Result<Self, Vec<Diagnostic>> {
-        Self::of_own_deferred(text, open).map(Self::with_divergence)
-    }
-
-    /// Like [`Self::of_own`], but leaves [`Self::divergence_search`] to the caller. An edited lesson
-    /// counts as diverging from the start until then.
+    /// An edited lesson counts as diverging from the start until [`Self::divergence_search`] has run.
     ///
     /// # Errors
     /// See [`Self::read`].
-    pub fn of_own_deferred(text: &str, open: &Self) -> Result<Self, Vec<Diagnostic>> {
+    pub fn of_own(text: &str, open: &Self) -> Result<Self, Vec<Diagnostic>> {
         let own = Self { previous_lesson: open.last_lesson(), ..Self::read("", text)? };
         let Some(id) = titled(own.program.title.get(Lang::En)) else { return Ok(own) };
         let lesson =
@@ -182,8 +156,10 @@ impl Scenario {
         if lesson.as_deref() == Some(text) || is_released(id, text) {
             return Ok(Self { id: id.into(), ..own });
         }
-        let parts_ms = Some(0);
-        Ok(Self { changed: Some(Changed { id: id.into(), text: lesson, parts_ms }), ..own })
+        Ok(Self {
+            changed: Some(Changed { id: id.into(), text: lesson, parts_ms: Some(0) }),
+            ..own
+        })
     }
 
     /// Parses a source from a link as an edit of the given lesson.
@@ -191,15 +167,7 @@ impl Scenario {
     /// # Errors
     /// See [`Self::read`].
     pub fn of_link(text: &str, id: &str, lesson: &str) -> Result<Self, Vec<Diagnostic>> {
-        Self::of_link_deferred(text, id, lesson).map(Self::with_divergence)
-    }
-
-    /// Like [`Self::of_link`], but leaves [`Self::divergence_search`] to the caller.
-    ///
-    /// # Errors
-    /// See [`Self::read`].
-    pub fn of_link_deferred(text: &str, id: &str, lesson: &str) -> Result<Self, Vec<Diagnostic>> {
-        Ok(Self { from_link: true, ..Self::of_own_deferred(text, &Self::read(id, lesson)?)? })
+        Ok(Self { from_link: true, ..Self::of_own(text, &Self::read(id, lesson)?)? })
     }
 
     /// Prepares the search for the divergence from the original, if this is an edit of a known
@@ -216,14 +184,6 @@ impl Scenario {
     /// Returns the time at which this edit diverges from its lesson, in ms.
     pub fn divergence_ms(&self) -> Option<Ms> {
         self.found_divergence_ms.get().copied().unwrap_or(self.changed.as_ref()?.parts_ms)
-    }
-
-    fn with_divergence(mut self) -> Self {
-        if let Some((mut search, changed)) = self.divergence_search().zip(self.changed.as_mut()) {
-            while search.advance() == Status::Pending {}
-            changed.parts_ms = search.divergence_ms();
-        }
-        self
     }
 
     /// Returns the id of the lesson that `text` is an edit of, unless that is the last open lesson.
@@ -326,6 +286,16 @@ mod tests {
     use lockstep_sim::session::Session;
 
     use super::*;
+    use crate::state::slice::Status;
+
+    /// Completes the search for the divergence of an edited lesson.
+    fn searched(scenario: Scenario) -> Scenario {
+        if let Some(mut search) = scenario.divergence_search() {
+            while search.advance() == Status::Pending {}
+            scenario.set_divergence_ms(search.divergence_ms());
+        }
+        scenario
+    }
 
     fn lesson() -> Scenario {
         Scenario::read(FIRST, FIRST_TEXT).unwrap()
@@ -368,31 +338,29 @@ mod tests {
     fn a_changed_lesson_stays_the_lesson() {
         let text = FIRST_TEXT.replace("A2 throws always", "A2 throws 2 times");
         assert_ne!(text, FIRST_TEXT);
-        let changed = Scenario::of_own(&text, &lesson()).unwrap();
+        let changed = searched(Scenario::of_own(&text, &lesson()).unwrap());
         assert_eq!((&*changed.id, changed.lesson_id()), ("", Some(FIRST)));
         // The first failure is the same in both runs; a later attempt differs.
-        let parts_ms = changed.changed.as_ref().unwrap().parts_ms.unwrap();
+        let parts_ms = changed.divergence_ms().unwrap();
         assert!(changed.told_before(parts_ms) && !changed.told_before(parts_ms - 1));
         assert!(parts_ms > 3_000, "{parts_ms}");
         // A second edit still belongs to the lesson, and the original source restores it.
-        let again = Scenario::of_own(&format!("{text}\n# more\n"), &changed).unwrap();
+        let again = searched(Scenario::of_own(&format!("{text}\n# more\n"), &changed).unwrap());
         assert_eq!(again.lesson_id(), Some(FIRST));
         let back = Scenario::of_own(FIRST_TEXT, &again).unwrap();
         assert_eq!((&*back.id, back.changed), (FIRST, None));
     }
 
     #[test]
-    fn a_deferred_divergence_search_gives_the_same_result() {
+    fn an_edited_lesson_diverges_from_the_start_until_the_search_has_ended() {
         let text = FIRST_TEXT.replace("A2 throws always", "A2 throws 2 times");
-        let deferred = Scenario::of_own_deferred(&text, &lesson()).unwrap();
+        let deferred = Scenario::of_own(&text, &lesson()).unwrap();
         let mut search = deferred.divergence_search().unwrap();
         assert_eq!(search.advance(), Status::Pending);
         assert!(deferred.told_before(0));
         while search.advance() == Status::Pending {}
         deferred.set_divergence_ms(search.divergence_ms());
         assert!(!deferred.told_before(0));
-        let direct = Scenario::of_own(&text, &lesson()).unwrap();
-        assert_eq!(deferred.divergence_ms(), direct.changed.unwrap().parts_ms);
     }
 
     #[test]
@@ -408,8 +376,8 @@ mod tests {
     #[test]
     fn an_edit_without_effect_keeps_the_lesson_text_valid() {
         let text = format!("{FIRST_TEXT}\n# a word\n");
-        let changed = Scenario::of_own(&text, &lesson()).unwrap();
-        assert_eq!(changed.changed.as_ref().unwrap().parts_ms, None);
+        let changed = searched(Scenario::of_own(&text, &lesson()).unwrap());
+        assert_eq!(changed.divergence_ms(), None);
         assert!(!changed.told_before(0) && !changed.told_before(60_000));
     }
 
@@ -420,8 +388,8 @@ mod tests {
         let reset = "at 18s      r1 joins report\nat 70s reset billing in q0 to offset 0";
         let reset = text.replace("at 18s      r1 joins report", reset).replace("75s", "95s");
         assert_ne!(reset, text);
-        let changed = Scenario::of_own(&reset, &open).unwrap();
-        let parts_ms = changed.changed.as_ref().unwrap().parts_ms;
+        let changed = searched(Scenario::of_own(&reset, &open).unwrap());
+        let parts_ms = changed.divergence_ms();
         assert!(parts_ms.is_some_and(|ms| ms > 75_000), "{parts_ms:?}");
     }
 
@@ -429,7 +397,7 @@ mod tests {
     fn an_edit_without_its_original_diverges_from_the_start() {
         let other = FIRST_TEXT.replace("series", "series ").replace("  ", " ");
         let open = Scenario::read("01-3-offsets-and-lag", FIRST_TEXT).unwrap();
-        let changed = Scenario::of_own(&other, &open).unwrap();
+        let changed = searched(Scenario::of_own(&other, &open).unwrap());
         let known = changed.changed.as_ref().unwrap();
         assert_eq!((&*known.id, &known.text, known.parts_ms), (FIRST, &None, Some(0)));
     }
@@ -440,8 +408,8 @@ mod tests {
         let other = Scenario::read("01-3-offsets-and-lag", FIRST_TEXT).unwrap();
         assert_eq!(other.lesson_behind(&text), Some(FIRST));
         assert_eq!(lesson().lesson_behind(&text), None);
-        let from_link = Scenario::of_link(&text, FIRST, FIRST_TEXT).unwrap();
-        let parts_ms = from_link.changed.as_ref().unwrap().parts_ms;
+        let from_link = searched(Scenario::of_link(&text, FIRST, FIRST_TEXT).unwrap());
+        let parts_ms = from_link.divergence_ms();
         assert!(parts_ms.is_some_and(|ms| ms > 0), "{parts_ms:?}");
         assert!(!from_link.goes_on());
         // Rerunning from the editor then continues the lesson.

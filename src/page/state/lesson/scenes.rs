@@ -5,7 +5,6 @@ use lockstep_scenario::solution;
 
 use super::scenario::Scenario;
 use super::stops::Stop;
-use super::welcome::WELCOME_TEXT;
 
 pub(crate) const OPENING: Stop = Stop::Step(0);
 
@@ -31,7 +30,7 @@ pub(crate) struct SceneFile {
 
 pub(crate) const SCENES: [SceneFile; 5] = [
     SceneFile {
-        source: WELCOME_TEXT,
+        source: include_str!("../../../../www/scenes/order.scn"),
         node: "c1",
         has_button: false,
         name: ("Order", "顺序"),

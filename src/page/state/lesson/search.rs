@@ -8,7 +8,6 @@ const KEYWORDS: &[&str] = include!("generated/keywords.in");
 const SEARCH_TEXT: &[[&str; 3]] = include!("generated/search_text.in");
 
 impl LessonPosition {
-    #[cfg(any(target_arch = "wasm32", test))]
     pub(crate) fn summary(&self, locale: crate::i18n::Locale) -> &'static str {
         self.index().map_or("", |index| super::catalogue::LESSONS[index].about(locale))
     }

@@ -7,7 +7,6 @@ pub(crate) mod clip;
 #[cfg(target_arch = "wasm32")]
 pub mod context;
 pub mod course;
-#[cfg(not(fuzzing))]
 pub(crate) mod draft;
 pub mod format;
 #[cfg(all(any(test, fuzzing), not(target_arch = "wasm32")))]
@@ -20,8 +19,6 @@ pub(crate) mod position;
 pub mod results;
 pub mod slides;
 pub mod stopwatch;
-#[cfg(not(fuzzing))]
 pub mod store;
 pub mod track;
-#[cfg(not(fuzzing))]
 pub(crate) mod track_list;

@@ -155,7 +155,6 @@ fn fault_targets(frame: &Frame, action_menu: &ActionMenu) -> Vec<(ActionTarget, 
 /// or else the first consumer on the stage.
 fn default_target(frame: &Frame, action_menu: &ActionMenu) -> Option<ActionTarget> {
     let selected = match action_menu.what {
-        MenuKind::Faults(selected) => selected,
         _ => frame.selection,
     };
     let consumer =

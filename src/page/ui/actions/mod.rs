@@ -121,7 +121,6 @@ fn place(action_menu: &ActionMenu) -> (Classes, Option<String>) {
 fn title(frame: &Frame, action_menu: &ActionMenu, text: DeedText) -> String {
     match action_menu.what {
         MenuKind::Send(_) => text.send().to_owned(),
-        MenuKind::Faults(_) => text.fault().to_owned(),
         MenuKind::All => text.act().to_owned(),
         MenuKind::To(on) => {
             let core = frame.core.read();

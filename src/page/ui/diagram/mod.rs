@@ -20,7 +20,6 @@ mod sprites;
 mod still;
 mod tabs;
 mod time_chart;
-mod tokens;
 
 pub(crate) use accessible_list::AccessibleList;
 pub(crate) use clicks::{select, subject_at};
@@ -35,4 +34,3 @@ pub(crate) use motion_line::{motion_line, motion_text};
 pub(crate) use overlay::Overlay;
 pub(crate) use still::Stills;
 pub(crate) use tabs::tabs;
-pub use tokens::{resting, state as token_state};

@@ -7,7 +7,7 @@ use super::svg::{Sheet, Theme, Writer};
 use crate::diagram::svg::num;
 use crate::i18n::clock;
 use crate::i18n::sequence::{Diagram, Step};
-use crate::ui::workbench::stage::text_width::{cut, width_at};
+use crate::ui::text_width::{cut, width_at};
 
 const TIME_W: f64 = 68.0;
 const MIN_LANE_W: f64 = 64.0;

@@ -14,11 +14,11 @@ mod takeaway;
 mod timeline;
 mod wait_bars;
 
-pub(crate) use caption::{ask, Caption};
+pub(crate) use caption::Caption;
 pub(crate) use exercise::Exercise;
 pub(crate) use header::Header;
 pub(crate) use invitations::{action_button, candidate};
-pub(crate) use navigation::{replay_icon, Navigation};
+pub(crate) use navigation::replay_icon;
 pub(crate) use notes::Notes;
 pub(crate) use takeaway::Takeaway;
 pub(crate) use timeline::Timeline;

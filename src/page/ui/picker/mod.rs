@@ -5,6 +5,3 @@ mod popover;
 
 #[cfg(target_arch = "wasm32")]
 pub use popover::Picker;
-
-#[doc(hidden)]
-pub use crate::compat::ui::picker::*;

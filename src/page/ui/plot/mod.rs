@@ -9,7 +9,7 @@ mod svg_backend;
 pub mod ticks;
 
 pub use bars::{columns, shares, Column, Columns, Share, Shares};
-pub use export::{csv, svg_file, Drawn, VARIABLES};
+pub use export::{csv, svg_file, Drawn};
 pub use lines::{lines, Line, Lines, Rank};
 
 /// Margins between a chart's edges and its plot area, in pixels.

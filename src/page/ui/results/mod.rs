@@ -11,17 +11,14 @@ mod whole_run;
 
 use std::rc::Rc;
 
-use lockstep_analysis::counterfactual::source_with_change;
 pub(crate) use view::ResultsView;
 pub(crate) use whole_run::WholeRun;
 use yew::prelude::*;
 
 use super::job::{use_job, JobHandle};
 use crate::i18n::summary::RunReport;
-use crate::state::comparison::ComparisonFrame;
 use crate::state::frame::Frame;
 use crate::state::job::{Job, Task};
-use crate::state::msg::Against;
 
 /// The results of the open run or comparison.
 struct Results {
@@ -36,9 +33,9 @@ struct Results {
 #[hook]
 fn use_results(frame: &Rc<Frame>, is_wanted: bool) -> Results {
     let job = use_job();
-    let second = frame.pair.as_ref().map(|pair| (pair.second.text().clone(), pair.against.clone()));
+    let second = frame.pair.as_ref().map(|pair| pair.second.text().clone());
     let inputs = (is_wanted, frame.text().clone(), second, frame.until_ms, frame.locale);
-    let wanted = use_memo(inputs, |_| is_wanted.then(|| job_for(frame)).flatten());
+    let wanted = use_memo(inputs, |_| is_wanted.then(|| job_for(frame)));
     let is_current = wanted.is_some() && job.state.job.as_deref() == (*wanted).as_ref();
     {
         let job = job.clone();
@@ -51,26 +48,8 @@ fn use_results(frame: &Rc<Frame>, is_wanted: bool) -> Results {
     Results { report: job.state.results.clone().filter(|_| is_current), job, wanted }
 }
 
-fn job_for(frame: &Frame) -> Option<Job> {
-    let second = match &frame.pair {
-        Some(pair) => Some(second_source(frame, pair)?),
-        None => None,
-    };
+fn job_for(frame: &Frame) -> Job {
+    let second = frame.pair.as_ref().map(|pair| pair.second.text().to_string());
     let task = Task::Results { until_ms: frame.until_ms, second };
-    Some(Job { source: frame.text().to_string(), locale: frame.locale, task })
-}
-
-fn second_source(frame: &Frame, pair: &ComparisonFrame) -> Option<String> {
-    let source = pair.second.text();
-    match &pair.against {
-        // The change numbers the commands as the session does. Written into the source, manual
-        // actions can have other numbers.
-        Against::Tried(change) if !change.is_now() => {
-            match (&frame.written, &pair.second.written) {
-                (None, None) => source_with_change(source, change, frame.now_ms),
-                _ => None,
-            }
-        }
-        _ => Some(source.to_string()),
-    }
+    Job { source: frame.text().to_string(), locale: frame.locale, task }
 }

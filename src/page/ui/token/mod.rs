@@ -40,37 +40,6 @@ impl Hue {
     }
 }
 
-/// Message state, as shown by the token's shape.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum TokenState {
-    /// Created but not yet stored.
-    Initialised,
-    /// Ready for delivery.
-    Ready,
-    /// Delivered to a consumer. The bar fills over the given time span in ms; with `None`, a fixed
-    /// part is drawn.
-    InFlight(Option<(i64, i64)>),
-    /// Delivered but held by no consumer until its invisible time ends, which has the given time span
-    /// in ms.
-    Invisible(Option<(i64, i64)>),
-    /// The queue slot of a message that a consumer currently holds.
-    Away,
-    /// Waiting for retry after this many failures.
-    Retry(u32),
-    /// Blocked by another message.
-    Blocked,
-    /// Waiting in a delay level.
-    Scheduled,
-    /// Consumed.
-    Acknowledged,
-    /// A dead letter.
-    Dead,
-    /// Skipped by the consumer offset and never delivered.
-    Passed,
-    /// A slot reserved for a message in transit.
-    Arriving,
-}
-
 /// Appearance of a token.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Look {
@@ -79,61 +48,21 @@ pub struct Look {
     /// Colour.
     pub hue: Hue,
     /// State.
-    pub state: TokenState,
+    pub state: MessageState,
     /// Width and height.
     pub size: (f64, f64),
-    /// Whether this is a redelivery after an earlier result was discarded.
-    pub again: bool,
-}
-
-impl From<TokenState> for MessageState {
-    fn from(state: TokenState) -> Self {
-        match state {
-            TokenState::Initialised => Self::Initialized,
-            TokenState::Ready => Self::Ready,
-            TokenState::InFlight(span) => {
-                let (from_ms, until_ms) = span.unwrap_or_default();
-                Self::Processing { from_ms, until_ms, again: false }
-            }
-            TokenState::Invisible(span) => {
-                let (from_ms, until_ms) = span.unwrap_or_default();
-                Self::Invisible { from_ms, until_ms }
-            }
-            TokenState::Away | TokenState::Arriving => Self::HandedOn,
-            TokenState::Retry(failures) => Self::WaitingForRetry(failures),
-            TokenState::Blocked => Self::Blocked,
-            TokenState::Scheduled => Self::Scheduled,
-            TokenState::Acknowledged => Self::Acknowledged,
-            TokenState::Dead => Self::DeadLetter,
-            TokenState::Passed => Self::Skipped,
-        }
-    }
 }
 
 impl Look {
     fn face(&self) -> Face<'_> {
-        let mut state = self.state.into();
-        if let MessageState::Processing { again, .. } = &mut state {
-            *again = self.again;
-        }
-
-        let label = if self.state == TokenState::Arriving { "" } else { &self.label };
-        Face::new(label, self.hue, state)
+        Face::new(&self.label, self.hue, self.state)
     }
 }
 
 /// Standard token sizes, as width and height.
 pub mod size {
-    /// In a full lane.
-    pub const STANDARD: (f64, f64) = (36.0, 30.0);
-    /// In a compact lane.
-    pub const COMPACT: (f64, f64) = (36.0, 24.0);
     /// On the shelf of delayed messages.
     pub const SHELF: (f64, f64) = (36.0, 26.0);
-    /// In a producer.
-    pub const SMALL: (f64, f64) = (28.0, 23.0);
-    /// In the legend and the trays.
-    pub const LEGEND: (f64, f64) = (22.0, 18.0);
     /// In the panel's heading.
     pub const HEAD: (f64, f64) = (46.0, 38.0);
 }

@@ -12,7 +12,6 @@ pub mod panel;
 mod regions;
 #[cfg(target_arch = "wasm32")]
 pub mod splitter;
-pub mod stage;
 #[cfg(target_arch = "wasm32")]
 mod text;
 pub mod timeline;
@@ -21,3 +20,6 @@ pub mod verdicts;
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) use {regions::regions, text::WorkbenchText};
+
+/// With more queues, Charts has a lag map.
+pub(crate) const MAX_LANES: usize = 12;

@@ -14,7 +14,6 @@ use crate::measure::Measurement;
 
 /// Another cause that brings about some occurrences of an issue on its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SecondCause {
     /// The cause, as it appears in a replay without the first.
     pub cause: Cause,

@@ -20,7 +20,6 @@ pub struct Harm {
 
 /// The result of looking for a [`Harm`] in a replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Recurrence {
     /// The replay has it too.
     Remains,

@@ -285,7 +285,7 @@ pub(super) fn background(observer: &Observer<'_>, problem: &Problem, one: &Occur
             stalls::obstacle_facts(&observer.run, msg, group)
         }
         (Problem::Broken { .. }, Detail::Overtaken { violation: Some(violation), .. }) => {
-            let explanation = crate::violation::explain_causes(&observer.run, violation);
+            let explanation = crate::violation::explain(&observer.run, violation);
             explanation
                 .map(|one| crate::violation::evidence(&observer.run, &one))
                 .unwrap_or_default()

@@ -29,7 +29,6 @@ pub(crate) const BLOCKING_MS: Ms = 60_000;
 
 /// The way in which a queue makes no progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum StallKind {
     /// No listener call is running: for 10 s, or because the queue lacks a working consumer or broker.
     Unserved,
@@ -41,7 +40,6 @@ pub enum StallKind {
 
 /// An interval in which a queue was stalled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct QueueStall {
     /// The way in which it stalled.
     pub kind: StallKind,

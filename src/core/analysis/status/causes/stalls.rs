@@ -122,8 +122,7 @@ impl Chain<'_, '_> {
                     self.facts.extend(part.call.into_iter().chain(part.postponed));
                 }
             }
-            Reason::Starting { client, .. } | Reason::Rebalancing { client, .. }
-            | Reason::AllocatedTo { client } | Reason::NotFetchedYet { client, .. } | Reason::NotAsked { client }
+            Reason::Starting { client, .. } | Reason::Rebalancing { client, .. } | Reason::NotFetchedYet { client, .. } | Reason::NotAsked { client }
             | Reason::Unassigned { client } => self.membership(client, group, queue),
             _ => {}
         }

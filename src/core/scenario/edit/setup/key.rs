@@ -24,7 +24,6 @@ pub(super) const NEVER: &str = "never";
 
 /// A setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SetupKey {
     /// The RocketMQ version.
     Version,
@@ -154,7 +153,6 @@ pub(super) const PROPERTIES: [(SetupKey, PropertyKind); 15] = [
 
 /// The kind of value that a setting takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SetupInput {
     /// One of a list.
     Choice,

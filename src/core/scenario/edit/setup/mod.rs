@@ -28,7 +28,6 @@ use crate::diagnostic::Diagnostic;
 
 /// Something that has settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SetupItem {
     /// The run as a whole, with its brokers.
     Run,
@@ -48,7 +47,6 @@ pub enum SetupItem {
 
 /// One setting of an item. Values are written as in the scenario language.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SetupField {
     /// The setting.
     pub key: SetupKey,
@@ -72,7 +70,6 @@ impl SetupField {
 
 /// An item with its settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SetupSection {
     /// The item.
     pub item: SetupItem,
@@ -86,7 +83,6 @@ pub struct SetupSection {
 
 /// The settings of a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Setup {
     /// The items in source order, followed by the run.
     pub sections: Vec<SetupSection>,
@@ -105,7 +101,6 @@ impl Setup {
 
 /// One change to a scenario's configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SetupEdit {
     /// Gives a setting a value, as the user typed it.
     Set(SetupItem, SetupKey, String),
@@ -128,7 +123,6 @@ impl SetupEdit {
 
 /// The reason why an edit cannot be made.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SetupError {
     /// The value is not of the kind that the setting takes.
     Value(SetupInput),

@@ -16,7 +16,6 @@ const MAX_RATE: i64 = 1_000_000;
 
 /// A setting that decides a consumer group's throughput.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Parameter {
     /// The number of its consumers.
     Consumers,
@@ -34,7 +33,6 @@ pub enum Parameter {
 
 /// A scenario with one value of a [`Parameter`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Varied {
     /// The value in its canonical spelling.
     pub value: String,

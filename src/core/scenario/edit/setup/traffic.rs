@@ -29,7 +29,6 @@ const MAX_COUNT: i64 = 10_000_000;
 
 /// A steady stream of messages from one producer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Traffic {
     /// The producer.
     pub producer: String,

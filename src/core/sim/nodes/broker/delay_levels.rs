@@ -122,7 +122,6 @@ impl Broker {
     }
 
     /// Returns the present schedule of a delay level's task.
-    #[doc(hidden)]
     pub fn delay_level_grid(&self, shared: &Shared, level: u8) -> TaskGrid {
         let mut grid = TaskGrid::of(&shared.model, self.started_ms);
         if let Some(phase) = self.delay.phases.get(&level) {

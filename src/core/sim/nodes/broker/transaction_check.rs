@@ -44,7 +44,6 @@ impl CheckScan {
 
 impl Broker {
     /// Returns the present schedule of the scan. A scan that takes time moves it.
-    #[doc(hidden)]
     pub fn transaction_check_grid(&self, shared: &Shared) -> TaskGrid {
         let period_ms = shared.model.transaction_check_interval_ms;
         let origin_ms = self.started_ms.max(self.check_scan.origin_ms);

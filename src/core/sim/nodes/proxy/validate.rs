@@ -27,18 +27,6 @@ pub fn type_conflict_text(expected: Option<TopicType>, actual: TopicType) -> Str
     format!("TopicMessageType validate failed, the expected type is {expected}, but actual type is {actual}")
 }
 
-/// RocketMQ's text when the Java SDK itself refuses a type (`IllegalArgumentException`). Source:
-/// clients java `ProducerImpl.send0`.
-#[deprecated = "unused by Lockstep"]
-pub fn sdk_conflict_text(topic: &str, expected: &[TopicType], actual: TopicType) -> String {
-    let accepts: Vec<&str> = expected.iter().map(|kind| type_name(Some(*kind))).collect();
-    format!(
-        "Current message type not match with topic accept message types, topic={topic}, actualMessageType={}, acceptMessageTypes=[{}]",
-        type_name(Some(actual)),
-        accepts.join(", ")
-    )
-}
-
 /// Whether a topic takes a message's type; None stands for a topic that the proxy does not know.
 ///
 /// # Errors

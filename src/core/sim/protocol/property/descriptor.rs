@@ -4,7 +4,6 @@ use crate::model::Version;
 
 /// The kind of entity that has a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Owner {
     /// A consumer.
     Consumer,
@@ -18,7 +17,6 @@ pub enum Owner {
 
 /// The values of a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Values {
     /// Any text.
     Word,
@@ -37,7 +35,6 @@ pub const WHOLE_SHARE: i64 = 10_000;
 
 /// A property without its owner and value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "each is a variant of `Property`, or a setting of brokers")]
 pub enum PropertyKind {
     ClientId,
@@ -61,7 +58,6 @@ pub enum PropertyKind {
 
 /// The declaration of a property.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Descriptor {
     /// Its word in the scenario language.
     pub keyword: &'static str,

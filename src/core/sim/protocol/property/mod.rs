@@ -13,7 +13,6 @@ use crate::protocol::command::Command;
 
 /// An `AllocateMessageQueueStrategy`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum Strategy {
     /// `AllocateMessageQueueAveragely`: a contiguous range for each member.
     #[default]
@@ -25,7 +24,6 @@ pub enum Strategy {
 /// A property of a consumer, a consumer group or brokers. Unless stated otherwise, it applies to
 /// the classic consumers that start afterwards.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Property {
     /// The client ID, `clientIP@instanceName`.
     ClientId {
@@ -108,7 +106,6 @@ pub enum Property {
 
 /// The options of a consumer group that apply at once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct ListenerOptions {
     /// The share of calls that fail at random, in hundredths of a percent.
     pub failure_rate: u16,

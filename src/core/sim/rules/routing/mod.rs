@@ -73,14 +73,6 @@ pub fn proxy_queue(group: &str, n: u32) -> u32 {
     consistent_hash(i64::from(java_hash(group)), n)
 }
 
-/// Whether a gRPC send of `messages` messages is routed by its message group. With more than one
-/// message, or without a group, the proxy takes the next queue in turn.
-/// Source: proxy `SendMessageActivity.SendMessageQueueSelector`.
-#[deprecated = "unused by Lockstep"]
-pub fn proxy_routes_by_group(messages: usize, group: &str) -> bool {
-    messages == 1 && !group.is_empty()
-}
-
 /// The classic client's `SelectMessageQueueByHash`: remainder first, then the absolute value. Never
 /// fails.
 pub fn select_by_hash(hash: i32, n: u32) -> i32 {

@@ -267,7 +267,6 @@ fn table(kind: Kind) -> Option<(Words, Words)> {
         Kind::HeartbeatTimeout => (
             ["Notice a dead consumer sooner", ", with a shorter heartbeat timeout.", "a consumer that only pauses is removed too."],
             ["更早发现失联的消费者", "：缩短心跳超时。", "只是停顿的消费者也会被移除。"]),
-        _ => return None,
     })
 }
 

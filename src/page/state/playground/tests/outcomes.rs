@@ -146,11 +146,11 @@ fn acting_in_the_past_replaces_the_later_actions() {
 #[test]
 fn the_run_continues_beyond_its_scripted_end() {
     let mut page = Page::starter();
-    let end_ms = page.player.scenario.program.until_ms;
+    let end_ms = page.player.scenario().program.until_ms;
     page.wait(end_ms);
     page.send("A");
     page.wait(3_000);
-    assert!(page.player.scenario.program.until_ms > page.now_ms());
+    assert!(page.player.scenario().program.until_ms > page.now_ms());
     assert_eq!(page.report().counters.processed, 1);
 }
 

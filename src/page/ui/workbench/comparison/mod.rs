@@ -6,13 +6,12 @@ mod view;
 
 use lockstep_scenario::Variant;
 use lockstep_view::compare::Side;
-pub use menu::{counterpart, has_before, CompareMenu};
+pub use menu::CompareMenu;
 pub use view::ComparisonView;
 use yew::prelude::*;
 
 use crate::i18n::compare::CompareText;
 use crate::i18n::panel::PanelText;
-use crate::i18n::sentence::Speaker;
 use crate::i18n::Locale;
 use crate::state::comparison::ComparisonFrame;
 use crate::state::frame::Frame;
@@ -58,12 +57,6 @@ fn second_title(frame: &Frame, against: &Against, second: &Scenario) -> String {
         Against::Lesson(_) => second.title(frame.locale).to_owned(),
         Against::Text(_) | Against::Before => {
             titled(second, second.changed.is_some(), frame.locale)
-        }
-        Against::Tried(change) => {
-            let core = frame.core.read();
-            let speaker = Speaker { world: core.session.world(), locale: frame.locale };
-            let journal = core.session.journal();
-            speaker.change_of(change, journal, &|index| frame.scenario.quote(journal, index))
         }
     }
 }

@@ -19,7 +19,7 @@ use crate::state::msg::Msg;
 use crate::ui::actions;
 use crate::ui::diagram::subject_at;
 use crate::ui::draw::Draw;
-use crate::ui::workbench::stage::MAX_LANES;
+use crate::ui::workbench::MAX_LANES;
 
 /// The CSS class of each of [`STEPS`], followed by that of a stall.
 const SHADES: [&str; 7] =

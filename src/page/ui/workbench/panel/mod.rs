@@ -60,9 +60,6 @@ pub(crate) use {
     why::summary,
 };
 
-#[doc(hidden)]
-pub use crate::compat::panel::*;
-
 /// Properties of [`Panel`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct Props {

@@ -13,8 +13,8 @@ use crate::i18n::stage::StageText;
 use crate::i18n::{number, Locale};
 use crate::state::msg::Msg;
 use crate::ui::element_width::use_width;
+use crate::ui::text_width;
 use crate::ui::token::Hue;
-use crate::ui::workbench::stage::text_width;
 
 /// Minimum width of a card and its gap, in px.
 const MIN_CARD_W: f64 = 215.0;

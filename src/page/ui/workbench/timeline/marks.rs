@@ -138,18 +138,6 @@ pub fn command_of(core: &RunData, index: u32) -> Option<&Command> {
     core.session.journal().get(index as usize).map(|(_, command)| command)
 }
 
-/// Lays out all marks, dropping labels that would overlap.
-pub fn layout(
-    frame: &Frame,
-    view: &View,
-    marks: &[Mark],
-    word: &dyn Fn(&MarkKind) -> Option<String>,
-    due: &[(Ms, MsgId)],
-    speaker: &Speaker<'_>,
-) -> Vec<MarkView> {
-    layout_labelled(frame, view, marks, &|mark| word(&mark.what), due, speaker)
-}
-
 /// Like [`layout`], with labels that may depend on a mark's fact.
 pub(super) fn layout_labelled(
     frame: &Frame,

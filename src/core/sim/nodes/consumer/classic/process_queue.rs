@@ -291,10 +291,4 @@ impl ProcessQueue {
     pub fn is_pull_expired(&self, now_ms: Ms, max_idle_ms: Ms) -> bool {
         now_ms - self.last_pull_ms > max_idle_ms
     }
-
-    /// True when a consume task is active (the dispatch flag).
-    #[deprecated = "unused by Lockstep"]
-    pub fn is_consuming(&self) -> bool {
-        self.consuming
-    }
 }

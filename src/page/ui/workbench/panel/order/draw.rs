@@ -10,8 +10,9 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::svg::fall;
 use crate::i18n::views::OrderText;
 use crate::state::frame::Frame;
+use crate::state::message::MessageState;
 use crate::ui::draw::{classes, Draw};
-use crate::ui::token::{radius, shape, size, Hue, Look, TokenState};
+use crate::ui::token::{radius, shape, size, Hue, Look};
 
 /// Width of a card's frame and padding, in pixels.
 const FRAME_PX: u32 = 34;
@@ -155,20 +156,21 @@ fn draw_cell(
     retries: bool,
 ) {
     let state = match strip {
-        Strip::Sent => TokenState::Initialised,
-        Strip::Stored => TokenState::Ready,
-        Strip::Delivered if retries && cell.failures > 0 => TokenState::Retry(cell.failures),
-        Strip::Delivered => TokenState::Away,
-        Strip::Handled => TokenState::InFlight(None),
-        Strip::Acknowledged if cell.dead => TokenState::Dead,
-        Strip::Acknowledged => TokenState::Acknowledged,
+        Strip::Sent => MessageState::Initialized,
+        Strip::Stored => MessageState::Ready,
+        Strip::Delivered if retries && cell.failures > 0 => {
+            MessageState::WaitingForRetry(cell.failures)
+        }
+        Strip::Delivered => MessageState::HandedOn,
+        Strip::Handled => MessageState::Processing { from_ms: 0, until_ms: 0, again: false },
+        Strip::Acknowledged if cell.dead => MessageState::DeadLetter,
+        Strip::Acknowledged => MessageState::Acknowledged,
     };
     let look = Look {
         label: AttrValue::from(&*cell.name.label),
         hue: Hue(cell.name.hue),
         state,
         size: layout.cell,
-        again: false,
     };
     let mut inner = Draw::new();
     shape(&mut inner, &look);

@@ -16,10 +16,11 @@ use crate::diagram::svg::subject_of;
 use crate::i18n::views::{OrderText, ViewsText};
 use crate::i18n::{clock, number};
 use crate::state::frame::Frame;
+use crate::state::message::MessageState;
 use crate::state::msg::{Msg, Tab};
 use crate::ui::element_width::use_width;
 use crate::ui::icon::{broken_mark, sized, Icon};
-use crate::ui::token::{Hue, Look, Token, TokenState};
+use crate::ui::token::{Hue, Look, Token};
 
 mod draw;
 
@@ -137,9 +138,8 @@ fn card(context: &CardContext<'_>, group: &GroupStrips) -> Html {
     let look = Look {
         label: AttrValue::from(&*group.letter),
         hue: Hue(group.hue),
-        state: TokenState::Ready,
+        state: MessageState::Ready,
         size: (30.0, 25.0),
-        again: false,
     };
     html! {
         <section key={format!("{}-{}", of.0.0, of.1.0)} class={classes!("view-card", "order-card", group.broken.then_some("is-broken"), is_wide(group).then_some("is-wide"))} aria-label={title.clone()}>

@@ -9,8 +9,9 @@ use super::super::views;
 use super::View;
 use crate::diagram::geometry::Rect;
 use crate::diagram::svg::wire;
+use crate::state::message::MessageState;
 use crate::ui::draw::{classes, Draw};
-use crate::ui::token::{shape, Hue, Look, TokenState};
+use crate::ui::token::{shape, Hue, Look};
 
 /// Up to this count all queues are drawn; above it, only those that hold a listed group.
 const MAX_BOXES: u32 = 16;
@@ -148,9 +149,8 @@ fn queue_box(
         let look = Look {
             label: AttrValue::from(letter.clone()),
             hue: Hue(*hue),
-            state: TokenState::Ready,
+            state: MessageState::Ready,
             size: TOKEN,
-            again: false,
         };
         let mut inner = Draw::new();
         shape(&mut inner, &look);

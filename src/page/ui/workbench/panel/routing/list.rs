@@ -7,7 +7,8 @@ use yew::prelude::*;
 use super::super::views::card;
 use super::{function_name, landing, View};
 use crate::i18n::number;
-use crate::ui::token::{Hue, Look, Token, TokenState};
+use crate::state::message::MessageState;
+use crate::ui::token::{Hue, Look, Token};
 
 /// Formats a hash in its customary notation.
 fn value(value: Option<Number>) -> String {
@@ -27,9 +28,8 @@ pub fn token((letter, hue): &(String, u8)) -> Html {
     let look = Look {
         label: AttrValue::from(letter.clone()),
         hue: Hue(*hue),
-        state: TokenState::Ready,
+        state: MessageState::Ready,
         size: (28.0, 23.0),
-        again: false,
     };
     html! { <Token {look} /> }
 }

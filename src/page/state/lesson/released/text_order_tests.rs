@@ -4,11 +4,11 @@
 
 use std::{env, fs};
 
-use lockstep::ui::picker::lessons::LESSONS;
-use lockstep_core::hash::StableHasher;
-use lockstep_core::scenario::{Program, Text};
+use lockstep_scenario::{Program, Text};
+use lockstep_sim::base::hash::StableHasher;
 
-use crate::lessons::{append, in_checkout, lesson};
+use super::position_tests::{append, in_checkout, lesson};
+use crate::state::lesson::catalogue::LESSONS;
 
 /// One line per released version of a list: the lesson's id, the list's name and a digest of each
 /// English text. Lines are only ever appended.

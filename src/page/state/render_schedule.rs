@@ -127,7 +127,6 @@ impl RenderSchedule {
 
     /// Sets whether tokens are travelling. The stage shows the state that they have left until
     /// they arrive, so new events do not render it.
-    #[cfg(any(target_arch = "wasm32", test))]
     pub(crate) fn set_travelling(&mut self, travelling: bool) {
         self.travelling = travelling;
     }
@@ -140,7 +139,6 @@ impl RenderSchedule {
     }
 
     /// Schedules the rest of the page for the next frame that does not render the stage.
-    #[cfg(any(target_arch = "wasm32", test))]
     pub(crate) fn request_rest(&mut self) {
         self.rest_ms = f64::MIN;
         self.since_rest = REST_FRAMES;

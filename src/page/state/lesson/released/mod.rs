@@ -1,12 +1,17 @@
 //! Hashes and titles of the lessons of earlier releases. Browser storage keys a draft by the hash of
 //! the source that was edited, so a lesson whose source has changed needs them to find its draft.
 
+#[cfg(test)]
+mod position_tests;
+#[cfg(test)]
+mod text_order_tests;
+
 use lockstep_sim::base::hash::StableHasher;
 
 /// One line per released source: the lesson id and the hash. Lines are only ever appended.
-const RELEASED: &str = include_str!("released.txt");
+const RELEASED: &str = include_str!("hashes.txt");
 /// One line per released title: the lesson id and the title. Lines are only ever appended.
-const TITLES: &str = include_str!("released_titles.txt");
+const TITLES: &str = include_str!("titles.txt");
 
 /// Returns the hashes of a lesson's released sources, newest first.
 pub(crate) fn hashes(id: &str) -> impl Iterator<Item = u64> + '_ {
@@ -35,7 +40,7 @@ mod tests {
 
     #[test]
     fn every_released_lesson_has_a_hash() {
-        for line in include_str!("../../../../tests/data/compat/lessons.txt").lines() {
+        for line in include_str!("../../../../../tests/data/compat/lessons.txt").lines() {
             let id = line.split('|').next().unwrap_or_default();
             assert!(hashes(id).next().is_some(), "{id}");
         }

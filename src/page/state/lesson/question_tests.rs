@@ -1,8 +1,6 @@
 //! Every lesson question leads to an explanation: of what is blocked when it is asked, or else at
 //! the time when its answer is decided.
 
-use lockstep::app::lesson_focus::Follower;
-use lockstep::state::lesson::question::{about, decided_ms, tells, Relevance};
 use lockstep_analysis::explain::{why, About, Run};
 use lockstep_analysis::index::FactIndex;
 use lockstep_i18n::sentence::Speaker;
@@ -11,7 +9,10 @@ use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 
-use crate::support;
+use super::catalogue::LESSONS;
+use super::follower::Follower;
+use super::question::{about, decided_ms, tells, Relevance};
+use super::scenario::Scenario;
 
 fn explained(subject: Subject, group: GroupId) -> Option<About> {
     let shown = Some(group);
@@ -37,9 +38,10 @@ const HEADINGS: &[(&str, &str)] = &[
 #[test]
 fn every_question_leads_to_a_reason() {
     let (mut asked, mut reported) = (0, 0);
-    for (file, text) in &support::texts("www/lessons") {
-        let name = file.trim_end_matches(".scn");
-        let program = &support::program(name, text).unwrap();
+    for name in LESSONS.iter().map(|lesson| lesson.id) {
+        let path = format!("{}/www/lessons/{name}.scn", env!("LOCKSTEP_ROOT"));
+        let scenario = Scenario::read(name, &std::fs::read_to_string(path).unwrap()).unwrap();
+        let program = &scenario.program;
         let mut session = Session::new(program.seed, program.model.clone(), program.journal());
         let mut shown = 0;
         for (ask, question) in program.asks.iter().enumerate() {
@@ -50,7 +52,7 @@ fn every_question_leads_to_a_reason() {
                 session.seek_time(at_ms);
                 let beat = program.beats.iter().take_while(|beat| beat.at_ms <= at_ms).count();
                 let place = (1, beat.checked_sub(1), None);
-                let group = Follower::default().group(place, program, &session, shown);
+                let group = Follower::default().follow(place, &scenario, &session, shown);
                 shown = group.unwrap_or(shown);
                 let shown = GroupId(shown as u16);
                 let subject = about(program, ask, &session, shown);

@@ -5,13 +5,14 @@
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-use lockstep::ui::picker::lessons::{titled, LESSONS};
-use lockstep_core::hash::StableHasher;
-use lockstep_core::scenario::{load, Ask, Program};
+use lockstep_scenario::{load, Ask, Program};
+use lockstep_sim::base::hash::StableHasher;
+
+use crate::state::lesson::catalogue::{titled, LESSONS};
 
 /// One line per released version of a lesson: `id|beat times|questions|hints per goal|English
 /// title`. Lines are only ever appended.
-const RELEASED: &str = include_str!("../data/compat/lessons.txt");
+const RELEASED: &str = include_str!("../../../../../tests/data/compat/lessons.txt");
 
 /// Questions that are asked earlier than in a release, before the diagram shows their answer: the
 /// lesson, the released time and the current one. Each is the only question of its lesson, so stored
@@ -75,8 +76,8 @@ fn freeze() {
         let columns = columns.map(|column| column.join(" ")).join("|");
         let hash = StableHasher::of(&source(id));
         append("tests/data/compat/lessons.txt", &format!("{id}|{columns}|{title}"));
-        append("src/page/state/lesson/released.txt", &format!("{id} {hash:016x}"));
-        append("src/page/state/lesson/released_titles.txt", &format!("{id} {title}"));
+        append("src/page/state/lesson/released/hashes.txt", &format!("{id} {hash:016x}"));
+        append("src/page/state/lesson/released/titles.txt", &format!("{id} {title}"));
     }
 }
 

@@ -1,9 +1,8 @@
-//! For every lesson and report, at many times, for each consumer group, in lanes and in strips: the
-//! stage view is consistent and nothing overlaps.
+//! For every lesson and report, at many times, for each consumer group: the
+//! stage view is consistent.
 
 use std::path::Path;
 
-use lockstep::ui::stage::layout::{Density, Layout, Rect, MAX_LANES};
 use lockstep_sim::session::Session;
 use lockstep_view::history::History;
 use lockstep_view::stage::{project, Options, SlotState, StageView, TokenLocation};
@@ -12,8 +11,6 @@ use crate::support;
 
 /// Number of sampled times per run.
 const LOOKS: i64 = 24;
-/// Sizes of the stage: a phone, a narrow window, the reference, a large screen.
-const SIZES: [(f64, f64); 4] = [(390.0, 560.0), (760.0, 520.0), (1_064.0, 528.0), (1_740.0, 870.0)];
 
 /// Inconsistencies in a view.
 fn faults(view: &StageView) -> Vec<String> {
@@ -50,29 +47,6 @@ fn faults(view: &StageView) -> Vec<String> {
     faults
 }
 
-/// Elements that overlap or leave the drawing at a given size.
-fn collisions(view: &StageView, (width, height): (f64, f64)) -> Vec<String> {
-    let layout = Layout::new(view, width, height);
-    if layout.density == Density::Strips {
-        return Vec::new();
-    }
-    let mut column: Vec<Rect> = layout.side.cards.iter().flatten().map(|card| card.rect).collect();
-    column.extend(layout.side.others.iter().flat_map(|other| other.members.clone()));
-    column.extend(layout.tray);
-    let mut topics = layout.lanes.clone();
-    topics.extend(layout.routing);
-    topics.extend(&layout.folded);
-    topics.extend(layout.halves);
-    topics.extend(layout.shelf);
-    let apart = |rects: &[Rect]| rects.windows(2).all(|pair| pair[1].y >= pair[0].bottom());
-    let inside = |rects: &[Rect]| {
-        rects.iter().all(|r| r.x >= 0.0 && r.right() <= width && r.bottom() <= layout.height)
-    };
-    let all = [("consumers", column), ("topics", topics), ("producers", layout.producers.clone())];
-    let wrong = all.into_iter().filter(|(_, rects)| !(apart(rects) && inside(rects)));
-    wrong.map(|(what, rects)| format!("{what} at {width} x {height}: {rects:?}")).collect()
-}
-
 fn look(path: &Path) -> Vec<String> {
     let text = std::fs::read_to_string(path).unwrap();
     let Ok(program) = lockstep_scenario::load(&text) else {
@@ -90,21 +64,20 @@ fn look(path: &Path) -> Vec<String> {
         };
         history.update(session.recorded_facts(), 1, &group_of);
         let groups = session.world().shared.names.groups.len().max(1);
-        for (group, columns) in (0..groups).flat_map(|group| [(group, 8), (group, 0)]) {
+        for group in 0..groups {
             let journal = session.journal();
             let options = Options {
                 group,
                 topic: None,
                 journal,
-                columns: &|_| columns,
+                columns: &|_| 8,
                 clock_ms: at_ms,
-                most_lanes: if columns > 0 { MAX_LANES } else { 0 },
+                most_lanes: 12,
                 opened: None,
                 history: &history,
             };
             let view = project(session.world(), &options);
-            let mut wrong = if columns > 0 { faults(&view) } else { Vec::new() };
-            wrong.extend(SIZES.iter().flat_map(|size| collisions(&view, *size)));
+            let wrong = faults(&view);
             let place = format!("{} at {at_ms} ms, group {group}", path.display());
             found.extend(wrong.into_iter().map(|what| format!("{place}: {what}")));
         }
@@ -113,7 +86,7 @@ fn look(path: &Path) -> Vec<String> {
 }
 
 #[test]
-fn stage_is_consistent_and_free_of_overlaps() {
+fn stage_is_consistent() {
     let mut all = support::files("www/lessons");
     all.extend(support::files("tests/data/scenarios/reports"));
     assert!(all.len() > 50, "the scenarios are missing");
