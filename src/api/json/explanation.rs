@@ -1,11 +1,10 @@
 //! The result of `lockstep explain` as JSON.
 
-use std::fmt::Debug;
-
 use lockstep_analysis::counterfactual::verified_fixes_at;
 use lockstep_analysis::diagnose::issue_for;
 use lockstep_analysis::explain::{why, About, Explanation, Headline, Rule, Run};
 use lockstep_scenario::Program;
+use lockstep_sim::base::code::Code;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use serde_json::{json, Map, Value};
@@ -40,7 +39,7 @@ fn explanation_json(
         _ => None,
     };
     let rules = std::iter::once(explanation.rule).chain(explanation.other_rules().map(|r| r.rule));
-    let rule_json = |rule: Rule| json!({ "name": variant_name(rule), "source": rule.source_in(run.world.shared.model.version), "text": speaker.rule(rule) });
+    let rule_json = |rule: Rule| json!({ "name": rule.code(), "source": rule.source_in(run.world.shared.model.version), "text": speaker.rule(rule) });
     let quoted = |index| program.quote(&scenario.source, index);
     let fixes = verified_fixes_at(session, run.world, &explanation.counterfactuals);
     let fixes = fixes.iter().map(|(fix, attempt)| {
@@ -94,23 +93,18 @@ fn subject_json(explanation: &Explanation, run: &Run<'_>, program: &Program) -> 
     Value::Object(fields.map)
 }
 
-fn state_name(headline: &Headline) -> String {
+fn state_name(headline: &Headline) -> &'static str {
     match headline {
-        Headline::Message { reason, .. } => variant_name(reason),
-        Headline::Queue { state, .. } => variant_name(state),
-        Headline::Lock { state, .. } => variant_name(state),
-        Headline::Consumer { state, .. } | Headline::Thread { state, .. } => variant_name(state),
+        Headline::Message { reason, .. } => reason.code(),
+        Headline::Queue { state, .. } => state.code(),
+        Headline::Lock { state, .. } => state.code(),
+        Headline::Consumer { state, .. } | Headline::Thread { state, .. } => state.code(),
         Headline::MessageGroup { state, .. } | Headline::ConsumerGroup { state, .. } => {
-            variant_name(state)
+            state.code()
         }
-        Headline::Level { state, .. } => variant_name(state),
-        Headline::Applied { .. } | Headline::Refused { .. } | Headline::Ahead { .. } => {
-            variant_name(headline)
-        }
+        Headline::Level { state, .. } => state.code(),
+        Headline::Applied { .. } => "Applied",
+        Headline::Refused { .. } => "Refused",
+        Headline::Ahead { .. } => "Ahead",
     }
-}
-
-/// Returns the name of an enum's variant. The names of released enums do not change.
-fn variant_name(value: impl Debug) -> String {
-    format!("{value:?}").chars().take_while(char::is_ascii_alphanumeric).collect()
 }

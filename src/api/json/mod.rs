@@ -6,9 +6,7 @@ pub mod comparison;
 pub mod diagnosis;
 pub mod explanation;
 pub mod order;
-mod pop;
 pub(crate) mod state;
-mod store;
 pub mod summary;
 pub mod sweep;
 mod symptoms;
@@ -16,10 +14,11 @@ mod symptoms;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::{expectations, Locale};
 use lockstep_scenario::Program;
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party, ProducerId};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party};
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::protocol::detail::Detail;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
+use lockstep_sim::protocol::fields::{Field, FieldVisitor};
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 use serde_json::{json, Map, Value};
@@ -63,15 +62,24 @@ impl Fields<'_> {
         let name = self.world.shared.group(group).name.clone();
         self.set("group", name)
     }
+}
 
-    pub(crate) fn producer(&mut self, producer: ProducerId) -> &mut Self {
-        let name = self.world.shared.names.producers[producer.index()].clone();
-        self.set("producer", name)
-    }
-
-    /// Sets a field to the `Debug` text of a value.
-    pub(crate) fn named(&mut self, key: &str, value: impl std::fmt::Debug) -> &mut Self {
-        self.set(key, format!("{value:?}"))
+impl FieldVisitor for Fields<'_> {
+    fn field(&mut self, key: &'static str, value: Field<'_>) {
+        let names = &self.world.shared.names;
+        match value {
+            Field::Message(msg) => self.message(msg),
+            Field::Queue(queue) => self.queue(queue),
+            Field::Topic(topic) => self.set(key, names.topics[topic.index()].name.as_str()),
+            Field::Group(group) => self.group(group),
+            Field::Party(Party::Client(client)) if key == "consumer" => self.client(client),
+            Field::Party(party) => self.set(key, names.party_name(party)),
+            Field::Number(number) => self.set(key, number),
+            Field::Flag(flag) => self.set(key, flag),
+            Field::Code(value) => self.set(key, value.code().to_owned() + &value.arguments()),
+            Field::Null => self.set(key, Value::Null),
+            Field::Absent => self,
+        };
     }
 }
 
@@ -83,13 +91,10 @@ pub fn json(record: &FactRecord, session: &Session, program: &Program) -> Value 
         _ => None,
     };
     let mut fields = Fields { world, map: Map::new() };
-    let debug = format!("{:?}", record.fact);
-    let inner = debug.strip_prefix("Pop(").unwrap_or(&debug);
-    let kind = inner.split([' ', '{', ')']).next().unwrap_or_default();
     fields
         .set("at_ms", record.at_ms)
         .set("event", record.event)
-        .set("fact", kind)
+        .set("fact", record.fact.code())
         .set("text", english(world).record(record, command));
     match world.detail(record.event) {
         Some(Detail::AtSlave(slave)) => {
@@ -106,16 +111,9 @@ pub fn json(record: &FactRecord, session: &Session, program: &Program) -> Value 
         }
         _ => {}
     }
-    let f = &mut fields;
-    let fact = &record.fact;
-    if let Fact::Pop(fact) = fact {
-        pop::pop(f, fact);
-    } else if !sending(f, fact)
-        && !consuming(f, fact)
-        && !store::cluster(f, fact)
-        && !store::store(f, fact)
-    {
-        other(f, fact, program);
+    record.fact.visit_fields(&mut fields);
+    if let Fact::CommandApplied { index } | Fact::CommandRefused { index } = record.fact {
+        fields.set("line", program.line_of(index));
     }
     Value::Object(fields.map)
 }
@@ -124,131 +122,6 @@ pub fn json(record: &FactRecord, session: &Session, program: &Program) -> Value 
 fn facts(indices: impl Iterator<Item = u32>, session: &Session, program: &Program) -> Value {
     let records = indices.filter_map(|index| session.facts().get(index as usize));
     records.map(|record| json(record, session, program)).collect()
-}
-
-fn sending(f: &mut Fields<'_>, fact: &Fact) -> bool {
-    match *fact {
-        Fact::MessageBuilt { producer, msg } => f.producer(producer).message(msg),
-        Fact::SendStarted { producer, msg, queue, attempt } => {
-            f.producer(producer).message(msg).queue(queue).set("attempt", attempt)
-        }
-        Fact::SendCompleted { producer, msg, queue } => {
-            f.producer(producer).message(msg).queue(queue)
-        }
-        Fact::SendFailed { producer, msg, reason } => {
-            f.producer(producer).message(msg).named("reason", reason)
-        }
-        Fact::MessageStored { msg, queue, offset, kind } => {
-            f.message(msg).queue(queue).set("offset", offset).named("kind", kind)
-        }
-        Fact::MessageScheduled { msg, level, due_ms, dead_for } => {
-            let f = f.message(msg).set("level", level).set("due_ms", due_ms);
-            match dead_for {
-                Some(group) => f.group(group),
-                None => f,
-            }
-        }
-        Fact::MessagePutBack { msg, level } => f.message(msg).set("level", level),
-        _ => return false,
-    };
-    true
-}
-
-fn consuming(f: &mut Fields<'_>, fact: &Fact) -> bool {
-    match *fact {
-        Fact::HandlingStarted { client, queue, offset, msg, attempt } => {
-            f.client(client).queue(queue).set("offset", offset).message(msg).set("attempt", attempt)
-        }
-        Fact::HandlingEnded { client, queue, offset, msg, outcome } => f
-            .client(client)
-            .queue(queue)
-            .set("offset", offset)
-            .message(msg)
-            .named("outcome", outcome),
-        Fact::MessageAcknowledged { client, queue, offset, msg }
-        | Fact::ResultDiscarded { client, queue, offset, msg } => {
-            f.client(client).queue(queue).set("offset", offset).message(msg)
-        }
-        Fact::QueueSuspended { client, queue, msg, failures, until_ms } => f
-            .client(client)
-            .queue(queue)
-            .message(msg)
-            .set("failures", failures)
-            .set("until_ms", until_ms),
-        Fact::SentBack { client, msg, level, reconsume_times } => f
-            .client(client)
-            .message(msg)
-            .set("level", level)
-            .set("reconsume_times", reconsume_times),
-        Fact::SendBackFailed { client, msg } => f.client(client).message(msg),
-        Fact::SentNowhere { group, msg } => f.group(group).message(msg),
-        Fact::DeadLettered { group, msg, queue, offset } => {
-            f.group(group).message(msg).queue(queue).set("offset", offset)
-        }
-        _ => return false,
-    };
-    true
-}
-
-fn other(f: &mut Fields<'_>, fact: &Fact, program: &Program) {
-    match *fact {
-        Fact::CommandApplied { index } | Fact::CommandRefused { index } => {
-            f.set("command", index).set("line", program.line_of(index))
-        }
-        Fact::ConsumerStarted { client }
-        | Fact::ConsumerResumed { client }
-        | Fact::MemberNotified { client } => f.client(client),
-        Fact::ConsumerStopped { client, how } => f.client(client).named("how", how),
-        Fact::MemberJoined { client, .. } => f.client(client),
-        Fact::MemberLeft { client, reason, .. } => f.client(client).named("reason", reason),
-        Fact::RebalanceStarted { client, cause } => f.client(client).named("cause", cause),
-        Fact::RebalanceFinished { client, balanced } => f.client(client).set("balanced", balanced),
-        Fact::LockGranted { client, queue, how, .. } => {
-            f.client(client).queue(queue).named("how", how)
-        }
-        Fact::LockRefused { client, queue, owner, left_ms, .. } => {
-            let owner = f.world.shared.names.clients[owner.index()].clone();
-            f.client(client).queue(queue).set("owner", owner).set("left_ms", left_ms)
-        }
-        Fact::LockReleased { client, queue, .. }
-        | Fact::ReleasePostponed { client, queue }
-        | Fact::TaskYielded { client, queue } => f.client(client).queue(queue),
-        Fact::LockMissing { client, queue, reason } => {
-            f.client(client).queue(queue).named("reason", reason)
-        }
-        Fact::RelockScheduled { client, queue, at_ms } => {
-            f.client(client).queue(queue).set("relock_at_ms", at_ms)
-        }
-        Fact::QueueAdded { client, queue, offset } | Fact::PullHeld { client, queue, offset } => {
-            f.client(client).queue(queue).set("offset", offset)
-        }
-        Fact::QueueDropped { client, queue, reason } => {
-            f.client(client).queue(queue).named("reason", reason)
-        }
-        Fact::QueueRemoved { client, queue, forced } => {
-            f.client(client).queue(queue).set("forced", forced)
-        }
-        Fact::MessagesPulled { client, queue, offset, count } => {
-            f.client(client).queue(queue).set("offset", offset).set("count", count)
-        }
-        Fact::PullPostponed { client, queue, reason } => {
-            f.client(client).queue(queue).named("reason", reason)
-        }
-        Fact::OffsetCorrected { client, queue, offset, corrected } => {
-            f.client(client).queue(queue).set("offset", offset).set("corrected", corrected)
-        }
-        Fact::OffsetCommitted { group, queue, offset } => {
-            f.group(group).queue(queue).set("offset", offset)
-        }
-        Fact::PacketLost { from, to } => f.party("from", from).party("to", to),
-        Fact::ConnectionClosed { party, broker, cause } => {
-            f.party("party", party).party("broker", Party::Broker(broker)).named("cause", cause)
-        }
-        Fact::RequestTimedOut { party, request } | Fact::RequestFailed { party, request } => {
-            f.party("party", party).named("request", request)
-        }
-        _ => f,
-    };
 }
 
 /// Serializes a guarantee violation as a JSON object.

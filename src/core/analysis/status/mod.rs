@@ -7,6 +7,7 @@ pub(crate) mod calls;
 pub(crate) mod causes;
 pub(crate) mod classic;
 pub(crate) mod clocks;
+mod codes;
 pub(crate) mod config_history;
 pub(crate) mod detail;
 pub(crate) mod disk;

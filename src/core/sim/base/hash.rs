@@ -32,10 +32,12 @@ impl Hasher for StableHasher {
         x ^ (x >> 33)
     }
     fn write(&mut self, bytes: &[u8]) {
-        for chunk in bytes.chunks(8) {
-            let mut word = [0; 8];
-            word[..chunk.len()].copy_from_slice(chunk);
-            self.mix(u64::from_le_bytes(word));
+        let (words, rest) = bytes.as_chunks();
+        for word in words {
+            self.mix(u64::from_le_bytes(*word));
+        }
+        if !rest.is_empty() {
+            self.mix(rest.iter().rfold(0, |word, byte| word << 8 | u64::from(*byte)));
         }
     }
     fn write_u8(&mut self, i: u8) {
@@ -67,5 +69,21 @@ impl Hasher for StableHasher {
     }
     fn write_isize(&mut self, i: isize) {
         self.mix(i as i64 as u64);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Storage keys and addresses hash texts, and random failures hash such tuples.
+    #[test]
+    fn stored_hashes_keep_their_values() {
+        assert_eq!(StableHasher::of(&""), 0x4b1e_268b_c639_e313);
+        assert_eq!(StableHasher::of(&"title    订单\n"), 0x7357_d759_7e9d_4790);
+        assert_eq!(
+            StableHasher::of(&(1_u64, (2_u16, 3_u32, 4_u32, -5_i64))),
+            0x0cde_a921_5c43_78ee
+        );
     }
 }

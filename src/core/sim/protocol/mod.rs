@@ -1,10 +1,12 @@
 //! Data exchanged in a run: commands, packets, timers and facts.
 
+mod codes;
 pub mod command;
 pub mod detail;
 pub mod distribution;
 pub mod event;
 pub mod fact;
+pub mod fields;
 pub mod message;
 pub mod participants;
 pub mod pop;

@@ -224,7 +224,7 @@ impl Shared {
     /// message that repeat an attempt number, and is 0 otherwise.
     pub fn fails_at_random(&self, group: GroupId, msg: MsgId, attempt: u32, copy: i64) -> bool {
         let share = i64::from(self.names.listener_options(group).failure_rate);
-        if share == 0 || self.streams.keyed((group, msg, attempt, copy), WHOLE_SHARE) >= share {
+        if share == 0 || self.streams.keyed((group.0, msg.0, attempt, copy), WHOLE_SHARE) >= share {
             return false;
         }
         let (label, name) = (Some(self.label(msg)), &self.group(group).name);

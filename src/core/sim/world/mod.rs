@@ -9,9 +9,9 @@ mod message_lookup;
 mod offset_reset;
 mod pop_commands;
 mod replication;
+mod run_hash;
 pub mod subject;
 
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use crate::base::hash::StableHasher;
@@ -92,8 +92,8 @@ impl World {
         self.shared.agenda.next_at()
     }
 
-    /// Hash of the run up to here: every event and every fact of it, in order. Equal hashes mean
-    /// equal runs; the cost is a few nanoseconds for each fact.
+    /// Hash of the run up to here: every event and every fact of it, in order. Hashes can be compared
+    /// only within one release.
     pub fn hash(&self) -> u64 {
         self.chain
     }
@@ -186,13 +186,7 @@ impl World {
         if self.replication.is_used {
             self.replicate();
         }
-        let mut hasher = StableHasher::from(self.chain);
-        self.shared.now_ms.hash(&mut hasher);
-        for fact in &self.shared.facts {
-            fact.hash(&mut hasher);
-        }
-        self.shared.agenda.len().hash(&mut hasher);
-        self.chain = hasher.finish();
+        self.chain = run_hash::extend(self.chain, self.shared.now_ms, &self.shared.facts);
     }
 
     /// Facts of the last event.

@@ -1,11 +1,12 @@
 //! The form's input as text, which a browser tab keeps across a change of screen and a reload.
 //!
-//! An edit is stored under its `Debug` form, and is found again among the edits that the form offers.
+//! An edit is stored under a stable name, and is found again among the edits that the form offers.
 //! One that a later release no longer offers is left out.
 
 use std::rc::Rc;
 
-use lockstep_scenario::{Setup, SetupEdit, SetupKey};
+use lockstep_scenario::{Setup, SetupEdit, SetupItem, SetupKey};
+use lockstep_sim::base::code::Code;
 use serde::{Deserialize, Serialize};
 
 use super::{FormInput, Preview, TrafficInput};
@@ -30,10 +31,29 @@ fn declared_settings(source: &str) -> Vec<String> {
 }
 
 fn name_and_value(edit: &SetupEdit) -> (String, String) {
-    match edit {
-        SetupEdit::Set(item, key, value) => (format!("{item:?} {key:?}"), value.clone()),
-        other => (format!("{other:?}"), String::new()),
-    }
+    let name = match edit {
+        SetupEdit::Set(item, key, value) => {
+            return (format!("{} {}", item_name(item), key.code()), value.clone());
+        }
+        SetupEdit::AddTopic => "AddTopic".to_owned(),
+        SetupEdit::AddProducer => "AddProducer".to_owned(),
+        SetupEdit::AddGroup => "AddGroup".to_owned(),
+        SetupEdit::Remove(item) => format!("Remove({})", item_name(item)),
+    };
+    (name, String::new())
+}
+
+fn item_name(item: &SetupItem) -> String {
+    let (kind, name) = match item {
+        SetupItem::Run => return "Run".to_owned(),
+        SetupItem::Rule(index) => return format!("Rule({index})"),
+        SetupItem::Topic(name) => ("Topic", name),
+        SetupItem::Producer(name) => ("Producer", name),
+        SetupItem::Group(name) => ("Group", name),
+        SetupItem::Consumer(name) => ("Consumer", name),
+        SetupItem::Series(name) => ("Series", name),
+    };
+    format!("{kind}({name:?})")
 }
 
 /// Iterates over the edits that a form offers, those of settings with `value`.

@@ -131,6 +131,26 @@ pub enum SetupKey {
     OnInterrupt,
 }
 
+// Browser storage holds these names.
+lockstep_sim::codes!(SetupKey {
+    Version "Version", RunUntil "RunUntil", DelayLevels "DelayLevels", Blocking "Blocking",
+    Seed "Seed", TopicType "TopicType", Queues "Queues", SendsTo "SendsTo", Selector "Selector",
+    SendMode "SendMode", SenderThreads "SenderThreads", Consumers "Consumers", Client "Client",
+    Listener "Listener", HandlingTime "HandlingTime", Failures "Failures",
+    MaxReconsumeTimes "MaxReconsumeTimes", RetryMaxTimes "RetryMaxTimes",
+    ConsumeOrderly "ConsumeOrderly", Reads "Reads", Suspend "Suspend", Batch "Batch",
+    Threads "Threads", From "From", AwaitTermination "AwaitTermination", RetryPolicy "RetryPolicy",
+    Accelerator "Accelerator", MessageGroup "MessageGroup", Attempts "Attempts", Brokers "Brokers",
+    Latency "Latency", FailureRate "FailureRate", MaxAttempts "MaxAttempts",
+    NextDelayLevel "NextDelayLevel", MessageModel "MessageModel", Idempotent "Idempotent",
+    ClientId "ClientId", Allocation "Allocation", RollingRestart "RollingRestart",
+    RestartAt "RestartAt", RestartEvery "RestartEvery", RestartDown "RestartDown",
+    FlushDiskType "FlushDiskType", Slaves "Slaves", ReplicationLag "ReplicationLag",
+    BrokerRole "BrokerRole", SlaveReadEnable "SlaveReadEnable", InSyncReplicas "InSyncReplicas",
+    TotalReplicas "TotalReplicas", ActingMaster "ActingMaster", LockInStrictMode "LockInStrictMode",
+    OnInterrupt "OnInterrupt",
+});
+
 /// The settings that are properties, in the order of the form. Their syntax, values and defaults
 /// come from their descriptors.
 pub(super) const PROPERTIES: [(SetupKey, PropertyKind); 15] = [
