@@ -1,10 +1,10 @@
 //! Texts of expectation results and guarantee violations.
 
-use lockstep_scenario::Instead;
+use lockstep_scenario::{Evidence, Instead, Judged, Verdict};
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 
 use super::sentence::Speaker;
-use super::{clock, number};
+use super::{clock, number, Locale};
 
 /// Maximum number of labels printed for a sequence.
 const SEQUENCE_MAX: usize = 24;
@@ -32,6 +32,20 @@ crate::catalogue! {
         order_broken(later: &str, earlier: &str, group: &str) = "Consumer group {group} processed {later} before {earlier}.", "消费组 {group} 中，{later} 先于 {earlier} 被处理。";
         two_owners(first: &str, second: &str, queue: &str) = "{first} and {second} consumed {queue} at the same time.", "{first} 与 {second} 同时消费 {queue}。";
     }
+}
+
+/// Describes what happened instead, with the relevant facts and their times.
+pub fn happened(verdict: &Verdict, evidence: &Evidence<'_>, locale: Locale) -> String {
+    let speaker = Speaker { world: evidence.world, locale };
+    if let Judged::Refusal(_, refusal) = &verdict.judged {
+        return speaker.refusal(refusal);
+    }
+    let finding = &verdict.finding;
+    let count = finding.facts.len();
+    let instead = instead(&speaker, &finding.instead, count, evidence.violations);
+    let facts = finding.facts.iter().filter_map(|index| evidence.facts.get(*index));
+    let facts = facts.map(|r| format!("{} {}", clock(r.at_ms), speaker.record(r, None)));
+    instead.into_iter().chain(facts).collect::<Vec<_>>().join(" ")
 }
 
 /// Describes what happened instead of the expectation; `None` if the listed facts suffice.

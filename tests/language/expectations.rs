@@ -1,5 +1,7 @@
 //! Tests of expectation results and their descriptions against simulated runs.
 
+use lockstep_i18n::expectations::happened;
+use lockstep_i18n::Locale;
 use lockstep_sim::session::Session;
 
 use super::*;
@@ -26,7 +28,7 @@ fn state_at(now_ms: i64, ended: bool, condition: &str) -> (State, String) {
     let evidence = Evidence::of(&session, now_ms, ended);
     let verdicts = check(&program, &evidence);
     assert_eq!(verdicts.len(), 1, "{verdicts:#?}");
-    (verdicts[0].finding.state, verdicts[0].describe(&program, &evidence))
+    (verdicts[0].finding.state, happened(&verdicts[0], &evidence, Locale::En))
 }
 
 #[test]
@@ -130,11 +132,12 @@ fn undecided_conditions_stay_open() {
 #[test]
 fn failures_describe_the_observed_outcome() {
     let description = |condition: &str| state_at(12_000, true, condition).1;
-    assert_eq!(description("A2 handled before 4s"), "A2 processed on c1 at 5s");
+    assert_eq!(description("A2 handled before 4s"), "00:05.000 c1 finished processing A2.");
     assert_eq!(
         description("A2 dead-lettered"),
-        "A2 was never dead-lettered; last related events: A2 delivered to c1 from orders q0 (attempt 3) at 5s; \
-         A2 processed on c1 at 5s; A2 acknowledged by c1 at 5s"
+        "The event never occurred. Last related events: \
+         00:05.000 c1 starts processing A2 from q0 again (attempt 3). \
+         00:05.000 c1 finished processing A2. 00:05.000 c1 successfully acknowledged A2 from q0."
     );
     // A compound condition is described by its deciding term.
     for joined in [
@@ -154,22 +157,21 @@ fn failures_describe_the_observed_outcome() {
         description("A2 handled and max-offset of q1 is 0"),
         description("max-offset of q1 is 0")
     );
+    assert!(description("A2 delivered 4 times")
+        .starts_with("The event occurred 3 times. 00:03.000 c1 starts processing A2"));
     assert!(
-        description("A2 delivered 4 times").starts_with("the event occurred 3 times: A2 delivered")
-    );
-    assert!(
-        description("q0 owned by nobody at 5s in billing").starts_with("the queue was owned by c1")
+        description("q0 owned by nobody at 5s in billing").starts_with("The queue was owned by c1")
     );
     assert_eq!(
         description("max-offset of q1 is 0"),
-        "the actual value was 1: B1 stored in orders q1 at offset 0 at 3s"
+        "The actual value was 1. 00:03.000 B1 was stored in q1 at offset 0."
     );
     assert!(description("delivered exactly A1 A2 A3 in q0")
-        .starts_with("the actual order was A1 A2 A2 A2 A3: A2 delivered"));
-    assert_eq!(description("order broken"), "no ordering violation occurred");
+        .starts_with("The actual order was A1 A2 A2 A2 A3. 00:04.000 c1 starts processing A2"));
+    assert_eq!(description("order broken"), "No ordering violation occurred.");
     assert_eq!(
         description("3 messages handled"),
-        "the event occurred for 4 messages: A3 processed on c1 at 5s"
+        "4 messages matched the condition. 00:05.000 c1 finished processing A3."
     );
 }
 
@@ -183,8 +185,8 @@ fn a_refused_statement_fails_unless_it_is_expected() {
     assert_eq!(verdicts.len(), 1);
     assert_eq!(verdicts[0].line, 4);
     assert_eq!(
-        verdicts[0].describe(&program, &evidence),
-        "rejected: not allowed in the current state of `c1`"
+        happened(&verdicts[0], &evidence, Locale::En),
+        "c1 is not hung; only a hung consumer can be resumed"
     );
     let program = load(&format!("{text}expect statement at 5s refused\n")).expect("fine");
     let session = play(&program);
@@ -223,7 +225,7 @@ fn series_determines_whether_a_message_has_a_message_group() {
         session.run_until(now_ms);
         let evidence = Evidence::of(&session, now_ms, now_ms >= program.until_ms);
         let verdict = check(&program, &evidence).remove(0);
-        (verdict.finding.state, verdict.describe(&program, &evidence))
+        (verdict.finding.state, happened(&verdict, &evidence, Locale::En))
     };
     for (condition, now_ms, wanted) in [
         ("A1 with message-group", 4_000, State::Holds),
@@ -239,7 +241,7 @@ fn series_determines_whether_a_message_has_a_message_group() {
         assert_eq!(state(condition, now_ms).0, wanted, "{condition} at {now_ms}");
     }
     let description = state("P1 with message-group", 4_000).1;
-    assert!(description.starts_with("the message has no message group"), "{description}");
+    assert!(description.starts_with("The message has no message group"), "{description}");
     // A goal may refer to a message that is never sent.
     let program = load(&format!("{run}goal g  when B1 without message-group\n")).expect("fine");
     let session = play(&program);

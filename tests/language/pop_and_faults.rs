@@ -1,5 +1,9 @@
 //! Tests of gRPC/POP, broker, fault and offset reset statements, and of their diagnostics.
 
+use lockstep_i18n::expectations::happened;
+use lockstep_i18n::sentence::Speaker;
+use lockstep_i18n::Locale;
+
 use super::*;
 
 /// Asserts that all expectations in `text` hold.
@@ -10,15 +14,16 @@ fn holds(text: &str) {
     let failed: Vec<String> = check(&program, &evidence)
         .iter()
         .filter(|v| v.finding.state != State::Holds)
-        .map(|v| format!("line {}: {}", v.line, v.describe(&program, &evidence)))
+        .map(|v| format!("line {}: {}", v.line, happened(v, &evidence, Locale::En)))
         .collect();
     assert!(failed.is_empty(), "{}\n{}", failed.join("\n"), description(&session));
     assert!(!description(&session).contains(" { "), "{}", description(&session));
 }
 
 fn description(session: &lockstep_sim::session::Session) -> String {
+    let speaker = Speaker { world: session.world(), locale: Locale::En };
     let line = |r: &lockstep_sim::protocol::fact::FactRecord| {
-        format!("{} {}\n", r.at_ms, describe_fact(&r.fact, session.world()))
+        format!("{} {}\n", r.at_ms, speaker.record(r, None))
     };
     session.facts().iter().map(line).collect()
 }

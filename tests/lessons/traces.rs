@@ -7,8 +7,10 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
-use lockstep_scenario::{describe_fact, load, play};
-use lockstep_sim::protocol::fact::{Fact, FactRecord};
+use lockstep_i18n::sentence::Speaker;
+use lockstep_i18n::Locale;
+use lockstep_scenario::{load, play};
+use lockstep_sim::protocol::fact::{Fact, FactRecord, GrantKind};
 use lockstep_sim::session::Session;
 
 /// Lines of a trace that are written out; the digest covers all of them.
@@ -39,15 +41,15 @@ const KINDS: &[&str] = &[
     "OffsetReset",
     "ResetConsumed",
     "MessageDeleted",
-    "Pop(Received ",
-    "Pop(ReceivedNothing",
-    "Pop(ActFailed",
-    "Pop(HandleExpired",
-    "Pop(InvisibleChanged",
-    "Pop(AttemptFailed",
-    "Pop(DeadOnReceive",
-    "Pop(ForwardedToDeadLetter",
-    "Pop(Revived",
+    "Received",
+    "ReceivedNothing",
+    "ActFailed",
+    "HandleExpired",
+    "InvisibleChanged",
+    "AttemptFailed",
+    "DeadOnReceive",
+    "ForwardedToDeadLetter",
+    "Revived",
 ];
 
 fn root(path: &str) -> PathBuf {
@@ -56,10 +58,9 @@ fn root(path: &str) -> PathBuf {
 
 fn reported(record: &FactRecord) -> bool {
     if let Fact::LockGranted { how, .. } = record.fact {
-        return format!("{how:?}") != "Renewed";
+        return how != GrantKind::Renewed;
     }
-    let name = format!("{:?}", record.fact);
-    KINDS.iter().any(|kind| name.starts_with(kind))
+    KINDS.contains(&record.fact.code())
 }
 
 /// 64-bit FNV-1a, which is the same on every platform.
@@ -69,11 +70,11 @@ fn digest(text: &str) -> u64 {
 }
 
 fn trace(session: &Session) -> String {
-    let world = session.world();
+    let speaker = Speaker { world: session.world(), locale: Locale::En };
     let mut whole = String::new();
     let mut lines = Vec::new();
     for record in session.facts() {
-        let text = describe_fact(&record.fact, world);
+        let text = speaker.record(record, None);
         writeln!(whole, "{} {} {text}", record.at_ms, record.event).unwrap();
         if reported(record) {
             lines.push(format!("{:>9} {text}", record.at_ms));

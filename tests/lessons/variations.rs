@@ -4,6 +4,8 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
+use lockstep_i18n::expectations::happened;
+use lockstep_i18n::Locale;
 use lockstep_scenario::{achieved, check, load, play, Evidence, Program, State};
 
 use super::core_course::is_core;
@@ -111,7 +113,7 @@ fn faults(change: &Change) -> Vec<String> {
             let line = v.line as usize;
             let expected = program.expectations.iter().find(|e| e.line as usize == line);
             let said = expected.map(|e| e.text.as_str()).unwrap_or("a statement");
-            format!("{name}: {said}: {}", v.describe(&program, &evidence))
+            format!("{name}: {said}: {}", happened(v, &evidence, Locale::En))
         })
         // A change may cause the same refusals as the lesson itself.
         .filter(|_| !change.expected.is_empty())

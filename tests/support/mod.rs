@@ -3,6 +3,8 @@
 
 use std::path::{Path, PathBuf};
 
+use lockstep_i18n::expectations::happened;
+use lockstep_i18n::Locale;
 use lockstep_scenario::{check, format, load, parse, play, Evidence, Program, State};
 
 /// A part of a long sweep. `cargo xtask test` runs the sample, and a slow test the remainder.
@@ -83,7 +85,7 @@ pub fn broken_expectations(name: &str, program: &Program) -> Vec<String> {
     check(program, &evidence)
         .iter()
         .filter(|verdict| verdict.finding.state != State::Holds)
-        .map(|v| format!("{name}:{}: {}", v.line, v.describe(program, &evidence)))
+        .map(|v| format!("{name}:{}: {}", v.line, happened(v, &evidence, Locale::En)))
         .collect()
 }
 

@@ -1,7 +1,7 @@
 //! The result of `lockstep check` as JSON, and the descriptions of its failures.
 
-use lockstep_i18n::sentence::Speaker;
-use lockstep_i18n::{clock, expectations, Locale};
+use lockstep_i18n::expectations::happened;
+use lockstep_i18n::Locale;
 use lockstep_scenario::{check, Evidence, Judged, Program, State, Verdict};
 use lockstep_sim::session::Session;
 use serde_json::{json, Value};
@@ -60,18 +60,4 @@ fn failure_json(
         "text": happened(failure, evidence, Locale::En),
         "evidence": facts.collect::<Value>(),
     })
-}
-
-/// Describes what happened instead, with the relevant facts and their times.
-pub fn happened(verdict: &Verdict, evidence: &Evidence<'_>, locale: Locale) -> String {
-    let speaker = Speaker { world: evidence.world, locale };
-    if let Judged::Refusal(_, refusal) = &verdict.judged {
-        return speaker.refusal(refusal);
-    }
-    let finding = &verdict.finding;
-    let count = finding.facts.len();
-    let instead = expectations::instead(&speaker, &finding.instead, count, evidence.violations);
-    let facts = finding.facts.iter().filter_map(|index| evidence.facts.get(*index));
-    let facts = facts.map(|r| format!("{} {}", clock(r.at_ms), speaker.record(r, None)));
-    instead.into_iter().chain(facts).collect::<Vec<_>>().join(" ")
 }

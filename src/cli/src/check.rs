@@ -1,8 +1,9 @@
 //! `lockstep check`: runs scenarios and verifies their expectations.
 
 use clap::{ArgMatches, Command};
-use lockstep_api::json::check::{check_json, failures, happened, statement};
+use lockstep_api::json::check::{check_json, failures, statement};
 use lockstep_i18n::cli::CliText;
+use lockstep_i18n::expectations::happened;
 use lockstep_scenario::{Evidence, Judged};
 
 use crate::commands::CommandResult;

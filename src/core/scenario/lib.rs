@@ -9,7 +9,6 @@ mod compile;
 mod diagnostic;
 mod edit;
 mod expect;
-mod fact_text;
 mod focus;
 mod input;
 mod presentation;
@@ -38,7 +37,6 @@ pub use expect::{
     achieved, check, evaluate, play, unexpected_refusals, Evaluation, Evidence, Instead, Judged,
     State, Verdict,
 };
-pub use fact_text::describe_fact;
 pub use focus::{Focus, StepView};
 #[cfg(not(target_arch = "wasm32"))]
 pub use input::decode;

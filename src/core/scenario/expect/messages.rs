@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::protocol::command::Label;
+use lockstep_sim::protocol::participants::participants;
 
 use super::lookup::Lookup;
 use super::window::Window;
@@ -301,8 +302,7 @@ pub(super) fn grouped(
 fn sequence(evidence: &Lookup<'_>, indices: &[usize]) -> Vec<String> {
     let shared = &evidence.world.shared;
     let label = |place: &usize| {
-        crate::fact_text::message_of(&evidence.facts[*place].fact)
-            .map(|m| shared.label(m).to_string())
+        participants(&evidence.facts[*place].fact).msg.map(|m| shared.label(m).to_string())
     };
     indices.iter().filter_map(label).collect()
 }

@@ -1,6 +1,5 @@
 //! Evaluation of expectations and goals against a run.
 
-pub(crate) mod describe;
 mod events;
 mod events_pop;
 mod evidence;
@@ -214,21 +213,6 @@ pub struct Verdict {
     pub judged: Judged,
     /// The result. An unexpected rejection always fails.
     pub finding: Evaluation,
-}
-
-impl Verdict {
-    /// Describes the observed outcome as an English sentence without a full stop.
-    pub fn describe(&self, program: &Program, evidence: &Evidence<'_>) -> String {
-        match &self.judged {
-            Judged::Refusal(_, refusal) => describe::refusal(refusal),
-            Judged::Expectation(index) => match program.expectations.get(*index) {
-                Some(expectation) => {
-                    describe::finding(&expectation.condition, &self.finding, evidence)
-                }
-                None => String::new(),
-            },
-        }
-    }
 }
 
 /// Runs a program from start to end.

@@ -5,7 +5,6 @@ mod faults;
 mod sends;
 mod statement;
 
-pub(super) use declarations::topic_type;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{Attempts, Command, GroupSetting, HandlerRule, Label};

@@ -1,5 +1,7 @@
 //! Each piece of the summary's advice repairs a scenario that breaks without it.
 
+use lockstep_i18n::expectations::happened;
+use lockstep_i18n::Locale;
 use lockstep_scenario::{check, load, play, unexpected_refusals, Evidence, State};
 
 use super::CONDITIONS;
@@ -35,7 +37,7 @@ impl Case {
         assert!(unexpected_refusals(&program, &evidence).is_empty(), "{source}");
 
         for verdict in check(&program, &evidence) {
-            let outcome = verdict.describe(&program, &evidence);
+            let outcome = happened(&verdict, &evidence, Locale::En);
             assert_eq!(verdict.finding.state, expected, "{source}\n{outcome}");
         }
     }
