@@ -1,6 +1,6 @@
 //! Texts of the comparison of two runs.
 
-use lockstep_scenario::{Variant, Variation};
+use lockstep_scenario::Variant;
 use lockstep_sim::model::Version;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
@@ -102,15 +102,8 @@ impl CompareText {
             Variant::Model49 => self.model("4.9"),
             Variant::Model51 => self.model("5.1"),
             Variant::Model53 => self.model("5.3"),
+            Variant::Model55 => self.model("5.5"),
             Variant::Documents => self.documents().to_owned(),
-        }
-    }
-
-    /// Describes the change that a variation makes.
-    pub fn variation(self, variation: Variation) -> String {
-        match variation {
-            Variation::Variant(variant) => self.variant(variant),
-            release => self.model(release.name().trim_start_matches("model-")),
         }
     }
 

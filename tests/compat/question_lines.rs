@@ -1,14 +1,14 @@
 //! Released `ask` and `reason` lines keep their meaning. They do not affect the run, so its hash
 //! cannot tell.
 
-use lockstep_scenario::{load, parse, presentation};
+use lockstep_scenario::load;
 
 const SOURCE: &str = include_str!("../data/compat/scenarios/question-lines.scn");
 
 #[test]
 fn reasons_stay_with_their_answers() {
     let line = load(SOURCE).unwrap().asks[0].line;
-    let declared = presentation(&parse(SOURCE).scenario);
+    let declared = load(SOURCE).unwrap().presentation;
     let reason = |answer| declared.reason(line, answer).map(|text| (&*text.en, text.zh.as_deref()));
 
     assert_eq!(reason(0), Some(("A2 is behind A1.", Some("A2 排在 A1 后面。"))));

@@ -1,6 +1,6 @@
 //! Released `show` lines keep their meaning. They do not affect the run, so its hash cannot tell.
 
-use lockstep_scenario::{load, parse, presentation, Part, Presentation, Subject};
+use lockstep_scenario::{load, Part, Presentation, Subject};
 
 const SOURCE: &str = include_str!("../data/compat/scenarios/show-parts.scn");
 
@@ -8,7 +8,7 @@ const SOURCE: &str = include_str!("../data/compat/scenarios/show-parts.scn");
 fn declared() -> (Presentation, Vec<u32>) {
     let program = load(SOURCE).expect("the file is valid");
     let lines = program.beats.iter().map(|beat| beat.line).collect();
-    (presentation(&parse(SOURCE).scenario), lines)
+    (load(SOURCE).unwrap().presentation, lines)
 }
 
 #[test]
@@ -62,7 +62,7 @@ fn steps_keep_their_time_charts() {
 fn a_folded_chart_keeps_its_rows() {
     let source = include_str!("../data/compat/scenarios/question-lines.scn");
     let line = load(source).expect("the file is valid").beats[0].line;
-    let declared = presentation(&parse(source).scenario);
+    let declared = load(source).unwrap().presentation;
 
     let rows = [Subject::Message("A1".into())];
     assert_eq!(declared.part(line, Part::FoldedChart), Some(true));
@@ -73,7 +73,7 @@ fn a_folded_chart_keeps_its_rows() {
 fn a_step_still_hides_the_cache() {
     let source = include_str!("../data/compat/scenarios/no-cache.scn");
     let line = load(source).expect("the file is valid").beats[0].line;
-    let declared = presentation(&parse(source).scenario);
+    let declared = load(source).unwrap().presentation;
 
     assert_eq!(declared.part(line, Part::Cache), Some(false));
 }

@@ -7,6 +7,7 @@ use lockstep_sim::protocol::command::{
     Attempts, Command, FromWhere, GroupSetting, HandlerRule, Label, Load, MessageSpec, ResetTarget,
     Selector, SendMode, Subscription, TransactionScript,
 };
+use lockstep_sim::protocol::distribution::Distribution;
 use lockstep_sim::protocol::event::PacketKind;
 use lockstep_sim::protocol::fact::{BrokerStop, Decision, StopKind};
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, PopSetting, SimpleMode};
@@ -207,7 +208,8 @@ fn sending(bytes: &mut Bytes<'_>) -> Command {
                 count: u32::from(bytes.small()) % 100,
                 groups: u32::from(bytes.small()) % 20,
                 per_second: u32::from(bytes.small()),
-                skew_percent: u32::from(bytes.byte()),
+                distribution: Distribution::Skew(u32::from(bytes.byte())),
+                same_keys: false,
                 beside: Vec::new(),
             };
             Command::SendLoad { producer, topic, load }

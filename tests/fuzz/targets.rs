@@ -4,8 +4,7 @@
 use lockstep_i18n::Locale;
 use lockstep_import::Question;
 use lockstep_scenario::{
-    annotations, compile, completions, decode, format, load, marks, parse, presentation, recognize,
-    warnings,
+    compile, completions, decode, format, load, marks, parse, recognize, warnings,
 };
 
 use super::commands::{drive, Bytes};
@@ -33,7 +32,7 @@ fn source(text: &str) {
     for warning in warnings(text, None) {
         assert!(text.get(warning.span.start..warning.span.end).is_some(), "{warning:?}");
     }
-    let _ = (recognize(text), annotations(&parsed.scenario), presentation(&parsed.scenario));
+    let _ = recognize(text);
     let canonical = format(text);
     assert_eq!(format(&canonical), canonical, "the canonical form is not stable");
     let _ = (marks(text), completions(text, 1, 1));

@@ -17,7 +17,7 @@ keywords stuck, dead letter，卡住
 
 #[test]
 fn annotations_are_read_and_leave_the_program_alone() {
-    let found = annotations(&parse(TEXT).scenario);
+    let found = load(TEXT).unwrap().annotations;
     let practice =
         Text { en: "Set a limit and monitor it.".into(), zh: Some("设置上限。".into()) };
     assert_eq!(found.practice, [practice]);

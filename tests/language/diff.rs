@@ -33,7 +33,7 @@ fn text_that_does_not_affect_the_run_is_ignored() {
 #[test]
 fn each_release_variation_changes_only_the_model() {
     for release in ["4.9", "5.1", "5.5"] {
-        let variation = Variation::of_name(&format!("model-{release}")).expect(release);
+        let variation = Variant::of_name(&format!("model-{release}")).expect(release);
         let varied = variation.apply(SAMPLE).expect("valid").expect("another release");
         assert_eq!(changes(SAMPLE, &varied), [format!("model 5.3 -> model {release}")]);
         assert_eq!(variation.apply(&varied), Ok(None));

@@ -42,7 +42,7 @@ zh       逐条处理。
 fn declared(lines: &str) -> Presentation {
     let text = format!("{RUN}{lines}");
     load(&text).expect(lines);
-    presentation(&parse(&normalize(&text)).scenario)
+    load(&text).unwrap().presentation
 }
 
 fn both(text: Option<&Text>) -> Option<(&str, &str)> {
@@ -90,7 +90,7 @@ fn every_subject_and_part_has_a_keyword() {
         assert_eq!(all.part(6, part), Some(true), "{part:?}");
     }
     let routing = format!("{RUN}show routing\n");
-    let view = focuses(&parse(&routing).scenario).remove(0).view.map(|view| view.value);
+    let view = load(&routing).unwrap().focuses.remove(0).view.map(|view| view.value);
     assert_eq!(view, Some(StepView::Routing));
     assert_eq!(declared("show routing\n"), Presentation::default());
 }
@@ -98,7 +98,7 @@ fn every_subject_and_part_has_a_keyword() {
 #[test]
 fn the_lines_change_neither_the_program_nor_other_translations() {
     let text = format!("{RUN}practice Retry.\n{}", WORDS.split_once('\n').expect("lines").1);
-    assert_eq!(annotations(&parse(&text).scenario).practice[0].zh, None);
+    assert_eq!(load(&text).unwrap().annotations.practice[0].zh, None);
     let text = format!("{RUN}{WORDS}");
     let tree = parse(&text).scenario;
     let mut in_statement = true;
@@ -197,8 +197,8 @@ show     consumer Locks
 ";
     assert_eq!(normalize(text), text);
     assert_eq!(load(text).expect("valid").beats[0].text.en, "The event is stored.");
-    assert_eq!(presentation(&parse(text).scenario), Presentation::default());
-    let named = presentation(&parse(&format!("{text}label label: Shop\n")).scenario);
+    assert_eq!(load(text).unwrap().presentation, Presentation::default());
+    let named = load(&format!("{text}label label: Shop\n")).unwrap().presentation;
     assert_eq!(both(named.label("label")), Some(("Shop", "Shop")));
 }
 
@@ -306,7 +306,7 @@ zh     两个 | 太少。
 solved Enough.
 option \"many queues\": Many | Invalid.
 ";
-    let all = presentation(&parse(text).scenario);
+    let all = load(text).unwrap().presentation;
     let [few, many] = all.options() else { panic!("{all:?}") };
     assert_eq!(both(Some(&few.label)), Some(("2", "两个")));
     assert_eq!(both(Some(&few.caption)), Some(("Too few: one | two.", "太少。")));
@@ -327,7 +327,7 @@ goal Send it.  when A1 stored
 variation \"at 40s p\" to \"at 50s p\": Later | Send later | Too late.
 zh 更晚 | 晚点发送 | 太迟了。
 ";
-    let all = presentation(&parse(text).scenario);
+    let all = load(text).unwrap().presentation;
     let variation = all.variation().expect("declared");
     assert_eq!(both(Some(&variation.button)), Some(("Send later", "晚点发送")));
 
@@ -402,9 +402,7 @@ fn a_variation_that_applies_to_no_choice_has_a_warning() {
 #[test]
 fn a_reason_belongs_to_one_answer_of_its_question() {
     let source = |reasons: &str| format!("topic t 1 queue\nask 1s Now? Yes | No *\n{reasons}");
-    let all = lockstep_scenario::presentation(
-        &lockstep_scenario::parse(&source("reason 1: Too early.\nzh 太早了。\n")).scenario,
-    );
+    let all = load(&source("reason 1: Too early.\nzh 太早了。\n")).unwrap().presentation;
     assert_eq!(all.reason(2, 0).and_then(|text| text.zh.as_deref()), Some("太早了。"));
     assert_eq!(all.reason(2, 1), None);
 

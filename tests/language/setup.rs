@@ -1,5 +1,6 @@
 //! Form edits: what they write, what they keep and what they reject.
 
+use lockstep_sim::protocol::distribution::Distribution;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 
@@ -131,7 +132,7 @@ fn a_live_change_is_a_timed_statement() {
 
 #[test]
 fn traffic_lasts_until_it_is_switched_off_and_never_changes_the_past() {
-    let traffic = Traffic::new("p1", 7, 3, 120);
+    let traffic = Traffic::new("p1", 7, 3, Distribution::Skew(120));
     let on = set_traffic(SOURCE, 4_000, Some(&traffic)).expect("valid");
     assert_eq!(run(&on, 4_000).facts(), run(SOURCE, 4_000).facts());
     let longer = extend_run(&on, 2 * RUN_EXTENSION_MS).expect("valid");
@@ -149,7 +150,8 @@ fn traffic_lasts_until_it_is_switched_off_and_never_changes_the_past() {
 
 #[test]
 fn continuous_traffic_has_no_warning() {
-    let on = set_traffic(SOURCE, 14_716, Some(&Traffic::new("p1", 2, 8, 0))).expect("valid");
+    let on = set_traffic(SOURCE, 14_716, Some(&Traffic::new("p1", 2, 8, Distribution::UNIFORM)))
+        .expect("valid");
     let until_ms = load(&on).expect("valid").until_ms;
     let session = run(&on, until_ms);
     let found = lockstep_scenario::warnings(
@@ -161,7 +163,7 @@ fn continuous_traffic_has_no_warning() {
 
 #[test]
 fn only_continuous_traffic_moves_to_the_start() {
-    let traffic = Traffic::new("p1", 2, 8, 0);
+    let traffic = Traffic::new("p1", 2, 8, Distribution::UNIFORM);
     let on = set_traffic(SOURCE, 14_716, Some(&traffic)).expect("valid");
     let moved =
         Setup::read(&lockstep_scenario::traffic_from_start(&on).expect("moved")).expect("valid");

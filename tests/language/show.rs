@@ -14,7 +14,7 @@ beat 3s  A1 is stored.
 fn declared(lines: &str) -> Vec<Focus> {
     let text = format!("{RUN}{lines}");
     load(&text).expect(lines);
-    focuses(&parse(&text).scenario)
+    load(&text).unwrap().focuses
 }
 
 #[test]

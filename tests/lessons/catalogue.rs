@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::{env, fs};
 
-use lockstep_scenario::{annotations, parse, Annotations, Lang, Program, Text};
+use lockstep_scenario::{load, Annotations, Lang, Program, Text};
 
 use crate::support::{program, texts};
 
@@ -66,7 +66,7 @@ fn the_catalogue_is_current() {
         entries += &format!("{},\n", entry(name.trim_end_matches(".scn"), &program));
 
         // The search does not list repaired versions.
-        let mut found = annotations(&parse(&text).scenario);
+        let mut found = load(&text).unwrap().annotations;
         if name.contains("-repaired") {
             found.practice.clear();
         }

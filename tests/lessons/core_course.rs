@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use lockstep_i18n::glossary::{pieces, Piece};
 use lockstep_i18n::Locale;
-use lockstep_scenario::{load, parse, play, presentation, solution, solution_with};
+use lockstep_scenario::{load, play, solution, solution_with};
 
 use super::options::is_slider;
 use crate::support;
@@ -150,7 +150,7 @@ fn each_of_the_twelve_lessons_has_a_few_named_messages_and_a_switch() {
 #[test]
 fn every_exercise_has_three_choices_that_load_and_have_a_caption_in_both_languages() {
     for (name, source) in course() {
-        let shown = presentation(&parse(&source).scenario);
+        let shown = load(&source).unwrap().presentation;
         let mut choices = vec![(solution(&source), shown.solved().unwrap())];
         for option in shown.options().iter().filter(|option| !is_slider(&option.replacement)) {
             choices.push((solution_with(&source, &option.replacement), &option.caption));
@@ -172,7 +172,7 @@ fn labels_of_an_exercise_are_short() {
     const TOTAL_MAX: usize = 60;
 
     for (name, source) in course() {
-        let shown = presentation(&parse(&source).scenario);
+        let shown = load(&source).unwrap().presentation;
         let control = shown.control().unwrap();
         let options = shown.options().iter().map(|option| &option.label);
         let labels = options.chain([&control.before, &control.after]);

@@ -3,7 +3,7 @@
 
 use lockstep_i18n::panel::PanelText;
 use lockstep_i18n::Locale;
-use lockstep_scenario::{parse, play, presentation, Lang, Presentation, Program, Subject, Text};
+use lockstep_scenario::{load, play, Lang, Presentation, Program, Subject, Text};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
@@ -14,7 +14,7 @@ use crate::support;
 fn each(faults: impl Fn(&Program, &Presentation) -> Vec<String>) {
     support::each("www/lessons", 30, |name, text| match support::program(name, text) {
         Ok(program) => {
-            let found = faults(&program, &presentation(&parse(text).scenario));
+            let found = faults(&program, &load(text).unwrap().presentation);
             found.into_iter().map(|fault| format!("{name}: {fault}")).collect()
         }
         Err(problems) => problems,

@@ -1,6 +1,6 @@
 //! The choices of an exercise besides the lesson as written and its solution.
 
-use lockstep_scenario::{parse, presentation, solution_with};
+use lockstep_scenario::{load, solution_with};
 
 use crate::support;
 
@@ -94,7 +94,7 @@ fn holds(source: &str, conditions: &[&str]) -> bool {
 #[test]
 fn every_option_has_the_outcome_that_its_caption_states() {
     support::each("www/lessons", 30, |name, text| {
-        let declared = presentation(&parse(text).scenario);
+        let declared = load(text).unwrap().presentation;
         let listed = OPTIONS.iter().filter(|(lesson, ..)| name.starts_with(lesson));
         // The page's tests cover each position of a slider.
         let replacements = declared.options().iter().map(|option| option.replacement.as_str());

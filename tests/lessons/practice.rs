@@ -1,6 +1,6 @@
 //! Every lesson says how to apply it, can be found by keywords, and has no warning.
 
-use lockstep_scenario::{annotations, load, parse, play, warnings, Evidence, Lang};
+use lockstep_scenario::{load, play, warnings, Evidence, Lang};
 
 use crate::support;
 
@@ -10,7 +10,7 @@ mod advice_check;
 #[test]
 fn every_lesson_ends_with_advice_and_code() {
     support::each("www/lessons", 30, |name, text| {
-        let found = annotations(&parse(text).scenario);
+        let found = load(text).unwrap().annotations;
         let is_translated = matches!(&found.practice[..], [one] if one.zh.is_some());
         let is_comment = |line: &&str| line.starts_with('#') || line.starts_with("//");
         let statements = found.code.lines().filter(|line| !is_comment(line)).count();
@@ -26,7 +26,7 @@ fn every_lesson_ends_with_advice_and_code() {
 #[test]
 fn the_advice_check_reads_what_the_page_shows() {
     for (name, text) in support::texts("www/lessons") {
-        let shown = annotations(&parse(&text).scenario);
+        let shown = load(&text).unwrap().annotations;
         assert_eq!(advice_check::code(&text), shown.code, "{name}");
         let advice = [Lang::En, Lang::Zh].map(|lang| shown.practice[0].get(lang));
         assert_eq!(advice_check::advice(&text), advice, "{name}");
@@ -46,7 +46,7 @@ fn no_lesson_has_a_warning() {
 #[test]
 fn code_that_shuts_a_consumer_down_waits_for_its_listener() {
     for (name, text) in support::texts("www/lessons") {
-        let code = annotations(&parse(&text).scenario).code;
+        let code = load(&text).unwrap().annotations.code;
         if code.contains("consumer::shutdown") || code.contains("consumer.shutdown") {
             assert!(code.contains("setAwaitTerminationMillisWhenShutdown"), "{name}");
         }

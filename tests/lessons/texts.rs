@@ -6,7 +6,7 @@
 use lockstep_i18n::glossary::{pieces, Piece, TERMS};
 use lockstep_i18n::picker::Chapter;
 use lockstep_i18n::Locale;
-use lockstep_scenario::{parse, presentation, Ask, Lang, Program, Text};
+use lockstep_scenario::{load, Ask, Lang, Program, Text};
 
 use crate::support;
 
@@ -65,7 +65,7 @@ fn every_wrong_choice_has_a_reason_in_both_languages() {
             Ok(program) => program,
             Err(problems) => return problems,
         };
-        let shown = presentation(&parse(text).scenario);
+        let shown = load(text).unwrap().presentation;
         let mut faults = Vec::new();
         for ask in &program.asks {
             for answer in (0..ask.choices.len()).filter(|answer| !ask.choices[*answer].right) {

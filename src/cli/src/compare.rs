@@ -9,7 +9,7 @@ use lockstep_i18n::compare::{CompareText, Contrast};
 use lockstep_i18n::explain::PageText;
 use lockstep_i18n::summary::Reporter;
 use lockstep_i18n::Locale;
-use lockstep_scenario::{Lang, Program, Variant, Variation};
+use lockstep_scenario::{Lang, Program, Variant};
 use lockstep_sim::session::{Session, MAX_EVENTS};
 use lockstep_view::compare::{Comparison, Differences, Side};
 use serde_json::{json, Value};
@@ -22,7 +22,7 @@ use crate::summary::write_tables;
 use crate::{options, Outcome};
 
 pub(crate) fn define(command: Command, text: CliText) -> Command {
-    let variants: Vec<&str> = Variation::all().into_iter().map(Variation::name).collect();
+    let variants: Vec<&str> = Variant::ALL.into_iter().map(Variant::name).collect();
     command
         .about(text.about_compare())
         .override_usage("lockstep compare [OPTIONS] <FILE> <FILE | --with VARIANT>")
@@ -37,7 +37,7 @@ pub(crate) fn define(command: Command, text: CliText) -> Command {
 /// Compares two files, or a file and a variant of it.
 pub(crate) fn run(matches: &ArgMatches, console: &mut Console) -> CommandResult {
     let inputs = options::inputs(matches, console.text())?;
-    let variant = options::value(matches, "with").and_then(Variation::of_name);
+    let variant = options::value(matches, "with").and_then(Variant::of_name);
     if inputs.len() != if variant.is_some() { 1 } else { 2 } {
         return Err(console.text().compare_files().to_owned());
     }
@@ -47,7 +47,7 @@ pub(crate) fn run(matches: &ArgMatches, console: &mut Console) -> CommandResult 
     if options::is_json(matches) {
         let comparison = compared.as_ref().map_or(Value::Null, |(scenarios, runs, differences)| {
             let mut comparison = comparison_json(runs, differences, scenarios, None);
-            comparison["variant"] = variant.map(Variation::name).into();
+            comparison["variant"] = variant.map(Variant::name).into();
             comparison
         });
         write_json(reports, json!({ "comparison": comparison }), console);
@@ -66,7 +66,7 @@ pub(crate) fn run(matches: &ArgMatches, console: &mut Console) -> CommandResult 
 /// Opens two inputs, or one input and its variant. Each input has a report.
 fn open_both(
     inputs: &[Input],
-    variant: Option<Variation>,
+    variant: Option<Variant>,
     reports: &mut [Report],
     console: &mut Console,
 ) -> Option<[Scenario; 2]> {
@@ -80,7 +80,7 @@ fn open_both(
 
 fn open_variant(
     source: &str,
-    variant: Variation,
+    variant: Variant,
     report: &mut Report,
     console: &mut Console,
 ) -> Option<Scenario> {
@@ -134,14 +134,14 @@ fn simulate(
     Some((scenarios, runs, differences))
 }
 
-fn write_titles(scenarios: &[Scenario; 2], variant: Option<Variation>, console: &mut Console) {
+fn write_titles(scenarios: &[Scenario; 2], variant: Option<Variant>, console: &mut Console) {
     let (locale, text) = (console.locale, CompareText(console.locale));
     let [first, second] = scenarios.each_ref().map(|scenario| &scenario.program);
     let releases = text.releases(first.model.version, second.model.version);
     // The `documents` model is not a release.
-    let releases = releases.filter(|_| variant != Some(Variation::Variant(Variant::Documents)));
+    let releases = releases.filter(|_| variant != Some(Variant::Documents));
     let titles = releases.unwrap_or_else(|| {
-        [title(first, locale), variant.map_or_else(|| title(second, locale), |v| text.variation(v))]
+        [title(first, locale), variant.map_or_else(|| title(second, locale), |v| text.variant(v))]
     });
     (1..).zip(&titles).for_each(|(number, title)| console.out(&text.run(number, title)));
 }

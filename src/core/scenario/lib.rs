@@ -17,9 +17,7 @@ mod program;
 mod syntax;
 mod warning;
 
-pub use compile::{
-    compile, focuses, load, missing_translations, presentation, DEFAULT_SEED, MARGIN_MS,
-};
+pub use compile::{compile, load, missing_translations, DEFAULT_SEED, MARGIN_MS};
 pub use diagnostic::{Diagnostic, DiagnosticKind, Expected, Fix};
 pub use edit::completion::{completions, marks, Completion, Mark, MarkKind};
 pub use edit::diff::{changed_statements, StatementChange};
@@ -32,7 +30,7 @@ pub use edit::setup::{
     Parameter, Setup, SetupEdit, SetupError, SetupField, SetupInput, SetupItem, SetupKey,
     SetupSection, Traffic, Varied, MAX_TRAFFIC_RATE, RUN_EXTENSION_MS,
 };
-pub use edit::variants::{vary, Variant, Variation};
+pub use edit::variants::Variant;
 pub use expect::{
     achieved, check, evaluate, play, unexpected_refusals, Evaluation, Evidence, Instead, Judged,
     State, Verdict,
@@ -52,10 +50,10 @@ pub use print::{
 pub use program::{Ask, Beat, Choice, Expectation, Framing, Goal, Lang, Planned, Program, Text};
 pub use syntax::action::{
     Action, ConsumerKind, ConsumerOptions, MessageOptions, OwnKey, ProducerOptions, QueueCounts,
-    Reads, ReceiveOptions, RequestPart, ResetScope, SendOptions, Setting,
+    Reads, ReceiveOptions, RequestPart, ResetScope, Restart, SendOptions, Setting,
 };
-pub use syntax::annotation::{annotations, Annotations};
-pub use syntax::ast::{Line, LineKind, Question, Scenario, Statement};
+pub use syntax::annotation::Annotations;
+pub use syntax::ast::{LessonLine, Line, LineKind, Question, Scenario, Statement};
 pub use syntax::condition::{
     Condition, Filter, Moment, OffsetKind, QueueName, Term, Times, When, Who,
 };

@@ -11,7 +11,7 @@ use crate::syntax::value::label;
 
 /// The content of the `event`, `label`, `callout`, `control`, `option`, `solved`, `variation` and
 /// `allow` lines, and the parts that `show` lines name.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Presentation {
     /// Disjoint label ranges, by series and first number.
     pub(crate) events: BTreeMap<(String, u32), EventRange>,
@@ -34,7 +34,7 @@ pub struct Presentation {
 }
 
 /// Consecutive messages of a series that have the same business event.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct EventRange {
     /// Number of the last message.
     pub last: u32,

@@ -4,6 +4,9 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::Model;
 use lockstep_sim::protocol::command::Command;
 
+use crate::focus::Focus;
+use crate::presentation::Presentation;
+use crate::syntax::annotation::Annotations;
 use crate::syntax::condition::Condition;
 use crate::syntax::span::Span;
 
@@ -204,6 +207,12 @@ pub struct Program {
     pub goals: Vec<Goal>,
     /// Expectations.
     pub expectations: Vec<Expectation>,
+    /// The focus that steps and questions declare with `show` lines, in source order.
+    pub focuses: Vec<Focus>,
+    /// The advice, the code and the search terms of the lesson.
+    pub annotations: Annotations,
+    /// The words and parts that the scenario declares for its diagram.
+    pub presentation: Presentation,
 }
 
 impl Program {

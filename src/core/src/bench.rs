@@ -11,6 +11,7 @@ use lockstep_sim::model::Model;
 use lockstep_sim::protocol::command::{
     Command, GroupSetting, HandlerRule, Load, Selector, SendMode, Subscription,
 };
+use lockstep_sim::protocol::distribution::Distribution;
 use lockstep_sim::protocol::event::{ClientTimer, Event};
 use lockstep_sim::rules::message_type::TopicType;
 use lockstep_sim::runtime::agenda::Agenda;
@@ -80,7 +81,8 @@ pub fn load(messages: u32) -> Session {
         count: messages,
         groups: 500,
         per_second: 10_000,
-        skew_percent: 0,
+        distribution: Distribution::UNIFORM,
+        same_keys: false,
         beside: Vec::new(),
     };
     commands.push(Command::SendLoad { producer: own("p1"), topic: None, load });

@@ -108,7 +108,7 @@ fn setup(source: &str) -> String {
         }
         LineKind::Comment => line.text.trim_start().starts_with('#'),
         LineKind::Blank => true,
-        LineKind::Continuation | LineKind::Unreadable => false,
+        LineKind::Lesson(_) | LineKind::Continuation | LineKind::Unreadable => false,
     });
     kept.flat_map(|line| [line.text.trim(), "\n"]).collect()
 }

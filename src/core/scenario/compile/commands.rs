@@ -19,7 +19,6 @@ use super::scope::{Scope, DEFAULT_QUEUES};
 use crate::diagnostic::Diagnostic;
 use crate::program::Planned;
 use crate::syntax::action::{Action, ProducerOptions, Reads};
-use crate::syntax::extension::{keeps_keys, Extension};
 use crate::syntax::slot::NameKind;
 use crate::syntax::span::{Name, SourceLine, Spanned};
 
@@ -143,7 +142,7 @@ impl<'a> Commands<'a> {
                 let command = Command::UpdateTopic { name, read_queues: 0, write_queues: 0 };
                 self.push_deferred(s, 0, command, Deferred::Counts(*queues));
             }
-            Action::Group { name, reads, listener, settings } => {
+            Action::Group { name, reads, listener, settings, properties } => {
                 let subscriptions = reads.iter().map(|r| self.subscription(s, r)).collect();
                 self.push(
                     s,
@@ -154,11 +153,20 @@ impl<'a> Commands<'a> {
                         listener: *listener,
                     },
                 );
-                self.settings(s, source, &name.value, settings);
+                self.settings(s, &name.value, settings, properties);
             }
-            Action::Settings { group, settings } => {
+            Action::RollingRestart { group, restart } => {
                 let group = self.needs(s, NameKind::Group, group);
-                self.settings(s, source, &group, settings);
+                self.restarts.push(PlannedRestart {
+                    line: s.line,
+                    at_ms: s.at_ms,
+                    group,
+                    restart: *restart,
+                });
+            }
+            Action::Settings { group, settings, properties } => {
+                let group = self.needs(s, NameKind::Group, group);
+                self.settings(s, &group, settings, properties);
             }
             Action::Pause { group } => {
                 let group = self.needs(s, NameKind::Group, group);
@@ -167,7 +175,7 @@ impl<'a> Commands<'a> {
             Action::Send { .. } | Action::SendTogether { .. } | Action::Transaction { .. } => {
                 self.sends(s, action)
             }
-            Action::Load { .. } => self.load(s, action, keeps_keys(source)),
+            Action::Load { .. } => self.load(s, action),
             Action::Handle { labels, attempts, outcome, handle_ms, group, client } => {
                 let group = group.as_ref().map(|name| self.needs(s, NameKind::Group, name));
                 let client = client.as_ref().map(|name| {
@@ -313,20 +321,17 @@ impl<'a> Commands<'a> {
     fn settings(
         &mut self,
         s: &StatementContext<'_>,
-        source: SourceLine<'_>,
         group: &str,
         settings: &[Spanned<GroupSetting>],
+        properties: &[Spanned<Property>],
     ) {
         for setting in settings {
             let command =
                 Command::SetGroup { group: group.to_owned(), setting: setting.value.clone() };
             self.push(s, 3, command);
         }
-        let Extension { properties, restart } = Extension::of(source, group);
         for property in properties {
             self.push(s, 3, property.value.command());
         }
-        let (line, at_ms, group) = (s.line, s.at_ms, group.to_owned());
-        self.restarts.extend(restart.map(|restart| PlannedRestart { line, at_ms, group, restart }));
     }
 }

@@ -4,21 +4,15 @@ use super::head_span;
 use super::scope::Scope;
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::focus::Focus;
-use crate::syntax::ast::{LineKind, Scenario, Statement};
-use crate::syntax::show::{is_show, show, Show, SHOW};
+use crate::syntax::ast::{LessonLine, LineKind, Scenario, Statement};
+use crate::syntax::show::{Show, SHOW};
 use crate::syntax::slot::NameKind;
 use crate::syntax::span::{Name, Spanned};
 
-/// Returns the focus that steps and questions declare with `show` lines, in source order.
-/// [`compile`](super::compile) reports the errors in these lines.
-pub fn focuses(scenario: &Scenario) -> Vec<Focus> {
-    shows(scenario, &mut Vec::new()).into_iter().map(|show| show.focus).collect()
-}
-
-/// Reports misplaced `show` lines and unknown names in them.
-pub(super) fn validate(scenario: &Scenario, scope: &Scope, problems: &mut Vec<Diagnostic>) {
-    for Show { focus, inside, .. } in shows(scenario, problems) {
-        if let Some(node) = &inside {
+/// Reports unknown names in `show` lines.
+pub(super) fn validate(shows: &[Show], scope: &Scope, problems: &mut Vec<Diagnostic>) {
+    for Show { focus, inside, .. } in shows {
+        if let Some(node) = inside {
             // A proxy cannot be opened.
             let is_proxy = scope.names(NameKind::Proxy).any(|name| name == node.value);
             let kind = if is_proxy { NameKind::Broker } else { NameKind::Party };
@@ -81,7 +75,7 @@ enum Above {
 pub(super) fn shows(scenario: &Scenario, problems: &mut Vec<Diagnostic>) -> Vec<Show> {
     let mut found = Vec::new();
     let mut above = Above::Nothing;
-    for (line, place) in scenario.lines.iter().zip(scenario.source_lines()) {
+    for line in &scenario.lines {
         let misplaced = |kind| Diagnostic::new(head_span(scenario, line.number, SHOW), kind);
         match &line.kind {
             LineKind::Statement(statement) => match **statement {
@@ -93,11 +87,9 @@ pub(super) fn shows(scenario: &Scenario, problems: &mut Vec<Diagnostic>) -> Vec<
                 _ => above = Above::Nothing,
             },
             LineKind::Unreadable => above = Above::Unreadable,
-            LineKind::Comment if is_show(&line.text) => match (above, show(place)) {
-                (
-                    Above::Step { line: step_line, is_question },
-                    Ok(Show { focus, parts, inside, chart }),
-                ) => {
+            LineKind::Lesson(content) if let LessonLine::Show(show) = &**content => match above {
+                Above::Step { line: step_line, is_question } => {
+                    let Show { focus, parts, inside, chart } = show.clone();
                     // A view could reveal the answer to a question.
                     if let Some(view) = focus.view.as_ref().filter(|_| is_question) {
                         let word = view.value.word();
@@ -107,15 +99,15 @@ pub(super) fn shows(scenario: &Scenario, problems: &mut Vec<Diagnostic>) -> Vec<
                     found.push(Show { focus: Focus { step_line, ..focus }, parts, inside, chart });
                     above = Above::Show(line.number);
                 }
-                (Above::Show(line), _) => {
+                Above::Show(line) => {
                     problems.push(misplaced(DiagnosticKind::Twice { word: SHOW, line }));
                 }
-                (Above::Nothing, _) => {
+                Above::Nothing => {
                     problems.push(misplaced(DiagnosticKind::NothingAbove { word: SHOW }));
                 }
-                (Above::Unreadable, _) | (_, Err(_)) => {}
+                Above::Unreadable => {}
             },
-            LineKind::Blank | LineKind::Comment | LineKind::Continuation => {}
+            LineKind::Blank | LineKind::Comment | LineKind::Lesson(_) | LineKind::Continuation => {}
         }
     }
     found

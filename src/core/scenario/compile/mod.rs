@@ -19,19 +19,18 @@ use std::collections::BTreeSet;
 use crate::input::Normalized;
 use crate::syntax::slot::NameKind;
 use commands::Commands;
-pub use focus::focuses;
 pub use lesson::missing_translations;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::{Model, NotSet};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::property::{Descriptor, Property, PropertyKind, Values};
-pub use presentation::presentation;
 use scope::Scope;
 
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::program::Program;
 use crate::syntax::action::Action;
+use crate::syntax::annotation::annotations;
 use crate::syntax::ast::{LineKind, Scenario, Statement};
 use crate::syntax::lex::lex;
 use crate::syntax::names::Declared;
@@ -144,8 +143,9 @@ pub fn compile(scenario: &Scenario) -> Result<Program, Vec<Diagnostic>> {
         }
     }
     let mut lesson = lesson::collect(scenario, &scope, &mut problems);
-    focus::validate(scenario, &scope, &mut problems);
-    presentation::validate(scenario, &scope, &mut problems);
+    let shows = focus::shows(scenario, &mut problems);
+    focus::validate(&shows, &scope, &mut problems);
+    let presentation = presentation::compile(scenario, &shows, &scope, &mut problems);
     lesson.beats.order_by_key(|beat| beat.at_ms);
     lesson.asks.order_by_key(|ask| ask.at_ms);
     let (commands, last_ms) = commands.finish(&mut problems);
@@ -169,6 +169,9 @@ pub fn compile(scenario: &Scenario) -> Result<Program, Vec<Diagnostic>> {
         asks: lesson.asks,
         goals: lesson.goals,
         expectations: lesson.expectations,
+        focuses: shows.into_iter().map(|show| show.focus).collect(),
+        annotations: annotations(scenario),
+        presentation,
     })
 }
 

@@ -4,31 +4,30 @@
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Label;
 
-use super::focus::{shows, unknown_queue};
+use super::focus::unknown_queue;
 use super::scope::Scope;
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::presentation::{
     Callout, Control, EventRange, ExerciseOption, ExerciseVariation, Presentation, Subject,
 };
 use crate::program::Text;
-use crate::syntax::ast::{LineKind, Scenario, Statement};
-use crate::syntax::display::{display, translation, Keyword, Target};
+use crate::syntax::ast::{LessonLine, LineKind, Scenario, Statement};
+use crate::syntax::display::{Display, Keyword, Target};
 use crate::syntax::nearest::nearest;
-use crate::syntax::prose::first_word;
-use crate::syntax::show::is_show;
+use crate::syntax::show::Show;
 use crate::syntax::slot::NameKind;
-use crate::syntax::span::{Name, SourceLine, Span, Spanned};
+use crate::syntax::span::{Name, Span, Spanned};
 use crate::syntax::value::{is_series, label};
 
-/// Returns the words and parts that a scenario declares for its diagram.
-/// [`compile`](super::compile) reports the errors in these lines.
-pub fn presentation(tree: &Scenario) -> Presentation {
-    collect(declarations(tree), tree, &mut Vec::new())
-}
-
-/// Reports misplaced and repeated display lines, and unknown names in them.
-pub(super) fn validate(scenario: &Scenario, scope: &Scope, problems: &mut Vec<Diagnostic>) {
-    let (declarations, shows) = (declarations(scenario), shows(scenario, &mut Vec::new()));
+/// Returns the words and parts that a scenario declares for its diagram. Reports misplaced and repeated
+/// display lines, and unknown names in them.
+pub(super) fn compile(
+    scenario: &Scenario,
+    shows: &[Show],
+    scope: &Scope,
+    problems: &mut Vec<Diagnostic>,
+) -> Presentation {
+    let declarations = declarations(scenario);
     for declaration in &declarations {
         match (&declaration.target, declaration.above) {
             (Target::Messages(ranges), _) => {
@@ -51,12 +50,12 @@ pub(super) fn validate(scenario: &Scenario, scope: &Scope, problems: &mut Vec<Di
             ) => {}
         }
     }
-    for show in &shows {
+    for show in shows {
         for row in show.chart.iter().flat_map(|(_, rows)| rows) {
             check_subject(row, show.focus.topic.as_ref(), scope, problems);
         }
     }
-    collect(declarations, scenario, problems);
+    collect(declarations, shows, problems)
 }
 
 /// Returns a diagnostic for each display line that has no translation.
@@ -92,11 +91,10 @@ enum Above {
 }
 
 fn declarations(scenario: &Scenario) -> Vec<Declaration> {
-    let places: Vec<SourceLine<'_>> = scenario.source_lines().collect();
     let mut found: Vec<Declaration> = Vec::new();
-    // `is_open`: a `zh` line would translate the last declaration.
-    let (mut above, mut is_open) = (Above::Nothing, false);
-    for (index, (line, place)) in scenario.lines.iter().zip(&places).enumerate() {
+    let mut above = Above::Nothing;
+
+    for (line, place) in scenario.lines.iter().zip(scenario.source_lines()) {
         match &line.kind {
             LineKind::Statement(statement) => {
                 above = match **statement {
@@ -106,35 +104,31 @@ fn declarations(scenario: &Scenario) -> Vec<Declaration> {
                     Statement::Chinese(_) | Statement::Note(_) | Statement::Hint(_) => above,
                     _ => Above::Nothing,
                 };
-                continue;
             }
-            LineKind::Unreadable => (above, is_open) = (Above::Unreadable, false),
+            LineKind::Unreadable => above = Above::Unreadable,
+            LineKind::Lesson(content) => match &**content {
+                LessonLine::Display(keyword, Display { target, texts }) => {
+                    let start = line.text.find(keyword.word()).unwrap_or(0);
+                    found.push(Declaration {
+                        keyword: *keyword,
+                        head: place.span(start, start + keyword.word().len()),
+                        above,
+                        target: target.clone(),
+                        texts: texts.iter().map(|en| Text { en: en.clone(), zh: None }).collect(),
+                    });
+                }
+                LessonLine::DisplayChinese(chinese) => {
+                    let texts = found.last_mut().into_iter().flat_map(|last| &mut last.texts);
+                    texts.zip(chinese).for_each(|(text, zh)| text.zh = Some(zh.clone()));
+                }
+                LessonLine::Show(_)
+                | LessonLine::Practice(_)
+                | LessonLine::PracticeChinese(_)
+                | LessonLine::Code
+                | LessonLine::Keywords(_) => {}
+            },
             LineKind::Comment | LineKind::Blank | LineKind::Continuation => {}
         }
-        let head = first_word(&line.text);
-        if line.kind != LineKind::Comment || is_show(head) || !head.starts_with(char::is_alphabetic)
-        {
-            continue;
-        }
-        let following = scenario.lines[index + 1..].iter();
-        let count = following.take_while(|line| line.kind == LineKind::Continuation).count();
-        let rest = &places[index + 1..][..count];
-        let translated = found.last_mut().filter(|_| std::mem::take(&mut is_open) && head == "zh");
-        if let Some(last) = translated {
-            let chinese = translation(last.keyword, *place, rest).unwrap_or_default();
-            last.texts.iter_mut().zip(chinese).for_each(|(text, zh)| text.zh = Some(zh));
-        }
-        let Some(keyword) = Keyword::of(head) else { continue };
-        let Ok(parsed) = display(keyword, *place, rest) else { continue };
-        let start = line.text.find(head).unwrap_or(0);
-        found.push(Declaration {
-            keyword,
-            head: place.span(start, start + head.len()),
-            above,
-            target: parsed.target,
-            texts: parsed.texts.into_iter().map(|en| Text { en, zh: None }).collect(),
-        });
-        is_open = true;
     }
     found
 }
@@ -144,11 +138,11 @@ type Slot = (Keyword, String, u32);
 
 fn collect(
     declarations: Vec<Declaration>,
-    scenario: &Scenario,
+    shows: &[Show],
     problems: &mut Vec<Diagnostic>,
 ) -> Presentation {
     let mut all = Presentation::default();
-    for show in shows(scenario, &mut Vec::new()) {
+    for show in shows.iter().cloned() {
         let line = show.focus.step_line;
         all.open_nodes.extend(show.inside.map(|node| (line, node.value)));
         if let Some(((from_ms, to_ms), rows)) = show.chart {

@@ -6,7 +6,7 @@ use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::pop::PopCommand;
 
 use crate::program::Planned;
-use crate::syntax::extension::Restart;
+use crate::syntax::action::Restart;
 
 const DOWN_MS: Ms = 6_000;
 /// A gRPC consumer's shutdown waits for its long polls, which last up to 20 s.

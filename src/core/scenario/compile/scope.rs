@@ -8,7 +8,8 @@ use lockstep_sim::protocol::property::Property;
 
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::syntax::action::{Action, QueueCounts};
-use crate::syntax::ast::{Line, Scenario, Statement};
+use crate::syntax::ast::{LessonLine, Line, Scenario, Statement};
+use crate::syntax::display::{Display, Target};
 use crate::syntax::names::BUILT_IN_NODES;
 use crate::syntax::nearest::nearest;
 use crate::syntax::prose::first_word;
@@ -89,8 +90,17 @@ impl Scope {
             return;
         }
 
-        let presentation = super::presentation(scenario);
-        unsent.retain(|label| presentation.event(&label.to_string()).is_some());
+        let ranges = scenario.lines.iter().flat_map(|line| match line.lesson() {
+            Some(LessonLine::Display(_, Display { target: Target::Messages(ranges), .. })) => {
+                &ranges[..]
+            }
+            _ => &[],
+        });
+        unsent.retain(|label| {
+            ranges.clone().any(|Spanned { value: (first, last), .. }| {
+                first.series == label.series && (first.number..=*last).contains(&label.number)
+            })
+        });
         self.sent.extend(unsent.into_iter().cloned());
     }
 

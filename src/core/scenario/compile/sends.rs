@@ -46,8 +46,9 @@ impl Commands<'_> {
     }
 
     /// `p1 sends 1000 messages`.
-    pub(super) fn load(&mut self, s: &mut StatementContext<'_>, action: &Action, keeps_keys: bool) {
-        let Action::Load { producer, topic, count, groups, per_second, skew_percent } = action
+    pub(super) fn load(&mut self, s: &mut StatementContext<'_>, action: &Action) {
+        let Action::Load { producer, topic, count, groups, per_second, distribution, same_keys } =
+            action
         else {
             return;
         };
@@ -56,10 +57,10 @@ impl Commands<'_> {
             count: *count,
             groups: *groups,
             per_second: *per_second,
-            skew_percent: *skew_percent,
+            distribution: *distribution,
+            same_keys: *same_keys,
             beside: self.scope.series().into_iter().map(str::to_owned).collect(),
         };
-        let load = if keeps_keys { load.with_same_keys() } else { load };
         self.push(s, 0, Command::SendLoad { producer, topic, load });
         let lasts_ms = i64::from(*count) * 1_000 / i64::from(*per_second).max(1);
         self.last_ms = self.last_ms.max(s.at_ms.saturating_add(lasts_ms));

@@ -1,16 +1,15 @@
 //! Source formatter: aligns columns.
 
 use crate::input::normalize;
-use crate::syntax::allow::is_allow;
 use crate::syntax::annotation::{after_keyword, code_line, code_margin, CODE};
-use crate::syntax::ast::{Line, LineKind, Scenario, Statement};
-use crate::syntax::display::{subject_colon, Keyword};
+use crate::syntax::ast::{LessonLine, Line, LineKind, Scenario, Statement};
+use crate::syntax::display::subject_colon;
+use crate::syntax::display::Keyword;
 use crate::syntax::lex::{is_blank, lex, Lexed, TokenKind};
 use crate::syntax::parse::parse;
 use crate::syntax::prose::{
     first_word, lex_statement, question, when_start, width, PROSE, QUESTION_END,
 };
-use crate::syntax::show::is_show;
 
 /// Minimum width of the first column: the length of the longest keywords.
 const HEAD_MIN: usize = 8;
@@ -105,16 +104,21 @@ fn format_line(line: &Line, above: Option<&Statement>, code_margin: usize) -> Fo
     let text = line.text.trim_matches(is_blank);
     match &line.kind {
         LineKind::Blank => FormattedLine::default(),
-        LineKind::Comment if is_show(text) || is_allow(text) => {
+        LineKind::Lesson(content)
+            if matches!(
+                **content,
+                LessonLine::Show(_) | LessonLine::Display(Keyword::Allow, _)
+            ) =>
+        {
             let lexed = lex(&line.text, false);
             let (content, comment) = (sentence(&lexed, 1), comment(line, &lexed));
             FormattedLine { head: Some(first_word(text).to_owned()), gap: 1, content, comment }
         }
-        LineKind::Comment if first_word(text) == CODE => {
+        LineKind::Lesson(content) if **content == LessonLine::Code => {
             let content = code_line(text, code_margin);
             FormattedLine { head: Some(CODE.to_owned()), gap: 1, content, comment: String::new() }
         }
-        LineKind::Comment if PROSE.contains(&first_word(text)) => {
+        LineKind::Lesson(_) => {
             let lexed = lex(&line.text, true);
             let content = after_keyword(&line.text[..lexed.content_end]).trim_matches(is_blank);
             let (head, comment) = (Some(first_word(text).to_owned()), comment(line, &lexed));

@@ -9,10 +9,9 @@ use std::fmt;
 use super::format::format;
 use crate::compile::load;
 use crate::input::normalize;
-use crate::syntax::ast::{Line, LineKind};
+use crate::syntax::ast::{LessonLine, Line, LineKind};
 use crate::syntax::parse::{parse, LINE_MAX};
 use crate::syntax::prose::{first_word, PROSE};
-use crate::syntax::show::is_show;
 
 /// The reason why a hint does not describe an edit of the source. It is written for the lesson's
 /// author, in English.
@@ -107,8 +106,10 @@ pub(crate) fn replace_in_statements(source: &str, old: &str, new: &str) -> Optio
 fn is_editable(line: &Line) -> bool {
     match line.kind {
         LineKind::Statement(_) => !PROSE.contains(&first_word(&line.text)),
-        LineKind::Comment => is_show(&line.text),
-        LineKind::Blank | LineKind::Continuation | LineKind::Unreadable => false,
+        LineKind::Lesson(_) => matches!(line.lesson(), Some(LessonLine::Show(_))),
+        LineKind::Blank | LineKind::Comment | LineKind::Continuation | LineKind::Unreadable => {
+            false
+        }
     }
 }
 

@@ -27,13 +27,15 @@ pub enum Variant {
     Model51,
     /// Behaviour of RocketMQ 5.3.
     Model53,
+    /// Behaviour of RocketMQ 5.5.
+    Model55,
     /// The `documents` model: 5.3, except that a failed message blocks only its message group.
     Documents,
 }
 
 impl Variant {
     /// All variants, in menu order.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
         Self::Concurrent,
         Self::Orderly,
         Self::BlocksQueue,
@@ -41,6 +43,7 @@ impl Variant {
         Self::Model49,
         Self::Model51,
         Self::Model53,
+        Self::Model55,
         Self::Documents,
     ];
 
@@ -54,6 +57,7 @@ impl Variant {
             Self::Model49 => "model-4.9",
             Self::Model51 => "model-5.1",
             Self::Model53 => "model-5.3",
+            Self::Model55 => "model-5.5",
             Self::Documents => "documents",
         }
     }
@@ -72,69 +76,27 @@ impl Variant {
             Self::Model49 => ("model", "4.9"),
             Self::Model51 => ("model", "5.1"),
             Self::Model53 => ("model", "5.3"),
+            Self::Model55 => ("model", "5.5"),
             Self::Documents => ("model", "documents"),
         })
     }
-}
 
-/// A change that a run can be compared with: a [`Variant`], or a release that is newer than those.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Variation {
-    /// A variant.
-    Variant(Variant),
-    /// Behaviour of RocketMQ 5.5.
-    Model55,
-}
-
-impl Variation {
-    /// Returns all variations, in menu order.
-    pub fn all() -> Vec<Self> {
-        let mut all = Variant::ALL.map(Self::Variant).to_vec();
-        // Before `documents`, after the other releases.
-        all.insert(all.len() - 1, Self::Model55);
-        all
-    }
-
-    /// Returns the name used on the command line.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Variant(variant) => variant.name(),
-            Self::Model55 => "model-5.5",
-        }
-    }
-
-    /// Looks up a variation by name.
-    pub fn of_name(name: &str) -> Option<Self> {
-        Self::all().into_iter().find(|variation| variation.name() == name)
-    }
-
-    /// Returns the source with the variation applied, like [`vary`].
+    /// Returns the source with the variant applied. Expectations are removed, because they describe the
+    /// original run. Returns `None` if the variant has no effect.
     ///
     /// # Errors
     /// Returns the diagnostics of the original or the modified source.
     pub fn apply(self, text: &str) -> Result<Option<String>, Vec<Diagnostic>> {
         let before = load(text)?;
         let scenario = parse(&normalize(text)).scenario;
-        let changed = match self {
-            Self::Model55 => with_head(&scenario, "model", "5.5"),
-            Self::Variant(variant) => match variant.head() {
-                Some((keyword, value)) => with_head(&scenario, keyword, value),
-                None => with_listener(&scenario, variant == Variant::Concurrent),
-            },
+        let changed = match self.head() {
+            Some((keyword, value)) => with_head(&scenario, keyword, value),
+            None => with_listener(&scenario, self == Self::Concurrent),
         };
         let after = load(&changed)?;
         let same = before.model == after.model && before.journal() == after.journal();
         Ok((!same).then_some(changed))
     }
-}
-
-/// Returns the source with the variant applied. Expectations are removed, because they describe the
-/// original run. Returns `None` if the variant has no effect.
-///
-/// # Errors
-/// Returns the diagnostics of the original or the modified source.
-pub fn vary(text: &str, variant: Variant) -> Result<Option<String>, Vec<Diagnostic>> {
-    Variation::Variant(variant).apply(text)
 }
 
 /// Returns all lines except expectations.

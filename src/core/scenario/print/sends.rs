@@ -162,11 +162,11 @@ fn send_load(producer: &str, topic: Option<&str>, load: &Load) -> String {
         load.count,
         load.per_second
     );
-    if load.has_same_keys() {
+    if load.same_keys {
         text += ", with the same keys";
     }
-    if load.skew_percent > 0 {
-        let (keyword, number) = Distribution::of(load.skew_percent).words();
+    if load.distribution != Distribution::UNIFORM {
+        let (keyword, number) = load.distribution.words();
         text += &format!(", {keyword} {number}");
     }
     if let Some(topic) = topic {

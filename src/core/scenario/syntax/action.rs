@@ -6,6 +6,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::command::{
     Attempts, GroupSetting, Label, ResetTarget, Selector, SendMode, TransactionScript,
 };
+use lockstep_sim::protocol::distribution::Distribution;
 use lockstep_sim::protocol::event::PacketKind;
 use lockstep_sim::protocol::fact::{BrokerStop, RequestKind, StopKind};
 use lockstep_sim::protocol::pop::ProducerSetting;
@@ -157,6 +158,17 @@ pub struct ResetScope {
 /// A consumer group setting with its source span.
 pub type Setting = Spanned<GroupSetting>;
 
+/// The options of a rolling restart.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Restart {
+    /// How each consumer stops.
+    pub how: StopKind,
+    /// The time from a consumer's stop to its start, in ms.
+    pub down_ms: Option<Ms>,
+    /// The time from one consumer's stop to the next one's, in ms.
+    pub every_ms: Option<Ms>,
+}
+
 /// A declaration or action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are those of the command of the same name")]
@@ -168,9 +180,17 @@ pub enum Action {
     /// `series`
     Series { series: Name, key: Option<String> },
     /// `group`
-    Group { name: Name, reads: Vec<Reads>, listener: ListenerKind, settings: Vec<Setting> },
+    Group {
+        name: Name,
+        reads: Vec<Reads>,
+        listener: ListenerKind,
+        settings: Vec<Setting>,
+        properties: Vec<Spanned<Property>>,
+    },
     /// `billing max-reconsume-times 3`
-    Settings { group: Name, settings: Vec<Setting> },
+    Settings { group: Name, settings: Vec<Setting>, properties: Vec<Spanned<Property>> },
+    /// `rolling-restart of billing`
+    RollingRestart { group: Name, restart: Restart },
     /// `producer`
     Producer { name: Name, options: ProducerOptions },
     /// `p1 sdk node`
@@ -193,7 +213,8 @@ pub enum Action {
         count: u32,
         groups: u32,
         per_second: u32,
-        skew_percent: u32,
+        distribution: Distribution,
+        same_keys: bool,
     },
     /// `consumer c1 in billing`, `c1 joins billing`
     Consumer { name: Name, group: Name, options: ConsumerOptions },

@@ -1,18 +1,18 @@
-//! The `practice`, `code` and `keywords` lines of a lesson. They do not affect the program, so the
-//! syntax tree holds them as [`LineKind::Comment`].
+//! The `practice`, `code` and `keywords` lines of a lesson.
 
-use super::ast::{LineKind, Scenario};
-use super::display::Keyword;
+use super::ast::{LessonLine, Scenario};
 use super::lex::is_blank;
-use super::prose::{content, first_word, join};
+use super::prose::first_word;
 use crate::program::Text;
 
 /// Keyword of a line that is taken literally.
 pub(crate) const CODE: &str = "code";
 /// Keyword of the advice, which a `zh` line may translate.
 pub(crate) const PRACTICE: &str = "practice";
+/// Keyword of the search terms.
+pub(crate) const KEYWORDS: &str = "keywords";
 /// The keywords.
-pub(crate) const ANNOTATIONS: [&str; 3] = [PRACTICE, CODE, "keywords"];
+pub(crate) const ANNOTATIONS: [&str; 3] = [PRACTICE, CODE, KEYWORDS];
 
 /// How to apply a lesson at work, and the words that find it.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
@@ -26,38 +26,26 @@ pub struct Annotations {
 }
 
 /// Returns the content of the `practice`, `code` and `keywords` lines.
-pub fn annotations(scenario: &Scenario) -> Annotations {
+pub(crate) fn annotations(scenario: &Scenario) -> Annotations {
     let mut found = Annotations::default();
     let (mut code, margin) = (Vec::new(), code_margin(scenario));
-    let mut below_practice = false;
-    for (index, line) in scenario.lines.iter().enumerate() {
-        if line.kind != LineKind::Comment {
-            continue;
-        }
-        let rest = scenario.lines[index + 1..].iter();
-        let rest = rest.take_while(|line| line.kind == LineKind::Continuation);
-        let text = || {
-            let first = content(after_keyword(&line.text)).to_owned();
-            rest.fold(first, |text, line| join(text, content(&line.text)))
-        };
-        match first_word(&line.text) {
-            CODE => code.push(code_line(&line.text, margin)),
-            PRACTICE => {
-                found.practice.push(Text { en: text(), zh: None });
-                below_practice = true;
+    for line in &scenario.lines {
+        match line.lesson() {
+            Some(LessonLine::Code) => code.push(code_line(&line.text, margin)),
+            Some(LessonLine::Practice(en)) => {
+                found.practice.push(Text { en: en.clone(), zh: None })
             }
-            head if Keyword::of(head).is_some() => below_practice = false,
-            "zh" if below_practice => {
+            Some(LessonLine::PracticeChinese(zh)) => {
                 if let Some(practice) = found.practice.last_mut() {
-                    practice.zh = Some(text());
+                    practice.zh = Some(zh.clone());
                 }
             }
-            "keywords" => {
-                let text = text();
+            Some(LessonLine::Keywords(text)) => {
                 let terms = text.split([',', '，', '、']).map(str::trim);
                 found.keywords.extend(terms.filter(|term| !term.is_empty()).map(str::to_owned));
             }
-            _ => {}
+            Some(LessonLine::Show(_) | LessonLine::Display(..) | LessonLine::DisplayChinese(_))
+            | None => {}
         }
     }
     found.code = code.join("\n");
@@ -75,8 +63,8 @@ fn indent(line: &str) -> usize {
 
 /// Returns the number of spaces after `code` that are not indentation of the code.
 pub(crate) fn code_margin(scenario: &Scenario) -> usize {
-    let lines = scenario.lines.iter().filter(|line| line.kind == LineKind::Comment);
-    let code = lines.map(|line| &line.text).filter(|text| first_word(text) == CODE);
+    let lines = scenario.lines.iter().filter(|line| line.lesson() == Some(&LessonLine::Code));
+    let code = lines.map(|line| &line.text);
     let filled = code.filter(|text| !after_keyword(text).trim_matches(is_blank).is_empty());
     filled.map(|text| indent(text)).min().unwrap_or(0)
 }

@@ -5,6 +5,8 @@ use lockstep_sim::model::Blocking;
 
 use super::action::Action;
 use super::condition::Condition;
+use super::display::{Display, Keyword};
+use super::show::Show;
 use super::span::{Eol, Name, SourceLine, Spanned};
 
 /// A parsed scenario. Every character of the source is preserved.
@@ -32,16 +34,35 @@ pub struct Line {
 pub enum LineKind {
     /// Whitespace only.
     Blank,
-    /// A line that does not affect the program: a comment, a Markdown code fence, or a line that
-    /// [`focuses`](crate::focuses), [`annotations`](crate::annotations) or
-    /// [`presentation`](crate::presentation()) reads.
+    /// A comment or a Markdown code fence.
     Comment,
+    /// A line that describes the lesson, and does not affect the run.
+    Lesson(Box<LessonLine>),
     /// Continuation of a prose statement that starts on an earlier line.
     Continuation,
     /// A statement.
     Statement(Box<Statement>),
     /// A line that failed to parse.
     Unreadable,
+}
+
+/// A line that describes the lesson.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LessonLine {
+    /// `show`
+    Show(Show),
+    /// A display line, such as `callout` or `allow`.
+    Display(Keyword, Display),
+    /// `zh` below a display line, with one text for each of its own.
+    DisplayChinese(Vec<String>),
+    /// `practice`
+    Practice(String),
+    /// `zh` below `practice`.
+    PracticeChinese(String),
+    /// `code`. Its indentation depends on the other `code` lines.
+    Code,
+    /// `keywords`
+    Keywords(String),
 }
 
 /// A statement.
@@ -98,6 +119,14 @@ pub struct Question {
     pub question: String,
     /// The answers, each with whether it is correct.
     pub answers: Vec<(String, bool)>,
+}
+
+impl Line {
+    /// Returns the content of a line that describes the lesson.
+    pub(crate) fn lesson(&self) -> Option<&LessonLine> {
+        let LineKind::Lesson(content) = &self.kind else { return None };
+        Some(content)
+    }
 }
 
 impl Scenario {

@@ -1,6 +1,5 @@
 //! Parser of the display lines: `event`, `label`, `callout`, `reason`, `control`, `option`,
-//! `solved`, `variation` and `allow`. They do not affect the program, so the syntax tree holds them and their
-//! translations as [`LineKind::Comment`](super::ast::LineKind::Comment).
+//! `solved`, `variation` and `allow`.
 
 use lockstep_sim::protocol::command::Label;
 
@@ -24,7 +23,7 @@ const BARS: [char; 2] = ['|', '｜'];
 
 /// The keyword of a display line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Keyword {
+pub enum Keyword {
     Event,
     Label,
     Callout,
@@ -91,6 +90,7 @@ impl Keyword {
 }
 
 /// The item that a display line describes.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Target {
     /// Label ranges, each as its first label and last number.
     Messages(Vec<Spanned<(Label, u32)>>),
@@ -109,10 +109,11 @@ pub(crate) enum Target {
 }
 
 /// A parsed display line.
-pub(crate) struct Display {
-    pub target: Target,
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Display {
+    pub(crate) target: Target,
     /// One text, or the parts of a control, an option or a variation.
-    pub texts: Vec<String>,
+    pub(crate) texts: Vec<String>,
 }
 
 /// Returns the byte range of the colon that ends the subject: the first one outside quotes.

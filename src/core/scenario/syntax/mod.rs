@@ -10,7 +10,6 @@ pub(crate) mod constant;
 mod cursor;
 pub(crate) mod display;
 pub(crate) mod events;
-pub(crate) mod extension;
 pub(crate) mod form;
 pub(crate) mod grammar;
 pub(crate) mod keywords;

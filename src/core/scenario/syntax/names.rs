@@ -78,13 +78,6 @@ impl Declared {
         declared
     }
 
-    /// Returns the names of a scenario that declares only this consumer group.
-    pub fn of_group(name: &str) -> Self {
-        let mut declared = Self::default();
-        declared.add(name, NameKind::Group);
-        declared
-    }
-
     fn add(&mut self, name: &str, kind: NameKind) {
         let kinds = self.names.entry(name.to_owned()).or_default();
         if !kinds.contains(&kind) {

@@ -1,12 +1,12 @@
 //! Parser entry point: preserves every line and reports every syntax error.
 
-use super::allow::{allow, is_allow};
-use super::annotation::{ANNOTATIONS, PRACTICE};
-use super::ast::{Line, LineKind, Scenario, Statement};
+use super::allow::is_allow;
+use super::annotation::{after_keyword, ANNOTATIONS, CODE, KEYWORDS, PRACTICE};
+use super::ast::{LessonLine, Line, LineKind, Scenario, Statement};
 use super::display::{display, translation, Keyword};
 use super::lex::is_blank;
 use super::names::Declared;
-use super::prose::{first_word, lex_statement, question, PROSE};
+use super::prose::{content, first_word, join, lex_statement, question, PROSE};
 use super::show::{is_show, show};
 use super::span::{split, Eol, SourceLine, Span, Spanned};
 use super::statement::{captures, statement};
@@ -123,6 +123,14 @@ fn is_empty(line: &str) -> bool {
     line.trim_matches(is_blank).is_empty()
 }
 
+fn display_line(
+    keyword: Keyword,
+    place: SourceLine<'_>,
+    rest: &[SourceLine<'_>],
+) -> Result<LessonLine, Box<Diagnostic>> {
+    Ok(LessonLine::Display(keyword, display(keyword, place, rest)?))
+}
+
 /// The target of a translation: plain text, or a quiz question with this many answers.
 #[derive(Clone, Copy)]
 enum TextAbove {
@@ -150,12 +158,7 @@ impl Reader {
         } else if lex_statement(place.text).tokens.is_empty() || is_fence(place.text) {
             LineKind::Comment
         } else if self.is_annotation(first_word(place.text)) {
-            let problem = block.iter().find_map(|(place, _)| control_character(*place));
-            let is_practice = first_word(place.text) == PRACTICE;
-            self.text_above = is_practice.then_some(TextAbove::Practice);
-            let kind = if problem.is_some() { LineKind::Unreadable } else { LineKind::Comment };
-            self.problems.extend(problem.map(|problem| *problem));
-            kind
+            self.annotation(*place, rest)
         } else if let Some(kind) = self.display(*place, rest) {
             kind
         } else {
@@ -172,38 +175,66 @@ impl Reader {
         translates || ANNOTATIONS.contains(&head)
     }
 
-    /// Checks a display line or its translation. Returns `None` for any other line.
+    fn annotation(&mut self, place: SourceLine<'_>, rest: &[(SourceLine<'_>, Eol)]) -> LineKind {
+        let head = first_word(place.text);
+        self.text_above = (head == PRACTICE).then_some(TextAbove::Practice);
+
+        let first = content(after_keyword(place.text)).to_owned();
+        let text = rest.iter().fold(first, |text, (line, _)| join(text, content(line.text)));
+        let line = match head {
+            CODE => LessonLine::Code,
+            PRACTICE => LessonLine::Practice(text),
+            KEYWORDS => LessonLine::Keywords(text),
+            _ => LessonLine::PracticeChinese(text),
+        };
+        self.lesson(place, rest, Ok(line))
+    }
+
+    /// Returns the kind of a lesson line, and reports its error if it has one.
+    fn lesson(
+        &mut self,
+        place: SourceLine<'_>,
+        rest: &[(SourceLine<'_>, Eol)],
+        parsed: Result<LessonLine, Box<Diagnostic>>,
+    ) -> LineKind {
+        let mut lines = std::iter::once(place).chain(rest.iter().map(|(line, _)| *line));
+        match lines.find_map(control_character).map_or(parsed, Err) {
+            Ok(line) => LineKind::Lesson(Box::new(line)),
+            Err(problem) => {
+                self.problems.push(*problem);
+                LineKind::Unreadable
+            }
+        }
+    }
+
+    /// Parses a display line or its translation. Returns `None` for any other line.
     fn display(
         &mut self,
         place: SourceLine<'_>,
         rest: &[(SourceLine<'_>, Eol)],
     ) -> Option<LineKind> {
-        let rest: Vec<SourceLine<'_>> = rest.iter().map(|(place, _)| *place).collect();
+        let lines: Vec<SourceLine<'_>> = rest.iter().map(|(place, _)| *place).collect();
         let keyword = Keyword::of(place.text).filter(|keyword| *keyword != Keyword::Allow);
-        let problem = match (keyword, self.text_above) {
-            (Some(keyword), _) => display(keyword, place, &rest).err(),
+        let parsed = match (keyword, self.text_above) {
+            (Some(keyword), _) => display_line(keyword, place, &lines),
             (None, Some(TextAbove::Display(above))) if first_word(place.text) == "zh" => {
-                translation(above, place, &rest).err()
+                translation(above, place, &lines).map(LessonLine::DisplayChinese)
             }
             _ => return None,
         };
         self.text_above = keyword.map(TextAbove::Display);
-        let mut lines = std::iter::once(&place).chain(&rest);
-        let problem = lines.find_map(|line| control_character(*line)).or(problem);
-        let kind = if problem.is_some() { LineKind::Unreadable } else { LineKind::Comment };
-        self.problems.extend(problem.map(|problem| *problem));
-        Some(kind)
+        Some(self.lesson(place, rest, parsed))
     }
 
     fn statement(&mut self, place: SourceLine<'_>, rest: &[(SourceLine<'_>, Eol)]) -> LineKind {
         // A valid statement takes precedence, because `show` and `allow` are not reserved as names.
         let has_keyword = is_show(place.text) || is_allow(place.text);
         if has_keyword && captures(place, &self.declared).is_none() {
-            let parse = || if is_show(place.text) { show(place).err() } else { allow(place).err() };
-            let problem = control_character(place).or_else(parse);
-            let kind = if problem.is_some() { LineKind::Unreadable } else { LineKind::Comment };
-            self.problems.extend(problem.map(|problem| *problem));
-            return kind;
+            let parsed = match is_show(place.text) {
+                true => show(place).map(LessonLine::Show),
+                false => display_line(Keyword::Allow, place, &[]),
+            };
+            return self.lesson(place, &[], parsed);
         }
 
         let rest: Vec<SourceLine<'_>> = rest.iter().map(|(place, _)| *place).collect();

@@ -1,5 +1,4 @@
-//! Parser of `show` lines. They do not affect the program, so the syntax tree holds them as
-//! [`LineKind::Comment`](super::ast::LineKind::Comment).
+//! Parser of `show` lines.
 
 use lockstep_sim::base::ids::Ms;
 
@@ -72,15 +71,15 @@ pub(crate) const PARTS: &[(&str, Part)] = &[
 pub(crate) type Chart = ((Ms, Ms), Vec<Spanned<Subject>>);
 
 /// The content of a `show` line.
-#[derive(Default)]
-pub(crate) struct Show {
-    pub focus: Focus,
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Show {
+    pub(crate) focus: Focus,
     /// Each part that the line names, and whether it is shown.
-    pub parts: Vec<(Part, bool)>,
+    pub(crate) parts: Vec<(Part, bool)>,
     /// The node that the line opens.
-    pub inside: Option<Spanned<String>>,
+    pub(crate) inside: Option<Spanned<String>>,
     /// The times and the rows of the time chart.
-    pub chart: Option<Chart>,
+    pub(crate) chart: Option<Chart>,
 }
 
 /// Whether a line starts with the keyword.

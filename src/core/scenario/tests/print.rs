@@ -1,5 +1,6 @@
 use lockstep_sim::base::listener::{ListenerKind, Outcome};
 use lockstep_sim::protocol::command::*;
+use lockstep_sim::protocol::distribution::Distribution;
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::rules::message_type::TopicType;
 
@@ -125,14 +126,22 @@ fn commands() -> Vec<Command> {
                 count: 10_000,
                 groups: 500,
                 per_second: 200,
-                skew_percent: 0,
+                distribution: Distribution::UNIFORM,
+                same_keys: false,
                 beside: beside(),
             },
         },
         Command::SendLoad {
             producer: name("p1"),
             topic: Some(name("orders")),
-            load: Load { count: 1, groups: 0, per_second: 1, skew_percent: 110, beside: beside() },
+            load: Load {
+                count: 1,
+                groups: 0,
+                per_second: 1,
+                distribution: Distribution::Skew(110),
+                same_keys: false,
+                beside: beside(),
+            },
         },
         Command::ResumeConsumer { name: name("c1") },
         Command::Cut { a: name("c1"), b: name("broker") },

@@ -8,7 +8,7 @@ use crate::syntax::ast::Scenario;
 use crate::syntax::show::is_show;
 
 pub(super) fn check(scenario: &Scenario, program: &Program) -> Vec<Warning> {
-    let presentation = crate::presentation(scenario);
+    let presentation = &program.presentation;
     let beats = program.beats.iter().map(|beat| (beat.line, beat.at_ms));
     let asks = program.asks.iter().map(|ask| (ask.line, ask.at_ms));
 

@@ -184,7 +184,7 @@ pub fn warnings(text: &str, run: Option<&Evidence<'_>>) -> Vec<Warning> {
     found.extend(settings::check(scenario, &program));
     found.extend(charts::check(scenario, &program));
     found.extend(questions::check(scenario));
-    found.extend(variations::check(text, scenario));
+    found.extend(variations::check(text, scenario, &program));
     found.extend(evidence::check(&program, run));
     if let Some(run) = run {
         found.extend(names::check(scenario, &program, run));

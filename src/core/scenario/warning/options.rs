@@ -11,7 +11,6 @@ use super::{actions, Warning, WarningKind};
 use crate::input::with_line_feeds;
 use crate::syntax::action::{Action, ConsumerKind};
 use crate::syntax::ast::Scenario;
-use crate::syntax::extension::Extension;
 use crate::syntax::lex::lex;
 use crate::syntax::span::{split, Spanned};
 
@@ -36,13 +35,13 @@ pub(super) fn check(scenario: &Scenario) -> Vec<Warning> {
     let concurrent: BTreeSet<&str> = concurrent.collect();
     let mut found = Vec::new();
     for (line, _, action) in actions(scenario) {
-        let (Action::Group { name: group, settings, .. } | Action::Settings { group, settings }) =
-            action
+        let (Action::Group { name: group, settings, properties, .. }
+        | Action::Settings { group, settings, properties }) = action
         else {
             continue;
         };
         let is_concurrent = concurrent.contains(&*group.value);
-        for Spanned { value: property, span } in Extension::of(line, &group.value).properties {
+        for Spanned { value: property, span } in properties {
             let descriptor = property.kind().descriptor();
             let kind = match stacks.get(&*group.value) {
                 Some((false, true)) if descriptor.is_classic_only => {
@@ -53,7 +52,7 @@ pub(super) fn check(scenario: &Scenario) -> Vec<Warning> {
                 }
                 _ => continue,
             };
-            found.extend((!property.is_default()).then(|| Warning::new(span, kind)));
+            found.extend((!property.is_default()).then(|| Warning::new(*span, kind)));
         }
         for setting in settings {
             let (option, kind) = match (stacks.get(&*group.value), stack_of(&setting.value)) {
@@ -96,7 +95,8 @@ fn orderly_with_grpc(scenario: &Scenario, stacks: &BTreeMap<&str, (bool, bool)>)
     const ORDERLY: &str = "orderly";
     let has_order_setting = |wanted: &str| {
         actions(scenario).any(|(_, _, action)| match action {
-            Action::Group { name: group, settings, .. } | Action::Settings { group, settings } => {
+            Action::Group { name: group, settings, .. }
+            | Action::Settings { group, settings, .. } => {
                 let is_order = |one: &Spanned<_>| {
                     matches!(one.value, GroupSetting::Pop(PopSetting::Orderly(_)))
                 };

@@ -1,16 +1,16 @@
 //! The warning about a `variation` that tests no choice of its exercise.
 
 use super::{lines, whole, Warning, WarningKind};
+use crate::program::Program;
 use crate::syntax::ast::Scenario;
 use crate::syntax::display::Keyword;
 use crate::{solution, solution_with};
 
-pub(super) fn check(text: &str, scenario: &Scenario) -> Option<Warning> {
-    let presentation = crate::presentation(scenario);
-    let variation = presentation.variation()?;
+pub(super) fn check(text: &str, scenario: &Scenario, program: &Program) -> Option<Warning> {
+    let variation = program.presentation.variation()?;
 
     let applies_to = |choice: String| variation.apply(&choice).is_some();
-    let options = presentation.options().iter();
+    let options = program.presentation.options().iter();
     let mut of_options = options.filter_map(|option| solution_with(text, &option.replacement));
     let is_used = variation.apply(text).is_some()
         || solution(text).is_some_and(applies_to)

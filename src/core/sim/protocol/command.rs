@@ -4,6 +4,7 @@
 use crate::base::ids::Ms;
 use crate::base::listener::{ListenerKind, Outcome};
 use crate::model::Version;
+use crate::protocol::distribution::Distribution;
 use crate::protocol::event::PacketKind;
 use crate::protocol::fact::{BrokerStop, Decision, StopKind};
 use crate::protocol::pop::{PopCommand, PopSetting};
@@ -197,26 +198,13 @@ pub struct Load {
     pub groups: u32,
     /// Messages per second of virtual time.
     pub per_second: u32,
-    /// The [`Distribution`](super::distribution::Distribution) over the groups; 0 is uniform.
-    pub skew_percent: u32,
+    /// The distribution of the messages over the groups.
+    pub distribution: Distribution,
+    /// Whether it continues the message groups of its producer's previous load.
+    pub same_keys: bool,
     /// Sorted series names used elsewhere in the run. The load avoids them, and all series that
     /// exist when it starts, so that labels are unique.
     pub beside: Vec<String>,
-}
-
-impl Load {
-    /// Lets it continue the message groups of its producer's previous load.
-    #[must_use]
-    pub fn with_same_keys(mut self) -> Self {
-        // No series has an empty name.
-        self.beside.insert(0, String::new());
-        self
-    }
-
-    /// Whether it comes from [`Self::with_same_keys`].
-    pub fn has_same_keys(&self) -> bool {
-        self.beside.first().is_some_and(String::is_empty)
-    }
 }
 
 /// A command.

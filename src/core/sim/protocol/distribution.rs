@@ -1,15 +1,10 @@
 //! The distribution of a load's messages over its message groups.
-//!
-//! [`Load`](super::command::Load) cannot gain a field, so a Zipf exponent travels in its
-//! `skew_percent`, in a range far above any skew that has an effect. Only this module knows that.
 
 /// The largest Zipf exponent, in hundredths.
 pub const MAX_EXPONENT: u32 = 900;
 
-const ZIPF_FROM: u32 = u32::MAX - 2 * MAX_EXPONENT;
-
 /// A distribution. The numbers are in hundredths, and 0 is uniform.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Distribution {
     /// With skew s, the first k of n groups get the share (k/n)^(1/(1+s)).
     Skew(u32),
@@ -18,20 +13,14 @@ pub enum Distribution {
 }
 
 impl Distribution {
-    /// Returns the distribution that a load's `skew_percent` stands for.
-    pub fn of(skew_percent: u32) -> Self {
-        match skew_percent.checked_sub(ZIPF_FROM) {
-            Some(exponent @ 0..=MAX_EXPONENT) => Self::Zipf(exponent),
-            _ => Self::Skew(skew_percent),
-        }
-    }
+    /// Every message group is equally likely.
+    pub const UNIFORM: Self = Self::Skew(0);
 
-    /// Returns the `skew_percent` of a load with this distribution.
-    pub fn skew_percent(self) -> u32 {
-        match self {
-            Self::Skew(skew) => skew.min(ZIPF_FROM - 1),
-            Self::Zipf(0) => 0,
-            Self::Zipf(exponent) => ZIPF_FROM + exponent.min(MAX_EXPONENT),
+    /// Returns the Zipf distribution with this exponent, in hundredths.
+    pub fn zipf(exponent: u32) -> Self {
+        match exponent {
+            0 => Self::UNIFORM,
+            _ => Self::Zipf(exponent.min(MAX_EXPONENT)),
         }
     }
 

@@ -9,6 +9,7 @@ use crate::protocol::command::{
     Attempts, Command, GroupSetting, HandlerRule, Load, MessageSpec, Selector, SendMode,
     Subscription,
 };
+use crate::protocol::distribution::Distribution;
 use crate::protocol::pop::{GrpcKind, PopCommand, PopSetting};
 use crate::rules::message_type::TopicType;
 
@@ -45,7 +46,14 @@ fn classic_consumers(count: u32) -> Vec<(Ms, Command)> {
 }
 
 fn load(count: u32, groups: u32) -> (Ms, Command) {
-    let load = Load { count, groups, per_second: 200, skew_percent: 0, beside: Vec::new() };
+    let load = Load {
+        count,
+        groups,
+        per_second: 200,
+        distribution: Distribution::UNIFORM,
+        same_keys: false,
+        beside: Vec::new(),
+    };
     (5_000, Command::SendLoad { producer: "p".into(), topic: None, load })
 }
 

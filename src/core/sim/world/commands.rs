@@ -212,7 +212,7 @@ impl World {
         in_range("groups", i64::from(load.groups), 0, 10_000)?;
         in_range("per second", i64::from(load.per_second), 1, 1_000_000)?;
         let producer = Rc::make_mut(&mut self.producers[id.index()]);
-        if load.has_same_keys() && producer.continue_load(&mut self.shared, topic, load) {
+        if load.same_keys && producer.continue_load(&mut self.shared, topic, load) {
             return Ok(());
         }
 

@@ -26,7 +26,7 @@ fn compared(a: &str, b: &str) -> Comparison {
 }
 
 fn varied(text: &str, variant: Variant) -> String {
-    lockstep_scenario::vary(text, variant).expect("it can be read").expect("it changes something")
+    variant.apply(text).expect("it can be read").expect("it changes something")
 }
 
 /// Returns the last event of each run.
@@ -258,10 +258,10 @@ fn counterparts_are_matched_by_name() {
 
 #[test]
 fn a_variant_changes_one_thing_or_says_that_it_changes_nothing() {
-    assert_eq!(lockstep_scenario::vary(POISON, Variant::Orderly), Ok(None));
-    assert_eq!(lockstep_scenario::vary(POISON, Variant::BlocksQueue), Ok(None));
-    assert_eq!(lockstep_scenario::vary(POISON, Variant::Model53), Ok(None));
-    assert!(lockstep_scenario::vary("nonsense", Variant::Orderly).is_err());
+    assert_eq!(Variant::Orderly.apply(POISON), Ok(None));
+    assert_eq!(Variant::BlocksQueue.apply(POISON), Ok(None));
+    assert_eq!(Variant::Model53.apply(POISON), Ok(None));
+    assert!(Variant::Orderly.apply("nonsense").is_err());
     let text = format!("model 5.3\n{POISON}expect A2 failed 5 times\n");
     let old = varied(&text, Variant::Model49);
     assert!(old.contains("4.9") && !old.contains("5.3"), "{old}");

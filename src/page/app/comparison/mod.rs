@@ -6,7 +6,7 @@ mod update;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use lockstep_scenario::{vary, Variant};
+use lockstep_scenario::Variant;
 use lockstep_sim::base::ids::{MessageQueue, Ms, TopicId};
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::session::Session;
@@ -76,7 +76,7 @@ impl ComparisonState {
     /// # Errors
     /// Returns a notice if the variant is invalid or changes nothing.
     pub fn vary(play: &mut Player, variant: Variant) -> Result<Self, Notice> {
-        let text = vary(&play.scenario().text, variant).map_err(|_| Notice::NoComparison)?;
+        let text = variant.apply(&play.scenario().text).map_err(|_| Notice::NoComparison)?;
         let text = text.ok_or(Notice::NothingToCompare)?;
         Self::open(play, Against::Variant(variant), &text)
     }
@@ -158,7 +158,7 @@ impl ComparisonState {
             Against::Lesson(_) if second.written.is_some() => its_own(),
             // The variant's name suffices only if applying it to the edited source gives the second
             // run.
-            Against::Variant(variant) => match vary(&play.text(), *variant) {
+            Against::Variant(variant) => match variant.apply(&play.text()) {
                 Ok(Some(text)) if *text == *second.text() => Some(self.against.clone()),
                 _ => its_own(),
             },

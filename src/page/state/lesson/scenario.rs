@@ -32,10 +32,6 @@ pub struct Scenario {
     previous_lesson: Option<(Rc<str>, Rc<str>)>,
     /// Whether the scenario came from a link rather than from editing the open lesson.
     from_link: bool,
-    /// The `show` declarations of its steps and questions.
-    focuses: Vec<Focus>,
-    annotations: Annotations,
-    presentation: Presentation,
     /// The result of a divergence search that ran after parsing; overrides [`Changed::parts_ms`].
     found_divergence_ms: OnceLock<Option<Ms>>,
     /// The scene of the first screen that this is.
@@ -74,7 +70,6 @@ impl Scenario {
     /// Returns all diagnostics, in line order.
     pub fn read(id: &str, text: &str) -> Result<Self, Vec<Diagnostic>> {
         let program = lockstep_scenario::load(text)?;
-        let tree = lockstep_scenario::parse(&lockstep_scenario::normalize(text)).scenario;
         Ok(Self {
             id: id.into(),
             text: text.into(),
@@ -82,9 +77,6 @@ impl Scenario {
             changed: None,
             previous_lesson: None,
             from_link: false,
-            focuses: lockstep_scenario::focuses(&tree),
-            annotations: lockstep_scenario::annotations(&tree),
-            presentation: lockstep_scenario::presentation(&tree),
             found_divergence_ms: OnceLock::new(),
             scene: None,
         })
@@ -92,12 +84,12 @@ impl Scenario {
 
     /// Returns the advice and code that apply the lesson.
     pub fn annotations(&self) -> &Annotations {
-        &self.annotations
+        &self.program.annotations
     }
 
     /// Returns the words and parts that the scenario declares for its diagram.
     pub fn presentation(&self) -> &Presentation {
-        &self.presentation
+        &self.program.presentation
     }
 
     /// Gives the nodes in a sentence their names in the diagram. Only a name such as `p1` cannot be
@@ -137,7 +129,7 @@ impl Scenario {
             Some(ask) => self.program.asks.get(ask)?.line,
             None => self.program.beats.get(beat?)?.line,
         };
-        self.focuses.iter().find(|focus| focus.step_line == line)
+        self.program.focuses.iter().find(|focus| focus.step_line == line)
     }
 
     /// Parses a user's source, where `open` is the previously open scenario. A source with a

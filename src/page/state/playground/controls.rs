@@ -10,6 +10,7 @@ use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId, ProducerId, TopicId}
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::command::{Attempts, Command, GroupSetting, HandlerRule, Label};
+use lockstep_sim::protocol::distribution::Distribution;
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand};
 use lockstep_sim::world::subject::Subject;
@@ -236,7 +237,7 @@ impl Situation<'_> {
     fn traffic(&self, per_second: u32) -> Resolved {
         let now_ms = self.run.world.now_ms();
         let producer = Draft::new(&self.run, None).ok_or(SetupError::NotFound)?.producer;
-        let traffic = Traffic::new(&producer, per_second, TRAFFIC_GROUPS, 0);
+        let traffic = Traffic::new(&producer, per_second, TRAFFIC_GROUPS, Distribution::UNIFORM);
         let mut past = self.script.source_without(self.text, |at_ms, _| at_ms > self.kept_until_ms);
         if per_second > 0 && is_shop(self.text) {
             // Before the traffic starts, this would be reported as the last action.

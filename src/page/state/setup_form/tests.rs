@@ -7,6 +7,7 @@ use lockstep_scenario::{load, set_traffic, Setup, SetupEdit, SetupKey as Key, Tr
 use lockstep_sim::base::ids::{GroupId, MsgId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::command::Selector;
+use lockstep_sim::protocol::distribution::Distribution;
 use lockstep_sim::session::Session;
 
 use super::{FormInput, Preview, TrafficFields, TrafficInput};
@@ -58,7 +59,9 @@ fn value_in_run(session: &Session, key: Key) -> String {
 }
 
 fn with_traffic() -> Rc<str> {
-    set_traffic(SOURCE, 10_000, Some(&Traffic::new("p1", 2, 8, 0))).unwrap().into()
+    set_traffic(SOURCE, 10_000, Some(&Traffic::new("p1", 2, 8, Distribution::UNIFORM)))
+        .unwrap()
+        .into()
 }
 
 fn random_input(random: &mut fastrand::Rng, running: &Rc<str>) -> FormInput {

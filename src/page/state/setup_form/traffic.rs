@@ -56,7 +56,7 @@ impl TrafficFields {
         let rate = typed.rate.clone().unwrap_or_else(|| base.per_second.to_string());
         let groups = typed.groups.clone().unwrap_or_else(|| base.groups.to_string());
         // A load with `skew` keeps it until an exponent is entered.
-        let kept = Distribution::of(base.skew_percent);
+        let kept = base.distribution;
         let has_skew = matches!(kept, Distribution::Skew(1..));
         let zipf =
             typed
@@ -70,11 +70,9 @@ impl TrafficFields {
         let hundredths = zipf.trim().parse::<f64>().ok().map(|exponent| (exponent * 100.0).round());
         let hundredths =
             hundredths.filter(|number| (0.0..=f64::from(MAX_EXPONENT)).contains(number));
-        let distribution = hundredths.map(|number| Distribution::Zipf(number as u32));
+        let distribution = hundredths.map(|number| Distribution::zipf(number as u32));
         let distribution = distribution.or(Some(kept).filter(|_| has_skew && zipf.is_empty()));
-        let wanted = || {
-            Some(Traffic::new(&producer, per_second?, group_count?, distribution?.skew_percent()))
-        };
+        let wanted = || Some(Traffic::new(&producer, per_second?, group_count?, distribution?));
         let wanted = wanted();
         Some(Self {
             producers,
@@ -118,5 +116,10 @@ fn default_traffic(setup: &Setup, producer: &str) -> Traffic {
     let topic = own(SetupKey::SendsTo).unwrap_or_default().to_owned();
     let is_normal = value(SetupItem::Topic(topic), SetupKey::TopicType) == Some("NORMAL");
     let is_grpc = own(SetupKey::Selector) == Some("by message-group");
-    Traffic::new(producer, DEFAULT_RATE, if is_normal && is_grpc { 0 } else { DEFAULT_GROUPS }, 0)
+    Traffic::new(
+        producer,
+        DEFAULT_RATE,
+        if is_normal && is_grpc { 0 } else { DEFAULT_GROUPS },
+        Distribution::UNIFORM,
+    )
 }

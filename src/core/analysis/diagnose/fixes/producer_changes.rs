@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{MessageGroupId, Ms, MsgId};
 use lockstep_sim::protocol::command::{Command, Load, MessageSpec, Selector, SendMode};
+use lockstep_sim::protocol::distribution::Distribution;
 use lockstep_sim::protocol::pop::PopCommand;
 
 use super::{Candidate, Scope};
@@ -249,7 +250,8 @@ impl<'a> Scope<'a> {
                 count,
                 groups: count / MESSAGES_PER_GROUP,
                 per_second,
-                skew_percent: 0,
+                distribution: Distribution::UNIFORM,
+                same_keys: false,
                 beside,
             };
             *command = Command::SendLoad { producer: producer.clone(), topic: topic.clone(), load };

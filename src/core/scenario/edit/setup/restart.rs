@@ -14,10 +14,9 @@ const START: &str = "10s";
 
 /// Returns the group's first rolling restart.
 fn statement<'a>(source: &'a Source<'_>, name: &str) -> Option<Entry<'a>> {
-    source.entries().find(|entry| {
-        matches!(entry.action, Action::Settings { group, .. } if group.value == name)
-            && entry.line.text.split_whitespace().skip(2).take(2).eq(["rolling-restart", "of"])
-    })
+    source.entries().find(
+        |entry| matches!(entry.action, Action::RollingRestart { group, .. } if group.value == name),
+    )
 }
 
 pub(super) fn fields(source: &Source<'_>, group: &str) -> Vec<SetupField> {

@@ -36,19 +36,19 @@ pub struct Traffic {
     pub per_second: u32,
     /// The number of message groups; with 0, the messages have none.
     pub groups: u32,
-    /// The [`Distribution`] over the message groups, as a load holds it.
-    pub skew_percent: u32,
+    /// The distribution of the messages over the message groups.
+    pub distribution: Distribution,
 }
 
 impl Traffic {
     /// Creates the description of a stream.
-    pub fn new(producer: &str, per_second: u32, groups: u32, skew_percent: u32) -> Self {
-        Self { producer: producer.to_owned(), per_second, groups, skew_percent }
+    pub fn new(producer: &str, per_second: u32, groups: u32, distribution: Distribution) -> Self {
+        Self { producer: producer.to_owned(), per_second, groups, distribution }
     }
 
     /// Returns the number of the distribution as a decimal.
     pub fn skew(&self) -> String {
-        Distribution::of(self.skew_percent).words().1
+        self.distribution.words().1
     }
 
     /// Returns the number of messages due within `elapsed_ms` of the start, inclusive.
@@ -110,13 +110,13 @@ pub(super) fn first_rate(source: &Source<'_>) -> Option<u32> {
 /// Returns the loads in time order.
 pub(super) fn loads(source: &Source<'_>) -> Vec<LoadLine> {
     let loads = source.timeline().into_iter().filter_map(|entry| match entry.action {
-        Action::Load { producer, topic, count, groups, per_second, skew_percent } => {
+        Action::Load { producer, topic, count, groups, per_second, distribution, .. } => {
             Some(LoadLine {
                 line: entry.line.number,
                 at_ms: entry.at_ms,
                 count: i64::from(*count),
                 topic: topic.as_ref().map(|topic| topic.value.clone()),
-                traffic: Traffic::new(&producer.value, *per_second, *groups, *skew_percent),
+                traffic: Traffic::new(&producer.value, *per_second, *groups, *distribution),
             })
         }
         _ => None,
@@ -212,8 +212,8 @@ fn with_traffic(
             groups => format!(" over {groups} groups"),
         };
         line += &format!(", {} a second", traffic.per_second);
-        if traffic.skew_percent > 0 && traffic.groups > 0 {
-            let (keyword, number) = Distribution::of(traffic.skew_percent).words();
+        if traffic.distribution != Distribution::UNIFORM && traffic.groups > 0 {
+            let (keyword, number) = traffic.distribution.words();
             line += &format!(", {keyword} {number}");
         }
         let is_continued = |load: &LoadLine| {

@@ -124,8 +124,10 @@ fn group(c: &Captures) -> Option<Action> {
     };
     let in_order = GroupSetting::Pop(PopSetting::Orderly(true));
     let first = fifo.map(|cap| Spanned { value: in_order, span: cap.span });
+    let name = c.name("new-group")?;
     Some(Action::Group {
-        name: c.name("new-group")?,
+        properties: super::properties::options(c, &name),
+        name,
         reads: reads(c)?,
         listener,
         settings: first.into_iter().chain(settings(c)).collect(),

@@ -5,8 +5,8 @@ use lockstep_sim::protocol::property::{Owner, Property, PropertyKind, Values};
 
 use super::{form, Make, Section};
 use crate::syntax::action::Action;
-use crate::syntax::captures::Captures;
-use crate::syntax::span::{Span, Spanned};
+use crate::syntax::captures::{Capture, Captures, Value};
+use crate::syntax::span::{Name, Span, Spanned};
 
 /// Declarations, which may also follow `at <time>`.
 pub(super) const PROPERTIES: Section = Section {
@@ -63,6 +63,21 @@ fn property(c: &Captures) -> Option<Action> {
     };
     let word = c.text(descriptor.keyword).unwrap_or_default();
     action(&Property::new(kind, &owner.value, number, &word)?, owner.span, owner.span)
+}
+
+/// Returns the options of a consumer group that are properties, each with the span of its keyword and
+/// value.
+pub(super) fn options(c: &Captures, group: &Name) -> Vec<Spanned<Property>> {
+    let property = |[keyword, value]: &[Capture; 2]| {
+        let Value::Number(number) = value.value else { return None };
+        let kind = PropertyKind::ALL
+            .iter()
+            .find(|kind| kind.descriptor().is_option && kind.descriptor().keyword == value.name)?;
+
+        let span = keyword.span.to(value.span);
+        Some(Spanned { value: Property::new(*kind, &group.value, number, "")?, span })
+    };
+    c.list.array_windows().filter_map(property).collect()
 }
 
 pub(super) fn slave(c: &Captures) -> Option<Action> {

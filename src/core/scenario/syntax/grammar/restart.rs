@@ -1,8 +1,11 @@
 //! Grammar of a rolling restart.
 
+use lockstep_sim::protocol::fact::StopKind;
+
 use super::options::part;
 use super::{form, Make, Section};
-use crate::syntax::action::Action;
+use crate::syntax::action::{Action, Restart};
+use crate::syntax::captures::Captures;
 
 pub(super) const ROLLING_RESTART: Section = Section {
     name: "rolling-restart",
@@ -13,8 +16,7 @@ pub(super) const ROLLING_RESTART: Section = Section {
         "Stops each running consumer of the group in turn, in the order in which they started, and starts it again as a new process.",
         "",
         "at 12s rolling-restart of billing kill, every 20s",
-        // The syntax tree has no node for it; see `Extension`.
-        Make::Action(|c| Some(Action::Settings { group: c.name("group")?, settings: Vec::new() })),
+        Make::Action(rolling_restart),
     )],
 };
 
@@ -43,3 +45,9 @@ pub(super) const RESTART: Section = Section {
         ),
     ],
 };
+
+fn rolling_restart(c: &Captures) -> Option<Action> {
+    let how = if c.has("kill") { StopKind::Crash } else { StopKind::Clean };
+    let restart = Restart { how, down_ms: c.ms("down"), every_ms: c.ms("every") };
+    Some(Action::RollingRestart { group: c.name("group")?, restart })
+}

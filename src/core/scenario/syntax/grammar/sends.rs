@@ -152,7 +152,7 @@ pub(super) const LOAD: Section = Section {
 
 fn load(c: &Captures) -> Option<Action> {
     let distribution = c.list.iter().rev().find_map(|cap| match (cap.name, &cap.value) {
-        ("zipf", Value::Number(n)) => Some(Distribution::Zipf(u32::try_from(*n).ok()?)),
+        ("zipf", Value::Number(n)) => Some(Distribution::zipf(u32::try_from(*n).ok()?)),
         ("skew", Value::Number(n)) => Some(Distribution::Skew(u32::try_from(*n).ok()?)),
         _ => None,
     });
@@ -162,7 +162,8 @@ fn load(c: &Captures) -> Option<Action> {
         count: c.number("total")?,
         groups: c.number("groups").unwrap_or(0),
         per_second: c.number("rate").unwrap_or(100),
-        skew_percent: distribution.map_or(0, Distribution::skew_percent),
+        distribution: distribution.unwrap_or(Distribution::UNIFORM),
+        same_keys: c.has("same"),
     })
 }
 

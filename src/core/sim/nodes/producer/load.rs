@@ -9,7 +9,7 @@ use crate::runtime::shared::Shared;
 
 /// Returns the cumulative shares of a Zipf load's groups; empty for any other load.
 pub(super) fn cumulative_shares(load: &Load) -> Rc<[f64]> {
-    let Distribution::Zipf(exponent) = Distribution::of(load.skew_percent) else {
+    let Distribution::Zipf(exponent) = load.distribution else {
         return Rc::default();
     };
     let (weights, mut sum) = (|| zipf_weights(load.groups.max(1), exponent), 0.0);
@@ -25,7 +25,7 @@ pub(super) fn cumulative_shares(load: &Load) -> Rc<[f64]> {
 pub(super) fn pick_group(shared: &mut Shared, load: &Load, shares: &[f64]) -> u32 {
     let draw = shared.streams.between(Stream::Load, 0, (1 << 30) - 1) as f64 / f64::from(1 << 30);
     let groups = load.groups.max(1);
-    let index = match Distribution::of(load.skew_percent) {
+    let index = match load.distribution {
         Distribution::Skew(0) => (draw * f64::from(groups)) as u32,
         Distribution::Skew(skew) => skewed(draw, groups.into(), skew) as u32,
         Distribution::Zipf(_) => shares.partition_point(|share| *share <= draw) as u32,

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::Variation;
+use lockstep_scenario::Variant;
 use yew::prelude::*;
 
 use crate::i18n::compare::CompareText;
@@ -65,13 +65,10 @@ fn choices(frame: &Frame) -> Vec<(Against, &'static str, String)> {
     if has_before(frame) {
         choices.push((Against::Before, "before", texts.before().to_owned()));
     }
-    for variation in Variation::all() {
-        let Ok(Some(source)) = variation.apply(frame.text()) else { continue };
-        let against = match variation {
-            Variation::Variant(variant) => Against::Variant(variant),
-            _ => Against::Text(source.into()),
-        };
-        choices.push((against, variation.name(), texts.variation(variation)));
+    for variant in Variant::ALL {
+        if let Ok(Some(_)) = variant.apply(frame.text()) {
+            choices.push((Against::Variant(variant), variant.name(), texts.variant(variant)));
+        }
     }
     choices
 }
