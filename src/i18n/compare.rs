@@ -142,12 +142,12 @@ impl Contrast<'_> {
         let (texts, speaker) = (self.texts(), self.speaker(side));
         let Some(record) = record else {
             let theirs = first.sides[side.other().index()].record;
-            let what = theirs.map(|theirs| self.speaker(side.other()).fact(&theirs.fact, None));
+            let what = theirs.map(|theirs| self.speaker(side.other()).record(&theirs, None));
             return texts.not_at_all(&what.unwrap_or_default());
         };
-        let fact = self.not_started(side, &record.fact).unwrap_or_else(|| {
-            speaker.fact(&record.fact, self.compared.command(side, &record.fact))
-        });
+        let fact = self
+            .not_started(side, &record.fact)
+            .unwrap_or_else(|| speaker.record(&record, self.compared.command(side, &record.fact)));
         match how {
             How::Later if record.at_ms >= first.at_ms => {
                 texts.later(&self.locale.left(record.at_ms - first.at_ms), &fact)

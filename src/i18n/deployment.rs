@@ -1,5 +1,6 @@
 //! Texts about client IDs, allocation strategies and broadcasting.
 
+use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::ids::{ClientId, GroupId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::property::{Property, Strategy};
@@ -66,11 +67,6 @@ impl Speaker<'_> {
             Property::Strategy { strategy: Strategy::Average, .. } => {
                 text.uses(owner, text.average())
             }
-            Property::Slave { master, lag_ms: 0, .. } => text.slave_added(owner, master),
-            Property::Slave { master, lag_ms, .. } => {
-                text.lagging_slave_added(owner, master, &lockstep_scenario::write_time(*lag_ms))
-            }
-            Property::DiskLost { .. } => text.loses_disk(owner),
             Property::BrokerSetting { .. } => {
                 text.brokers_use(property.kind().descriptor().name, &property.value())
             }
@@ -86,6 +82,15 @@ impl Speaker<'_> {
         }
     }
 
+    /// Describes the start of a slave.
+    pub(crate) fn slave_added(&self, name: &str, master: &str, lag_ms: Ms) -> String {
+        let text = DeploymentText(self.locale);
+        match lag_ms {
+            0 => text.slave_added(name, master),
+            _ => text.lagging_slave_added(name, master, &lockstep_scenario::write_time(lag_ms)),
+        }
+    }
+
     /// Explains why no member of a classic consumer's group allocates a queue to itself.
     pub(crate) fn unallocated(&self, client: ClientId) -> Option<String> {
         let (text, world) = (DeploymentText(self.locale), self.world);
@@ -97,13 +102,6 @@ impl Speaker<'_> {
         })
     }
 
-    /// Whether broadcasting is the only reason for which this run can drop a failed message.
-    pub(crate) fn drops_by_broadcasting(&self) -> bool {
-        let names = &self.world.shared.names;
-        names.groups.iter().all(|group| group.retry_queue_nums > 0)
-            && self.world.clients.iter().any(|process| names.broadcasts(process.id()))
-    }
-
     /// Returns the sentence that a consumer group skips the broker's retries, if it does.
     pub(crate) fn skipped_retries(&self, group: GroupId) -> Option<String> {
         let shared = &self.world.shared;
@@ -111,12 +109,6 @@ impl Speaker<'_> {
             && self.world.clients.iter().any(|p| p.group() == group && p.classic().is_some());
         (is_concurrent && shared.names.listener_options(group).next_delay_level < 0)
             .then(|| DeploymentText(self.locale).skips_retries(self.group(group)))
-    }
-
-    /// Whether a dead letter of this run may have had no retries.
-    pub(crate) fn may_skip_retries(&self) -> bool {
-        let mut groups = (0..self.world.shared.names.groups.len()).map(|at| GroupId(at as u16));
-        groups.any(|group| self.skipped_retries(group).is_some())
     }
 
     /// Names what is unusual about a consumer group's deployment, for the diagram.

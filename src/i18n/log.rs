@@ -104,6 +104,7 @@ crate::catalogue! {
         no_writable = "the topic has no writable queue", "主题没有可写队列";
         broker_unknown = "orderTopicConf lists a broker that does not appear in the route data", "orderTopicConf 中的 Broker 没有路由信息";
         connection_failed = "the broker or proxy is unreachable", "无法连接 Broker 或 Proxy";
+        too_few_replicas = "fewer than inSyncReplicas replicas were alive (IN_SYNC_REPLICAS_NOT_ENOUGH)", "存活的副本数少于 inSyncReplicas（IN_SYNC_REPLICAS_NOT_ENOUGH）";
         disk_full = "the broker's disk is full (code 14)", "Broker 磁盘已满（错误码 14）";
         group_with_delay = "the 5.x client does not allow a message group on a scheduled or transactional message", "5.x 客户端不允许为定时消息或事务消息设置消息组";
         timer_illegal = "the delivery time is too far in the future", "投递时间超出上限";

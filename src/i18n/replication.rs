@@ -1,9 +1,9 @@
 //! Texts about masters, slaves and failover.
 
 use lockstep_analysis::explain::FailoverObstacle;
+use lockstep_sim::base::code::Code;
 use lockstep_sim::base::ids::{BrokerId, Party};
-use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::detail::{Detail, SendStatus};
+use lockstep_sim::protocol::fact::SendStatus;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 
 use crate::sentence::Speaker;
@@ -23,6 +23,7 @@ crate::catalogue! {
         passed = "The broker lost the end of this queue. This message was stored afterwards at an offset lower than the consumer offset, so it will never be consumed.", "Broker 丢失了该队列末尾的数据。该消息在此之后写入，消息位点小于消费位点，因此永远不会被消费。";
         awaits_slaves = "The master has stored the message, and consumers can read it. As a SYNC_MASTER, it responds to the producer only when the message has reached a slave.", "主节点已存储该消息，消费者已经可以读取。作为 SYNC_MASTER，它要等消息复制到从节点之后才响应生产者。";
         offsets_start_again = "Its queues start again at offset 0, so a consumer that keeps its old offset can skip new messages below it. Messages skipped in this way are still stored.", "它的队列重新从位点 0 开始，保留旧位点的消费者可能跳过位点更小的新消息。这样被跳过的消息仍然保存在 Broker 上。";
+        rule = "A lost disk takes its messages with it. A slave keeps the copies that it has received, but replication runs only from master to slave, so a master that starts with an empty disk gets none of them back.", "磁盘损坏后，其上的消息随之丢失。从节点保留已复制的副本，但复制只从主节点到从节点单向进行，以空磁盘启动的主节点无法取回这些消息。";
         too_few_replicas = "Fewer than inSyncReplicas replicas were alive, so the master refused the send with IN_SYNC_REPLICAS_NOT_ENOUGH and stored nothing.", "存活的副本数少于 inSyncReplicas，主节点以 IN_SYNC_REPLICAS_NOT_ENOUGH 拒绝了发送，没有存储消息。";
     }
     with {
@@ -57,13 +58,11 @@ crate::catalogue! {
 }
 
 impl Speaker<'_> {
-    /// Like [`Self::fact`], with the detail of the fact's event.
-    pub fn record(&self, record: &FactRecord, command: Option<&Command>) -> String {
-        let (text, sentence) = (ReplicationText(self.locale), self.fact(&record.fact, command));
-        let name = |broker| self.party(Party::Broker(broker));
-        match (self.world.detail(record.event), record.fact) {
+    /// Adds the slave that took part to the sentence of a fact, if the fact is about that replica.
+    pub(crate) fn at_replica(&self, sentence: String, record: &FactRecord) -> String {
+        match (record.slave, record.fact) {
             (
-                Some(Detail::AtSlave(slave)),
+                Some(slave),
                 Fact::LockGranted { .. }
                 | Fact::LockRefused { .. }
                 | Fact::LockReleased { .. }
@@ -72,25 +71,7 @@ impl Speaker<'_> {
                 | Fact::MessagesPulled { .. }
                 | Fact::PullHeld { .. }
                 | Fact::PullPostponed { .. },
-            ) => text.at_slave(&sentence, name(slave)),
-            (Some(Detail::SendStatus(status)), Fact::SendCompleted { producer, msg, .. }) => {
-                text.sent_with_status(self.producer(producer), &self.msg(msg), status.name())
-            }
-            (Some(Detail::SendStatus(status)), Fact::SendFailed { producer, msg, .. }) => {
-                text.send_refused(self.producer(producer), &self.msg(msg), status.name())
-            }
-            (Some(Detail::DiskLost(broker)), Fact::BrokerStopped { .. }) => {
-                text.stopped_without_disk(name(broker))
-            }
-            (Some(Detail::DiskLost(broker)), Fact::BrokerStarted { .. }) => {
-                text.started_without_data(name(broker))
-            }
-            (Some(Detail::DiskLost(broker)), Fact::MessageLost { msg, .. }) => {
-                text.lost_with_disk(&self.msg(msg), name(broker))
-            }
-            (_, Fact::BrokerStarted { broker }) if self.world.shared.names.is_slave(broker) => {
-                text.slave_started(name(broker))
-            }
+            ) => ReplicationText(self.locale).at_slave(&sentence, self.party(Party::Broker(slave))),
             _ => sentence,
         }
     }
@@ -121,7 +102,7 @@ impl Speaker<'_> {
             FailoverObstacle::NoLocks => text.no_locks(slave),
             FailoverObstacle::NoQuorum => text.no_quorum(slave),
             FailoverObstacle::NoPulls => text.no_pulls(slave),
-            _ => text.not_replicated(slave),
+            FailoverObstacle::NotReplicated => text.not_replicated(slave),
         }
     }
 
@@ -137,11 +118,7 @@ impl Speaker<'_> {
     }
 
     pub(crate) fn send_status(&self, msg: &str, status: SendStatus) -> String {
-        let text = ReplicationText(self.locale);
-        match status {
-            SendStatus::InSyncReplicasNotEnough => text.too_few_replicas().to_owned(),
-            _ => text.not_replicated_status(msg, status.name()),
-        }
+        ReplicationText(self.locale).not_replicated_status(msg, status.code())
     }
 
     pub(crate) fn disk_lost(&self, broker: BrokerId, on_restart: bool) -> String {

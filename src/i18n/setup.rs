@@ -301,9 +301,7 @@ mod tests {
             keys().any(|key| key == Key::Slaves) && keys().any(|key| key == Key::ReplicationLag)
         );
         let all = lockstep_sim::protocol::property::PropertyKind::ALL.iter();
-        for kind in all.filter(|kind| {
-            kind.descriptor().owner != lockstep_sim::protocol::property::Owner::Broker
-        }) {
+        for kind in all {
             assert!(keys().any(|key| key.property() == Some(*kind)), "{kind:?}");
         }
         keys().for_each(|key| assert_ne!(SetupText(Locale::Zh).label(key).0, "", "{key:?}"));

@@ -2,6 +2,7 @@
 
 use lockstep_analysis::diagnose::{causes_for, Cause, Observation, SymptomKind};
 use lockstep_analysis::explain::{Explanation, Reason, Run};
+use lockstep_sim::base::code::Code;
 use lockstep_sim::base::ids::{MsgId, Party};
 use lockstep_sim::model::Version;
 use lockstep_sim::protocol::fact::Decision;
@@ -316,7 +317,7 @@ impl Speaker<'_> {
             Cause::TooFewReplicas => replication.too_few_replicas().to_owned(),
             Cause::TimedOutAtSyncMaster { msg } => replication.timed_out_at_master(&self.msg(msg)),
             Cause::NotReplicated { msg, status } => {
-                replication.not_replicated_status(&self.msg(msg), status.name())
+                replication.not_replicated_status(&self.msg(msg), status.code())
             }
             Cause::StoredDespiteFailure { msg, at_ms } => {
                 replication.stored_despite_failure(&self.msg(msg), &clock(at_ms))

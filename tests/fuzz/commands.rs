@@ -166,7 +166,7 @@ fn trouble(bytes: &mut Bytes<'_>) -> Command {
         }
         3 => Command::StartBroker { broker },
         4 if bytes.flag() => Command::AddBroker { name: bytes.name(BROKERS) },
-        4 => replication(bytes).command(),
+        4 => replication(bytes),
         5 => Command::SetClock { party: bytes.name(PARTIES), ahead_ms: bytes.ms() },
         6 => Command::SetDisk { broker, used_percent: bytes.byte() },
         7 => {
@@ -187,15 +187,18 @@ fn trouble(bytes: &mut Bytes<'_>) -> Command {
     }
 }
 
-fn replication(bytes: &mut Bytes<'_>) -> Property {
+fn replication(bytes: &mut Bytes<'_>) -> Command {
     let name = bytes.name(BROKERS);
     match bytes.byte() % 4 {
-        0 => Property::DiskLost { broker: name },
+        0 => Command::StopBroker { broker: Some(name), how: BrokerStop::DiskLoss },
         1 => {
             let kinds: Vec<_> = PropertyKind::of_brokers().collect();
-            Property::BrokerSetting { kind: bytes.pick(&kinds), value: bytes.byte() % 4 }
+            Command::Set(Property::BrokerSetting {
+                kind: bytes.pick(&kinds),
+                value: bytes.byte() % 4,
+            })
         }
-        _ => Property::Slave { name, master: bytes.name(BROKERS), lag_ms: bytes.ms() },
+        _ => Command::AddSlave { name, master: bytes.name(BROKERS), lag_ms: bytes.ms() },
     }
 }
 

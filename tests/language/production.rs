@@ -2,7 +2,6 @@
 
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::StopKind;
-use lockstep_sim::protocol::property::Property;
 
 use lockstep_scenario::SetupKey as Key;
 use lockstep_scenario::*;
@@ -34,7 +33,7 @@ fn printed_statement_compiles_to_the_same_command() {
     ] {
         let compiled = commands(line);
         let (at_ms, command) = compiled.last().expect(line);
-        assert!(Property::of(command).is_some() || line.contains("sends"), "{line}");
+        assert!(command.property().is_some() || line.contains("sends"), "{line}");
         let printed = print_command(*at_ms, command);
         assert!(printed.ends_with(line.rsplit(", ").next().expect(line)), "{printed}");
         assert_eq!(commands(&printed).last(), compiled.last(), "{printed}");

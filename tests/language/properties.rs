@@ -1,7 +1,5 @@
 //! Client IDs, allocation strategies, the message model and idempotence.
 
-use lockstep_sim::protocol::property::Property;
-
 use lockstep_scenario::{load, print_command};
 
 const BASE: &str = "topic T\ngroup G reads T concurrent\nconsumer c1 in G\n";
@@ -20,7 +18,7 @@ fn a_property_is_printed_as_it_was_written() {
         "on-interrupt of G is continue",
     ] {
         let program = load(&format!("{BASE}{line}\n")).expect(line);
-        let mut set = program.commands.iter().filter(|p| Property::of(&p.command).is_some());
+        let mut set = program.commands.iter().filter(|p| p.command.property().is_some());
         let printed = set.next().map(|p| print_command(0, &p.command));
         assert_eq!(printed.as_deref(), Some(format!("at 0 {line}").as_str()));
     }

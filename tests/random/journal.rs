@@ -88,13 +88,14 @@ fn declare_slaves(of: super::plan::Replication) -> impl Iterator<Item = Command>
         (PropertyKind::ActingMaster, of.acting_master.into()),
         (PropertyKind::LockInStrictMode, of.strict_locks.into()),
     ];
-    let settings = settings.map(|(kind, value)| Property::BrokerSetting { kind, value });
-    let slaves = (1..=of.slaves).map(move |number| Property::Slave {
+    let settings =
+        settings.map(|(kind, value)| Command::Set(Property::BrokerSetting { kind, value }));
+    let slaves = (1..=of.slaves).map(move |number| Command::AddSlave {
         name: format!("s{number}"),
         master: own(BROKERS[0]),
         lag_ms: of.lag_ms,
     });
-    settings.into_iter().chain(slaves).map(|property| property.command())
+    settings.into_iter().chain(slaves)
 }
 
 fn declare(plan: &Plan) -> Vec<Command> {
@@ -103,9 +104,10 @@ fn declare(plan: &Plan) -> Vec<Command> {
         list.push(Command::AddBroker { name: own(BROKERS[1]) });
     }
     if plan.sync_flush {
-        list.push(
-            Property::BrokerSetting { kind: PropertyKind::FlushDiskType, value: 1 }.command(),
-        );
+        list.push(Command::Set(Property::BrokerSetting {
+            kind: PropertyKind::FlushDiskType,
+            value: 1,
+        }));
     }
     list.extend(plan.replication.into_iter().flat_map(declare_slaves));
     if plan.small_segments {
@@ -232,7 +234,7 @@ fn happen(plan: &Plan, at_ms: Ms, fault: &Fault) -> Vec<(Ms, Command)> {
         ],
         // Every other power loss destroys the disk, unless the run tests `SYNC_FLUSH`.
         Fault::Broker(b, BrokerStop::PowerLoss, ms) if !plan.sync_flush && at_ms % 2 == 0 => vec![
-            (at_ms, Property::DiskLost { broker: broker(b) }.command()),
+            (at_ms, Command::StopBroker { broker: Some(broker(b)), how: BrokerStop::DiskLoss }),
             (at_ms + ms, Command::StartBroker { broker: other(b) }),
         ],
         Fault::Broker(b, how, ms) => vec![

@@ -193,7 +193,7 @@ impl Run<'_> {
                 }
             };
             owners.observe(at_ms, &fact, client, overtaken)?;
-            self.checks.observe(&self.world, &FactRecord { at_ms, event, fact });
+            self.checks.observe(&self.world, &FactRecord { at_ms, event, slave: None, fact });
         }
         self.offsets.check(&self.world, &mut self.shadow, &mut self.unrecorded)?;
         self.compare_checks()

@@ -112,7 +112,7 @@ impl Shadow {
                     return Err(format!("offset {offset} does not follow the one before"));
                 }
             }
-            Fact::MessageLost { msg, queue, offset } => {
+            Fact::MessageLost { msg, queue, offset, .. } => {
                 self.shaken.insert(queue);
                 self.lost.insert(msg);
                 self.queues.entry(queue).or_default().truncate(offset as usize);

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use lockstep_scenario::Program;
+use lockstep_sim::base::code::Code;
 use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, MsgId, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::command::{Command, Refusal};
-use lockstep_sim::protocol::detail::Detail;
 use lockstep_sim::protocol::fact::{Fact, SendFailure, TypeCheck};
 use lockstep_sim::protocol::pop::{ActKind, GrpcKind, PopCommand, PopFact, SimpleMode};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
@@ -42,7 +42,7 @@ pub fn observe(program: &Program, until_ms: Ms) -> Streams {
     };
     for record in session.facts() {
         observer.now_ms = record.at_ms;
-        observer.fact(record.fact, session.world().detail(record.event));
+        observer.fact(record.fact);
     }
     for events in observer.streams.values_mut() {
         events.sort_by_key(|event| event.rank);
@@ -61,7 +61,7 @@ struct Observer<'a> {
 }
 
 impl Observer<'_> {
-    fn fact(&mut self, fact: Fact, detail: Option<Detail>) {
+    fn fact(&mut self, fact: Fact) {
         let shared = &self.world.shared;
         let names = &shared.names;
         match fact {
@@ -89,10 +89,12 @@ impl Observer<'_> {
                 let stream = format!("stored in {}", self.queue_name(queue));
                 self.streams.entry(stream).or_default().pop();
             }
-            Fact::SendCompleted { producer, msg, .. } | Fact::SendFailed { producer, msg, .. }
-                if let Some(Detail::SendStatus(status)) = detail =>
-            {
-                let text = format!("send {}: {}", shared.label(msg), status.name());
+            Fact::SendFailed { producer, msg, reason: SendFailure::TooFewReplicas } => {
+                let text = format!("send {}: {}", shared.label(msg), SendFailure::TOO_FEW_REPLICAS);
+                self.failed(&names.producers[producer.index()], text);
+            }
+            Fact::SendCompleted { producer, msg, status: Some(status), .. } => {
+                let text = format!("send {}: {}", shared.label(msg), status.code());
                 self.failed(&names.producers[producer.index()], text);
             }
             Fact::SendFailed { producer, msg, reason } => {
@@ -170,7 +172,7 @@ impl Observer<'_> {
         match reason {
             SendFailure::SelectorThrew => "selector".to_owned(),
             SendFailure::NoWritableQueue => "no route".to_owned(),
-            SendFailure::TimedOut => "timeout".to_owned(),
+            SendFailure::TimedOut { .. } => "timeout".to_owned(),
             SendFailure::ConnectionFailed => "connection".to_owned(),
             SendFailure::GroupWithDelay | SendFailure::TypeConflict { by: TypeCheck::Sdk, .. } => {
                 "rejected by the client".to_owned()

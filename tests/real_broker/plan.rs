@@ -251,16 +251,24 @@ fn step(command: &Command) -> Step {
                 .with("noticed", noticed)
         }
         Command::SetDelayLevels { table } => Step::new("delay-levels").with("table", table),
+        // Its step always names the broker.
+        Command::StopBroker { how: BrokerStop::DiskLoss, broker: None } => {
+            Step::new("lose-disk").with("broker", "broker")
+        }
         Command::StopBroker { how, broker } => Step::new(match how {
             BrokerStop::Clean => "stop-broker",
             BrokerStop::Crash => "crash-broker",
             BrokerStop::PowerLoss => "power-loss",
+            BrokerStop::DiskLoss => "lose-disk",
         })
         .maybe("broker", broker.as_ref()),
         Command::StartBroker { broker } => {
             Step::new("start-broker").maybe("broker", broker.as_ref())
         }
-        _ if let Some(property) = Property::of(command) => property_step(&property),
+        Command::AddSlave { name, lag_ms, .. } => {
+            Step::new("slave").with("broker", name).with("lag", lag_ms)
+        }
+        Command::Set(property) => property_step(property),
         Command::SetConstant { name, value } => {
             Step::new("constant").with("name", name).with("value", value)
         }
@@ -289,10 +297,6 @@ fn property_step(property: &Property) -> Step {
         Property::BrokerSetting { kind, .. } => Step::new("broker-setting")
             .with("name", kind.descriptor().name)
             .with("value", property.value()),
-        Property::Slave { name, lag_ms, .. } => {
-            Step::new("slave").with("broker", name).with("lag", lag_ms)
-        }
-        Property::DiskLost { broker } => Step::new("lose-disk").with("broker", broker),
         _ => unsupported_variant(property),
     }
 }

@@ -44,7 +44,7 @@ impl Trace {
                         trace.copies.entry(msg).or_default().push((queue, offset));
                     }
                 }
-                Fact::MessageLost { msg, queue, offset }
+                Fact::MessageLost { msg, queue, offset, .. }
                 | Fact::MessageDeleted { msg, queue, offset } => {
                     if let Some(copies) = trace.copies.get_mut(&msg) {
                         copies.retain(|copy| *copy != (queue, offset));

@@ -137,10 +137,16 @@ fn explanation_faults(session: &Session, group: GroupId, rows: &[Row]) -> Vec<St
             let latest = row.entries.iter().rfind(|entry| entry.msg == msg);
             let reason = reason(&run, msg, Some(group));
             let is_right = match (latest.map(|entry| entry.mark), reason) {
-                (Some(Mark::Missing), Reason::Done | Reason::Dead) => false,
+                (Some(Mark::Missing), Reason::Done | Reason::Dead { .. }) => false,
                 (Some(Mark::Missing), _) => reason.is_over() || reason == Reason::WheelGaveUp,
                 (None, Reason::Passed { by }) => by == SkippedBy::Filter,
-                (None, Reason::Done | Reason::Dead | Reason::SentNowhere) => false,
+                (
+                    None,
+                    Reason::Done
+                    | Reason::Dead { .. }
+                    | Reason::SentNowhere
+                    | Reason::BroadcastDropped,
+                ) => false,
                 _ => true,
             };
             unfinished += usize::from(latest.is_none() && !reason.is_over());

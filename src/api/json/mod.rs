@@ -16,9 +16,10 @@ use lockstep_i18n::{expectations, Locale};
 use lockstep_scenario::Program;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party};
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
-use lockstep_sim::protocol::detail::Detail;
-use lockstep_sim::protocol::fact::{Fact, FactRecord};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::{BrokerStop, Disk, Fact, FactRecord, SendFailure};
 use lockstep_sim::protocol::fields::{Field, FieldVisitor};
+use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 use serde_json::{json, Map, Value};
@@ -96,26 +97,46 @@ pub fn json(record: &FactRecord, session: &Session, program: &Program) -> Value 
         .set("event", record.event)
         .set("fact", record.fact.code())
         .set("text", english(world).record(record, command));
-    match world.detail(record.event) {
-        Some(Detail::AtSlave(slave)) => {
-            fields.set("slave", world.shared.names.brokers[slave.index()].clone());
-        }
-        Some(Detail::SendStatus(status)) => {
-            fields.set("send_status", status.name());
-        }
-        Some(Detail::AwaitedSlaves) => {
-            fields.set("awaited_slaves", true);
-        }
-        Some(Detail::DiskLost(_)) => {
-            fields.set("disk_lost", true);
-        }
-        _ => {}
+    if let Some(slave) = record.slave {
+        fields.set("slave", world.shared.names.brokers[slave.index()].as_str());
     }
+    replication_fields(&mut fields, record, session);
     record.fact.visit_fields(&mut fields);
     if let Fact::CommandApplied { index } | Fact::CommandRefused { index } = record.fact {
         fields.set("line", program.line_of(index));
     }
     Value::Object(fields.map)
+}
+
+/// Adds the fields that all facts of an event share: the result of its send, and a lost disk.
+fn replication_fields(fields: &mut Fields<'_>, record: &FactRecord, session: &Session) {
+    // An event can have many facts about messages, and each of those has its own cause.
+    let facts = match participants(&record.fact).msg {
+        Some(_) => std::slice::from_ref(record),
+        None => {
+            let all = session.facts();
+            let start = all.partition_point(|other| other.event < record.event);
+            &all[start..all.partition_point(|other| other.event <= record.event)]
+        }
+    };
+
+    let loses_disk = |index: u32| {
+        let command = session.journal().get(index as usize);
+        matches!(command, Some((_, Command::StopBroker { how: BrokerStop::DiskLoss, .. })))
+    };
+    for record in facts {
+        match record.fact {
+            Fact::SendFailed { reason: SendFailure::TooFewReplicas, .. } => {
+                fields.set("send_status", SendFailure::TOO_FEW_REPLICAS)
+            }
+            Fact::SendFailed { reason: SendFailure::TimedOut { awaited_slaves: true }, .. } => {
+                fields.set("awaited_slaves", true)
+            }
+            Fact::BrokerStarted { disk: Disk::Replacement, .. } => fields.set("disk_lost", true),
+            Fact::CommandApplied { index } if loses_disk(index) => fields.set("disk_lost", true),
+            _ => fields,
+        };
+    }
 }
 
 /// Serializes the facts with the given indices.

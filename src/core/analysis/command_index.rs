@@ -6,7 +6,6 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::{Command, Label};
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::pop::PopCommand;
-use lockstep_sim::protocol::property::Property;
 
 use crate::work;
 
@@ -58,10 +57,7 @@ fn keys(command: &Command) -> Vec<CommandKey> {
     use CommandKey as Key;
     match command {
         Command::SetGroup { group, .. } => vec![Key::GroupSettings(group.clone())],
-        Command::SetConstant { .. } => match Property::of(command) {
-            Some(Property::DiskLost { .. }) => vec![Key::QueueLists, Key::Faults],
-            _ => vec![Key::Constants],
-        },
+        Command::Set(_) | Command::SetConstant { .. } => vec![Key::Constants],
         Command::Subscribe { consumer, .. } => vec![Key::Subscriptions(consumer.clone())],
         Command::UpdateTopic { .. } | Command::AddBroker { .. } => vec![Key::QueueLists],
         Command::StopBroker { .. } | Command::StartBroker { .. } => {

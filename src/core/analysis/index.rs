@@ -309,7 +309,12 @@ mod tests {
     fn stored(msg: u32, id: u16) -> FactRecord {
         let queue = MessageQueue { topic: TopicId(4), broker: BrokerId(0), id };
         let (msg, kind) = (MsgId(msg), StoredKind::Sent);
-        FactRecord { at_ms: 0, event: 1, fact: Fact::MessageStored { msg, queue, offset: 0, kind } }
+        FactRecord {
+            at_ms: 0,
+            event: 1,
+            slave: None,
+            fact: Fact::MessageStored { msg, queue, offset: 0, kind },
+        }
     }
 
     #[test]

@@ -254,6 +254,8 @@ pub enum RootCause {
     RoundRobin { producer: ProducerId },
     /// The messages are in different queues because several were sent in one request.
     ManyInRequest { producer: ProducerId },
+    /// The messages are in different queues because a transactional send has no selector.
+    Transaction { producer: ProducerId },
     /// The messages are in different queues because the queue count changed between the sends.
     QueuesChanged { topic: TopicId },
     /// The messages are in different queues because a broker joined or left between the sends.
@@ -284,6 +286,7 @@ impl RootCause {
         match self {
             Self::RoundRobin { .. }
             | Self::ManyInRequest { .. }
+            | Self::Transaction { .. }
             | Self::QueuesChanged { .. }
             | Self::BrokersChanged { .. }
             | Self::DifferentChoice { .. } => Rule::Routing,

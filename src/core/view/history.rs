@@ -341,7 +341,7 @@ mod tests {
     const QUEUE: MessageQueue = MessageQueue { topic: TopicId(2), broker: BrokerId(0), id: 1 };
 
     fn at(at_ms: Ms, fact: Fact) -> FactRecord {
-        FactRecord { at_ms, event: 1, fact }
+        FactRecord { at_ms, event: 1, slave: None, fact }
     }
 
     fn stored(at_ms: Ms, offset: u32) -> FactRecord {

@@ -110,7 +110,9 @@ impl LogKind {
             | Fact::TransactionEnded { .. }
             | Fact::TransactionChecked { .. }
             | Fact::TransactionGivenUp { .. } => Self::Send,
-            Fact::ConsumeTimedOut { .. } | Fact::SentNowhere { .. } => Self::Retry,
+            Fact::ConsumeTimedOut { .. }
+            | Fact::SentNowhere { .. }
+            | Fact::BroadcastDropped { .. } => Self::Retry,
         }
     }
 

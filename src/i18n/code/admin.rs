@@ -112,7 +112,7 @@ pub(super) fn exists_in(command: &Command, version: Version) -> bool {
 
 /// Returns the place and the text of a command's configuration entry, if it has a known one.
 pub(super) fn entry(command: &Command) -> Option<(&'static str, String)> {
-    if let Some(property) = Property::of(command) {
+    if let Command::Set(property) = command {
         let name = property.kind().descriptor().name;
         let is_of_brokers = matches!(property, Property::BrokerSetting { .. });
         let value = match property.value().as_str() {

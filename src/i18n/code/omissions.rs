@@ -126,7 +126,7 @@ fn loop_batch_size(process: &Process) -> Option<u32> {
 fn can_fail(source: Source<'_>) -> bool {
     source.past().any(|(_, command)| match command {
         Command::Handle(rule) => rule.outcome.is_some_and(|outcome| outcome != Outcome::Success),
-        _ => matches!(Property::of(command), Some(Property::FailureRate { share: 1.., .. })),
+        _ => matches!(command, Command::Set(Property::FailureRate { share: 1.., .. })),
     })
 }
 
@@ -172,19 +172,20 @@ fn omission(command: &Command, version: Version) -> Option<Omission> {
                 matches!(rule.outcome, Some(Outcome::Commit | Outcome::Rollback | Outcome::Null));
             has_other_result.then_some(Omission::NotShown)
         }
-        Command::SetConstant { .. } => match Property::of(command) {
-            Some(Property::DiskLost { .. }) => Some(Omission::Fault),
-            Some(
-                Property::Strategy { .. }
-                | Property::MessageModel { .. }
-                | Property::Idempotent { .. }
-                | Property::FailureRate { .. }
-                | Property::NextDelayLevel { .. }
-                | Property::OnInterrupt { .. },
-            ) => None,
-            _ => Some(Omission::NotShown),
+        Command::Set(property) => match property {
+            Property::Strategy { .. }
+            | Property::MessageModel { .. }
+            | Property::Idempotent { .. }
+            | Property::FailureRate { .. }
+            | Property::NextDelayLevel { .. }
+            | Property::OnInterrupt { .. } => None,
+            Property::ClientId { .. }
+            | Property::MaxAttempts { .. }
+            | Property::BrokerSetting { .. } => Some(Omission::NotShown),
         },
-        Command::SetGroup { setting: GroupSetting::Paused(_), .. }
+        Command::SetConstant { .. }
+        | Command::AddSlave { .. }
+        | Command::SetGroup { setting: GroupSetting::Paused(_), .. }
         | Command::SetDelayLevels { .. }
         | Command::SetOrderConf { .. }
         | Command::AddBroker { .. }

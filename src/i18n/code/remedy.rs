@@ -229,8 +229,9 @@ fn entries(world: &World, remedy: &Remedy) -> Option<(&'static str, String)> {
 }
 
 fn constants(remedy: &Remedy) -> Option<(&'static str, String)> {
-    let constants =
-        commands(remedy).into_iter().filter(|one| matches!(one, Command::SetConstant { .. }));
+    let constants = commands(remedy)
+        .into_iter()
+        .filter(|one| matches!(one, Command::Set(_) | Command::SetConstant { .. }));
     let entries: Vec<(&str, String)> = constants.filter_map(admin::entry).collect();
     let (first, _) = *entries.first()?;
 

@@ -13,6 +13,7 @@ use lockstep_sim::session::Session;
 use super::page::{section, PageText};
 use super::Quoted;
 use crate::number;
+use crate::order::OrderText;
 use crate::sentence::Speaker;
 
 crate::catalogue! {
@@ -175,6 +176,9 @@ impl Speaker<'_> {
         let text = RootCauseText(self.locale);
         match *root_cause {
             RootCause::RoundRobin { producer } => text.round_robin(self.producer(producer)),
+            RootCause::Transaction { producer } => {
+                OrderText(self.locale).transactions(self.producer(producer))
+            }
             RootCause::ManyInRequest { producer } => text.many(self.producer(producer)),
             RootCause::QueuesChanged { topic } => text.queues_changed(self.topic(topic)),
             RootCause::BrokersChanged { broker } => {

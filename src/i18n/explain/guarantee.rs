@@ -6,6 +6,7 @@ use lockstep_analysis::processed::Disorder;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
 use crate::deployment::DeploymentText;
+use crate::order::OrderText;
 use crate::sentence::Speaker;
 use crate::{clock, Locale};
 
@@ -36,6 +37,7 @@ crate::catalogue! {
         no_progress = "Consumption stalled", "消费停滞";
         too_many_attempts = "Retry limit exceeded", "重试次数超限";
         queue_block = "Block the whole queue (scenario option: blocking queue) instead of a single message group.", "将阻塞范围从单个消息组改为整个队列（场景选项 blocking queue）。";
+        intact_disk = "Keep a master that has lost its disk stopped until its slave's messages are consumed, or restore its files from the slave first.", "主节点磁盘损坏后，先消费完从节点上的消息，或先用从节点的文件恢复数据，再启动主节点。";
         sync_flush = "Set flushDiskType=SYNC_FLUSH so that the broker responds only after flushing to disk.", "设置 flushDiskType=SYNC_FLUSH，使 Broker 刷盘后再返回响应。";
         room = "Provide enough disk space: a broker with a full disk rejects all writes.", "预留足够的磁盘空间：磁盘已满时 Broker 会拒绝写入。";
         retention = "Increase fileReservedTime and provide enough disk space.", "调大 fileReservedTime，并预留足够的磁盘空间。";
@@ -48,6 +50,8 @@ crate::catalogue! {
         first(at: &str, msg: &str) = "first violation: {msg} at {at}", "首次违反：{at}，消息 {msg}";
         orderly_listener(group: &str) = "Use MessageListenerOrderly in {group}.", "在 {group} 中使用 MessageListenerOrderly。";
         orderly_group(group: &str) = "Enable consumeMessageOrderly for {group}.", "为 {group} 开启 consumeMessageOrderly。";
+        message_group(producer: &str) = "Give the messages of {producer} a message group.", "为 {producer} 的消息设置消息组。";
+        one_topic(producer: &str) = "Make {producer} send each message group to one topic.", "让 {producer} 把同一个消息组只发往一个 Topic。";
         keyed_selector(producer: &str) = "Make {producer} select the queue by message group.", "让 {producer} 按消息组选择队列。";
         sync_sends(producer: &str) = "Make {producer} wait for each send result before sending the next message.", "让 {producer} 同步发送，收到发送结果后再发送下一条。";
         one_producer(series: &str) = "Send message group {series} from a single producer.", "只用一个生产者发送消息组 {series} 的消息。";
@@ -135,6 +139,12 @@ impl Speaker<'_> {
             Missing::OrderlyListener(group) => text.orderly_listener(self.group(group)),
             Missing::OrderlyGroup(group) => text.orderly_group(self.group(group)),
             Missing::KeyedSelector(producer) => text.keyed_selector(self.producer(producer)),
+            Missing::NoTransactions(producer) => {
+                OrderText(self.locale).avoid_transactions(self.producer(producer))
+            }
+            Missing::MessageGroup(producer) => text.message_group(self.producer(producer)),
+            Missing::OneTopic(producer) => text.one_topic(self.producer(producer)),
+            Missing::IntactDisk => text.intact_disk().to_owned(),
             Missing::SyncSends(producer) => text.sync_sends(self.producer(producer)),
             Missing::OneProducer(id) => text.one_producer(&series(id)),
             Missing::OneThread(id) => text.one_thread(&series(id)),
@@ -156,10 +166,10 @@ impl Speaker<'_> {
             Missing::SyncFlush => text.sync_flush().to_owned(),
             Missing::Room => text.room().to_owned(),
             Missing::Retention => text.retention().to_owned(),
-            Missing::SameSubscriptions(group) if self.world.same_client_id(group).is_some() => {
+            Missing::UniqueClientIds(group) => {
                 DeploymentText(self.locale).needs_ids(self.group(group))
             }
-            Missing::RetryQueues(group) if self.world.shared.names.group_broadcasts(group) => {
+            Missing::Clustering(group) => {
                 DeploymentText(self.locale).needs_clustering(self.group(group))
             }
             Missing::SameSubscriptions(group) => text.same_subscriptions(self.group(group)),

@@ -1,10 +1,7 @@
 //! Clauses that state why a configuration does not provide a guarantee.
 
-use std::collections::BTreeMap;
-
 use lockstep_analysis::guarantee::{can_await_termination, Missing};
-use lockstep_sim::base::ids::{MessageGroupId, ProducerId};
-use lockstep_sim::protocol::command::Selector;
+use lockstep_sim::base::ids::MessageGroupId;
 
 use crate::sentence::Speaker;
 
@@ -13,6 +10,7 @@ crate::catalogue! {
     UnmetText;
     plain {
         async_flush = "the broker's host loses power, and the broker responds before flushing to disk (flushDiskType=ASYNC_FLUSH)", "Broker 所在主机断电，而 Broker 在刷盘之前就返回响应（flushDiskType=ASYNC_FLUSH）";
+        lost_disk = "a master loses its disk, and gets no messages back from a slave", "主节点的磁盘损坏，且无法从从节点取回消息";
         retention = "the broker deletes files by age (fileReservedTime) and disk usage, even if they hold unconsumed messages", "Broker 按保留时间（fileReservedTime）和磁盘使用率清理文件，即使其中还有未消费的消息";
         full_disk = "a broker with a full disk rejects all writes", "磁盘已满时 Broker 会拒绝写入";
         group_blocking = "the scenario models blocking by message group instead of by queue", "该场景模拟的是按消息组阻塞，而非按队列阻塞";
@@ -22,6 +20,8 @@ crate::catalogue! {
         concurrent(group: &str) = "{group} uses a concurrent listener instead of MessageListenerOrderly", "{group} 使用并发监听器，而非 MessageListenerOrderly";
         unordered(group: &str) = "consumeMessageOrderly is or was off for {group}", "{group} 未开启或曾关闭 consumeMessageOrderly";
         round_robin(producer: &str) = "{producer} does not select the queue by message group", "{producer} 没有按消息组选择队列";
+        transactions(producer: &str) = "{producer} sends transactional messages, whose queue is not selected by message group", "{producer} 发送事务消息，而事务消息不按消息组选择队列";
+        keyless(producer: &str) = "the messages of {producer} have no message group", "{producer} 的消息没有消息组";
         topics(producer: &str) = "{producer} sends one message group to several topics", "{producer} 把同一个消息组发往多个 Topic";
         asynchronous(producer: &str) = "{producer} sends asynchronously", "{producer} 使用异步发送";
         producers(series: &str) = "several producers send message group {series}", "消息组 {series} 由多个生产者发送";
@@ -42,21 +42,6 @@ crate::catalogue! {
 }
 
 impl Speaker<'_> {
-    /// Whether a producer selects by key, but sends a message group to another topic than its first.
-    fn spans_topics(&self, producer: ProducerId) -> bool {
-        let shared = &self.world.shared;
-        if self.world.producers[producer.index()].selector == Selector::RoundRobin {
-            return false;
-        }
-
-        let mut topics = BTreeMap::new();
-        shared.messages.iter().any(|message| {
-            let Some(key) = shared.names.message_group(message.series) else { return false };
-            let is_elsewhere = *topics.entry(key).or_insert(message.topic) != message.topic;
-            is_elsewhere && message.producer == producer
-        })
-    }
-
     /// States a missing precondition as a clause.
     pub(super) fn unmet(&self, missing: Missing) -> String {
         let (text, shared) = (UnmetText(self.locale), &self.world.shared);
@@ -67,10 +52,11 @@ impl Speaker<'_> {
         match missing {
             Missing::OrderlyListener(group) => text.concurrent(self.group(group)),
             Missing::OrderlyGroup(group) => text.unordered(self.group(group)),
-            Missing::KeyedSelector(producer) if self.spans_topics(producer) => {
-                text.topics(self.producer(producer))
-            }
+            Missing::OneTopic(producer) => text.topics(self.producer(producer)),
             Missing::KeyedSelector(producer) => text.round_robin(self.producer(producer)),
+            Missing::NoTransactions(producer) => text.transactions(self.producer(producer)),
+            Missing::MessageGroup(producer) => text.keyless(self.producer(producer)),
+            Missing::IntactDisk => text.lost_disk().to_owned(),
             Missing::SyncSends(producer) => text.asynchronous(self.producer(producer)),
             Missing::OneProducer(id) => text.producers(series(id)),
             Missing::OneThread(id) => text.threads(series(id)),
@@ -91,13 +77,9 @@ impl Speaker<'_> {
             Missing::SyncFlush => text.async_flush().to_owned(),
             Missing::Retention => text.retention().to_owned(),
             Missing::Room => text.full_disk().to_owned(),
-            Missing::SameSubscriptions(group) if self.world.same_client_id(group).is_some() => {
-                text.same_id(self.group(group))
-            }
+            Missing::UniqueClientIds(group) => text.same_id(self.group(group)),
             Missing::SameSubscriptions(group) => text.subscriptions(self.group(group)),
-            Missing::RetryQueues(group) if shared.names.group_broadcasts(group) => {
-                text.broadcasting(self.group(group))
-            }
+            Missing::Clustering(group) => text.broadcasting(self.group(group)),
             Missing::RetryQueues(group) => text.no_retry_queue(self.group(group)),
             Missing::QueueBlock => text.group_blocking().to_owned(),
             Missing::NoAccelerator(group) => text.accelerator(self.group(group)),

@@ -3,6 +3,7 @@
 use lockstep_analysis::explain::{Bound, Doing, Reason, Refusing, SkippedBy, Undone};
 use lockstep_sim::base::ids::{ClientId, Ms, MsgId, Party};
 use lockstep_sim::nodes::consumer::classic::Thread;
+use lockstep_sim::protocol::fact::Loss;
 use lockstep_sim::protocol::fact::{PullPause, SendFailure, StopKind};
 use lockstep_sim::protocol::pop::GrpcKind;
 use lockstep_sim::runtime::names::TopicUse;
@@ -39,14 +40,17 @@ impl Speaker<'_> {
                 text.title_delayed(msg)
             }
             Reason::Stranded { .. } => text.title_stranded(msg),
-            Reason::Lost | Reason::SentNowhere | Reason::WheelGaveUp => text.title_lost(msg),
+            Reason::Lost { .. }
+            | Reason::SentNowhere
+            | Reason::BroadcastDropped
+            | Reason::WheelGaveUp => text.title_lost(msg),
             Reason::Deleted => text.title_deleted(msg),
             Reason::NotReadable { .. } | Reason::NotSubscribed => text.title_not_read(msg),
             Reason::Passed { .. } => text.title_passed(msg),
-            Reason::Done | Reason::DoneLost | Reason::DoneBehind { .. } => {
+            Reason::Done | Reason::DoneLost { .. } | Reason::DoneBehind { .. } => {
                 text.title_acknowledged(msg)
             }
-            Reason::Dead => text.title_dead(msg),
+            Reason::Dead { .. } => text.title_dead(msg),
             Reason::TooLong { client, .. } if self.lacks_renewal(*client) => {
                 text.title_outlasts(msg)
             }
@@ -161,15 +165,8 @@ impl Speaker<'_> {
     fn over(&self, reason: &Reason) -> Option<String> {
         let text = ReasonText(self.locale);
         let plain = match *reason {
-            // The notes say which loss it was.
-            Reason::Lost if self.world.has_lost_disk() => ReplicationText(self.locale).lost(),
-            Reason::DoneLost if self.world.has_lost_disk() => {
-                ReplicationText(self.locale).done_lost()
-            }
-            Reason::Passed { by: SkippedBy::PowerLoss } if self.world.has_lost_disk() => {
-                ReplicationText(self.locale).passed()
-            }
-            Reason::Lost => text.lost(),
+            Reason::Lost { loss: Loss::Power } => text.lost(),
+            Reason::Lost { loss: Loss::Disk { .. } } => ReplicationText(self.locale).lost(),
             Reason::WheelGaveUp => text.wheel_gave_up(),
             Reason::Deleted => text.deleted(),
             Reason::NotSubscribed => text.not_subscribed(),
@@ -178,16 +175,18 @@ impl Speaker<'_> {
                 SkippedBy::Reset => text.passed_reset(),
                 SkippedBy::Start => text.passed_start(),
                 SkippedBy::Correction => text.passed_correction(),
-                SkippedBy::PowerLoss => text.passed_power_loss(),
+                SkippedBy::Loss(Loss::Power) => text.passed_power_loss(),
+                SkippedBy::Loss(Loss::Disk { .. }) => ReplicationText(self.locale).passed(),
                 SkippedBy::Other => text.passed_other(),
             },
             Reason::Done => text.done(),
-            Reason::DoneLost => text.done_lost(),
-            Reason::Dead if self.may_skip_retries() => DeploymentText(self.locale).dead(),
-            Reason::Dead => text.dead(),
-            Reason::SentNowhere if self.drops_by_broadcasting() => {
-                DeploymentText(self.locale).dropped()
+            Reason::DoneLost { loss: Loss::Power } => text.done_lost(),
+            Reason::DoneLost { loss: Loss::Disk { .. } } => {
+                ReplicationText(self.locale).done_lost()
             }
+            Reason::Dead { skipped_retries: true } => DeploymentText(self.locale).dead(),
+            Reason::Dead { skipped_retries: false } => text.dead(),
+            Reason::BroadcastDropped => DeploymentText(self.locale).dropped(),
             Reason::SentNowhere => text.sent_nowhere(),
             Reason::DoneBehind { head, batch: true } => {
                 return Some(text.done_in_batch(&self.msg(head)));

@@ -1,5 +1,6 @@
 //! Texts of the rules, constants and values cited in explanations.
 
+use crate::replication::ReplicationText;
 use lockstep_analysis::explain::{Amount, Constant, Rule, Value, ValueName};
 
 use crate::deployment::DeploymentText;
@@ -146,6 +147,7 @@ impl Speaker<'_> {
             Rule::LevelTable => text.level_table(),
             Rule::TimerWheel => text.timer_wheel(),
             Rule::Flush => text.flush(),
+            Rule::Replication => ReplicationText(self.locale).rule(),
             Rule::Retention => text.retention(),
             Rule::ReadQueues => text.read_queues(),
             Rule::Subscription => text.subscription(),
@@ -161,9 +163,7 @@ impl Speaker<'_> {
                 text.attempts()
             }
             Rule::LimitGoesRound => text.limit_goes_round(),
-            Rule::RetryQueues if self.drops_by_broadcasting() => {
-                DeploymentText(self.locale).dropped_rule()
-            }
+            Rule::Broadcasting => DeploymentText(self.locale).dropped_rule(),
             Rule::RetryQueues => text.retry_queues(),
             Rule::Members => text.members(),
             Rule::Registration => text.registration(),

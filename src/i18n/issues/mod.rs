@@ -189,7 +189,9 @@ impl Speaker<'_> {
             (Problem::Lost { .. }, Some(Missing::SyncFlush)) => text.not_flushed(),
             (Problem::Lost { .. }, Some(Missing::Retention)) => text.deleted(),
             (Problem::Lost { .. }, Some(Missing::Room)) => text.dropped_by_timer(),
-            (Problem::Lost { .. }, Some(Missing::RetryQueues(_))) => text.no_retry_queue(),
+            (Problem::Lost { .. }, Some(Missing::RetryQueues(_) | Missing::Clustering(_))) => {
+                text.no_retry_queue()
+            }
             (Problem::DeadTwice { .. }, _)
                 if issue
                     .remedies

@@ -280,6 +280,9 @@ fn of_producers(kind: Kind) -> Option<(Wording, Wording)> {
         Kind::ShorterDelay => (
             ("Keep delays within {time}.", "把延迟时间控制在 {time} 以内。"),
             ("For a longer wait, the listener must send the message again.", "需要等待更久时，须由监听器再次发送该消息。")),
+        Kind::NoTransactions => (
+            ("Send ordered messages without a transaction, for example from an outbox table.", "不通过事务消息发送顺序消息，例如改用本地消息表。"),
+            ("The application must store each message in its local transaction, and send the stored messages in order.", "应用须在本地事务中保存每条消息，再按顺序发送。")),
         Kind::CommitBeforeNextSend => (
             ("Commit each transaction before sending the next message of its message group.", "提交事务之后，再发送同一消息组的下一条消息。"),
             ("The next message waits for the local transaction. Order is still not guaranteed: the commit is a one-way request that the broker handles in a thread pool, and a 4.x producer's transactional send has no queue selector.", "下一条消息须等待本地事务完成。顺序仍然没有保证：提交是单向请求，由 Broker 的线程池处理；4.x 生产者发送事务消息时也不能指定队列选择器。")),

@@ -189,6 +189,7 @@ const OUTAGE: Title = ("An outage stalls consumption", "停机导致消费停滞
 fn of_root_cause(root_cause: RootCause) -> Title {
     match root_cause {
         RootCause::RoundRobin { .. } => ("Round-robin sends spread a message group over queues", "轮询发送把消息组分散到多个队列"),
+        RootCause::Transaction { .. } => ("Transactional sends ignore the message group", "事务消息不按消息组选择队列"),
         RootCause::ManyInRequest { .. } => ("Batch sends ignore the message group", "批量发送忽略消息组"),
         RootCause::QueuesChanged { .. } => ("A new queue count moves message groups", "队列数变化导致消息组更换队列"),
         RootCause::BrokersChanged { .. } => ("A broker leaving or joining moves message groups", "Broker 上下线导致消息组更换队列"),

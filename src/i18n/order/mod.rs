@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use crate::explain::{GuaranteeText, PageText};
 use crate::issues::IssueText;
 use crate::Locale;
-use text::OrderText;
+pub(crate) use text::OrderText;
 
 mod text;
 

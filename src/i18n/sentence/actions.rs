@@ -4,7 +4,6 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{Command, GroupSetting, ResetTarget};
 use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
 use lockstep_sim::protocol::pop::PopCommand;
-use lockstep_sim::protocol::property::Property;
 
 use super::Speaker;
 use crate::actions::DeedText;
@@ -65,6 +64,7 @@ impl Speaker<'_> {
                 BrokerStop::Clean => text.stop(&broker(name)),
                 BrokerStop::Crash => text.kill(&broker(name)),
                 BrokerStop::PowerLoss => text.power(&broker(name)),
+                BrokerStop::DiskLoss => ReplicationText(self.locale).destroy_disk(&broker(name)),
             },
             Command::StartBroker { broker: name } => text.start(&broker(name)),
             Command::SetDisk { broker: name, used_percent } => match used_percent {
@@ -91,12 +91,7 @@ impl Speaker<'_> {
                 }
             }
             Command::Pop(command) => self.pop_action(command),
-            _ => match Property::of(command) {
-                Some(Property::DiskLost { broker }) => {
-                    ReplicationText(self.locale).destroy_disk(&broker)
-                }
-                _ => self.command(command),
-            },
+            _ => self.command(command),
         }
     }
 

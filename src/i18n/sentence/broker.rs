@@ -1,9 +1,11 @@
 //! Sentences for facts about brokers, routes, resets, retention and transactions.
 
+use crate::replication::ReplicationText;
 use lockstep_sim::base::ids::{BrokerId, Party, TopicId};
 use lockstep_sim::protocol::fact::{
     BrokerStop, Decision, DeleteReason, Fact, FilterSide, PullRefusal, ResetHow, RouteLoss,
 };
+use lockstep_sim::protocol::fact::{Disk, Loss};
 
 use super::Speaker;
 use crate::deployment::DeploymentText;
@@ -23,12 +25,20 @@ impl Speaker<'_> {
     /// Describes a fact about brokers, routes or clocks.
     pub(super) fn broker_fact(&self, fact: &Fact) -> Option<String> {
         let log = BrokerLog(self.locale);
+        let replication = ReplicationText(self.locale);
         Some(match *fact {
-            Fact::BrokerStarted { broker } => log.started(self.broker(broker)),
+            Fact::BrokerStarted { broker, disk } => match disk {
+                Disk::Replacement => replication.started_without_data(self.broker(broker)),
+                Disk::Own if self.world.shared.names.is_slave(broker) => {
+                    replication.slave_started(self.broker(broker))
+                }
+                Disk::Own => log.started(self.broker(broker)),
+            },
             Fact::BrokerStopped { broker, how } => match how {
                 BrokerStop::Clean => log.stopped_clean(self.broker(broker)),
                 BrokerStop::Crash => log.stopped_crash(self.broker(broker)),
                 BrokerStop::PowerLoss => log.stopped_power(self.broker(broker)),
+                BrokerStop::DiskLoss => replication.stopped_without_disk(self.broker(broker)),
             },
             Fact::BrokerRegistered { broker } => log.registered(self.broker(broker)),
             Fact::BrokerUnregistered { broker, reason } => {
@@ -61,7 +71,10 @@ impl Speaker<'_> {
             Fact::MessageDeleted { msg, queue, offset } => {
                 log.deleted(&self.msg(msg), &self.queue(queue), offset)
             }
-            Fact::MessageLost { msg, queue, offset } => {
+            Fact::MessageLost { msg, loss: Loss::Disk { broker, .. }, .. } => {
+                replication.lost_with_disk(&self.msg(msg), self.broker(broker))
+            }
+            Fact::MessageLost { msg, queue, offset, loss: Loss::Power } => {
                 log.lost(&self.msg(msg), &self.queue(queue), offset)
             }
             _ => return None,
@@ -132,7 +145,7 @@ impl Speaker<'_> {
                 log.wheel_gave_up(&self.msg(msg), &self.queue(queue))
             }
             Fact::TransactionGivenUp { msg } => log.transaction_given_up(&self.msg(msg)),
-            Fact::SentNowhere { group, msg } if self.world.shared.names.group_broadcasts(group) => {
+            Fact::BroadcastDropped { group, msg, .. } => {
                 DeploymentText(self.locale).log_dropped(self.group(group), &self.msg(msg))
             }
             Fact::SentNowhere { group, msg } => log.sent_nowhere(self.group(group), &self.msg(msg)),

@@ -5,7 +5,6 @@ use lockstep_sim::protocol::command::{
     Command, FromWhere, GroupSetting, Label, MessageSpec, Refusal, Unfit,
 };
 use lockstep_sim::protocol::fact::StopKind;
-use lockstep_sim::protocol::property::Property;
 
 use super::commands_pop::pop_setting;
 use super::Speaker;
@@ -64,7 +63,8 @@ impl Speaker<'_> {
                 action.latency(&name(from), &name(to), &format!("{} ms", number(*ms)))
             }
             Command::SetDelayLevels { table } => action.delay_levels(table),
-            _ if let Some(property) = Property::of(command) => self.property(&property),
+            Command::AddSlave { name, master, lag_ms } => self.slave_added(name, master, *lag_ms),
+            Command::Set(property) => self.property(property),
             Command::SetConstant { name, value } => {
                 let written = lockstep_scenario::write_constant(name, *value);
                 action.constant(name, &written.parse().map_or(written, number))

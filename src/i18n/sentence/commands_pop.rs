@@ -1,5 +1,6 @@
 //! Descriptions of broker commands and gRPC/POP commands.
 
+use crate::deployment::DeploymentText;
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{Command, ResetTarget, Subscription};
 use lockstep_sim::protocol::fact::BrokerStop;
@@ -23,6 +24,7 @@ impl Speaker<'_> {
                 BrokerStop::Clean => action.broker_clean(&first(broker)),
                 BrokerStop::Crash => action.broker_crash(&first(broker)),
                 BrokerStop::PowerLoss => action.broker_power(&first(broker)),
+                BrokerStop::DiskLoss => DeploymentText(self.locale).loses_disk(&first(broker)),
             },
             Command::StartBroker { broker } => action.broker_start(&first(broker)),
             Command::SetOrderConf { topic, conf: Some(conf) } => action.order_conf(topic, conf),

@@ -1,8 +1,11 @@
 //! Sentences for facts about sends, consumers, locks and consumption.
 
+use crate::replication::ReplicationText;
+use lockstep_sim::base::code::Code;
 use lockstep_sim::base::ids::{ClientId, Party};
 use lockstep_sim::base::listener::{ListenerKind, Outcome};
 use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::SendFailure;
 use lockstep_sim::protocol::fact::{
     CloseCause, Fact, GrantKind, LockMissing, StopKind, StoredKind,
 };
@@ -30,7 +33,18 @@ impl Speaker<'_> {
                     log.send_started(producer, &msg, &queue)
                 }
             }
-            Fact::SendCompleted { producer, msg, queue } => {
+            Fact::SendCompleted { producer, msg, status: Some(status), .. } => ReplicationText(
+                self.locale,
+            )
+            .sent_with_status(self.producer(producer), &self.msg(msg), status.code()),
+            Fact::SendFailed { producer, msg, reason: SendFailure::TooFewReplicas } => {
+                ReplicationText(self.locale).send_refused(
+                    self.producer(producer),
+                    &self.msg(msg),
+                    SendFailure::TOO_FEW_REPLICAS,
+                )
+            }
+            Fact::SendCompleted { producer, msg, queue, .. } => {
                 log.send_completed(self.producer(producer), &self.msg(msg), &self.queue(queue))
             }
             Fact::SendFailed { producer, msg, reason } => {

@@ -14,6 +14,7 @@ mod tests;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party, ProducerId};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::fact::FactRecord;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::runtime::shared::Shared;
 use lockstep_sim::world::World;
@@ -66,7 +67,11 @@ impl Speaker<'_> {
     }
 
     /// Describes a fact. `command` is the command that it refers to, if any.
-    pub fn fact(&self, fact: &Fact, command: Option<&Command>) -> String {
+    pub fn record(&self, record: &FactRecord, command: Option<&Command>) -> String {
+        self.at_replica(self.fact(&record.fact, command), record)
+    }
+
+    fn fact(&self, fact: &Fact, command: Option<&Command>) -> String {
         if let Fact::Pop(fact) = fact {
             return self.pop_fact(fact);
         }

@@ -13,12 +13,13 @@ impl Speaker<'_> {
         let reason = Reason(self.locale);
         match why {
             SendFailure::SelectorThrew => reason.selector_threw(),
-            SendFailure::TimedOut => reason.send_timed_out(),
+            SendFailure::TimedOut { .. } => reason.send_timed_out(),
             SendFailure::IllegalQueueId => reason.illegal_queue(),
             SendFailure::NoWritableQueue => reason.no_writable(),
             SendFailure::TimerIllegal => reason.timer_illegal(),
             SendFailure::BrokerUnknown => reason.broker_unknown(),
             SendFailure::ConnectionFailed => reason.connection_failed(),
+            SendFailure::TooFewReplicas => reason.too_few_replicas(),
             SendFailure::DiskFull => reason.disk_full(),
             SendFailure::GroupWithDelay => reason.group_with_delay(),
             SendFailure::TypeConflict { expected, actual, by } => {

@@ -9,7 +9,6 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
-use lockstep_sim::protocol::property::Property;
 use lockstep_sim::session::Session;
 use serde::{Deserialize, Serialize};
 
@@ -255,12 +254,9 @@ impl<'a> Reporter<'a> {
         let stops = self.session.facts().iter().filter_map(|record| {
             let Fact::CommandApplied { index } = record.fact else { return None };
             let command = &self.session.journal().get(index as usize)?.1;
-            let name = match (command, Property::of(command)) {
-                (Command::StopConsumer { name, .. }, _) => name.clone(),
-                (Command::StopBroker { broker, .. }, _) => {
-                    broker.as_ref().or(first_broker)?.clone()
-                }
-                (_, Some(Property::DiskLost { broker })) => broker,
+            let name = match command {
+                Command::StopConsumer { name, .. } => name.clone(),
+                Command::StopBroker { broker, .. } => broker.as_ref().or(first_broker)?.clone(),
                 _ => return None,
             };
             Some((record.at_ms, name))

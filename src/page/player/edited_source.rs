@@ -5,7 +5,6 @@ use std::rc::Rc;
 use lockstep_scenario::{extend_run, load, with_injected_commands};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::property::Property;
 use lockstep_sim::session::Session;
 
 use crate::state::lesson::scenario::Scenario;
@@ -22,7 +21,7 @@ fn last_fault_ms(session: &Session) -> Option<Ms> {
         matches!(
             command,
             Command::StopConsumer { .. } | Command::StopBroker { .. } | Command::Cut { .. }
-        ) || matches!(Property::of(command), Some(Property::DiskLost { .. }))
+        )
     });
     fault.map(|(at_ms, _)| *at_ms)
 }

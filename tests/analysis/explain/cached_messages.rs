@@ -6,6 +6,7 @@ use lockstep_analysis::explain::{Doing, Reason, Rule};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::fact::Loss;
 
 use crate::analysis::helpers::{
     at, commands, find, findings, handled_at, has_cause, now, offered, played, reason_at,
@@ -48,7 +49,11 @@ fn cached_message_is_consumed_after_the_broker_loses_it() {
         }
         for at_ms in [20_000, 60_000] {
             let one = at(text, at_ms, "A4");
-            assert_eq!(one.1.headline.reason(), Some(Reason::DoneLost), "{text}");
+            assert_eq!(
+                one.1.headline.reason(),
+                Some(Reason::DoneLost { loss: Loss::Power }),
+                "{text}"
+            );
             assert_eq!(one.1.rule, Rule::Flush);
             assert!(has_cause(&one, |f| matches!(f, Fact::MessageAcknowledged { .. })));
             assert!(commands(&one).iter().any(|c| matches!(c, Command::StopBroker { .. })));
@@ -64,9 +69,9 @@ fn cached_message_is_lost_if_the_consumer_ends_first() {
     assert!(matches!(reason_at(&dies, 14_500, "A5"), Reason::Behind { .. }));
     // A3 was in a listener call.
     for label in ["A3", "A4", "A6"] {
-        assert_eq!(reason_at(&dies, 20_000, label), Reason::Lost, "{label}");
+        assert_eq!(reason_at(&dies, 20_000, label), Reason::Lost { loss: Loss::Power }, "{label}");
     }
-    assert_eq!(reason_at(&dies, 20_000, "A2"), Reason::DoneLost);
+    assert_eq!(reason_at(&dies, 20_000, "A2"), Reason::DoneLost { loss: Loss::Power });
     let one = find(&dies, is_lost);
     assert_eq!(one.problem, Problem::Lost { group: group(&dies), messages: 4 });
     // It counts as lost at that time, not earlier.
@@ -86,7 +91,7 @@ fn uncached_message_is_lost_immediately() {
     let nobody = POWER
         .replace("consumer c1 in billing\n", "")
         .replace("at 25s", "at 30s c1 joins billing\nat 25s");
-    assert_eq!(reason_at(&nobody, 11_000, "A4"), Reason::Lost);
+    assert_eq!(reason_at(&nobody, 11_000, "A4"), Reason::Lost { loss: Loss::Power });
     assert_eq!(losses(&nobody), 6);
     // With POP: another consumer's batch, or a message that was never received.
     let grpc =
@@ -95,8 +100,8 @@ fn uncached_message_is_lost_immediately() {
     let handled = ["A1", "A2", "A3", "A4", "A5", "A6"];
     let handled = handled.iter().filter(|label| handled_at(&session, label).is_some());
     assert_eq!(losses(&grpc), 6 - handled.count());
-    assert_eq!(reason_at(&grpc, 60_000, "A1"), Reason::DoneLost);
-    assert_eq!(reason_at(&grpc, 11_000, "A6"), Reason::Lost);
+    assert_eq!(reason_at(&grpc, 60_000, "A1"), Reason::DoneLost { loss: Loss::Power });
+    assert_eq!(reason_at(&grpc, 11_000, "A6"), Reason::Lost { loss: Loss::Power });
 }
 
 /// Stepping back and injecting a command rebuilds the guarantee monitor from the facts.

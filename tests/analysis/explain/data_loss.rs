@@ -7,6 +7,7 @@ use lockstep_analysis::guarantee::Missing;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::fact::Loss;
 use lockstep_sim::protocol::property::{Property, PropertyKind};
 
 use crate::analysis::helpers::{
@@ -35,7 +36,7 @@ fn messages_at_reused_offsets_are_reported_as_skipped_by_the_loss() {
     for text in [POWER, &anew] {
         for label in ["A4", "A5"] {
             let one = at(text, 100_000, label);
-            let by_loss = Reason::Passed { by: SkippedBy::PowerLoss };
+            let by_loss = Reason::Passed { by: SkippedBy::Loss(Loss::Power) };
             assert_eq!(one.1.headline.reason(), Some(by_loss), "{text}{label}");
             assert_eq!(one.1.rule, Rule::Flush);
             assert!(has_cause(&one, |f| matches!(f, Fact::MessageLost { .. })), "{text}");
@@ -56,7 +57,7 @@ fn skip_after_a_loss_is_not_diagnosed_as_a_late_start() {
     assert!(!findings(POWER).iter().any(late));
     let [change] = &one.repair[..] else { panic!("{:?}", one.repair) };
     let commands =
-        vec![Property::BrokerSetting { kind: PropertyKind::FlushDiskType, value: 1 }.command()];
+        vec![Command::Set(Property::BrokerSetting { kind: PropertyKind::FlushDiskType, value: 1 })];
     assert_eq!(*change, Change::From { at_ms: 0, commands });
     assert!(handled_at(&with(POWER, change), "A4").is_some());
     assert!(handled_at(&played(POWER), "A4").is_none());

@@ -69,7 +69,7 @@ fn failure_below_the_limit_does_not_report_the_disk() {
     assert!(!commands(&one).iter().any(fills));
     // Nor does a failure after disk space is freed.
     let room = ORDERLY.replace("run until", "at 63.5s disk 20% full\nrun until");
-    assert_eq!(reason_at(&room, 99_000, "A1"), Reason::Dead);
+    assert_eq!(reason_at(&room, 99_000, "A1"), Reason::Dead { skipped_retries: false });
     let reported = |f: &Finding| matches!(f.problem, Problem::NotTakenBack { .. });
     assert!(!findings(&text).iter().any(reported));
 }

@@ -175,7 +175,7 @@ fn diagnoses_and_verdicts_are_formatted_in_both_languages() {
 fn sentences(session: &Session, predicate: impl Fn(&Fact) -> bool) -> [String; 2] {
     let record = session.facts().iter().find(|r| predicate(&r.fact));
     let record = record.unwrap_or_else(|| panic!("no such fact"));
-    Locale::ALL.map(|locale| Speaker { world: session.world(), locale }.fact(&record.fact, None))
+    Locale::ALL.map(|locale| Speaker { world: session.world(), locale }.record(record, None))
 }
 
 #[test]

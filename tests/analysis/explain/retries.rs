@@ -45,7 +45,7 @@ fn failed_manual_attempt_reports_when_it_is_visible_again() {
             .facts()
             .iter()
             .find(|r| matches!(r.fact, Fact::Pop(PopFact::AttemptFailed { .. })));
-        speaker.fact(&failed.unwrap().fact, None)
+        speaker.record(failed.unwrap(), None)
     };
     let hidden = reported(COPY);
     assert!(hidden.contains("Its invisible time ends at"), "{hidden}");

@@ -21,17 +21,20 @@ fn rule(text: &str, at_ms: i64, label: &str) -> (Option<Reason>, Rule) {
 #[test]
 fn dead_letter_cites_the_rule_of_its_client_type() {
     let (reason, of) = rule(FAILS, 100_000, "A1");
-    assert_eq!((reason, of), (Some(Reason::Dead), Rule::Attempts));
+    assert_eq!((reason, of), (Some(Reason::Dead { skipped_retries: false }), Rule::Attempts));
     let concurrent = FAILS.replace("orderly", "concurrent");
     let (reason, of) = rule(&concurrent, 190_000, "A1");
-    assert_eq!((reason, of), (Some(Reason::Dead), Rule::SendBackAttempts));
+    assert_eq!(
+        (reason, of),
+        (Some(Reason::Dead { skipped_retries: false }), Rule::SendBackAttempts)
+    );
     let push = FAILS.replace(
         "orderly, handles in 5s, max-reconsume-times 1",
         "fifo, handles in 1s, retry-max-times 1",
     );
     let push = push.replace("c1 in billing", "c1 in billing grpc push");
     let (reason, of) = rule(&push, 190_000, "A1");
-    assert_eq!((reason, of), (Some(Reason::Dead), Rule::PopAttempts));
+    assert_eq!((reason, of), (Some(Reason::Dead { skipped_retries: false }), Rule::PopAttempts));
     let by_hand = "\
 series A message-group order-1
 group billing reads orders fifo, retry-max-times 1
@@ -44,7 +47,10 @@ at 60s c1 receives invisible-duration 10s
 run until 100s
 ";
     let (reason, of) = rule(by_hand, 90_000, "A1");
-    assert_eq!((reason, of), (Some(Reason::Dead), Rule::ReceiveAttempts));
+    assert_eq!(
+        (reason, of),
+        (Some(Reason::Dead { skipped_retries: false }), Rule::ReceiveAttempts)
+    );
     assert!(Rule::ReceiveAttempts.source().contains("proxy"));
 }
 

@@ -10,6 +10,7 @@ use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::load;
 use lockstep_sim::protocol::command::{Command, FromWhere, GroupSetting};
 use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::fact::Loss;
 use lockstep_sim::protocol::pop::PopCommand;
 
 use crate::analysis::helpers::{
@@ -155,7 +156,11 @@ run      until 60s
 ";
     for at_ms in [4_000, 8_000, 11_000, 12_050, 60_000] {
         for name in ["A1", "A2"] {
-            assert_eq!(reason_of(lost, at_ms, name), Reason::Lost, "{name} at {at_ms}");
+            assert_eq!(
+                reason_of(lost, at_ms, name),
+                Reason::Lost { loss: Loss::Power },
+                "{name} at {at_ms}"
+            );
         }
     }
     assert_eq!(reason_of(lost, 60_000, "A3"), Reason::Done);

@@ -4,6 +4,7 @@
 
 mod agreement;
 mod arguments;
+mod causes;
 mod check;
 mod chinese;
 mod common;

@@ -27,7 +27,8 @@ impl CandidateBuilder<'_, '_> {
             SendFailure::GroupWithDelay => self.less_delay(msg, None),
             SendFailure::DiskFull
             | SendFailure::ConnectionFailed
-            | SendFailure::TimedOut
+            | SendFailure::TooFewReplicas
+            | SendFailure::TimedOut { .. }
             | SendFailure::BrokerUnknown
             | SendFailure::NoWritableQueue
             | SendFailure::Grpc(_) => {

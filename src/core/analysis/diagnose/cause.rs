@@ -3,7 +3,7 @@
 use std::mem::{discriminant, Discriminant};
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, Ms, MsgId, Party, ProducerId, TopicId};
-use lockstep_sim::protocol::detail::SendStatus;
+use lockstep_sim::protocol::fact::SendStatus;
 use lockstep_sim::protocol::fact::{Decision, SendFailure};
 use lockstep_sim::world::World;
 

@@ -193,6 +193,7 @@ kinds! {
     DelayLevels "delay-levels" "Use delay levels instead of delivery times.",
     ShorterDelay "shorter-delay" "Keep delays within the limit.",
     DelayLimit "delay-limit" "Raise the limit on delays.",
+    NoTransactions "no-transactions" "Send ordered messages without a transaction.",
     CommitBeforeNextSend "commit-before-next-send" "Commit a transaction before sending the next message.",
     AnswerChecks "answer-checks" "Answer transaction checks with the result.",
     TransactionTimeout "transaction-timeout" "Raise `transactionTimeOut`.",

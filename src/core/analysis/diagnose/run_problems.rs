@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::protocol::command::Refusal;
-use lockstep_sim::protocol::detail::Detail;
+use lockstep_sim::protocol::fact::SendFailure;
 use lockstep_sim::protocol::fact::{Decision, Fact, ResetHow};
 use lockstep_sim::protocol::pop::PopFact;
 
@@ -133,12 +133,9 @@ fn unconfirmed_send(observer: &Observer<'_>, history: &History) -> Option<Attrib
     let is_result =
         |fact: &Fact| matches!(fact, Fact::SendFailed { .. } | Fact::SendCompleted { .. });
     let (stored, result) = (history.accepted()?, history.all(is_result).next_back()?);
-    let cause = match (observer.fact(result), observer.run.detail(result)) {
-        (Fact::SendCompleted { .. }, Some(Detail::SendStatus(status))) => {
-            Cause::NotReplicated { msg, status }
-        }
-        (Fact::SendCompleted { .. }, _) => return None,
-        (_, Some(Detail::AwaitedSlaves)) => {
+    let cause = match observer.fact(result) {
+        Fact::SendCompleted { status, .. } => Cause::NotReplicated { msg, status: status? },
+        Fact::SendFailed { reason: SendFailure::TimedOut { awaited_slaves: true }, .. } => {
             let sent = history.all(|fact| matches!(fact, Fact::SendStarted { .. })).next()?;
             let timeout_ms = observer.at_ms(result) - observer.at_ms(sent);
             let wait_ms = observer.run.world.shared.model.slave_timeout_ms();

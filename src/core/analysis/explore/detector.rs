@@ -191,7 +191,7 @@ impl<'a> Detector<'a> {
                 }
                 storage.destroyed.get_or_insert(when);
             }
-            Fact::SentNowhere { group, msg } => {
+            Fact::SentNowhere { group, msg } | Fact::BroadcastDropped { group, msg, .. } => {
                 self.discarded.entry((group, msg)).or_insert(when);
             }
             _ => {}

@@ -9,7 +9,6 @@ use lockstep_sim::protocol::command::{Attempts, Command, HandlerRule};
 use lockstep_sim::protocol::event::PacketKind;
 use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
-use lockstep_sim::protocol::property::Property;
 
 use super::fault::Fault;
 use super::targets::{Moment, Targets};
@@ -148,10 +147,8 @@ impl Generator<'_> {
         let broker = Some(self.targets.name(party));
         let how = self.pick(&[BrokerStop::Clean, BrokerStop::Crash, BrokerStop::PowerLoss])?;
         // Only a deployment with slaves is meant to survive the loss of a disk.
-        let stop = match slave.is_some() && self.chance(15) {
-            true => Property::DiskLost { broker: self.targets.name(party) }.command(),
-            false => Command::StopBroker { broker: broker.clone(), how },
-        };
+        let how = if slave.is_some() && self.chance(15) { BrokerStop::DiskLoss } else { how };
+        let stop = Command::StopBroker { broker: broker.clone(), how };
         Some(self.on(party, at_ms, stop).recovering(outage_ms, Command::StartBroker { broker }))
     }
 

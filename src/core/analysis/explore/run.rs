@@ -148,8 +148,7 @@ impl Runner {
                 break;
             }
             world.step(journal);
-            let (at_ms, event) = (world.now_ms(), world.event());
-            let mut records = world.facts().iter().map(|&fact| FactRecord { at_ms, event, fact });
+            let mut records = world.records();
             if !records.all(|record| observe(&world, &record)) {
                 break;
             }

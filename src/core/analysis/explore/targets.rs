@@ -8,7 +8,6 @@ use lockstep_sim::model::Model;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, FactRecord, StopKind};
 use lockstep_sim::protocol::pop::{PopCommand, PopFact};
-use lockstep_sim::protocol::property::Property;
 use lockstep_sim::world::World;
 
 /// Longer timeouts of the model, including disabled ones, count as this long.
@@ -123,6 +122,7 @@ impl Recorder {
         for planned in &program.commands {
             match &planned.command {
                 Command::AddBroker { name }
+                | Command::AddSlave { name, .. }
                 | Command::Pop(PopCommand::AddProxy { name })
                 | Command::CreateProducer { name, .. } => {
                     declared.extend(names.party(name).map(|party| (party, planned.at_ms)));
@@ -130,11 +130,7 @@ impl Recorder {
                 Command::CreateTopic { name, .. } | Command::UpdateTopic { name, .. } => {
                     resized.push((name.clone(), planned.at_ms));
                 }
-                command => {
-                    if let Some(Property::Slave { name, .. }) = Property::of(command) {
-                        declared.extend(names.party(&name).map(|party| (party, planned.at_ms)));
-                    }
-                }
+                _ => {}
             }
         }
         Targets {

@@ -34,6 +34,12 @@ pub enum Missing {
     OrderlyGroup(GroupId),
     /// A producer that chooses the queue by the message group.
     KeyedSelector(ProducerId),
+    /// Sends outside a transaction, for which the client uses no selector.
+    NoTransactions(ProducerId),
+    /// A message group for the messages of a producer.
+    MessageGroup(ProducerId),
+    /// A single topic per message group of a producer.
+    OneTopic(ProducerId),
     /// Synchronous sends.
     SyncSends(ProducerId),
     /// A single producer per message group.
@@ -56,15 +62,20 @@ pub enum Missing {
     AwaitTermination(GroupId),
     /// A flush before the response: `flushDiskType=SYNC_FLUSH`.
     SyncFlush,
+    /// A master that keeps its disk.
+    IntactDisk,
     /// A sufficient retention time: `fileReservedTime`.
     Retention,
     /// Enough free disk space for writes: `diskSpaceWarningLevelRatio`.
     Room,
-    /// A consistent consumer group: the same subscription for all members, and a different client
-    /// ID for each.
+    /// The same subscription for all members of a consumer group.
     SameSubscriptions(GroupId),
-    /// At least one retry queue (`retryQueueNums`), which broadcasting mode does not use.
+    /// A different client ID for each member of a consumer group.
+    UniqueClientIds(GroupId),
+    /// At least one retry queue: `retryQueueNums`.
     RetryQueues(GroupId),
+    /// Clustering mode, because broadcasting mode does not retry through the broker.
+    Clustering(GroupId),
     /// Blocking of the whole queue instead of one message group.
     QueueBlock,
     /// Push consumers without the FIFO accelerator.
@@ -98,7 +109,7 @@ impl<'a> Promises<'a> {
         let world = self.session.world();
         let Some(group) = group else { return of_missing(self.storing) };
         let resets = || resets(self.session, group);
-        let shared_id = || world.same_client_id(group).map(|_| Missing::SameSubscriptions(group));
+        let shared_id = || world.same_client_id(group).map(|_| Missing::UniqueClientIds(group));
         let is_read =
             |topic| world.shared.group(group).subscriptions.iter().any(|s| s.topic == topic);
         let routing = || self.may_spread.then(|| routing(self.session, &is_read)).flatten();
@@ -236,7 +247,7 @@ fn routing(session: &Session, is_read: &dyn Fn(TopicId) -> bool) -> Option<Missi
                 let own = world.producers[id.index()].topic;
                 let topic = topic.as_deref().and_then(|name| names.topic(name)).or(own);
                 if topic.is_some_and(is_read) {
-                    return Some(Missing::KeyedSelector(id));
+                    return Some(Missing::NoTransactions(id));
                 }
             }
             // A broker added before the first message does not change any routing.
@@ -269,12 +280,12 @@ fn unchecked(session: &Session, is_read: &dyn Fn(TopicId) -> bool) -> Option<Mis
     for message in read() {
         let Some(key) = shared.names.message_group(message.series) else { continue };
         if *topics.entry(key).or_insert(message.topic) != message.topic {
-            return Some(Missing::KeyedSelector(message.producer));
+            return Some(Missing::OneTopic(message.producer));
         }
     }
 
     let keyless = read().next().filter(|_| topics.is_empty())?;
-    Some(Missing::KeyedSelector(keyless.producer))
+    Some(Missing::MessageGroup(keyless.producer))
 }
 
 fn stops_master(world: &World, command: &Command) -> bool {
@@ -375,14 +386,22 @@ fn stops(session: &Session, group: GroupId) -> Option<Missing> {
 
 fn losses(session: &Session, group: GroupId) -> Option<Missing> {
     let world = session.world();
-    let power = |c: &Command| {
-        matches!(c, Command::StopBroker { how: BrokerStop::PowerLoss, .. })
-            && stops_master(world, c)
+    let has_stopped = |wanted: BrokerStop| {
+        past(session).any(|command| {
+            matches!(command, Command::StopBroker { how, .. } if *how == wanted)
+                && stops_master(world, command)
+        })
     };
+    if has_stopped(BrokerStop::DiskLoss) {
+        return Some(Missing::IntactDisk);
+    }
+
     // The setting applies from a broker's start.
     let starts = session.facts().iter().filter(|r| matches!(r.fact, Fact::BrokerStarted { .. }));
     let mut starts = [0].into_iter().chain(starts.map(|record| record.at_ms));
-    if past(session).any(power) && !starts.all(|at_ms| world.shared.names.syncs_flush(at_ms)) {
+    if has_stopped(BrokerStop::PowerLoss)
+        && !starts.all(|at_ms| world.shared.names.syncs_flush(at_ms))
+    {
         return Some(Missing::SyncFlush);
     }
     if past(session).any(|c| matches!(c, Command::SetDisk { .. })) {
@@ -392,10 +411,10 @@ fn losses(session: &Session, group: GroupId) -> Option<Missing> {
         return Some(Missing::SameSubscriptions(group));
     }
     let of = world.shared.group(group);
-    let drops =
-        world.shared.names.group_broadcasts(group) && of.listener == ListenerKind::Concurrent;
-    let none = of.retry_queue_nums == 0 || drops;
-    none.then_some(Missing::RetryQueues(group))
+    if world.shared.names.group_broadcasts(group) && of.listener == ListenerKind::Concurrent {
+        return Some(Missing::Clustering(group));
+    }
+    (of.retry_queue_nums == 0).then_some(Missing::RetryQueues(group))
 }
 
 fn blocks(world: &World, group: GroupId) -> Option<Missing> {

@@ -101,7 +101,7 @@ impl Account {
         let mut missing: BTreeMap<MsgId, bool> =
             tally.marked(Mark::Missing).map(|entry| (entry.msg, false)).collect();
         missing.extend(own.iter().filter_map(|one| match one.detail {
-            Detail::Unprocessed(Reason::Dead) => None,
+            Detail::Unprocessed(Reason::Dead { .. }) => None,
             Detail::Unprocessed(_) | Detail::Missed if !one.is_ongoing => {
                 let history = measurement.observer.history(one.msg, one.group);
                 let is_passed = matches!(

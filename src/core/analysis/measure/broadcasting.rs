@@ -41,7 +41,8 @@ pub(super) fn missed_by_any(observer: &Observer<'_>, history: &History) -> Optio
     let (world, group) = (observer.run.world, history.group?);
     let (_, queue, offset) = history.first_copy()?;
     let offset = i64::from(offset);
-    let dropped = history.find(|fact| matches!(fact, Fact::SentNowhere { .. }));
+    let dropped = history
+        .find(|fact| matches!(fact, Fact::SentNowhere { .. } | Fact::BroadcastDropped { .. }));
     world.live_members(group).find_map(|client| {
         let consumer = observer.broadcast_consumer(client)?;
         let entry = observer.process(client).classic()?.process_queue(queue)?;

@@ -35,7 +35,10 @@ pub(super) fn of_sends(observer: &Observer<'_>, scan: &Scan) -> Vec<Occurrence> 
                 (observer.history(msg, group), message::reason(&observer.run, msg, group));
             // The tallies have the delayed messages that are lost, but not the half messages.
             let is_gone = message.transaction
-                && matches!(reason, Reason::Lost | Reason::NeverVisible { given_up: true, .. });
+                && matches!(
+                    reason,
+                    Reason::Lost { .. } | Reason::NeverVisible { given_up: true, .. }
+                );
             found.extend(match is_gone {
                 true => unprocessed(observer, &history, reason),
                 false => waiting(observer, &history, reason, &mut obstacles),
@@ -97,7 +100,10 @@ pub(super) fn of_reader(observer: &Observer<'_>, tally: &Tally) -> Vec<Occurrenc
                 let reason = message::reason(&observer.run, entry.msg, group);
                 // The status of a destroyed message describes the cache in which it is stuck.
                 let is_stuck = !reason.is_over() && history.find(is_destroyed).is_some();
-                unprocessed(observer, &history, if is_stuck { Reason::Lost } else { reason })
+                let lost = || Reason::Lost {
+                    loss: crate::status::finished::loss_of(&observer.run, entry.msg),
+                };
+                unprocessed(observer, &history, if is_stuck { lost() } else { reason })
             }
         });
     }
@@ -107,7 +113,7 @@ pub(super) fn of_reader(observer: &Observer<'_>, tally: &Tally) -> Vec<Occurrenc
         found.extend(stuck.or_else(|| {
             match message::reason(&observer.run, *msg, group) {
                 // The tally keeps a delivered message waiting as long as its consumer might finish it.
-                reason @ (Reason::Passed { .. } | Reason::Lost | Reason::Deleted)
+                reason @ (Reason::Passed { .. } | Reason::Lost { .. } | Reason::Deleted)
                     if consumer.is_none() =>
                 {
                     unprocessed(observer, &history, reason)
@@ -146,8 +152,8 @@ pub(super) fn of_history(
     let reason = message::reason(&observer.run, history.msg, Some(group));
     let missed = broadcasting::missed_by_any(observer, history);
     let is_unprocessed = !history.calls.iter().any(|call| call.succeeded);
-    let is_gone =
-        is_unprocessed && matches!(reason, Reason::Passed { .. } | Reason::Lost | Reason::Deleted);
+    let is_gone = is_unprocessed
+        && matches!(reason, Reason::Passed { .. } | Reason::Lost { .. } | Reason::Deleted);
     found.extend(
         missed
             .or_else(|| dead_letter(observer, history))
@@ -213,7 +219,7 @@ fn dead_letter(observer: &Observer<'_>, history: &History) -> Option<Occurrence>
     let on_receive = history.find(|fact| matches!(fact, Fact::Pop(PopFact::DeadOnReceive { .. })));
     let fact = history.dead_lettered().or(on_receive)?;
     if history.deliveries() == 0 {
-        return unprocessed(observer, history, Reason::Dead);
+        return unprocessed(observer, history, message::dead(&observer.run, history.group));
     }
     let time = (observer.at_ms(fact), observer.at_ms(fact));
     Some(Occurrence::new(SymptomKind::DeadLettered, history, time, [fact], Detail::Dead))
@@ -226,7 +232,7 @@ fn unprocessed(observer: &Observer<'_>, history: &History, reason: Reason) -> Op
         matches!(fact, Fact::HandlingStarted { .. } | Fact::Pop(PopFact::Received { .. }))
     });
     let is_ongoing = matches!(reason, Reason::NotReadable { .. } | Reason::Stranded { .. });
-    let is_skipped = is_ongoing || matches!(reason, Reason::Dead | Reason::Passed { .. });
+    let is_skipped = is_ongoing || matches!(reason, Reason::Dead { .. } | Reason::Passed { .. });
     let kind = if is_skipped && delivered.is_none() {
         SymptomKind::NeverDelivered
     } else {
@@ -237,7 +243,7 @@ fn unprocessed(observer: &Observer<'_>, history: &History, reason: Reason) -> Op
         | Fact::MessageDeleted { .. }
         | Fact::WheelGaveUp { .. }
         | Fact::TransactionGivenUp { .. } => kind == SymptomKind::Lost,
-        Fact::SentNowhere { .. } => true,
+        Fact::SentNowhere { .. } | Fact::BroadcastDropped { .. } => true,
         _ => false,
     });
     let end = gone.or(history.dead_lettered());

@@ -137,9 +137,8 @@ impl Scan {
                     self.held_sends.insert(msg, waited_ms);
                 }
             }
-            Fact::SendFailed { msg, .. } => drop(self.unusual_sends.insert(msg)),
-            Fact::SendCompleted { msg, .. } => {
-                self.unusual_sends.extend(observer.run.detail(index).map(|_| msg));
+            Fact::SendFailed { msg, .. } | Fact::SendCompleted { msg, status: Some(_), .. } => {
+                self.unusual_sends.insert(msg);
             }
             Fact::MessageStored { msg, queue, .. }
                 if observer.run.world.shared.message(msg).topic == queue.topic =>

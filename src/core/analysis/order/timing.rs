@@ -105,6 +105,7 @@ fn is_fault(fact: &Fact) -> bool {
             | Fact::ConsumeTimedOut { .. }
             | Fact::DeadLettered { .. }
             | Fact::SentNowhere { .. }
+            | Fact::BroadcastDropped { .. }
             | Fact::CommandRefused { .. }
             | Fact::Pop(
                 PopFact::SendAttemptFailed { .. }

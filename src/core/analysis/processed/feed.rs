@@ -99,7 +99,7 @@ impl Feed {
             Fact::MessageDeleted { msg, queue, offset } => {
                 self.on_gone(world, record, msg, (queue, offset));
             }
-            Fact::MessageLost { msg, queue, offset } => {
+            Fact::MessageLost { msg, queue, offset, .. } => {
                 self.on_gone(world, record, msg, (queue, offset));
                 let usage = world.shared.names.topics[queue.topic.index()].usage;
                 if matches!(usage, TopicUse::Schedule | TopicUse::Wheel) {
@@ -183,7 +183,7 @@ impl Feed {
                 };
                 self.end_holds(world, record, false, is_own);
             }
-            Fact::SentNowhere { group, msg } => {
+            Fact::SentNowhere { group, msg } | Fact::BroadcastDropped { group, msg, .. } => {
                 let caller = self.last_call.filter(|(_, at)| *at == event);
                 let id = caller.map_or((group, None), |(client, _)| reader_of(world, client));
                 self.reader(id).miss(record, msg);

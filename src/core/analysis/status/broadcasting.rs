@@ -73,7 +73,7 @@ fn reason(run: &Run<'_>, client: &Client, msg: MsgId) -> Reason {
     if !is_cached && entry.is_none_or(|entry| offset < entry.next_offset) {
         match last_outcome(run, client.id, msg) {
             Some(Outcome::Success | Outcome::Commit) => return Reason::Done,
-            Some(_) if entry.is_some() => return Reason::SentNowhere,
+            Some(_) if entry.is_some() => return Reason::BroadcastDropped,
             None if entry.is_some() => {
                 let is_wanted = ownership::wants(world, group, queue, msg);
                 let by = if is_wanted { SkippedBy::Start } else { SkippedBy::Filter };

@@ -3,6 +3,7 @@
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, Ms, Party, ProxyId};
 use lockstep_sim::nodes::consumer::classic::Thread;
+use lockstep_sim::protocol::fact::Loss;
 
 /// The cause of a consumer's repeatedly rejected requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -146,8 +147,8 @@ pub enum SkippedBy {
     Start,
     /// The broker corrected an illegal offset.
     Correction,
-    /// A power loss truncated the queue, and the message was then stored below the consumer offset.
-    PowerLoss,
+    /// A loss truncated the queue, and the message was then stored below the consumer offset.
+    Loss(Loss),
     /// Another member read past the message, or processed it and lost the result.
     Other,
 }

@@ -7,7 +7,6 @@ use lockstep_sim::base::ids::{BrokerId, Ms, MsgId, Party};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, RequestKind, StopKind};
 use lockstep_sim::protocol::pop::{PopCommand, PopFact};
-use lockstep_sim::protocol::property::Property;
 use lockstep_sim::world::World;
 
 use super::Run;
@@ -66,7 +65,7 @@ pub(crate) fn is_too_full(run: &Run<'_>, used_percent: u8) -> bool {
 fn begins(run: &Run<'_>, command: &Command, fact: u32) -> bool {
     match command {
         // A disk that is lost during an outage starts no new one.
-        Command::SetConstant { .. } => {
+        Command::StopBroker { .. } => {
             let event = run.facts[fact as usize].event;
             let before = run.facts[..fact as usize].iter().rev();
             let mut effects = before.take_while(|record| record.event == event);
@@ -76,7 +75,6 @@ fn begins(run: &Run<'_>, command: &Command, fact: u32) -> bool {
         Command::StopConsumer { how, .. } => *how == StopKind::Hang,
         Command::Cut { .. }
         | Command::DropNext { .. }
-        | Command::StopBroker { .. }
         | Command::SetLatency { .. }
         | Command::Pop(
             PopCommand::RunProxy { up: false, .. } | PopCommand::FailRequests { code: Some(_), .. },
@@ -121,15 +119,10 @@ pub(crate) fn is_of_broker(run: &Run<'_>, of: &Option<String>, broker: BrokerId)
     named(run, of) == run.world.shared.names.brokers.get(broker.index()).map(String::as_str)
 }
 
-/// Returns the broker that a command stops, or whose disk it destroys.
+/// Returns the broker that a command stops.
 pub(crate) fn stopped(world: &World, command: &Command) -> Option<BrokerId> {
-    let names = &world.shared.names;
-    match (command, Property::of(command)) {
-        (Command::StopBroker { broker: None, .. }, _) => Some(BrokerId(0)),
-        (Command::StopBroker { broker: Some(broker), .. }, _) => names.broker(broker),
-        (_, Some(Property::DiskLost { broker })) => names.broker(&broker),
-        _ => None,
-    }
+    let Command::StopBroker { broker, .. } = command else { return None };
+    broker.as_ref().map_or(Some(BrokerId(0)), |name| world.shared.names.broker(name))
 }
 
 /// Whether the fault started by a command affects this kind of request on a network path.

@@ -3,6 +3,7 @@
 use lockstep_sim::base::ids::{BrokerId, GroupId, MessageQueue, MsgId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::nodes::consumer::process::Process;
+use lockstep_sim::protocol::fact::Loss;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 
 use super::skipped::{passed_by, started_past};
@@ -18,12 +19,15 @@ pub(crate) fn reason(
 ) -> Option<Reason> {
     let broker = run.world.brokers.get(queue.broker.index())?;
     if is_lost(run, msg, (queue, offset)) {
+        let loss = loss_of(run, msg);
         // The caller has already handled messages in flight at a gRPC consumer.
         let holder = ownership::holding(run.world, group, (msg, queue, offset));
         return match holder.and_then(Process::classic) {
             Some(_) => None,
-            None if was_handled(run, msg, group, (queue, offset)) => Some(Reason::DoneLost),
-            None => Some(Reason::Lost),
+            None if was_handled(run, msg, group, (queue, offset)) => {
+                Some(Reason::DoneLost { loss })
+            }
+            None => Some(Reason::Lost { loss }),
         };
     }
     let grpc = ownership::is_grpc(run.world, group);
@@ -34,7 +38,7 @@ pub(crate) fn reason(
         return None;
     }
     let last = last_touch(run, msg, group, (queue, offset));
-    let nowhere = last.is_some_and(|(index, _)| stored_nowhere(run, msg, group, index));
+    let nowhere = last.and_then(|(index, _)| stored_nowhere(run, msg, group, index));
     match last.map(|(_, record)| record.fact) {
         Some(Fact::MessageAcknowledged { .. }) => {
             let moved_back = last
@@ -43,8 +47,8 @@ pub(crate) fn reason(
                 || last.is_some_and(|(index, _)| forgotten(run, group, (queue, offset), index))
                 // The message was finished after a reset that is still pending.
                 || resets::awaited(run, group, queue).is_some_and(|reset| reset.offset <= offset);
-            if !moved_back && nowhere {
-                return Some(Reason::SentNowhere);
+            if !moved_back && nowhere.is_some() {
+                return nowhere;
             }
             if !moved_back {
                 return Some(match grpc.then(|| grpc::open_before(run, group, queue, offset)) {
@@ -53,8 +57,7 @@ pub(crate) fn reason(
                 });
             }
         }
-        Some(Fact::SentBack { .. }) if nowhere => return Some(Reason::SentNowhere),
-        Some(Fact::SentBack { .. }) => return Some(Reason::Done),
+        Some(Fact::SentBack { .. }) => return nowhere.or(Some(Reason::Done)),
         _ => {}
     }
     if offset < broker.store.range(queue).0 || broker.store.at(queue, offset).is_none() {
@@ -85,11 +88,11 @@ pub(crate) fn reason(
         _ => false,
     };
     let again = grpc && grpc::comes_again(run.world, group, (queue, offset));
-    if done && !again && !nowhere && resets::awaited(run, group, queue).is_none() {
+    if done && !again && nowhere.is_none() && resets::awaited(run, group, queue).is_none() {
         return Some(Reason::Done);
     }
-    if stored_nowhere(run, msg, group, u32::MAX) {
-        return Some(Reason::SentNowhere);
+    if let Some(reason) = stored_nowhere(run, msg, group, u32::MAX) {
+        return Some(reason);
     }
     // A pending reset will cause it to be read again.
     if let Some(awaited) = resets::awaited(run, group, queue) {
@@ -271,17 +274,34 @@ pub(crate) fn is_acknowledged_before_crash(
     })
 }
 
-/// Whether the attempt that ended at fact `end` was sent back to a broker that did not store it.
-fn stored_nowhere(run: &Run<'_>, msg: MsgId, group: GroupId, end: u32) -> bool {
+/// Returns the reason if the attempt that ended at fact `end` failed, and nobody kept the message for a
+/// retry.
+fn stored_nowhere(run: &Run<'_>, msg: MsgId, group: GroupId, end: u32) -> Option<Reason> {
     let before = run.ledger.newest_of(msg, run.facts.len()).filter(|index| *index < end);
     let mut facts = before.filter_map(|index| run.facts.get(index as usize)).map(|r| r.fact);
     let of_group = |client: lockstep_sim::base::ids::ClientId| {
         run.world.clients.get(client.index()).is_some_and(|c| c.group() == group)
     };
     let last = facts.find(|fact| match fact {
-        Fact::SentNowhere { group: of, .. } => *of == group,
+        Fact::SentNowhere { group: of, .. } | Fact::BroadcastDropped { group: of, .. } => {
+            *of == group
+        }
         Fact::HandlingStarted { client, .. } => of_group(*client),
         _ => false,
     });
-    matches!(last, Some(Fact::SentNowhere { .. }))
+    match last? {
+        Fact::SentNowhere { .. } => Some(Reason::SentNowhere),
+        Fact::BroadcastDropped { .. } => Some(Reason::BroadcastDropped),
+        _ => None,
+    }
+}
+
+/// Returns the cause of the latest loss of a copy of a message.
+pub(crate) fn loss_of(run: &Run<'_>, msg: MsgId) -> Loss {
+    let mut history = run.ledger.newest_of(msg, run.facts.len());
+    let loss = history.find_map(|index| match run.facts[index as usize].fact {
+        Fact::MessageLost { loss, .. } => Some(loss),
+        _ => None,
+    });
+    loss.unwrap_or(Loss::Power)
 }

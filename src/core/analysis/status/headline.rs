@@ -33,7 +33,9 @@ impl Headline {
     /// Returns the rule that determines this state.
     pub(crate) fn rule(&self, run: &Run<'_>) -> Rule {
         if let Some(reason) = self.reason() {
-            if let (Self::Message { msg, group: Some(group), .. }, Reason::Dead) = (self, reason) {
+            if let (Self::Message { msg, group: Some(group), .. }, Reason::Dead { .. }) =
+                (self, reason)
+            {
                 if causes::died_on_receive(run, *msg, *group) {
                     return Rule::ReceiveAttempts;
                 }

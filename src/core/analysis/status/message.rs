@@ -71,7 +71,7 @@ fn reason_at_location(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Reas
         CopyLocation::Wheel { broker, due_ms } => {
             disk::keeps(run, broker, due_ms).unwrap_or(Reason::Wheel { due_ms })
         }
-        CopyLocation::Dead => Reason::Dead,
+        CopyLocation::Dead => dead(run, group),
         CopyLocation::Queue(queue, offset) => match group {
             Some(group) => in_queue(run, msg, group, (queue, offset)),
             None => Reason::NotSubscribed,
@@ -257,7 +257,7 @@ fn in_queue(
         return Reason::NotReadable { queue, read_queues: topic.read_queues };
     }
     let Some(broker) = run.world.brokers.get(queue.broker.index()) else {
-        return Reason::Lost;
+        return Reason::Lost { loss: finished::loss_of(run, msg) };
     };
     // A classic consumer keeps processing its cache while the broker is down.
     if !broker.up
@@ -280,4 +280,17 @@ fn in_queue(
         }
         reason => reason,
     }
+}
+
+/// Whether the listener of a consumer group asks for no retry, so that a first failure makes a dead letter.
+pub(super) fn skips_retries(run: &Run<'_>, group: GroupId) -> bool {
+    let shared = &run.world.shared;
+    shared.names.listener_options(group).next_delay_level < 0
+        && shared.group(group).listener == ListenerKind::Concurrent
+        && !ownership::is_grpc(run.world, group)
+}
+
+/// Returns the status of a dead letter of a consumer group.
+pub(crate) fn dead(run: &Run<'_>, group: Option<GroupId>) -> Reason {
+    Reason::Dead { skipped_retries: group.is_some_and(|group| skips_retries(run, group)) }
 }

@@ -46,7 +46,6 @@ pub use detail::{DiscardReason, Doing, Longer, Refusing, SkippedBy};
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId};
 use lockstep_sim::model::Model;
 use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::detail::Detail;
 use lockstep_sim::protocol::fact::FactRecord;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
@@ -103,11 +102,6 @@ impl<'a> Run<'a> {
         let journal = self.journal;
         let all = self.ledger.applied(journal, key, self.facts.len()).iter();
         all.filter_map(|(fact, index)| Some((*fact, &journal.get(*index as usize)?.1)))
-    }
-
-    /// Returns the detail of the event that produced a fact.
-    pub(crate) fn detail(&self, fact: u32) -> Option<Detail> {
-        self.world.detail(self.facts[fact as usize].event)
     }
 
     /// Whether a consumer process belongs to a consumer group.

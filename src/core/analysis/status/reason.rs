@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::{
     BrokerId, ClientId, MessageQueue, Ms, MsgId, Party, ProducerId, ProxyId,
 };
 use lockstep_sim::nodes::consumer::classic::Thread;
-use lockstep_sim::protocol::fact::{PullPause, SendFailure, StopKind};
+use lockstep_sim::protocol::fact::{Loss, PullPause, SendFailure, StopKind};
 use lockstep_sim::protocol::pop_packet::Act;
 
 use super::{DiscardReason, Doing, Longer, Refusing, SkippedBy, Undone};
@@ -60,7 +60,7 @@ pub enum Reason {
     /// Due, but not delivered from its delay because the broker's disk is full.
     NoRoom { broker: BrokerId, due_ms: Ms },
     /// Lost: the broker's host failed before the message was flushed, or its disk was lost.
-    Lost,
+    Lost { loss: Loss },
     /// Deleted by retention before the consumer group consumed it.
     Deleted,
     /// In an unreadable queue: the topic has only `read_queues` read queues.
@@ -76,12 +76,15 @@ pub enum Reason {
     /// this release (5.0.0) commits only as a whole.
     DoneBehind { head: MsgId, batch: bool },
     /// Consumed, but the record was then lost with a broker's power or disk.
-    DoneLost,
-    /// In the consumer group's dead-letter queue.
-    Dead,
+    DoneLost { loss: Loss },
+    /// In the consumer group's dead-letter queue. With `skipped_retries`, the group's listener asks for
+    /// no retry.
+    Dead { skipped_retries: bool },
     /// Sent back to the broker, which did not store it because the consumer group has no retry
     /// queues.
     SentNowhere,
+    /// A broadcasting consumer dropped the message after a failed concurrent call.
+    BroadcastDropped,
 
     /// No consumer of the group is running; `last` is the last one and how it ended.
     NoConsumer { last: Option<(ClientId, StopKind)> },
@@ -213,10 +216,11 @@ impl Reason {
             self,
             Self::Done
                 | Self::DoneBehind { .. }
-                | Self::DoneLost
-                | Self::Dead
+                | Self::DoneLost { .. }
+                | Self::Dead { .. }
                 | Self::SentNowhere
-                | Self::Lost
+                | Self::Lost { .. }
+                | Self::BroadcastDropped
                 | Self::Deleted
                 | Self::Passed { .. }
                 | Self::NotSubscribed

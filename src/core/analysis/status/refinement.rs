@@ -5,7 +5,7 @@ use lockstep_sim::base::listener::{ListenerKind, Outcome};
 use lockstep_sim::model::Version;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::nodes::consumer::status::Status;
-use lockstep_sim::protocol::detail::SendStatus;
+use lockstep_sim::protocol::fact::SendStatus;
 use lockstep_sim::protocol::fact::{Decision, Fact, FactRecord, StopKind};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::runtime::names::TopicUse;
@@ -185,11 +185,8 @@ fn start_ignored(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<Refinement
 }
 
 fn retries_skipped(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<Refinement> {
-    let shared = &run.world.shared;
-    let skips = shared.names.listener_options(group).next_delay_level < 0
-        && shared.group(group).listener == ListenerKind::Concurrent
-        && !ownership::is_grpc(run.world, group);
-    (skips && message::place(run, msg, Some(group)) == message::CopyLocation::Dead)
+    let is_dead = || message::place(run, msg, Some(group)) == message::CopyLocation::Dead;
+    (message::skips_retries(run, group) && is_dead())
         .then_some(Refinement::RetriesSkipped { group })
 }
 

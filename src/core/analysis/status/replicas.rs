@@ -4,9 +4,7 @@
 use lockstep_sim::base::ids::{BrokerId, GroupId, MessageQueue, MsgId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::broker::Broker;
-use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::detail::Detail;
-use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::fact::{Fact, Loss};
 use lockstep_sim::world::World;
 
 use super::refinement::{history, Refined};
@@ -42,23 +40,7 @@ pub(crate) fn consumer_offset(world: &World, group: GroupId, queue: MessageQueue
 
 /// Returns the replica that took part in the event of a fact about a master's queues.
 pub(crate) fn involved_in(run: &Run<'_>, fact: u32, master: BrokerId) -> BrokerId {
-    match run.detail(fact) {
-        Some(Detail::AtSlave(slave)) => slave,
-        _ => master,
-    }
-}
-
-/// Returns the broker whose lost disk caused a fact, and whether it was its restart that did so.
-pub(crate) fn lost_disk(run: &Run<'_>, fact: u32) -> Option<(BrokerId, bool)> {
-    let event = run.facts[fact as usize].event;
-    let Detail::DiskLost(broker) = run.world.detail(event)? else { return None };
-    let end = run.facts.partition_point(|record| record.event <= event);
-    let mut own = run.facts[..end].iter().rev().take_while(|record| record.event == event);
-    let command = own.find_map(|record| match record.fact {
-        Fact::CommandApplied { index } => run.journal.get(index as usize),
-        _ => None,
-    });
-    Some((broker, matches!(command, Some((_, Command::StartBroker { .. })))))
+    run.facts[fact as usize].slave.unwrap_or(master)
 }
 
 /// Returns the first running slave of a master, if the consumer group could use one.
@@ -131,16 +113,12 @@ pub(super) fn of_storage(run: &Run<'_>, msg: MsgId) -> Vec<Refined> {
     }
     let stored = history(run, msg).find(|(_, r)| matches!(r.fact, Fact::MessageStored { .. }));
     for (index, record) in history(run, msg) {
-        let refinement = match (record.fact, run.world.detail(record.event)) {
-            (Fact::MessageLost { .. }, _) => match lost_disk(run, index) {
-                Some((broker, on_restart)) => Refinement::DiskLost { broker, on_restart },
-                None => continue,
-            },
-            (
-                Fact::SendCompleted { .. } | Fact::SendFailed { .. },
-                Some(Detail::SendStatus(status)),
-            ) => Refinement::SendStatus { status },
-            (Fact::SendFailed { .. }, _) if stored.is_some() => {
+        let refinement = match record.fact {
+            Fact::MessageLost { loss: Loss::Disk { broker, on_restart }, .. } => {
+                Refinement::DiskLost { broker, on_restart }
+            }
+            Fact::SendCompleted { status: Some(status), .. } => Refinement::SendStatus { status },
+            Fact::SendFailed { .. } if stored.is_some() => {
                 Refinement::StoredDespiteFailure { at_ms: record.at_ms }
             }
             _ => continue,

@@ -3,6 +3,7 @@
 use lockstep_sim::base::ids::{ClientId, GroupId};
 use lockstep_sim::model::{Version, NEVER, PULL_DELAY_WHEN_PAUSED_MS};
 use lockstep_sim::nodes::consumer::process::Process;
+use lockstep_sim::protocol::fact::Loss;
 use lockstep_sim::protocol::pop::GrpcKind;
 
 use super::{Amount, Run};
@@ -33,6 +34,16 @@ macro_rules! rules {
             }
         }
     };
+}
+
+impl Rule {
+    /// Returns the rule by which a message was lost.
+    pub(crate) fn of_loss(loss: Loss) -> Self {
+        match loss {
+            Loss::Power => Self::Flush,
+            Loss::Disk { .. } => Self::Replication,
+        }
+    }
 }
 
 /// Unit of a constant.
@@ -75,6 +86,8 @@ rules! {
     TimerWheel: "TimerMessageStore" ["timerPrecisionMs" Ms, "timerMaxDelaySec" Ms, "maxDelayTimeMills" Ms];
     /// Unflushed data is lost when the host fails.
     Flush: "CommitLog.FlushRealTimeService" ["flushIntervalCommitLog" Ms, "flushCommitLogThoroughInterval" Ms];
+    /// A slave copies its master, and nothing is copied back.
+    Replication: "DefaultHAService, DefaultHAClient" [];
     /// A broker with a full disk rejects all writes: sends, send-backs and due delayed messages.
     DiskFull: "DefaultMessageStore.CleanCommitLogService, RunningFlags.isWriteable" ["diskSpaceWarningLevelRatio" Percent];
     /// Old segments are deleted, whether consumed or not.
@@ -115,6 +128,8 @@ rules! {
     LimitGoesRound: "SendMessageProcessor.handleRetryAndDLQ" ["maxReconsumeTimes" Count];
     /// A consumer group needs a retry queue for its failed messages.
     RetryQueues: "AbstractSendMessageProcessor.consumerSendMsgBack" [];
+    /// A broadcasting consumer drops a message whose concurrent call fails.
+    Broadcasting: "ConsumeMessageConcurrentlyService.processConsumeResult" [];
     /// At least one consumer of the group must be running.
     Members: "ConsumerManager" ["channelExpiredTimeout" Ms];
     /// A broker knows only the members whose heartbeat it has received since it started.

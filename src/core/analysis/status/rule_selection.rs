@@ -95,13 +95,9 @@ pub(crate) fn rule_of(run: &Run<'_>, reason: &Reason, group: Option<GroupId>) ->
         Reason::Stranded { .. } => Rule::LevelTable,
         Reason::Wheel { .. } => Rule::TimerWheel,
         Reason::NoRoom { .. } | Reason::NotTaken { .. } => Rule::DiskFull,
-        Reason::Lost | Reason::DoneLost | Reason::Passed { by: SkippedBy::PowerLoss } => {
-            if run.world.has_lost_disk() {
-                Rule::BrokerRuns
-            } else {
-                Rule::Flush
-            }
-        }
+        Reason::Lost { loss }
+        | Reason::DoneLost { loss }
+        | Reason::Passed { by: SkippedBy::Loss(loss) } => Rule::of_loss(*loss),
         Reason::WheelGaveUp => Rule::TimerWheel,
         Reason::Deleted => Rule::Retention,
         Reason::NotReadable { .. } => Rule::ReadQueues,
@@ -113,8 +109,9 @@ pub(crate) fn rule_of(run: &Run<'_>, reason: &Reason, group: Option<GroupId>) ->
         Reason::Passed { by: SkippedBy::Correction } => Rule::OffsetCorrection,
         Reason::Passed { by: SkippedBy::Other } | Reason::Done => Rule::Consumed,
         Reason::DoneBehind { .. } => pop_rule(run),
-        Reason::Dead => attempts_of_group(run, group),
+        Reason::Dead { .. } => attempts_of_group(run, group),
         Reason::SentNowhere => Rule::RetryQueues,
+        Reason::BroadcastDropped => Rule::Broadcasting,
         Reason::NoConsumer { .. } => Rule::Members,
         Reason::Starting { .. } => Rule::FirstRound,
         Reason::Rebalancing { .. } => Rule::Allocation,

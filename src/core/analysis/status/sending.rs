@@ -34,7 +34,10 @@ pub(crate) fn nowhere(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Reas
                 return Reason::NeverVisible { given_up: false, undone: None };
             }
             Fact::SentNowhere { group: of, .. } if Some(of) == group => return Reason::SentNowhere,
-            Fact::MessageLost { .. } => return Reason::Lost,
+            Fact::BroadcastDropped { group: of, .. } if Some(of) == group => {
+                return Reason::BroadcastDropped
+            }
+            Fact::MessageLost { loss, .. } => return Reason::Lost { loss },
             Fact::WheelGaveUp { .. } => return Reason::WheelGaveUp,
             Fact::SendFailed { reason: failure, .. } => {
                 return match under_way(run.world, msg) {

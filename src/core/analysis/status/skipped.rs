@@ -2,7 +2,8 @@
 //! data loss.
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, MsgId};
-use lockstep_sim::protocol::fact::{BrokerStop, Fact, FilterSide};
+use lockstep_sim::protocol::fact::{Disk, Loss};
+use lockstep_sim::protocol::fact::{Fact, FilterSide};
 use lockstep_sim::protocol::pop::PopFact;
 
 use super::finished::last_touch;
@@ -54,11 +55,11 @@ pub(crate) fn passed_by(
                     && since(index)
                     && from > corrected
                     && offset < i64::from(corrected)
-                    && has_lost_power(run, queue.broker, index) =>
+                    && last_loss(run, queue.broker, index).is_some() =>
             {
                 // An older record was not lost. It was still in the cache that the client dropped.
-                let is_newer = stored.is_none_or(|fact| has_lost_power(run, queue.broker, fact));
-                return if is_newer { SkippedBy::PowerLoss } else { SkippedBy::Correction };
+                let loss = last_loss(run, queue.broker, stored.unwrap_or(index));
+                return loss.map_or(SkippedBy::Correction, SkippedBy::Loss);
             }
             Fact::QueueAdded { client, .. }
                 if mine(client)
@@ -80,8 +81,10 @@ pub(crate) fn passed_by(
     }
     match ownership::wants(run.world, group, queue, msg) {
         true if pop_filtered(run, msg, group).is_some() => SkippedBy::Filter,
-        true if stored.is_some_and(|fact| lay_before(run, group, (queue, offset), fact)) => {
-            SkippedBy::PowerLoss
+        true if let Some(loss) =
+            stored.and_then(|fact| lay_before(run, group, (queue, offset), fact)) =>
+        {
+            SkippedBy::Loss(loss)
         }
         true => by,
         false => SkippedBy::Filter,
@@ -180,25 +183,34 @@ fn stored_by(run: &Run<'_>, msg: MsgId, (queue, offset): (MessageQueue, i64)) ->
     })
 }
 
-/// Whether a broker lost power, or its disk, before a fact.
-fn has_lost_power(run: &Run<'_>, broker: BrokerId, before: u32) -> bool {
-    run.ledger.newest_in(Category::Crash(broker), before as usize).any(|index| {
-        let fact = run.facts[index as usize].fact;
-        matches!(fact, Fact::BrokerStopped { how: BrokerStop::PowerLoss, .. })
+/// Returns the latest loss of a broker's power or disk before a fact.
+fn last_loss(run: &Run<'_>, broker: BrokerId, before: u32) -> Option<Loss> {
+    let stops = run.ledger.newest_in(Category::Crash(broker), before as usize);
+    let stop = stops
+        .map(|index| index as usize)
+        .find(|index| run.facts[*index].fact.is_host_failure_of(broker))?;
+
+    // A broker can lose its disk while it is down, so the start decides.
+    let mut later = run.facts[stop..before as usize].iter();
+    let disk = later.find_map(|record| match record.fact {
+        Fact::BrokerStarted { broker: own, disk } if own == broker => Some(disk),
+        _ => None,
+    });
+    Some(match disk {
+        Some(Disk::Replacement) => Loss::Disk { broker, on_restart: true },
+        Some(Disk::Own) | None => Loss::Power,
     })
 }
 
-/// Whether a record was stored (at fact `stored`) below the consumer offset, because a power loss
-/// had truncated the queue but not the offset.
+/// Returns the loss that truncated a queue but not its consumer offset, if a record was therefore stored
+/// (at fact `stored`) below that offset.
 fn lay_before(
     run: &Run<'_>,
     group: GroupId,
     (queue, offset): (MessageQueue, i64),
     stored: u32,
-) -> bool {
-    if !has_lost_power(run, queue.broker, stored) {
-        return false;
-    }
+) -> Option<Loss> {
+    let loss = last_loss(run, queue.broker, stored)?;
     let before = run.facts.get(..stored as usize).unwrap_or_default();
     let is_at = |q: MessageQueue, o: u32| q == queue && i64::from(o) == offset;
     let is_replacement = before
@@ -208,7 +220,7 @@ fn lay_before(
         run.world.clients.get(client.index()).is_some_and(|c| c.group() == group)
     };
     let beyond = |to: u32| i64::from(to) > offset;
-    is_replacement
+    let is_below = is_replacement
         && before.iter().any(|r| match r.fact {
             Fact::OffsetCommitted { group: of, queue: q, offset: to } => {
                 of == group && q == queue && beyond(to)
@@ -227,7 +239,8 @@ fn lay_before(
                 of == group && q == queue && beyond(to)
             }
             _ => false,
-        })
+        });
+    is_below.then_some(loss)
 }
 
 /// Whether a consumer group started past a record before retention deleted it, and so never needed

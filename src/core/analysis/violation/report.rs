@@ -117,6 +117,7 @@ fn moment(run: &Run<'_>, breach: &Breach) -> Option<u32> {
                 | Fact::MessageDeleted { .. }
                 | Fact::WheelGaveUp { .. }
                 | Fact::SentNowhere { .. }
+                | Fact::BroadcastDropped { .. }
         ),
         _ => matches!(record.fact, Fact::HandlingStarted { .. }),
     };
@@ -138,7 +139,8 @@ fn blame(
         }
         (Guarantee::NothingLost, Some(group), _) => {
             let rule = match run.facts[moment as usize].fact {
-                Fact::MessageLost { .. } => Rule::Flush,
+                Fact::MessageLost { loss, .. } => Rule::of_loss(loss),
+                Fact::BroadcastDropped { .. } => Rule::Broadcasting,
                 Fact::SentNowhere { .. } => Rule::RetryQueues,
                 Fact::WheelGaveUp { .. } => Rule::TimerWheel,
                 Fact::MessageDeleted { .. } => Rule::Retention,

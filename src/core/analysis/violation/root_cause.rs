@@ -226,6 +226,9 @@ pub(crate) fn scattered(
     if let Some(msg) = [first, second].into_iter().find(together) {
         return Some(RootCause::ManyInRequest { producer: by(msg) });
     }
+    if let Some(msg) = [first, second].into_iter().find(|msg| shared.message(*msg).transaction) {
+        return Some(RootCause::Transaction { producer: by(msg) });
+    }
     let selector = |msg: MsgId| run.world.producers[by(msg).index()].selector;
     if let Some(msg) = [first, second].into_iter().find(|m| selector(*m) == Selector::RoundRobin) {
         return Some(RootCause::RoundRobin { producer: by(msg) });

@@ -296,16 +296,21 @@ impl<'a> Commands<'a> {
                 let producer = self.needs(s, NameKind::Producer, producer);
                 self.producer_settings(s, &producer, settings);
             }
+            Action::SetProperty(property) => {
+                self.property(s, property.value.clone(), property.span)
+            }
+            Action::Set { constant, .. } if let Some(property) = action.property() => {
+                self.property(s, property, constant.span);
+            }
             Action::Set { constant, value } => {
-                let command =
-                    Command::SetConstant { name: constant.value.clone(), value: value.value };
-                if let Some(property) = Property::of(&command) {
-                    return self.property(s, property, (constant.span, value.span));
-                }
                 // The bounds are the same in every release, so any model can validate the value.
                 let mut model = Model::of(Version(5, 3, 3));
                 s.problems.extend(super::set(&mut model, constant, value));
-                self.push(s, 0, command);
+                self.push(
+                    s,
+                    0,
+                    Command::SetConstant { name: constant.value.clone(), value: value.value },
+                );
             }
             _ => self.fault(s, action),
         }
@@ -331,7 +336,7 @@ impl<'a> Commands<'a> {
             self.push(s, 3, command);
         }
         for property in properties {
-            self.push(s, 3, property.value.command());
+            self.push(s, 3, Command::Set(property.value.clone()));
         }
     }
 }

@@ -56,6 +56,11 @@ impl Commands<'_> {
             Action::AddBroker { name } => {
                 self.push(s, 0, Command::AddBroker { name: name.value.clone() });
             }
+            Action::AddSlave { name, master, lag_ms } => {
+                self.master(s, master);
+                let (name, master) = (name.value.clone(), master.value.clone());
+                self.push(s, 0, Command::AddSlave { name, master, lag_ms: *lag_ms });
+            }
             Action::StopBroker { broker, how } => {
                 let broker = self.broker_name(s, broker);
                 self.push(s, 0, Command::StopBroker { broker, how: *how });

@@ -23,7 +23,6 @@ pub use lesson::missing_translations;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::{Model, NotSet};
-use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::property::{Descriptor, Property, PropertyKind, Values};
 use scope::Scope;
 
@@ -128,8 +127,7 @@ pub fn compile(scenario: &Scenario) -> Result<Program, Vec<Diagnostic>> {
         let LineKind::Statement(statement) = &line.kind else { continue };
         if let Statement::Set(constant, value) = &**statement {
             // The model has no field for a property, so it is set by a command.
-            let command = Command::SetConstant { name: constant.value.clone(), value: value.value };
-            if Property::of(&command).is_some() {
+            if Property::of_brokers(&constant.value, value.value).is_some() {
                 let action = Action::Set { constant: constant.clone(), value: value.clone() };
                 commands.action(source, 0, false, &action, &mut problems);
             }

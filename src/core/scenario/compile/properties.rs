@@ -11,31 +11,22 @@ use crate::syntax::slot::NameKind;
 use crate::syntax::span::{Span, Spanned};
 
 impl Commands<'_> {
-    /// Adds the command for a property whose owner is named at `span`, and its value at `of_value`.
+    /// Adds the command for a property whose owner is named at `span`.
     pub(super) fn property(
         &mut self,
         s: &mut StatementContext<'_>,
         property: Property,
-        (span, of_value): (Span, Span),
+        span: Span,
     ) {
-        match &property {
-            Property::Slave { master, .. } => {
-                self.master(s, &Spanned { value: master.clone(), span: of_value });
-            }
-            Property::DiskLost { broker } => {
-                self.needs(s, NameKind::Broker, &Spanned { value: broker.clone(), span });
-            }
-            _ => {}
-        }
         let kind = match property.kind().descriptor().owner {
-            Owner::Brokers | Owner::Broker => return self.push(s, 0, property.command()),
+            Owner::Brokers => return self.push(s, 0, Command::Set(property)),
             Owner::Group => NameKind::Group,
-            _ => NameKind::Consumer,
+            Owner::Consumer => NameKind::Consumer,
         };
         // The owner may start later: that is when the property takes effect.
         let owner = Spanned { value: property.owner().to_owned(), span };
         self.scope.needs(kind, &owner, None, s.problems);
-        self.push(s, 0, property.command());
+        self.push(s, 0, Command::Set(property.clone()));
         self.properties.push(Spanned { value: property, span });
     }
 }

@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Label;
-use lockstep_sim::protocol::property::Property;
 
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::syntax::action::{Action, QueueCounts};
@@ -117,11 +116,9 @@ impl Scope {
             Action::Queues { topic, queues } => self.count_queues(&topic.value, *queues),
             Action::Group { name, .. } => declare(NameKind::Group, name),
             Action::AddBroker { name } => declare(NameKind::Broker, name),
-            Action::Set { constant, .. }
-                if let Some(Property::Slave { name, master, .. }) = action.property() =>
-            {
-                declare(NameKind::Broker, &Spanned { value: name.clone(), span: constant.span });
-                self.masters.insert(name, master);
+            Action::AddSlave { name, master, .. } => {
+                declare(NameKind::Broker, name);
+                self.masters.insert(name.value.clone(), master.value.clone());
             }
             Action::AddProxy { name } => declare(NameKind::Proxy, name),
             Action::Producer { name, options } => {

@@ -103,7 +103,7 @@ impl Evidence<'_> {
         };
         Some(match *fact {
             Fact::MessageDeleted { msg, queue, offset } => (E::Deleted, msg, placed(queue, offset)),
-            Fact::MessageLost { msg, queue, offset } => (E::Lost, msg, placed(queue, offset)),
+            Fact::MessageLost { msg, queue, offset, .. } => (E::Lost, msg, placed(queue, offset)),
             Fact::WheelGaveUp { msg, queue } => {
                 (E::Lost, msg, EventAttributes { queue: Some(queue), ..none })
             }
@@ -117,7 +117,7 @@ impl Evidence<'_> {
                 (E::RolledBack, msg, none)
             }
             Fact::TransactionChecked { msg, .. } => (E::Checked, msg, none),
-            Fact::SentNowhere { group, msg } => {
+            Fact::SentNowhere { group, msg } | Fact::BroadcastDropped { group, msg, .. } => {
                 (E::SentNowhere, msg, EventAttributes { group: Some(group), ..none })
             }
             Fact::TransactionGivenUp { msg } => (E::GivenUp, msg, none),
@@ -240,7 +240,7 @@ impl Evidence<'_> {
     pub(super) fn party_event(fact: &Fact) -> Option<(PartyEvent, Party)> {
         use PartyEvent as E;
         Some(match *fact {
-            Fact::BrokerStarted { broker } => (E::Started, Party::Broker(broker)),
+            Fact::BrokerStarted { broker, .. } => (E::Started, Party::Broker(broker)),
             Fact::BrokerStopped { broker, .. } => (E::Stopped, Party::Broker(broker)),
             Fact::BrokerRegistered { broker } => (E::Registered, Party::Broker(broker)),
             Fact::BrokerUnregistered { broker, .. } => (E::Unregistered, Party::Broker(broker)),

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lockstep_sim::base::code::Code;
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party};
 use lockstep_sim::monitor::invariants::Violation;
-use lockstep_sim::protocol::detail::Detail;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
@@ -89,11 +89,8 @@ impl<'a> Evidence<'a> {
             if what != event {
                 continue;
             }
-            if what == MessageEvent::Sent {
-                of.code = match self.world.detail(record.event) {
-                    Some(Detail::SendStatus(status)) => send_status_code(status.name()),
-                    _ => Some(0),
-                };
+            if let Fact::SendCompleted { status, .. } = record.fact {
+                of.code = status.map_or(Some(0), |status| send_status_code(status.code()));
             }
             if let (MessageEvent::Handled, Some(client), Some(group)) = (what, of.client, of.group)
             {

@@ -40,11 +40,19 @@ pub(super) fn fault(command: &Command) -> String {
         }
         Command::SetDelayLevels { table } => format!("delay-levels {}", table_words(table)),
         Command::AddBroker { name } => format!("add broker {}", quote(name)),
+        Command::AddSlave { name, master, lag_ms } => {
+            let statement = format!("add slave {} of {}", quote(name), quote(master));
+            match lag_ms {
+                0 => statement,
+                _ => format!("{statement}, lag {}", write_time(*lag_ms)),
+            }
+        }
         Command::StopBroker { broker, how } => {
             let how = match how {
                 BrokerStop::Clean => "stops",
                 BrokerStop::Crash => "crashes",
                 BrokerStop::PowerLoss => "loses power",
+                BrokerStop::DiskLoss => "loses its disk",
             };
             format!("{} {how}", quote(broker.as_deref().unwrap_or(BROKER)))
         }
@@ -61,7 +69,7 @@ pub(super) fn fault(command: &Command) -> String {
             format!("order-conf of {} removed", quote(topic))
         }
         Command::ResetOffset { .. } => reset(command),
-        _ if let Some(property) = Property::of(command) => self::property(&property),
+        Command::Set(property) => self::property(property),
         Command::SetConstant { name, value } => {
             format!("set {} {}", crate::quote(name), crate::write_constant(name, *value))
         }
@@ -155,13 +163,6 @@ fn property(property: &Property) -> String {
     match property {
         _ if let Some(option) = option(property) => format!("{owner} {option}"),
         Property::BrokerSetting { .. } => format!("set {} {}", descriptor.name, property.value()),
-        Property::Slave { master, lag_ms: 0, .. } => {
-            format!("add slave {owner} of {}", quote(master))
-        }
-        Property::Slave { master, lag_ms, .. } => {
-            format!("add slave {owner} of {}, lag {}", quote(master), write_time(*lag_ms))
-        }
-        Property::DiskLost { .. } => format!("{owner} loses its disk"),
         _ => format!("{} of {owner} is {}", descriptor.keyword, quote(&property.value())),
     }
 }

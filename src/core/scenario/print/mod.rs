@@ -10,7 +10,6 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{Attempts, Command, GroupSetting, HandlerRule, Label};
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::pop::{PopCommand, PopSetting};
-use lockstep_sim::protocol::property::Property;
 pub use statement::{print_rolling_restart, CommandStatement};
 
 use crate::syntax::lex::quote;
@@ -60,7 +59,7 @@ pub fn print_setting(command: &Command) -> Option<String> {
         Command::Pop(PopCommand::SetProducer { setting, .. }) => {
             Some(faults::producer_setting(*setting))
         }
-        _ => faults::option(&Property::of(command)?),
+        _ => faults::option(command.property()?),
     }
 }
 

@@ -5,7 +5,6 @@ use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::pop::{PopCommand, PopSetting};
-use lockstep_sim::protocol::property::Property;
 
 use super::{declarations, own_key, print_setting, say_behind, sentence, started};
 use crate::syntax::lex::quote;
@@ -44,11 +43,9 @@ impl<'a> CommandStatement<'a> {
                 Command::Pop(PopCommand::SetProducer { producer, .. }),
                 Command::CreateProducer { name, .. },
             ) => producer == name,
-            (_, Command::CreateGroup { name, .. }) => {
-                Property::of(option).is_some_and(|property| {
-                    property.kind().descriptor().is_option && property.owner() == name
-                })
-            }
+            (_, Command::CreateGroup { name, .. }) => option.property().is_some_and(|property| {
+                property.kind().descriptor().is_option && property.owner() == name
+            }),
             _ => false,
         }
     }

@@ -2,7 +2,6 @@
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::{ListenerKind, Outcome};
-use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::command::{
     Attempts, GroupSetting, Label, ResetTarget, Selector, SendMode, TransactionScript,
 };
@@ -259,7 +258,9 @@ pub enum Action {
     DelayLevels { table: String },
     /// `add broker b`
     AddBroker { name: Name },
-    /// `broker stops`, `crashes`, `loses power`
+    /// `add slave s1 of broker`
+    AddSlave { name: Name, master: Name, lag_ms: Ms },
+    /// `broker stops`, `crashes`, `loses power`, `loses its disk`
     StopBroker { broker: Name, how: BrokerStop },
     /// `broker starts`
     StartBroker { broker: Name },
@@ -277,6 +278,8 @@ pub enum Action {
     UseProxy { party: Name, proxy: Name },
     /// `proxy answers receive with TOO_MANY_REQUESTS`, `proxy serves receive`
     FailRequests { proxy: Name, request: RequestKind, code: Option<GrpcCode> },
+    /// `client-id of c1 is …`, with the span of the owner's name
+    SetProperty(Spanned<Property>),
     /// `set` during the run
     Set { constant: Name, value: Spanned<i64> },
 }
@@ -291,12 +294,13 @@ impl Action {
             _ => Vec::new(),
         }
     }
-}
 
-impl Action {
     /// Returns the property that it sets, if it sets one.
     pub(crate) fn property(&self) -> Option<Property> {
-        let Self::Set { constant, value } = self else { return None };
-        Property::of(&Command::SetConstant { name: constant.value.clone(), value: value.value })
+        match self {
+            Self::SetProperty(property) => Some(property.value.clone()),
+            Self::Set { constant, value } => Property::of_brokers(&constant.value, value.value),
+            _ => None,
+        }
     }
 }

@@ -156,6 +156,7 @@ events! {
         NoWritableQueue "no-writable-queue" "the topic has no writable queue";
         TimerIllegal "timer-illegal" "the delivery time is too far in the future (code 13)";
         BrokerUnknown "broker-unknown" "orderTopicConf lists a broker that is not in any route";
+        TooFewReplicas "too-few-replicas" "fewer than inSyncReplicas replicas were alive";
         ConnectionFailed "connection-failed" "the broker or proxy was unreachable";
         DiskFull "disk-full" "the broker's disk is full (code 14)";
         GroupWithDelay "group-with-delay" "the message builder does not allow a message group on a scheduled or transactional message";
@@ -189,12 +190,13 @@ impl Reason {
         use lockstep_sim::protocol::fact::TypeCheck;
         match failure {
             SendFailure::SelectorThrew => (Self::SelectorThrew, None),
-            SendFailure::TimedOut => (Self::TimedOut, None),
+            SendFailure::TimedOut { .. } => (Self::TimedOut, None),
             SendFailure::IllegalQueueId => (Self::IllegalQueueId, Some(illegal_queue_code)),
             SendFailure::NoWritableQueue => (Self::NoWritableQueue, None),
             SendFailure::TimerIllegal => (Self::TimerIllegal, Some(13)),
             SendFailure::BrokerUnknown => (Self::BrokerUnknown, None),
             SendFailure::ConnectionFailed => (Self::ConnectionFailed, None),
+            SendFailure::TooFewReplicas => (Self::TooFewReplicas, Some(1)),
             SendFailure::DiskFull => (Self::DiskFull, Some(14)),
             SendFailure::GroupWithDelay => (Self::GroupWithDelay, None),
             SendFailure::TypeConflict { by, .. } => {

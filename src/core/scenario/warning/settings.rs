@@ -86,8 +86,8 @@ fn of_broker_setting(program: &Program, kind: PropertyKind, value: i64) -> Optio
 }
 
 fn broker_setting(planned: &Planned) -> Option<(PropertyKind, i64)> {
-    match Property::of(&planned.command)? {
-        Property::BrokerSetting { kind, value } => Some((kind, value.into())),
+    match planned.command.property()? {
+        Property::BrokerSetting { kind, value } => Some((*kind, (*value).into())),
         _ => None,
     }
 }

@@ -163,8 +163,6 @@ pub struct Checks {
     handling: BTreeMap<(GroupId, MessageQueue), Vec<(ClientId, MsgId)>>,
     /// Hung processes, whose listener calls are suspended until they resume.
     hanging: Vec<ClientId>,
-    /// The client ID whose listener call ended last, if it is in broadcasting mode.
-    last_broadcast_reader: Option<ClientId>,
     violations: Vec<Violation>,
 }
 
@@ -187,7 +185,6 @@ impl Checks {
                 let by_grpc = is_grpc(world, client);
                 let ends_here = by_grpc || !world.shared.group(group).auto_commit;
                 let reader = reader(world, client);
-                self.last_broadcast_reader = reader.1;
                 if matches!(outcome, Outcome::Success | Outcome::Commit) {
                     self.on_succeeded(world, reader, msg);
                 }
@@ -219,11 +216,9 @@ impl Checks {
                 self.on_done(world, (group, None), msg);
             }
             // So does one that is stored nowhere, or that a broadcasting consumer drops.
-            Fact::SentNowhere { group, msg } => {
-                let consumer = self
-                    .last_broadcast_reader
-                    .filter(|_| world.shared.names.group_broadcasts(group));
-                self.on_done(world, (group, consumer), msg);
+            Fact::SentNowhere { group, msg } => self.on_done(world, (group, None), msg),
+            Fact::BroadcastDropped { client, msg, .. } => {
+                self.on_done(world, reader(world, client), msg)
             }
             Fact::ConsumerStopped { client, how: StopKind::Hang } => self.hanging.push(client),
             // A listener call that outlives a graceful shutdown ends normally.

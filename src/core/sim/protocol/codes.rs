@@ -3,7 +3,7 @@
 use super::fact::{
     BrokerStop, CloseCause, Decision, DeleteReason, DropReason, FilterSide, GrantKind, LeaveReason,
     LockMissing, PullPause, PullRefusal, RequestKind, ResetHow, RoundCause, RouteLoss, SendFailure,
-    StopKind, StoredKind, TypeCheck,
+    SendStatus, StopKind, StoredKind, TypeCheck,
 };
 use super::pop::{AckResult, ActKind, Cache, RenewalEnd, Wake};
 use super::pop_packet::GrpcCode;
@@ -11,7 +11,7 @@ use crate::base::listener::Outcome;
 use crate::codes;
 use crate::rules::message_type::TopicType;
 
-codes!(BrokerStop { Clean "Clean", Crash "Crash", PowerLoss "PowerLoss" });
+codes!(BrokerStop { Clean "Clean", Crash "Crash", PowerLoss "PowerLoss", DiskLoss "PowerLoss" });
 
 codes!(CloseCause {
     TimedOut "TimedOut", Silent "Silent",
@@ -40,7 +40,8 @@ codes!(DeleteReason { Expired "Expired", DiskFilling "DiskFilling", DiskFull "Di
 codes!(Decision { Commit "Commit", Rollback "Rollback", Unknown "Unknown" });
 
 codes!(SendFailure {
-    SelectorThrew "SelectorThrew", TimedOut "TimedOut", IllegalQueueId "IllegalQueueId",
+    SelectorThrew "SelectorThrew", TooFewReplicas "TooFewReplicas",
+    TimedOut "TimedOut", IllegalQueueId "IllegalQueueId",
     NoWritableQueue "NoWritableQueue", TimerIllegal "TimerIllegal", BrokerUnknown "BrokerUnknown",
     ConnectionFailed "ConnectionFailed", DiskFull "DiskFull", GroupWithDelay "GroupWithDelay",
     TypeConflict "TypeConflict", Grpc "Grpc",
@@ -56,6 +57,10 @@ codes!(SendFailure {
         }
     }
 );
+
+codes!(SendStatus {
+    SlaveNotAvailable "SLAVE_NOT_AVAILABLE", FlushSlaveTimeout "FLUSH_SLAVE_TIMEOUT",
+});
 
 codes!(TypeCheck { Sdk "Sdk", Proxy "Proxy", RemotingProxy "RemotingProxy" });
 

@@ -8,6 +8,7 @@ use crate::protocol::distribution::Distribution;
 use crate::protocol::event::PacketKind;
 use crate::protocol::fact::{BrokerStop, Decision, StopKind};
 use crate::protocol::pop::{PopCommand, PopSetting};
+use crate::protocol::property::Property;
 use crate::rules::message_type::TopicType;
 
 /// Maximum duration or time in a command: 1 000 days, in ms.
@@ -347,7 +348,16 @@ pub enum Command {
         /// Name; brokers sort by it in routes.
         name: String,
     },
-    /// Stops a broker.
+    /// Adds a broker that starts now as the slave of a master.
+    AddSlave {
+        /// The slave's name.
+        name: String,
+        /// The master's name.
+        master: String,
+        /// The time from storing a message to transferring it, in ms.
+        lag_ms: Ms,
+    },
+    /// Stops a broker. One that is down can still lose its disk.
     StopBroker {
         /// Name; None = the first broker.
         broker: Option<String>,
@@ -443,6 +453,8 @@ pub enum Command {
     },
     /// A gRPC/POP command: gRPC consumers, proxies, the 5.x send path.
     Pop(PopCommand),
+    /// Sets a property of a consumer, a consumer group or the brokers.
+    Set(Property),
     /// Overrides a constant of the model by name.
     SetConstant {
         /// Name, see [`crate::model::CONSTANTS`].
@@ -450,6 +462,14 @@ pub enum Command {
         /// Value in the unit of the constant's field in the model.
         value: i64,
     },
+}
+
+impl Command {
+    /// Returns the property that this command sets, if it sets one.
+    pub fn property(&self) -> Option<&Property> {
+        let Self::Set(property) = self else { return None };
+        Some(property)
+    }
 }
 
 /// The state that prevents a party from executing a command.

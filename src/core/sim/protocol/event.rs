@@ -6,7 +6,7 @@ use std::rc::Rc;
 use crate::base::ids::{
     BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party, ProducerId, ProxyId, TopicId,
 };
-use crate::protocol::fact::{Decision, RequestKind};
+use crate::protocol::fact::{Decision, RequestKind, SendStatus};
 use crate::protocol::pop_packet::PopPacket;
 use crate::protocol::pop_timer::{GrpcTimer, PopTimer, ProxyTimer};
 
@@ -113,7 +113,9 @@ pub enum Packet {
     Pull { rpc: Rpc, group: GroupId, queue: MessageQueue, offset: i64, commit: i64, version_ms: Ms },
 
     /// Response to a send: the stored offset, or a refusal.
-    Sent { token: u32, result: Result<i64, Refused> },
+    Sent { token: u32, result: Result<i64, Refused>,
+        /// The status of a stored message; `None` is `SEND_OK`.
+        status: Option<SendStatus> },
     /// Response to a send-back; None when it was rejected. The stored retry count is used only for
     /// facts; a real response does not carry it.
     BackTaken { token: u32, taken: Option<u16> },
@@ -183,6 +185,8 @@ pub enum Refused {
     TimerIllegal,
     /// The disk is full (SERVICE_NOT_AVAILABLE 14).
     DiskFull,
+    /// Too few replicas are alive, and slaves may act as master (SYSTEM_ERROR 1).
+    TooFewReplicas,
 }
 
 /// Status of a pull response.
@@ -198,6 +202,8 @@ pub enum PullStatus {
     OffsetMoved,
     /// The queue id is not readable, or a slave that serves no pulls answers `SYSTEM_BUSY`.
     IllegalQueue,
+    /// SYSTEM_BUSY (2): a slave serves no pulls.
+    Busy,
     /// SUBSCRIPTION_NOT_EXIST (24).
     SubscriptionNotExist,
     /// SUBSCRIPTION_NOT_LATEST (25).
@@ -229,8 +235,10 @@ pub enum BrokerTimer {
     TransactionOps,
     /// Undecided transactions are checked.
     TransactionCheck,
-    /// The name server expires this broker's registration. Replication also uses it to wake up.
+    /// The name server expires this broker's registration.
     RouteExpiry,
+    /// Replication has something to do, or a master has waited long enough for its slaves.
+    Replicate,
 }
 
 /// Timers of a consumer process.
@@ -277,8 +285,10 @@ pub enum ClientTimer {
     CleanExpired,
     /// The pause of a legacy reset is over.
     ResetDone { reset: u32 },
-    /// A listener call begins, or its next attempt (`maxAttempts`).
+    /// A listener call begins.
     ListenerStart { call: u32 },
+    /// A listener call makes its next attempt (`maxAttempts`).
+    NextAttempt { call: u32 },
     /// A listener call ends.
     ListenerEnd { call: u32 },
 }
@@ -334,6 +344,7 @@ impl Event {
                     EventPriority::new(5, u32::from(client.0))
                 }
                 ClientTimer::ListenerStart { .. }
+                | ClientTimer::NextAttempt { .. }
                 | ClientTimer::Grpc(GrpcTimer::ListenerStart(_)) => {
                     EventPriority::new(5, 0x2_0000 | u32::from(client.0))
                 }
@@ -470,7 +481,7 @@ impl BrokerTimer {
             Self::Clean => 0x108,
             Self::TransactionOps => 0x109,
             Self::TransactionCheck => 0x10a,
-            Self::RouteExpiry => 0x10b,
+            Self::RouteExpiry | Self::Replicate => 0x10b,
         }
     }
 }
@@ -491,7 +502,7 @@ impl ClientTimer {
             Self::Heartbeat => 6,
             Self::RoutePoll => 7,
             Self::ShutdownWait | Self::CleanExpired | Self::ResetDone { .. } => 8,
-            Self::ListenerStart { .. } | Self::ListenerEnd { .. } => 9,
+            Self::ListenerStart { .. } | Self::NextAttempt { .. } | Self::ListenerEnd { .. } => 9,
         }
     }
 }

@@ -17,6 +17,8 @@ pub struct FactRecord {
     pub at_ms: Ms,
     /// Number of the event (1 = first event of the run) in which it happened.
     pub event: u32,
+    /// The slave that received the request of that event, or sent its response.
+    pub slave: Option<BrokerId>,
     /// The fact.
     pub fact: Fact,
 }
@@ -37,8 +39,8 @@ pub enum Fact {
     MessageBuilt { producer: ProducerId, msg: MsgId },
     /// A send request left the producer for a queue.
     SendStarted { producer: ProducerId, msg: MsgId, queue: MessageQueue, attempt: u8 },
-    /// The producer got the broker's answer for a stored message.
-    SendCompleted { producer: ProducerId, msg: MsgId, queue: MessageQueue },
+    /// The producer got the broker's answer for a stored message; a `status` of `None` is `SEND_OK`.
+    SendCompleted { producer: ProducerId, msg: MsgId, queue: MessageQueue, status: Option<SendStatus> },
     /// A send ended without success.
     SendFailed { producer: ProducerId, msg: MsgId, reason: SendFailure },
 
@@ -126,7 +128,7 @@ pub enum Fact {
     /// A broker went down.
     BrokerStopped { broker: BrokerId, how: BrokerStop },
     /// A broker came up (again).
-    BrokerStarted { broker: BrokerId },
+    BrokerStarted { broker: BrokerId, disk: Disk },
     /// The name server added a broker to the routes.
     BrokerRegistered { broker: BrokerId },
     /// The name server removed a broker from all routes.
@@ -156,7 +158,7 @@ pub enum Fact {
     /// Retention deleted a message.
     MessageDeleted { msg: MsgId, queue: MessageQueue, offset: u32 },
     /// A broker's host failed before this message was flushed, or the broker lost its disk.
-    MessageLost { msg: MsgId, queue: MessageQueue, offset: u32 },
+    MessageLost { msg: MsgId, queue: MessageQueue, offset: u32, loss: Loss },
     /// Retention deleted the oldest commit-log segment.
     SegmentDeleted { broker: BrokerId, messages: u32, reason: DeleteReason },
     /// The minimum offset of a queue advanced past deleted messages.
@@ -172,9 +174,10 @@ pub enum Fact {
     TransactionGivenUp { msg: MsgId },
     /// The timer wheel could not put a due message into its queue and dropped it.
     WheelGaveUp { msg: MsgId, queue: MessageQueue },
-    /// The broker accepted and discarded a failed message of a group without retry queues, or a
-    /// broadcasting consumer dropped one.
+    /// The broker accepted and discarded a failed message of a group without retry queues.
     SentNowhere { group: GroupId, msg: MsgId },
+    /// A broadcasting consumer dropped a message after a failed concurrent call.
+    BroadcastDropped { group: GroupId, client: ClientId, msg: MsgId },
     /// A concurrent listener held a message for longer than the consume time-out.
     ConsumeTimedOut { client: ClientId, queue: MessageQueue, offset: u32, msg: MsgId },
     /// A request failed because the connection that it was sent over closed, or none could be made.
@@ -184,6 +187,13 @@ pub enum Fact {
     ConnectionClosed { party: Party, broker: BrokerId, cause: CloseCause },
 }
 
+impl Fact {
+    /// Whether this is the stop of a broker whose host lost its power or its disk.
+    pub fn is_host_failure_of(&self, broker: BrokerId) -> bool {
+        matches!(*self, Self::BrokerStopped { broker: own, how } if own == broker && how.is_host_failure())
+    }
+}
+
 /// The way a broker goes down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum BrokerStop {
@@ -191,9 +201,52 @@ pub enum BrokerStop {
     Clean,
     /// The process dies. Its connections close; data in the page cache survives.
     Crash,
-    /// The host loses power. No peer is notified, and unflushed data is lost. In a fact it is also
-    /// the stop of a broker that loses its disk.
+    /// The host loses power. No peer is notified, and unflushed data is lost.
     PowerLoss,
+    /// The host fails as with a power loss, and all its files are lost.
+    DiskLoss,
+}
+
+impl BrokerStop {
+    /// Whether the host fails, so that its connections stay half-open and data can be lost.
+    pub fn is_host_failure(self) -> bool {
+        match self {
+            Self::Clean | Self::Crash => false,
+            Self::PowerLoss | Self::DiskLoss => true,
+        }
+    }
+}
+
+/// The disk with which a broker starts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Disk {
+    /// Its own.
+    Own,
+    /// An empty one, in place of the one that a master has lost.
+    Replacement,
+}
+
+/// The cause of the loss of a stored message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Loss {
+    /// The host lost power before the message was flushed.
+    Power,
+    /// A disk was lost.
+    Disk {
+        /// The master or slave whose disk it was.
+        broker: BrokerId,
+        /// Whether a slave had the message until the master started again with an empty disk.
+        on_restart: bool,
+    },
+}
+
+/// The result of a send that a `SYNC_MASTER` stored but could not replicate.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum SendStatus {
+    /// No slave is connected (4.x).
+    SlaveNotAvailable,
+    /// Too few slaves confirmed the message in time.
+    FlushSlaveTimeout,
 }
 
 /// The reason a connection closed while both ends were up.
@@ -277,7 +330,12 @@ pub enum SendFailure {
     /// The selector returned an index outside the queue list: "select message queue threw exception."
     SelectorThrew,
     /// No response within the time-out.
-    TimedOut,
+    TimedOut {
+        /// Whether the master had stored the message, and was still waiting for its slaves.
+        awaited_slaves: bool,
+    },
+    /// The master refused the message, because fewer than `inSyncReplicas` replicas were alive.
+    TooFewReplicas,
     /// The broker refused the queue id.
     IllegalQueueId,
     /// The topic has no writable queue.
@@ -306,6 +364,9 @@ pub enum SendFailure {
 }
 
 impl SendFailure {
+    /// The broker's status for [`Self::TooFewReplicas`].
+    pub const TOO_FEW_REPLICAS: &str = "IN_SYNC_REPLICAS_NOT_ENOUGH";
+
     /// Whether a proxy, rather than the client or the broker, refused the message.
     pub fn is_by_proxy(self) -> bool {
         match self {

@@ -1,6 +1,6 @@
 //! The code and the named fields of each fact. Its JSON and the run hash are both made from them.
 
-use super::fact::Fact;
+use super::fact::{Disk, Fact, Loss, SendStatus};
 use super::pop::PopFact;
 use super::pop_packet::GrpcCode;
 use crate::base::code::Code;
@@ -38,6 +38,12 @@ impl<'a, T: Code> From<&'a T> for Field<'a> {
     }
 }
 
+impl<'a> From<&'a Option<SendStatus>> for Field<'a> {
+    fn from(status: &'a Option<SendStatus>) -> Self {
+        status.as_ref().map_or(Self::Absent, |status| Self::Code(status))
+    }
+}
+
 macro_rules! conversions {
     ($($value:ident: $type:ty => $field:expr,)*) => {$(
         impl From<&$type> for Field<'_> {
@@ -67,6 +73,8 @@ conversions! {
     status: Option<GrpcCode> => status.map_or(Self::Null, |one| Self::Number(one.number().into())),
     id: Option<u16> => id.map_or(Self::Null, |id| Self::Number(id.into())),
     time: Option<Ms> => time.map_or(Self::Null, Self::Number),
+    disk: Disk => if disk == Disk::Own { Self::Absent } else { Self::Flag(true) },
+    loss: Loss => if loss == Loss::Power { Self::Absent } else { Self::Flag(true) },
     id: Option<GroupId> => id.map_or(Self::Absent, Self::Group),
 }
 
@@ -101,7 +109,7 @@ fields! {
     CommandRefused "CommandRefused" { index "command" }
     MessageBuilt "MessageBuilt" { producer "producer", msg "message" }
     SendStarted "SendStarted" { producer "producer", msg "message", queue "queue", attempt "attempt" }
-    SendCompleted "SendCompleted" { producer "producer", msg "message", queue "queue" }
+    SendCompleted "SendCompleted" { producer "producer", msg "message", queue "queue", status "send_status" }
     SendFailed "SendFailed" { producer "producer", msg "message", reason "reason" }
     MessageStored "MessageStored" { msg "message", queue "queue", offset "offset", kind "kind" }
     MessageScheduled "MessageScheduled" { msg "message", level "level", due_ms "due_ms", dead_for "group" }
@@ -140,7 +148,7 @@ fields! {
     PacketLost "PacketLost" { from "from", to "to" }
     RequestTimedOut "RequestTimedOut" { party "party", request "request" }
     BrokerStopped "BrokerStopped" { broker "broker", how "how" }
-    BrokerStarted "BrokerStarted" { broker "broker" }
+    BrokerStarted "BrokerStarted" { broker "broker", disk "disk_lost" }
     BrokerRegistered "BrokerRegistered" { broker "broker" }
     BrokerUnregistered "BrokerUnregistered" { broker "broker", reason "reason" }
     RouteChanged "RouteChanged" { party "party", topic "topic", queues "queues" }
@@ -153,7 +161,7 @@ fields! {
     OffsetUpdateIgnored "OffsetUpdateIgnored" { group "group", queue "queue", offset "offset" }
     ResetReceived "ResetReceived" { client "consumer", topic "topic", until_ms "until_ms" }
     MessageDeleted "MessageDeleted" { msg "message", queue "queue", offset "offset" }
-    MessageLost "MessageLost" { msg "message", queue "queue", offset "offset" }
+    MessageLost "MessageLost" { msg "message", queue "queue", offset "offset", loss "disk_lost" }
     SegmentDeleted "SegmentDeleted" { broker "broker", messages "messages", reason "reason" }
     MinOffsetRaised "MinOffsetRaised" { queue "queue", min "min_offset" }
     TransactionPrepared "TransactionPrepared" { msg "message", queue "queue" }
@@ -162,6 +170,7 @@ fields! {
     TransactionGivenUp "TransactionGivenUp" { msg "message" }
     WheelGaveUp "WheelGaveUp" { msg "message", queue "queue" }
     SentNowhere "SentNowhere" { group "group", msg "message" }
+    BroadcastDropped "SentNowhere" { group "group", client "consumer", msg "message" }
     ConsumeTimedOut "ConsumeTimedOut" { client "consumer", queue "queue", offset "offset", msg "message" }
     RequestFailed "RequestFailed" { party "party", request "request" }
     ConnectionClosed "ConnectionClosed" { party "party", broker "broker", cause "cause" }

@@ -2,7 +2,6 @@
 
 mod codes;
 pub mod command;
-pub mod detail;
 pub mod distribution;
 pub mod event;
 pub mod fact;

@@ -43,12 +43,12 @@ pub fn participants(fact: &Fact) -> Participants {
             Participants { msg: Some(msg), queue: Some(queue), ..none },
         Fact::TransactionEnded { msg, .. } | Fact::TransactionChecked { msg, .. }
         | Fact::TransactionGivenUp { msg } => Participants { msg: Some(msg), ..none },
-        Fact::SentNowhere { group, msg } => Participants { group: Some(group), msg: Some(msg), ..none },
+        Fact::SentNowhere { group, msg } | Fact::BroadcastDropped { group, msg, .. } => Participants { group: Some(group), msg: Some(msg), ..none },
         Fact::ConsumeTimedOut { client, queue, msg, .. } =>
             Participants { client: Some(client), queue: Some(queue), msg: Some(msg), ..none },
         Fact::MessageBuilt { producer, msg } | Fact::SendFailed { producer, msg, .. } =>
             Participants { producer: Some(producer), msg: Some(msg), ..none },
-        Fact::SendStarted { producer, msg, queue, .. } | Fact::SendCompleted { producer, msg, queue } =>
+        Fact::SendStarted { producer, msg, queue, .. } | Fact::SendCompleted { producer, msg, queue, .. } =>
             Participants { producer: Some(producer), msg: Some(msg), queue: Some(queue), ..none },
         Fact::MessageStored { msg, queue, .. } => Participants { msg: Some(msg), queue: Some(queue), ..none },
         Fact::MessageScheduled { msg, .. } | Fact::MessagePutBack { msg, .. } =>

@@ -79,8 +79,6 @@ impl Names {
                 all.listeners.entry(group).or_default().next_delay_level = level;
             }
             Property::BrokerSetting { kind, value } => self.set_broker_setting(kind, value, now_ms),
-            // These change a node, not a name table.
-            Property::Slave { .. } | Property::DiskLost { .. } => {}
         }
     }
 

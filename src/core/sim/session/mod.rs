@@ -284,16 +284,14 @@ impl Session {
     }
 
     fn record(&mut self) {
-        let (at_ms, event) = (self.world.now_ms(), self.world.event());
-        for fact in self.world.facts() {
-            let record = FactRecord { at_ms, event, fact: *fact };
+        for record in self.world.records() {
             if self.watched {
                 self.checks.observe(&self.world, &record);
                 self.watch.observe(&self.world, &record);
             }
             self.facts.push(record);
         }
-        self.events.push((at_ms, self.facts.len() as u32));
+        self.events.push((self.world.now_ms(), self.facts.len() as u32));
         self.snapshots.offer(&self.world);
     }
 

@@ -11,7 +11,7 @@ use crate::nodes::broker::Broker;
 use crate::nodes::consumer::process::Process;
 use crate::protocol::command::{Command, Refusal, Unfit};
 use crate::protocol::event::{BrokerTimer, Event, ProducerTimer};
-use crate::protocol::fact::{BrokerStop, Fact, RouteLoss};
+use crate::protocol::fact::{BrokerStop, Disk, Fact, RouteLoss};
 use crate::runtime::connection::Connections;
 use crate::runtime::name_server::parse_order_conf;
 use crate::runtime::net::Gone;
@@ -80,35 +80,46 @@ impl World {
         }
         broker.store.segment_bytes = self.shared.model.mapped_file_size_commit_log_bytes;
         self.brokers.push(Rc::new(broker));
-        self.shared.fact(Fact::BrokerStarted { broker: id });
+        self.shared.fact(Fact::BrokerStarted { broker: id, disk: Disk::Own });
         self.list(id);
         Ok(id)
     }
 
     pub(super) fn stop_broker(&mut self, name: Option<&str>, how: BrokerStop) -> Applied {
         let id = self.broker(name)?;
-        if !self.brokers[id.index()].up {
+        let (is_up, loses_disk) = (self.brokers[id.index()].up, how == BrokerStop::DiskLoss);
+        if !is_up && !loses_disk {
             return Err(Refusal::WrongState {
                 name: self.shared.names.brokers[id.index()].clone(),
                 is: Unfit::Down,
             });
         }
+
+        if is_up {
+            self.take_down(id, how);
+        }
+        if loses_disk {
+            self.lose_disk(id);
+        }
+        Ok(())
+    }
+
+    fn take_down(&mut self, id: BrokerId, how: BrokerStop) {
         let kept = self.prepare_stop(id, how);
         Rc::make_mut(&mut self.brokers[id.index()]).stop(&mut self.shared, how, kept);
         self.break_connections(id, how);
         if let Some(proxy) = self.local_proxy(id).filter(|proxy| self.proxies[proxy.index()].up) {
-            self.stop_proxy(proxy, how != BrokerStop::PowerLoss);
+            self.stop_proxy(proxy, !how.is_host_failure());
         }
         match how {
             BrokerStop::Clean => self.unlist(id, RouteLoss::Unregistered),
             BrokerStop::Crash => self.unlist(id, RouteLoss::ConnectionClosed),
-            BrokerStop::PowerLoss => {
+            BrokerStop::PowerLoss | BrokerStop::DiskLoss => {
                 let at_ms = self.route_expiry_ms(id);
                 Rc::make_mut(&mut self.brokers[id.index()]).route_expiry_ms = Some(at_ms);
                 self.shared.at(at_ms, Event::Broker(id, BrokerTimer::RouteExpiry));
             }
         }
-        Ok(())
     }
 
     /// Returns the time at which the name server removes a broker that falls silent now. With
@@ -131,8 +142,8 @@ impl World {
                 is: Unfit::Up,
             });
         }
-        self.prepare_start(id);
-        Rc::make_mut(&mut self.brokers[id.index()]).start(&mut self.shared);
+        let disk = self.prepare_start(id);
+        Rc::make_mut(&mut self.brokers[id.index()]).start(&mut self.shared, disk);
         let registers = self.rejoin(id);
         self.shared.net.set_gone(Party::Broker(id), None);
         if let Some(proxy) = self.local_proxy(id).filter(|proxy| !self.proxies[proxy.index()].up) {
@@ -152,7 +163,7 @@ impl World {
     /// Closes the connections to a stopped broker. After a power loss they stay half-open instead.
     fn break_connections(&mut self, broker: BrokerId, how: BrokerStop) {
         let gone = match how {
-            BrokerStop::PowerLoss => Gone::Silent,
+            BrokerStop::PowerLoss | BrokerStop::DiskLoss => Gone::Silent,
             BrokerStop::Clean | BrokerStop::Crash => Gone::Refusing,
         };
         self.shared.net.set_gone(Party::Broker(broker), Some(gone));
@@ -177,14 +188,17 @@ impl World {
             .then_some(ProxyId(place as u8))
     }
 
-    /// Removes a broker whose registration has expired, unless it has restarted, and registers one
-    /// that has waited for its slaves.
+    /// Removes a broker whose registration has expired, unless it has restarted.
     pub(super) fn on_route_expiry(&mut self, id: BrokerId) {
         let now_ms = self.shared.now_ms;
         let expires = |b: &Rc<Broker>| !b.up && b.route_expiry_ms == Some(now_ms);
         if self.brokers.get(id.index()).is_some_and(expires) {
             self.unlist(id, RouteLoss::Silent);
         }
+    }
+
+    /// Registers a master that has waited for its slaves.
+    pub(super) fn register_after_isolation(&mut self, id: BrokerId) {
         if self.end_isolation(id) {
             self.list(id);
             self.end_acting(id);
@@ -239,9 +253,9 @@ impl World {
     /// Whether a stopped broker refuses connections. After a power loss its host does not respond
     /// at all.
     pub(super) fn refuses_connections(&self, id: BrokerId) -> bool {
-        self.brokers
-            .get(id.index())
-            .is_some_and(|broker| !broker.up && broker.stopped != Some(BrokerStop::PowerLoss))
+        self.brokers.get(id.index()).is_some_and(|broker| {
+            !broker.up && !broker.stopped.is_some_and(BrokerStop::is_host_failure)
+        })
     }
 
     /// Sets the wall clock of a broker, a consumer or a producer.

@@ -16,7 +16,6 @@ use crate::protocol::command::{
 };
 use crate::protocol::event::Subscribed;
 use crate::protocol::fact::{Fact, StopKind};
-use crate::protocol::property::Property;
 use crate::rules::delay::DelayTable;
 use crate::rules::message_type::TopicType;
 use crate::runtime::names::{Group, Topic, TopicUse, MAX_SERIES, MAX_TOPICS};
@@ -71,9 +70,6 @@ impl World {
     }
 
     fn try_apply(&mut self, command: &Command) -> Applied {
-        if let Some(property) = Property::of(command) {
-            return self.set_property(property);
-        }
         match command {
             Command::CreateTopic { name, kind, read_queues, write_queues } => {
                 self.create_topic(name, *kind, *read_queues, *write_queues)
@@ -125,6 +121,14 @@ impl World {
                 let (kind, left, noticed) = (*kind, *count, *noticed);
                 self.shared.net.drop_next(DropRule { from, to, kind, left, noticed });
                 Ok(())
+            }
+            Command::Set(property) => {
+                self.set_property(property.clone());
+                Ok(())
+            }
+            Command::AddSlave { name, master, lag_ms } => {
+                in_range("lag", *lag_ms, 0, MAX_TIME_MS)?;
+                self.add_slave(name, master, *lag_ms)
             }
             Command::SetConstant { name, value } => {
                 let (value, model) = (*value, Rc::make_mut(&mut self.shared.model));

@@ -26,7 +26,7 @@ use crate::nodes::producer::Producer;
 use crate::nodes::proxy::Proxy;
 use crate::protocol::command::{Command, Refusal, MAX_TIME_MS};
 use crate::protocol::event::{BrokerTimer, Event, Packet};
-use crate::protocol::fact::{Fact, StopKind};
+use crate::protocol::fact::{Fact, FactRecord, StopKind};
 use crate::runtime::shared::Shared;
 
 /// The system at one instant. A clone shares whatever did not change.
@@ -46,6 +46,8 @@ pub struct World {
     events: u32,
     /// Time of the last event.
     event_ms: Ms,
+    /// The slave that took part in the last event.
+    slave: Option<BrokerId>,
     chain: u64,
 }
 
@@ -65,6 +67,7 @@ impl World {
             replication: Sparse::default(),
             events: 0,
             event_ms: 0,
+            slave: None,
             chain: StableHasher::of(&seed),
         }
     }
@@ -137,12 +140,9 @@ impl World {
         let Some(entry) = self.shared.agenda.pop() else { return false };
         self.begin_event(entry.at_ms);
         if self.replication.is_used {
-            let detail = self.detail_of(&entry.event);
-            self.dispatch(entry.event, journal);
-            self.record_detail(detail);
-        } else {
-            self.dispatch(entry.event, journal);
+            self.slave = self.slave_of(&entry.event);
         }
+        self.dispatch(entry.event, journal);
         self.end_event();
         true
     }
@@ -180,6 +180,7 @@ impl World {
         self.shared.facts.clear();
         self.events += 1;
         self.event_ms = at_ms;
+        self.slave = None;
     }
 
     fn end_event(&mut self) {
@@ -192,6 +193,12 @@ impl World {
     /// Facts of the last event.
     pub fn facts(&self) -> &[Fact] {
         &self.shared.facts
+    }
+
+    /// Iterates over the facts of the last event as records.
+    pub fn records(&self) -> impl Iterator<Item = FactRecord> + '_ {
+        let (at_ms, event, slave) = (self.event_ms, self.events, self.slave);
+        self.facts().iter().map(move |&fact| FactRecord { at_ms, event, slave, fact })
     }
 
     fn dispatch(&mut self, event: Event, journal: &[(Ms, Command)]) {
@@ -223,13 +230,19 @@ impl World {
                     }
                 }
                 Party::Producer(id) => {
+                    let awaited_slaves = self.holds_send(party, token);
                     if let Some(producer) = self.producers.get_mut(id.index()) {
-                        Rc::make_mut(producer).on_timed_out(&mut self.shared, token);
+                        Rc::make_mut(producer).on_timed_out(
+                            &mut self.shared,
+                            token,
+                            awaited_slaves,
+                        );
                     }
                 }
                 Party::Broker(_) => {}
             },
             Event::Broker(id, BrokerTimer::RouteExpiry) => self.on_route_expiry(id),
+            Event::Broker(id, BrokerTimer::Replicate) => self.register_after_isolation(id),
             Event::Broker(id, timer) => {
                 if let Some(broker) = self.brokers.get_mut(id.index()) {
                     Rc::make_mut(broker).on_timer(&mut self.shared, timer);

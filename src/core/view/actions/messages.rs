@@ -25,11 +25,12 @@ impl ActionCollector<'_, '_> {
         let never = matches!(
             reason,
             Reason::NotSubscribed
-                | Reason::Dead
-                | Reason::Lost
-                | Reason::DoneLost
+                | Reason::Dead { .. }
+                | Reason::Lost { .. }
+                | Reason::DoneLost { .. }
                 | Reason::Deleted
                 | Reason::SentNowhere
+                | Reason::BroadcastDropped
                 | Reason::SendFailed { .. }
                 | Reason::NeverVisible { .. }
         );

@@ -6,7 +6,6 @@ use lockstep_sim::protocol::event::PacketKind;
 use lockstep_sim::protocol::fact::{BrokerStop, RequestKind};
 use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::protocol::pop_packet::GrpcCode;
-use lockstep_sim::protocol::property::Property;
 
 use super::{ActionCategory, ActionCollector};
 
@@ -38,7 +37,10 @@ impl ActionCollector<'_, '_> {
             return self.cut(Party::Broker(id), Party::Broker(names.master_of(id)));
         }
         if names.slaves_of(id).next().is_some() {
-            self.add(ActionCategory::Fault, Property::DiskLost { broker: name.clone() }.command());
+            self.add(
+                ActionCategory::Fault,
+                Command::StopBroker { broker: named, how: BrokerStop::DiskLoss },
+            );
         }
         let of = Some(name.clone()).filter(|_| world.brokers.len() > 1);
         let (sort, used_percent) = match broker.disk_used_percent >= FULL_PERCENT {

@@ -85,7 +85,7 @@ impl DivergingStrand<'_> {
 /// Whether an explanation says that the message is consumed.
 fn is_done(headline: &Headline) -> bool {
     let Headline::Message { reason, .. } = headline else { return false };
-    matches!(reason, Reason::Done | Reason::DoneBehind { .. } | Reason::DoneLost)
+    matches!(reason, Reason::Done | Reason::DoneBehind { .. } | Reason::DoneLost { .. })
 }
 
 impl Comparison {

@@ -53,7 +53,7 @@ impl Comparison {
             Fact::ConsumerStopped { client, how } => {
                 self.process(at, client, ItemKind::Stopped(how))
             }
-            Fact::BrokerStopped { broker, .. } | Fact::BrokerStarted { broker } => {
+            Fact::BrokerStopped { broker, .. } | Fact::BrokerStarted { broker, .. } => {
                 let world = self.runs[side.index()].world();
                 let name = self.names.name(&world.shared.names.brokers[broker.index()]);
                 let down = matches!(record.fact, Fact::BrokerStopped { .. });

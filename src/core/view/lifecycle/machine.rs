@@ -148,7 +148,7 @@ impl Machine<'_> {
             Fact::MessageLost { queue, offset, .. } => {
                 self.is_current_copy(queue, offset).then_some(State::Discarded)
             }
-            Fact::SentNowhere { .. } => Some(State::Discarded),
+            Fact::SentNowhere { .. } | Fact::BroadcastDropped { .. } => Some(State::Discarded),
             Fact::DeadLettered { queue, offset, .. } => {
                 self.place = Some((queue, offset));
                 Some(State::DeadLetter)

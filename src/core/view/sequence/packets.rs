@@ -1,8 +1,10 @@
 //! RocketMQ's names of the packets, and whether they concern a scope. Remoting requests have the
 //! names of `RequestCode`, and gRPC requests those of `MessagingService`.
 
+use lockstep_sim::base::code::Code;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, MsgId, Party};
 use lockstep_sim::protocol::event::{Packet, PullStatus, Refused};
+use lockstep_sim::protocol::fact::SendFailure;
 use lockstep_sim::protocol::pop_packet::{AckCode, Act, Delivery, GrpcCode, PopPacket, PopStatus};
 
 use super::{Label, Row, Scope};
@@ -146,6 +148,10 @@ pub(super) fn response(packet: &Packet, scope: Scope, row: &mut Row) -> bool {
     let mut is_related = false;
     let code = match packet {
         Packet::Pop(packet) => return pop_response(packet, scope, row),
+        Packet::Sent { result: Ok(offset), status: Some(status), .. } => {
+            row.offset = Some(*offset);
+            status.code()
+        }
         Packet::Sent { result: Ok(offset), .. }
         | Packet::MaxOffset { offset, .. }
         | Packet::Offset { offset: Some(offset), .. } => {
@@ -153,6 +159,7 @@ pub(super) fn response(packet: &Packet, scope: Scope, row: &mut Row) -> bool {
             SUCCESS
         }
         Packet::Sent { result: Err(Refused::DiskFull), .. } => "SERVICE_NOT_AVAILABLE",
+        Packet::Sent { result: Err(Refused::TooFewReplicas), .. } => SendFailure::TOO_FEW_REPLICAS,
         Packet::Sent { result: Err(_), .. } | Packet::BackTaken { taken: None, .. } => {
             row.label = Some(Label::Failed);
             return false;
@@ -172,6 +179,7 @@ pub(super) fn response(packet: &Packet, scope: Scope, row: &mut Row) -> bool {
                 PullStatus::OffsetMoved => "PULL_OFFSET_MOVED",
                 PullStatus::SubscriptionNotExist => "SUBSCRIPTION_NOT_EXIST",
                 PullStatus::SubscriptionNotLatest => "SUBSCRIPTION_NOT_LATEST",
+                PullStatus::Busy => "SYSTEM_BUSY",
                 PullStatus::IllegalQueue => {
                     row.label = Some(Label::Failed);
                     return false;

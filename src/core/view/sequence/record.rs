@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use lockstep_sim::base::ids::{MessageQueue, MsgId, Party};
 use lockstep_sim::nodes::consumer::status::Status;
-use lockstep_sim::protocol::detail::Detail;
-use lockstep_sim::protocol::event::{Event, Packet, PullStatus};
+use lockstep_sim::protocol::event::{Event, Packet};
 use lockstep_sim::protocol::fact::{BrokerStop, Fact, StopKind};
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
@@ -119,13 +118,6 @@ impl Recording {
             request = Entry { relevance: Relevance::Related, known: self.world.event(), ..request };
             self.entries.push(request);
         }
-        match (self.world.detail(self.world.event()), packet) {
-            (Some(Detail::SendStatus(status)), _) => row.label = Some(Label::Code(status.name())),
-            (Some(Detail::AtSlave(_)), Packet::Pulled { status: PullStatus::IllegalQueue, .. }) => {
-                row.label = Some(Label::Code("SYSTEM_BUSY"));
-            }
-            _ => {}
-        }
         if request.relevance == Relevance::Related {
             let entry = self.entry(row, Relevance::Related);
             self.entries.push(Entry { request: Some(request.event), ..entry });
@@ -186,14 +178,14 @@ impl Recording {
             Fact::ConsumerStopped { client, how } => {
                 note(Party::Client(client), Label::Stopped(how))
             }
-            Fact::BrokerStarted { broker } if now_ms > 0 => {
+            Fact::BrokerStarted { broker, .. } if now_ms > 0 => {
                 note(Party::Broker(broker), Label::Started)
             }
             Fact::BrokerStopped { broker, how } => {
                 let how = match how {
                     BrokerStop::Clean => StopKind::Clean,
                     BrokerStop::Crash => StopKind::Crash,
-                    BrokerStop::PowerLoss => StopKind::Silent,
+                    BrokerStop::PowerLoss | BrokerStop::DiskLoss => StopKind::Silent,
                 };
                 note(Party::Broker(broker), Label::Stopped(how))
             }

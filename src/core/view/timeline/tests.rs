@@ -11,7 +11,12 @@ const C2: ClientId = ClientId(2);
 fn facts(list: &[(Ms, Fact)]) -> Vec<FactRecord> {
     list.iter()
         .enumerate()
-        .map(|(i, (at_ms, fact))| FactRecord { at_ms: *at_ms, event: i as u32 + 1, fact: *fact })
+        .map(|(i, (at_ms, fact))| FactRecord {
+            at_ms: *at_ms,
+            event: i as u32 + 1,
+            slave: None,
+            fact: *fact,
+        })
         .collect()
 }
 
@@ -120,7 +125,7 @@ fn a_crash_cuts_the_call_and_clears_the_timers() {
     let mut list = poison();
     let at_ms = 4_000;
     let crash = Fact::ConsumerStopped { client: C1, how: StopKind::Crash };
-    list.push(FactRecord { at_ms, event: 10, fact: crash });
+    list.push(FactRecord { at_ms, event: 10, slave: None, fact: crash });
     let mut timeline = Timeline::new();
     timeline.update(&list, 0);
     assert!(timeline.timers(4_100, 10, 10).is_empty());

@@ -34,7 +34,7 @@ pub(super) fn calls(
     let mut last_start = None;
     let label = |msg| source.run.world.shared.label(msg).to_string();
 
-    for &FactRecord { at_ms, event, fact } in source.facts() {
+    for &FactRecord { at_ms, event, fact, .. } in source.facts() {
         match fact {
             Fact::Pop(PopFact::Received { client, queue, msg, .. })
                 if is_scripted && is_shown(client, queue) =>

@@ -1,8 +1,8 @@
 //! The row of a producer.
 
+use lockstep_sim::base::code::Code;
 use lockstep_sim::base::ids::{Ms, MsgId, Party, ProducerId};
 use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::detail::Detail;
 use lockstep_sim::protocol::fact::{Decision, Fact, FactRecord, SendFailure};
 
 use super::{BarKind, ChartRow, ChartSource};
@@ -14,7 +14,7 @@ pub(super) fn sends(source: &ChartSource<'_>, id: ProducerId) -> ChartRow {
     let mut row = ChartRow::new(name);
     let mut own = Vec::new();
 
-    for &FactRecord { at_ms, event, fact } in source.facts() {
+    for &FactRecord { at_ms, fact, .. } in source.facts() {
         match fact {
             Fact::SendStarted { producer, msg, attempt, .. } if producer == id => {
                 if let Some(earlier) = row.end(at_ms, Some(msg)) {
@@ -34,12 +34,12 @@ pub(super) fn sends(source: &ChartSource<'_>, id: ProducerId) -> ChartRow {
             Fact::MessageStored { msg, .. } if own.contains(&msg) && awaits_slaves(source, msg) => {
                 row.mark(at_ms, BarKind::Sentence, text.awaits_slave());
             }
-            Fact::SendCompleted { msg, .. } => {
+            Fact::SendCompleted { msg, status, .. } => {
                 let Some(bar) = row.end(at_ms, Some(msg)) else { continue };
                 bar.add_duration();
 
-                if let Some(Detail::SendStatus(status)) = source.run.world.detail(event) {
-                    row.mark(at_ms, BarKind::Alert, status.name());
+                if let Some(status) = status {
+                    row.mark(at_ms, BarKind::Alert, status.code());
                 } else if awaits_slaves(source, msg) {
                     row.mark(at_ms, BarKind::Sentence, text.slave_confirms());
                 }
@@ -49,7 +49,7 @@ pub(super) fn sends(source: &ChartSource<'_>, id: ProducerId) -> ChartRow {
                     source.start_work(&mut row, at_ms, msg);
                 }
                 if let Some(bar) = row.end(at_ms, Some(msg)) {
-                    bar.fail(if reason == SendFailure::TimedOut {
+                    bar.fail(if matches!(reason, SendFailure::TimedOut { .. }) {
                         text.timed_out()
                     } else {
                         text.failed()

@@ -123,7 +123,7 @@ pub(super) fn holders(source: &ChartSource<'_>, own: MessageQueue) -> ChartRow {
                     .labels
                     .push(text.down().to_owned());
             }
-            Fact::BrokerStarted { broker } if broker == own.broker => {
+            Fact::BrokerStarted { broker, .. } if broker == own.broker => {
                 row.end(at_ms, None);
                 if !is_pop {
                     row.start(at_ms, BarKind::Waiting, text.free());

@@ -266,8 +266,13 @@ impl Observer {
 
     /// Whether the next event starts a listener call with several messages.
     fn starts_batch(&self) -> bool {
-        let Some((_, Event::Client(id, ClientTimer::ListenerStart { call }))) =
-            self.world.shared.agenda.peek()
+        let Some((
+            _,
+            Event::Client(
+                id,
+                ClientTimer::ListenerStart { call } | ClientTimer::NextAttempt { call },
+            ),
+        )) = self.world.shared.agenda.peek()
         else {
             return false;
         };

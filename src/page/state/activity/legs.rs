@@ -91,7 +91,7 @@ pub(super) fn appends_record(fact: Fact) -> bool {
 
 /// Whether a send failed without a response, so that nothing returns to its producer.
 fn is_unanswered(fact: Fact) -> bool {
-    matches!(fact, Fact::SendFailed { reason: SendFailure::TimedOut, .. })
+    matches!(fact, Fact::SendFailed { reason: SendFailure::TimedOut { .. }, .. })
 }
 
 /// Whether a message is first seen at its proxy. It left a gRPC producer with the first of its batch.

@@ -88,6 +88,7 @@ pub(crate) fn calls(world: &World, facts: &[FactRecord], clients: Clients) -> Ve
             }
             Fact::DeadLettered { msg, .. }
             | Fact::SentNowhere { msg, .. }
+            | Fact::BroadcastDropped { msg, .. }
             | Fact::MessageScheduled { msg, dead_for: Some(_), .. } => {
                 settled.insert(msg);
             }

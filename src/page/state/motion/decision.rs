@@ -289,7 +289,7 @@ impl Reader<'_> {
             Fact::ConsumerStopped { how, .. } => Kind::Stopped(how),
             Fact::ConsumerResumed { .. } => Kind::Resumed,
             Fact::BrokerStopped { broker, .. } => Kind::BrokerStopped(broker),
-            Fact::BrokerStarted { broker } => Kind::BrokerStarted(broker),
+            Fact::BrokerStarted { broker, .. } => Kind::BrokerStarted(broker),
             _ => return None,
         })
     }

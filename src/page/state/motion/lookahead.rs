@@ -60,8 +60,7 @@ impl<'a> Lookahead<'a> {
         while next_ms(session, &world).is_some_and(|at_ms| at_ms <= to_ms) {
             session.step_apart(&mut world)?;
             let at_ms = world.now_ms();
-            let event = world.event();
-            facts.extend(world.facts().iter().map(|&fact| FactRecord { at_ms, event, fact }));
+            facts.extend(world.records());
             times.push(at_ms);
 
             if times.len() > MAX_EVENTS || times.len().is_multiple_of(TIMED_EVENTS) && is_late() {

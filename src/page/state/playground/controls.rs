@@ -321,7 +321,7 @@ impl Situation<'_> {
         let state = reason(&self.whole, msg, Some(self.group));
         let is_repair = !is_on
             && behaviour == Behaviour::FailAlways
-            && (state == Reason::Dead || !state.is_over());
+            && (matches!(state, Reason::Dead { .. }) || !state.is_over());
         // The source cannot name a message of a load before the load has started.
         let mut journal = self.run.journal.iter();
         let send = journal.find(|(_, command)| board::labels(command).any(|sent| *sent == label));

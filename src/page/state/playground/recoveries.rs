@@ -15,7 +15,8 @@ pub(super) fn has_failed_send(run: &Run<'_>, msg: MsgId) -> bool {
 
 /// Returns the send that repeats a message which failed to send, was lost or is a dead letter.
 pub(super) fn resend(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Option<Command> {
-    if !has_failed_send(run, msg) && !matches!(reason(run, msg, group), Reason::Lost | Reason::Dead)
+    if !has_failed_send(run, msg)
+        && !matches!(reason(run, msg, group), Reason::Lost { .. } | Reason::Dead { .. })
     {
         return None;
     }

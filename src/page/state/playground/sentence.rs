@@ -147,7 +147,8 @@ impl<'a> Writer<'a> {
     fn cause(&self, claim: &Claim, issue: Option<&Issue>) -> Option<String> {
         if let (Consequence::Anomaly(entry), Some(group)) = (&claim.consequence, claim.group) {
             let state = self.run.state(entry.msg, group);
-            if entry.mark == Mark::Missing && matches!(state, Reason::Lost | Reason::Deleted) {
+            if entry.mark == Mark::Missing && matches!(state, Reason::Lost { .. } | Reason::Deleted)
+            {
                 return Some(self.speaker.reason(Some(entry.msg), &state));
             }
         }
@@ -251,12 +252,14 @@ impl<'a> Writer<'a> {
         let words = self.words;
         match failure {
             SendFailure::SelectorThrew => words.selector_threw(),
-            SendFailure::TimedOut => words.timed_out(),
+            SendFailure::TimedOut { .. } => words.timed_out(),
             SendFailure::IllegalQueueId => words.queue_gone(),
             SendFailure::NoWritableQueue => words.no_writable_queue(),
             SendFailure::TimerIllegal => words.delay_too_long(),
             SendFailure::BrokerUnknown => words.broker_unknown(),
-            SendFailure::ConnectionFailed => words.no_broker_accepted(),
+            SendFailure::ConnectionFailed | SendFailure::TooFewReplicas => {
+                words.no_broker_accepted()
+            }
             SendFailure::DiskFull => words.disk_full(),
             SendFailure::GroupWithDelay => words.group_with_delay(),
             SendFailure::TypeConflict { expected: None, .. } => words.topic_unknown(),
@@ -424,7 +427,7 @@ impl<'a> Writer<'a> {
             (Mark::Deduplicated, _) => ("deduplicated", text.deduplicated(label)),
             (Mark::DeadLettered, _) => ("dead-letter", text.dead_lettered(label)),
             _ => match group.map(|group| self.run.state(entry.msg, group)) {
-                Some(state @ (Reason::Lost | Reason::Deleted | Reason::Passed { .. })) => {
+                Some(state @ (Reason::Lost { .. } | Reason::Deleted | Reason::Passed { .. })) => {
                     ("missing", text.state(&self.speaker.reason_title(entry.msg, &state)))
                 }
                 _ => ("missing", text.missing(label)),

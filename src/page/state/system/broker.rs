@@ -15,7 +15,7 @@ use super::SystemState;
 pub(crate) struct BrokerState<'a> {
     pub id: BrokerId,
     pub is_up: bool,
-    pub has_lost_power: bool,
+    pub had_host_failure: bool,
     pub disk_used_percent: u8,
     pub is_disk_full: bool,
     /// The lead of its clock, by which its records are dated, over that of the run.
@@ -35,7 +35,7 @@ impl<'a> BrokerState<'a> {
         Self {
             id: node.id,
             is_up: node.up,
-            has_lost_power: node.stopped == Some(BrokerStop::PowerLoss),
+            had_host_failure: node.stopped.is_some_and(BrokerStop::is_host_failure),
             disk_used_percent: node.disk_used_percent,
             is_disk_full: node.disk_full,
             clock_ahead_ms: node.clock_ahead_ms,

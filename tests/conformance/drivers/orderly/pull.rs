@@ -20,6 +20,7 @@ fn code(status: PullStatus) -> &'static str {
         PullStatus::NotFound => "PULL_NOT_FOUND(19)",
         PullStatus::RetryImmediately => "PULL_RETRY_IMMEDIATELY(20)",
         PullStatus::OffsetMoved => "PULL_OFFSET_MOVED(21)",
+        PullStatus::Busy => "SYSTEM_BUSY",
         PullStatus::IllegalQueue => "illegal queue id",
         PullStatus::SubscriptionNotExist => "SUBSCRIPTION_NOT_EXIST(24)",
         PullStatus::SubscriptionNotLatest => "SUBSCRIPTION_NOT_LATEST(25)",

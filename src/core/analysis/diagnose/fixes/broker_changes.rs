@@ -3,6 +3,7 @@
 use std::iter::repeat_n;
 
 use lockstep_sim::base::ids::BrokerId;
+use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::property::{Property, PropertyKind};
 
 use super::{Candidate, Scope};
@@ -12,13 +13,12 @@ use crate::diagnose::RemedyKind as Kind;
 /// The smallest number of replicas of which a majority survives the loss of one.
 const QUORUM_REPLICAS: usize = 3;
 
-fn setting(kind: PropertyKind, value: usize) -> Property {
-    Property::BrokerSetting { kind, value: value as u8 }
+fn setting(kind: PropertyKind, value: usize) -> Command {
+    Command::Set(Property::BrokerSetting { kind, value: value as u8 })
 }
 
-fn from_start(properties: impl IntoIterator<Item = Property>) -> Option<Change> {
-    let commands = properties.into_iter().map(|property| property.command()).collect();
-    Some(Change::From { at_ms: 0, commands })
+fn from_start(commands: impl IntoIterator<Item = Command>) -> Option<Change> {
+    Some(Change::From { at_ms: 0, commands: commands.into_iter().collect() })
 }
 
 pub(super) fn sync_flush() -> Candidate {
@@ -72,7 +72,7 @@ impl Scope<'_> {
         let is_free = |name: &String| names.party(name).is_none() && names.group(name).is_none();
         let free_names = (1..).map(|number| format!("s{number}")).filter(is_free);
         let masters = names.masters().flat_map(|master| repeat_n(master, replicas - count(master)));
-        let slaves = masters.zip(free_names).map(|(master, name)| Property::Slave {
+        let slaves = masters.zip(free_names).map(|(master, name)| Command::AddSlave {
             name,
             master: names.brokers[master.index()].clone(),
             lag_ms: 0,

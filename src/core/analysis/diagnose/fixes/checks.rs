@@ -5,6 +5,7 @@ use lockstep_sim::base::ids::{ClientId, Ms};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
+use lockstep_sim::protocol::fact::BrokerStop;
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::protocol::property::Property;
@@ -41,8 +42,9 @@ impl Scope<'_> {
                 &|c| matches!(c, Command::ResetOffset { group, .. } if self.has_group(group)),
             ),
             (Cause::DiskLost { .. }, ..) => {
-                let loses =
-                    |c: &Command| matches!(Property::of(c), Some(Property::DiskLost { .. }));
+                let loses = |c: &Command| {
+                    matches!(c, Command::StopBroker { how: BrokerStop::DiskLoss, .. })
+                };
                 [remove(&loses), self.without_faults()].concat()
             }
             (Cause::ClockSkew { .. }, ..) => remove(&|c| matches!(c, Command::SetClock { .. })),
@@ -108,7 +110,7 @@ impl Scope<'_> {
         let fails = |command: &Command| {
             matches!(command, Command::Handle(rule) if !matches!(rule.outcome, None | Some(Outcome::Success | Outcome::Commit))
                 && rule.group.as_ref().is_none_or(|group| self.has_group(group)))
-                || matches!(Property::of(command), Some(Property::FailureRate { group, .. }) if self.has_group(&group))
+                || matches!(command, Command::Set(Property::FailureRate { group, .. }) if self.has_group(group))
         };
         key.into_iter().chain(without(self.run, fails)).collect()
     }

@@ -189,8 +189,8 @@ impl Scope<'_> {
 
     /// Removes a consumer's latest client ID, or else gives every consumer the default one.
     pub(super) fn without_client_ids(&self, client: ClientId) -> [Option<Change>; 2] {
-        let owner = |command: &Command| match Property::of(command) {
-            Some(Property::ClientId { consumer, .. }) => Some(consumer),
+        let owner = |command: &Command| match command.property() {
+            Some(Property::ClientId { consumer, .. }) => Some(consumer.clone()),
             _ => None,
         };
         let latest = self

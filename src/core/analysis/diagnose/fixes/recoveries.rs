@@ -147,6 +147,7 @@ fn kind_of_action(change: &Change) -> Option<RemedyKind> {
             command,
             Command::Handle(_)
                 | Command::OwnKey { .. }
+                | Command::Set(_)
                 | Command::SetConstant { .. }
                 | Command::SetGroup { setting: GroupSetting::MaxReconsumeTimes(_), .. }
         )

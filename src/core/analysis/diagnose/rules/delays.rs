@@ -3,7 +3,7 @@
 use lockstep_sim::base::ids::Party;
 use lockstep_sim::model::Version;
 use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::fact::{BrokerStop, Fact, SendFailure};
+use lockstep_sim::protocol::fact::{Fact, SendFailure};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
 use super::{Attribution, Case, Cause, Problem, Symptom};
@@ -132,8 +132,11 @@ pub(super) fn below_progress(case: &Case<'_>) -> Option<Attribution> {
     let Reason::Stranded { broker, level, .. } = reason else { return None };
     let mut facts = case.history.facts.iter().rev();
     let (scheduled, _) = facts.find(|(_, fact)| matches!(fact, Fact::MessageScheduled { .. }))?;
-    let lost = Fact::BrokerStopped { broker, how: BrokerStop::PowerLoss };
-    let (stop, _) = case.observer.incidents(0, *scheduled).rfind(|(_, fact)| *fact == lost)?;
+
+    let (stop, _) = case
+        .observer
+        .incidents(0, *scheduled)
+        .rfind(|(_, fact)| fact.is_host_failure_of(broker))?;
     reason
         .is_below_progress()
         .then(|| Attribution::of(Cause::DelayProgressAhead { level }, [stop, *scheduled]))

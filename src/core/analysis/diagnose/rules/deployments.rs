@@ -148,7 +148,7 @@ pub(super) fn broadcasting(case: &Case<'_>) -> Option<Attribution> {
     if let Some(call) = case.history.calls.iter().rfind(|call| is_own(call.client)) {
         let dropped = case
             .history
-            .find(|fact| matches!(fact, Fact::SentNowhere { .. }))
+            .find(|fact| matches!(fact, Fact::SentNowhere { .. } | Fact::BroadcastDropped { .. }))
             .filter(|_| call.has_failed())?;
         return Some(Attribution::of(
             Cause::BroadcastNotRetried { client: call.client },

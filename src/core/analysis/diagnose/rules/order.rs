@@ -43,6 +43,9 @@ pub(super) fn in_listener(case: &Case<'_>) -> Option<Attribution> {
         RootCause::ManyInRequest { producer } => {
             (Symptom::OutOfOrder, Some(Missing::OneMessageRequests(producer)))
         }
+        RootCause::Transaction { producer } => {
+            (Symptom::OutOfOrder, Some(Missing::NoTransactions(producer)))
+        }
         RootCause::QueuesChanged { topic } => {
             (Symptom::OutOfOrder, Some(Missing::FixedQueues(topic)))
         }

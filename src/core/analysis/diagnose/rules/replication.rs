@@ -1,7 +1,7 @@
 //! Causes in the replication between a master and its slaves.
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, Party};
-use lockstep_sim::protocol::detail::{self, SendStatus};
+use lockstep_sim::protocol::fact::{Disk, Loss, SendFailure};
 use lockstep_sim::protocol::fact::{Fact, PullPause};
 
 use super::stalls::Stalled;
@@ -64,29 +64,28 @@ pub(super) fn locks_not_shared(case: &Case<'_>) -> Option<Attribution> {
 
 /// The message was on a lost disk, or got an offset that the consumer had passed before that loss.
 pub(super) fn disk_lost(case: &Case<'_>) -> Option<Attribution> {
-    let (observer, run) = (case.observer, &case.observer.run);
-    let on_lost_disk = |fact: u32| Some((fact, replicas::lost_disk(run, fact)?));
-    let (fact, (broker, on_restart)) = match case.one.detail {
-        Detail::Unprocessed(Reason::Passed { by: SkippedBy::PowerLoss }) => {
+    let (fact, loss) = match case.one.detail {
+        Detail::Unprocessed(Reason::Passed { by: SkippedBy::Loss(loss) }) => {
             let (stored, queue, _) = case.history.first_copy()?;
-            let started = Fact::BrokerStarted { broker: queue.broker };
-            on_lost_disk(observer.incidents(0, stored).rfind(|(_, fact)| *fact == started)?.0)?
+            let started = Fact::BrokerStarted { broker: queue.broker, disk: Disk::Replacement };
+            (case.observer.incidents(0, stored).rfind(|(_, fact)| *fact == started)?.0, loss)
         }
-        Detail::Unprocessed(_) | Detail::Missed => case
-            .history
-            .all(|fact| matches!(fact, Fact::MessageLost { .. }))
-            .find_map(on_lost_disk)?,
+        Detail::Unprocessed(_) | Detail::Missed => {
+            case.history.facts.iter().find_map(|(index, fact)| match *fact {
+                Fact::MessageLost { loss: loss @ Loss::Disk { .. }, .. } => Some((*index, loss)),
+                _ => None,
+            })?
+        }
         _ => return None,
     };
+    let Loss::Disk { broker, on_restart } = loss else { return None };
     Some(Attribution::of(Cause::DiskLost { broker, on_restart }, [fact]))
 }
 
 /// The master refused a send because too few slaves were alive.
 pub(super) fn too_few_replicas(case: &Case<'_>) -> Option<Attribution> {
-    let Detail::Refused(_) = case.one.detail else { return None };
-    let (run, failed) = (&case.observer.run, *case.one.evidence.first()?);
-    let refusal = detail::Detail::SendStatus(SendStatus::InSyncReplicasNotEnough);
-    (run.detail(failed) == Some(refusal)).then(|| Attribution::of(Cause::TooFewReplicas, [failed]))
+    let Detail::Refused(SendFailure::TooFewReplicas) = case.one.detail else { return None };
+    Some(Attribution::of(Cause::TooFewReplicas, [*case.one.evidence.first()?]))
 }
 
 /// The queue still waits for a lock that its master cannot grant.

@@ -371,9 +371,9 @@ fn rejected_polls(stalled: &Stalled<'_>) -> Option<Attribution> {
 fn stale_order_info(stalled: &Stalled<'_>) -> Option<Attribution> {
     let Stalled { observer, stall, .. } = *stalled;
     let broker = stall.queue.broker;
-    let (up, _) = observer
-        .incidents(0, stalled.until)
-        .rfind(|(_, fact)| *fact == Fact::BrokerStarted { broker })?;
+    let (up, _) = observer.incidents(0, stalled.until).rfind(
+        |(_, fact)| matches!(*fact, Fact::BrokerStarted { broker: own, .. } if own == broker),
+    )?;
     let (crashed, _) = observer.incidents(0, up).rfind(|(_, fact)| matches!(*fact, Fact::BrokerStopped { broker: of, how } if of == broker && how != BrokerStop::Clean))?;
     let since = observer.first_at(
         observer.at_ms(crashed) - observer.run.world.shared.model.flush_order_info_interval_ms,

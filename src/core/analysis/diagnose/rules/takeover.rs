@@ -304,10 +304,9 @@ pub(super) fn offset_beyond_end(case: &Case<'_>) -> Option<Attribution> {
     if case.history.find(|fact| matches!(fact, Fact::MessageLost { .. })).is_some() {
         return None;
     }
-    let is_power_loss =
-        Fact::BrokerStopped { broker: first.queue.broker, how: BrokerStop::PowerLoss };
-    let (stop, _) =
-        observer.incidents(0, second.start).rfind(|(_, fact)| *fact == is_power_loss)?;
+    let (stop, _) = observer
+        .incidents(0, second.start)
+        .rfind(|(_, fact)| fact.is_host_failure_of(first.queue.broker))?;
     let positions =
         observer.run.ledger.newest_in(Category::Position(second.queue), second.start as usize);
     positions.take_while(|index| *index > stop.max(first.start)).find_map(|index| {
@@ -345,8 +344,10 @@ pub(super) fn crash(case: &Case<'_>) -> Option<Attribution> {
             {
                 Cause::ConsumerCrashed { client }
             }
-            Fact::BrokerStopped { broker, how: BrokerStop::Crash | BrokerStop::PowerLoss }
-                if broker == first.queue.broker && !case.is_progress_void(index) =>
+            Fact::BrokerStopped { broker, how }
+                if how != BrokerStop::Clean
+                    && broker == first.queue.broker
+                    && !case.is_progress_void(index) =>
             {
                 Cause::BrokerCrashed { broker }
             }

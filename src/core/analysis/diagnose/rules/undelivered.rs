@@ -1,6 +1,7 @@
 //! Causes of messages that a consumer group never processes.
 
 use lockstep_sim::base::ids::{Ms, Party};
+use lockstep_sim::protocol::fact::Loss;
 use lockstep_sim::protocol::fact::{BrokerStop, Fact, SendFailure};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::runtime::names::TopicUse;
@@ -73,7 +74,8 @@ fn send_obstacle(case: &Case<'_>, failed_ms: Ms) -> Option<(u32, RootFactor)> {
 /// The message was dead-lettered without reaching a consumer: the proxy found the attempts exhausted
 /// before the first one (`PopMessageResultFilterImpl.filterMessage`), or every POP response was lost.
 pub(super) fn without_delivery(case: &Case<'_>) -> Option<Attribution> {
-    let (Detail::Unprocessed(Reason::Dead), Some(group)) = (&case.one.detail, case.one.group)
+    let (Detail::Unprocessed(Reason::Dead { .. }), Some(group)) =
+        (&case.one.detail, case.one.group)
     else {
         return None;
     };
@@ -114,7 +116,7 @@ pub(super) fn skipped(case: &Case<'_>) -> Option<Attribution> {
         Reason::Passed { by: SkippedBy::Start } => {
             (Problem::BeginsBehind { group, messages: 1 }, positions().filter(is_own).last())
         }
-        Reason::Passed { by: SkippedBy::PowerLoss } => {
+        Reason::Passed { by: SkippedBy::Loss(Loss::Power) } => {
             let lost = Fact::BrokerStopped { broker: queue.broker, how: BrokerStop::PowerLoss };
             let (stop, _) = observer.incidents(0, stored).rfind(|(_, fact)| *fact == lost)?;
             let problem = Problem::PassedAfterLoss { broker: queue.broker, group, messages: 1 };
@@ -162,6 +164,7 @@ pub(super) fn destroyed(case: &Case<'_>) -> Option<Attribution> {
             Fact::MessageDeleted { .. } => lost(Missing::Retention)?,
             Fact::WheelGaveUp { .. } => lost(Missing::Room)?,
             Fact::SentNowhere { group, .. } => lost(Missing::RetryQueues(group))?,
+            Fact::BroadcastDropped { group, .. } => lost(Missing::Clustering(group))?,
             Fact::TransactionGivenUp { .. } if is_half => {
                 let checked = history.facts.iter().rev().find_map(|(index, fact)| match *fact {
                     Fact::TransactionChecked { count, .. } => Some((*index, count)),

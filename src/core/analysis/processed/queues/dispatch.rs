@@ -36,7 +36,7 @@ impl Dispatcher {
         match fact {
             Fact::CommandApplied { index } => self.on_command(source, index),
             Fact::BrokerStopped { broker, .. } => self.stopped_brokers.push(broker),
-            Fact::BrokerStarted { broker } => self.stopped_brokers.retain(|one| *one != broker),
+            Fact::BrokerStarted { broker, .. } => self.stopped_brokers.retain(|one| *one != broker),
             _ => {}
         }
 

@@ -176,9 +176,9 @@ impl Queues {
                 self.set_aside(now, msg);
                 self.relocate(msg, None);
             }
-            Fact::DeadLettered { msg, .. } | Fact::SentNowhere { msg, .. } => {
-                self.set_aside(now, msg)
-            }
+            Fact::DeadLettered { msg, .. }
+            | Fact::SentNowhere { msg, .. }
+            | Fact::BroadcastDropped { msg, .. } => self.set_aside(now, msg),
             Fact::MessageStored { msg, queue, .. } if retry_group(world, queue).is_some() => {
                 self.set_aside(now, msg);
                 self.relocate(msg, Some(queue));

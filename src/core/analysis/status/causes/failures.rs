@@ -5,7 +5,7 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
-use lockstep_sim::protocol::property::{Property, PropertyKind};
+use lockstep_sim::protocol::property::PropertyKind;
 
 use super::Chain;
 use crate::status::{faults, message, rollback, Doing, Reason, Run};
@@ -72,7 +72,7 @@ impl Chain<'_, '_> {
     fn property(&mut self, kind: PropertyKind, group: Option<GroupId>) {
         let name = group.map(|group| self.run.world.shared.group(group).name.clone());
         self.last_command(|c| {
-            Property::of(c).is_some_and(|property| {
+            c.property().is_some_and(|property| {
                 (property.kind(), Some(property.owner())) == (kind, name.as_deref())
                     && !property.is_default()
             })

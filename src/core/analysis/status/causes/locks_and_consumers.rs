@@ -48,7 +48,8 @@ impl Chain<'_, '_> {
         };
         let stopped =
             last(&|f| matches!(f, Fact::BrokerStopped { broker: of, .. } if *of == broker));
-        let started = last(&|f| matches!(f, Fact::BrokerStarted { broker: of } if *of == broker));
+        let started =
+            last(&|f| matches!(f, Fact::BrokerStarted { broker: of, .. } if *of == broker));
         self.facts.extend(stopped);
         self.facts.extend(started.filter(|_| stopped.is_some()));
         if stopped.is_some() {

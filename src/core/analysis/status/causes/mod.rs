@@ -212,14 +212,14 @@ impl Chain<'_, '_> {
                 self.last_command(|c| matches!(c, Command::SetDelayLevels { .. }));
                 self.broker_gone(broker, None);
             }
-            (Reason::Dead, Some(msg)) => self.dead(msg, group),
-            (Reason::SentNowhere, Some(msg)) => {
-                self.last_of_message(msg, |f| matches!(f, Fact::SentNowhere { group: of, .. } if Some(*of) == group));
+            (Reason::Dead { .. }, Some(msg)) => self.dead(msg, group),
+            (Reason::SentNowhere | Reason::BroadcastDropped, Some(msg)) => {
+                self.last_of_message(msg, |f| matches!(f, Fact::SentNowhere { group: of, .. } | Fact::BroadcastDropped { group: of, .. } if Some(*of) == group));
                 self.failure(msg, group);
             }
-            (Reason::Done | Reason::DoneBehind { .. } | Reason::DoneLost, Some(msg)) => {
+            (Reason::Done | Reason::DoneBehind { .. } | Reason::DoneLost { .. }, Some(msg)) => {
                 let run = self.run;
-                if let Reason::DoneLost = reason {
+                if let Reason::DoneLost { .. } = reason {
                     self.unstored(msg, reason);
                     self.taken(msg, group);
                 }
@@ -231,7 +231,7 @@ impl Chain<'_, '_> {
                     _ => false,
                 });
             }
-            (Reason::SendFailed { .. } | Reason::Late { .. } | Reason::HalfOpen { .. } | Reason::NeverVisible { .. } | Reason::Lost | Reason::WheelGaveUp
+            (Reason::SendFailed { .. } | Reason::Late { .. } | Reason::HalfOpen { .. } | Reason::NeverVisible { .. } | Reason::Lost { .. } | Reason::WheelGaveUp
                 | Reason::Deleted | Reason::Travels { .. } | Reason::SendLost { .. }, Some(msg)) => self.unstored(msg, reason),
             (Reason::Passed { by }, Some(msg)) => self.passed(msg, group, by),
             _ => self.stall(msg, group, reason),

@@ -198,7 +198,7 @@ impl Chain<'_, '_> {
                 );
                 self.last_command(|c| matches!(c, Command::ResetOffset { group: of, .. } if Some(of) == name.as_ref()));
             }
-            SkippedBy::PowerLoss => self.end_was_lost(queue, offset),
+            SkippedBy::Loss(_) => self.end_was_lost(queue, offset),
             SkippedBy::Start | SkippedBy::Other => {
                 let begun = self.last_of_queue(queue, |f| match f {
                     Fact::QueueAdded { client, .. } => of_group(client),

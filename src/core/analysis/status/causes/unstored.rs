@@ -2,9 +2,7 @@
 
 use lockstep_sim::base::ids::{BrokerId, MessageQueue, MsgId, Party};
 use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::fact::{
-    BrokerStop, Decision, DeleteReason, Fact, RequestKind, SendFailure,
-};
+use lockstep_sim::protocol::fact::{Decision, DeleteReason, Fact, RequestKind, SendFailure};
 use lockstep_sim::protocol::pop::PopFact;
 
 use super::Chain;
@@ -59,7 +57,7 @@ impl Chain<'_, '_> {
                     |c| matches!(c, Command::CreateTopic { name, .. } if *name == topic),
                 );
             }
-            SendFailure::TimedOut
+            SendFailure::TimedOut { .. }
             | SendFailure::ConnectionFailed
             | SendFailure::BrokerUnknown
             | SendFailure::NoWritableQueue
@@ -118,9 +116,7 @@ impl Chain<'_, '_> {
     /// Adds the power loss or disk loss that destroyed a record.
     fn power(&mut self, broker: BrokerId, lost: u32) {
         let facts = &self.run.facts[..=lost as usize];
-        let stopped = facts.iter().rposition(|r| {
-            matches!(r.fact, Fact::BrokerStopped { broker: of, how: BrokerStop::PowerLoss } if of == broker)
-        });
+        let stopped = facts.iter().rposition(|r| r.fact.is_host_failure_of(broker));
         self.facts.extend(stopped.map(|fact| fact as u32));
         let run = self.run;
         self.last_command_before(lost, |c| faults::stopped(run.world, c) == Some(broker));

@@ -1,7 +1,7 @@
 //! The settings of the brokers: their number, their slaves and their properties.
 
 use lockstep_sim::base::ids::Ms;
-use lockstep_sim::protocol::property::{Owner, Property};
+use lockstep_sim::protocol::property::Owner;
 
 use super::read::{field, properties};
 use super::source::{Entry, LineEdit, Source};
@@ -22,9 +22,9 @@ struct Slave {
 }
 
 fn slaves(source: &Source<'_>) -> Vec<Slave> {
-    let slave = |entry: Entry<'_>| match entry.property()? {
-        Property::Slave { name, master, lag_ms } if entry.at_ms == 0 => {
-            Some(Slave { line: entry.line.number, name, master, lag_ms })
+    let slave = |entry: Entry<'_>| match entry.action.clone() {
+        Action::AddSlave { name, master, lag_ms } if entry.at_ms == 0 => {
+            Some(Slave { line: entry.line.number, name: name.value, master: master.value, lag_ms })
         }
         _ => None,
     };
@@ -51,7 +51,7 @@ pub(super) fn fields(source: &Source<'_>) -> Vec<SetupField> {
     fields.extend(has_slaves.then(|| field(Key::ReplicationLag, Some(&write_time(lag_ms)), false)));
     fields.extend(properties(Owner::Brokers).filter_map(|key| {
         let at_start = source.program.commands.iter().filter(|planned| planned.at_ms == 0);
-        let mut set = at_start.filter_map(|planned| Property::of(&planned.command));
+        let mut set = at_start.filter_map(|planned| planned.command.property());
         let own = set.rfind(|property| Some(property.kind()) == key.property());
         let applies = has_slaves && source.program.model.version >= key.descriptor()?.since;
         (own.is_some() || applies || key == Key::FlushDiskType)

@@ -27,7 +27,7 @@ pub(super) const FAULTS: Section = Section {
             "The host fails as with `loses power`, and all its files are lost. When the broker starts, it has its topics, but no messages and no consumer offsets. A slave's copy can be read until then; it is not copied back.",
             "",
             "at 5s broker loses its disk",
-            Make::Action(super::properties::lost_disk),
+            Make::Action(broker),
         ),
         form("<proxy> (stops | starts)", "Stops or restarts a proxy.", "", "at 5s proxy stops", Make::Action(|c| Some(Action::RunProxy { proxy: c.name("proxy")?, up: c.has("starts") }))),
         form("<proxy> answers <request> with <grpc-code>", "Makes the proxy reject requests of this type with a status code.", "", "at 5s proxy answers receive with TOO_MANY_REQUESTS", Make::Action(fail)),
@@ -76,6 +76,7 @@ fn broker(c: &Captures) -> Option<Action> {
         _ if c.has("starts") => return Some(Action::StartBroker { broker }),
         _ if c.has("stops") => BrokerStop::Clean,
         _ if c.has("crashes") => BrokerStop::Crash,
+        _ if c.has("disk") => BrokerStop::DiskLoss,
         _ => BrokerStop::PowerLoss,
     };
     Some(Action::StopBroker { broker, how })

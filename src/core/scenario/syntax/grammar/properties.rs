@@ -1,12 +1,11 @@
 //! Grammar of the properties of consumers and brokers.
 
-use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::property::{Owner, Property, PropertyKind, Values};
 
 use super::{form, Make, Section};
 use crate::syntax::action::Action;
 use crate::syntax::captures::{Capture, Captures, Value};
-use crate::syntax::span::{Name, Span, Spanned};
+use crate::syntax::span::{Name, Spanned};
 
 /// Declarations, which may also follow `at <time>`.
 pub(super) const PROPERTIES: Section = Section {
@@ -62,7 +61,8 @@ fn property(c: &Captures) -> Option<Action> {
         _ => c.number(descriptor.keyword).unwrap_or(0),
     };
     let word = c.text(descriptor.keyword).unwrap_or_default();
-    action(&Property::new(kind, &owner.value, number, &word)?, owner.span, owner.span)
+    let value = Property::new(kind, &owner.value, number, &word)?;
+    Some(Action::SetProperty(Spanned { value, span: owner.span }))
 }
 
 /// Returns the options of a consumer group that are properties, each with the span of its keyword and
@@ -81,20 +81,6 @@ pub(super) fn options(c: &Captures, group: &Name) -> Vec<Spanned<Property>> {
 }
 
 pub(super) fn slave(c: &Captures) -> Option<Action> {
-    let (slave, master) = (c.name("new-broker")?, c.name("broker")?);
     let lag_ms = c.ms("duration").unwrap_or(0);
-    let property = Property::Slave { name: slave.value, master: master.value, lag_ms };
-    action(&property, slave.span, master.span)
-}
-
-pub(super) fn lost_disk(c: &Captures) -> Option<Action> {
-    let broker = c.name("broker")?;
-    action(&Property::DiskLost { broker: broker.value }, broker.span, broker.span)
-}
-
-/// Returns the action that carries a property, with the spans of its owner and its value.
-fn action(property: &Property, of_owner: Span, of_value: Span) -> Option<Action> {
-    let Command::SetConstant { name, value } = property.command() else { return None };
-    let constant = Spanned { value: name, span: of_owner };
-    Some(Action::Set { constant, value: Spanned { value, span: of_value } })
+    Some(Action::AddSlave { name: c.name("new-broker")?, master: c.name("broker")?, lag_ms })
 }

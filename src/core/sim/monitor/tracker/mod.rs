@@ -113,7 +113,7 @@ impl GuaranteeMonitor {
                     self.progress(record, group, queue, msg);
                 }
             }
-            Fact::SentNowhere { group, msg } => {
+            Fact::SentNowhere { group, msg } | Fact::BroadcastDropped { group, msg, .. } => {
                 self.seen(group, msg).nowhere = true;
                 self.breach(record, Guarantee::NothingLost, (Some(group), None, msg));
             }
@@ -157,7 +157,7 @@ impl GuaranteeMonitor {
                 self.resets.push((group, queue, offset))
             }
             Fact::CommandRefused { index } => self.refused.push((record.event, index)),
-            Fact::MessageLost { msg, queue, offset } => {
+            Fact::MessageLost { msg, queue, offset, .. } => {
                 self.on_gone(world, record, msg, (queue, offset));
                 self.on_lost(record, msg, (queue, offset));
             }

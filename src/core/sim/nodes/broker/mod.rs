@@ -39,7 +39,7 @@ use crate::base::ids::{
 use crate::base::time::next_tick;
 use crate::base::MAP_ENTRY_BYTES;
 use crate::protocol::event::{BrokerTimer, Event, Packet};
-use crate::protocol::fact::{BrokerStop, Fact, RequestKind};
+use crate::protocol::fact::{BrokerStop, Disk, Fact, Loss, RequestKind};
 use crate::rules::delay::DelayTable;
 use crate::runtime::shared::Shared;
 
@@ -287,7 +287,7 @@ impl Broker {
             BrokerTimer::Clean => self.on_clean(shared),
             BrokerTimer::TransactionOps => self.on_transaction_ops(shared),
             BrokerTimer::TransactionCheck => self.on_transaction_check(shared),
-            BrokerTimer::RouteExpiry => {}
+            BrokerTimer::RouteExpiry | BrokerTimer::Replicate => {}
         }
     }
 
@@ -304,7 +304,7 @@ impl Broker {
         for HeldPull { pull, .. } in std::mem::take(&mut self.holds) {
             // A closed connection fails the pull immediately; after a power loss it times out.
             let at_ms = match how {
-                BrokerStop::PowerLoss => pull.rpc.deadline_ms,
+                BrokerStop::PowerLoss | BrokerStop::DiskLoss => pull.rpc.deadline_ms,
                 BrokerStop::Clean | BrokerStop::Crash => shared.now_ms,
             };
             let (party, token) = (Party::Client(pull.client), pull.rpc.token);
@@ -312,10 +312,13 @@ impl Broker {
         }
         self.stop_wheel(shared, how);
         self.stop_pop(shared, how);
-        if how == BrokerStop::PowerLoss {
-            self.discard_from(shared, RecordId(kept));
-        } else {
-            self.recover_halves(shared);
+        match how {
+            BrokerStop::Clean | BrokerStop::Crash => self.recover_halves(shared),
+            BrokerStop::PowerLoss => self.discard_from(shared, RecordId(kept), Loss::Power),
+            BrokerStop::DiskLoss => {
+                let loss = Loss::Disk { broker: self.id, on_restart: false };
+                self.discard_from(shared, RecordId(kept), loss);
+            }
         }
         self.up = false;
         self.locks.clear();
@@ -332,7 +335,7 @@ impl Broker {
     }
 
     /// Restarts the broker from its files and configuration.
-    pub(crate) fn start(&mut self, shared: &mut Shared) {
+    pub(crate) fn start(&mut self, shared: &mut Shared, disk: Disk) {
         self.up = true;
         self.started_ms = shared.now_ms;
         self.durable_records = self.store.record_count() as u32;
@@ -355,7 +358,7 @@ impl Broker {
         }
         self.delay.persisted = persisted;
         self.review_skipped_delays();
-        shared.fact(Fact::BrokerStarted { broker: self.id });
+        shared.fact(Fact::BrokerStarted { broker: self.id, disk });
         for level in 1..=self.delay.table.delays_ms().len().min(255) as u8 {
             self.arm_level(shared, level);
         }

@@ -77,6 +77,7 @@ impl PullStatus {
             Self::RetryImmediately => ("PULL_RETRY_IMMEDIATELY", 20),
             Self::OffsetMoved => ("PULL_OFFSET_MOVED", 21),
             Self::IllegalQueue => ("INVALID_PARAMETER", 29),
+            Self::Busy => ("SYSTEM_BUSY", 2),
             Self::SubscriptionNotExist => ("SUBSCRIPTION_NOT_EXIST", 24),
             Self::SubscriptionNotLatest => ("SUBSCRIPTION_NOT_LATEST", 25),
         }

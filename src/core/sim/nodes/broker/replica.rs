@@ -79,14 +79,13 @@ impl Broker {
         self.write_offsets();
     }
 
-    /// Rejects a pull if it is a slave that serves none. The response, `SYSTEM_BUSY`, travels as
-    /// the status that a consumer also takes for an error.
+    /// Rejects a pull if it is a slave that serves none.
     pub(super) fn rejects_pull(&self, shared: &mut Shared, pull: &Pull) -> bool {
         let rejects =
             shared.names.is_slave(self.id) && !self.replica_config(shared).slave_serves_pulls;
         if rejects {
             let nothing = Read::nothing(pull.offset, GetStatus::OffsetOverflowOne, pull.offset);
-            self.answer_pull(shared, pull, Read { status: PullStatus::IllegalQueue, ..nothing });
+            self.answer_pull(shared, pull, Read { status: PullStatus::Busy, ..nothing });
         }
         rejects
     }

@@ -9,7 +9,7 @@ use crate::base::ids::{MessageQueue, Ms, RecordId};
 use crate::base::time::next_tick;
 use crate::model::Model;
 use crate::protocol::event::{BrokerTimer, Event};
-use crate::protocol::fact::{DeleteReason, Fact};
+use crate::protocol::fact::{DeleteReason, Fact, Loss};
 use crate::rules::delay::TaskGrid;
 use crate::runtime::shared::Shared;
 
@@ -169,12 +169,12 @@ impl Broker {
     }
 
     /// Discards the records from `keep` on, which a failure has destroyed. A slave only loses copies.
-    pub(crate) fn discard_from(&mut self, shared: &mut Shared, keep: RecordId) {
+    pub(crate) fn discard_from(&mut self, shared: &mut Shared, keep: RecordId, loss: Loss) {
         let is_master = !shared.names.is_slave(self.id);
         for record in self.store.truncate(keep).iter().filter(|r| is_master && !is_op(r)) {
             let queue = MessageQueue { topic: record.topic, broker: self.id, id: record.queue };
             let offset = record.offset as u32;
-            shared.fact(Fact::MessageLost { msg: record.msg, queue, offset });
+            shared.fact(Fact::MessageLost { msg: record.msg, queue, offset, loss });
         }
         self.delay.wheel_redeliveries.retain(|(_, id)| *id < keep);
         self.delay.wheel.retain(|_, ids| {

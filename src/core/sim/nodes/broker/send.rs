@@ -24,7 +24,7 @@ impl Broker {
     ) {
         let sender = Party::Producer(producer);
         let result = self.accept(shared, sender, msg, queue);
-        let answer = Packet::Sent { token: rpc.token, result };
+        let answer = Packet::Sent { token: rpc.token, result, status: None };
         shared.answer(self.party(), sender, (rpc, RequestKind::Send), answer);
     }
 

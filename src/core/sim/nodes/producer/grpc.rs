@@ -187,11 +187,11 @@ impl Producer {
             Ok((queue, offset)) => {
                 if self.together.is_empty() {
                     self.sent += 1;
-                    shared.fact(Fact::SendCompleted { producer, msg, queue });
+                    shared.fact(Fact::SendCompleted { producer, msg, queue, status: None });
                 } else {
                     for msg in self.take_request(msg).iter().copied() {
                         self.sent += 1;
-                        shared.fact(Fact::SendCompleted { producer, msg, queue });
+                        shared.fact(Fact::SendCompleted { producer, msg, queue, status: None });
                     }
                 }
                 self.on_prepared(shared, msg, (queue.broker, offset));
@@ -326,6 +326,7 @@ pub(super) fn failure_of(refused: Refused) -> SendFailure {
         Refused::QueueId => SendFailure::IllegalQueueId,
         Refused::TimerIllegal => SendFailure::TimerIllegal,
         Refused::DiskFull => SendFailure::DiskFull,
+        Refused::TooFewReplicas => SendFailure::TooFewReplicas,
     }
 }
 

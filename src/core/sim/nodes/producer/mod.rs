@@ -453,14 +453,14 @@ impl Producer {
         if let Packet::Pop(PopPacket::Submitted { token, result }) = packet {
             return self.on_submitted(shared, token, result);
         }
-        let Packet::Sent { token, result } = packet else { return };
+        let Packet::Sent { token, result, status } = packet else { return };
         let Some(index) = self.sending.iter().position(|s| s.token == token) else { return };
         let sending = self.sending.remove(index);
         match result {
             Ok(offset) => {
                 self.sent += 1;
                 let Sending { msg, queue, .. } = sending;
-                shared.fact(Fact::SendCompleted { producer: self.id, msg, queue });
+                shared.fact(Fact::SendCompleted { producer: self.id, msg, queue, status });
                 self.on_prepared(shared, msg, (queue.broker, offset));
             }
             Err(refused) => {
@@ -468,7 +468,7 @@ impl Producer {
                 // SYSTEM_ERROR and SERVICE_NOT_AVAILABLE are worth another attempt.
                 let again = match refused {
                     Refused::QueueId => shared.model.illegal_queue_code == 1,
-                    Refused::DiskFull => true,
+                    Refused::DiskFull | Refused::TooFewReplicas => true,
                     Refused::TimerIllegal => false,
                 };
                 if again && self.mode == SendMode::Sync {
@@ -489,7 +489,7 @@ impl Producer {
 
     /// Handles a send without a response. All attempts share one time-out, so none follows an
     /// expired one.
-    pub(crate) fn on_timed_out(&mut self, shared: &mut Shared, token: u32) {
+    pub(crate) fn on_timed_out(&mut self, shared: &mut Shared, token: u32, awaited_slaves: bool) {
         let Some(index) = self.sending.iter().position(|s| s.token == token) else { return };
         let sending = self.sending.remove(index);
         let request = RequestKind::Send;
@@ -501,7 +501,7 @@ impl Producer {
         });
         let reason = match in_time {
             true => SendFailure::ConnectionFailed,
-            false => SendFailure::TimedOut,
+            false => SendFailure::TimedOut { awaited_slaves },
         };
         if grpc {
             return self.on_grpc_timed_out(shared, sending, reason);

@@ -181,7 +181,7 @@ impl Proxy {
             self.remember_half(shared, msg, (queue.broker, offset));
         }
         if matches!(relay.what, RelayKind::Send { remoting: true, .. }) {
-            let answer = Packet::Sent { token: asker.1.token, result };
+            let answer = Packet::Sent { token: asker.1.token, result, status: None };
             return shared.answer(self.party(), asker.0, (asker.1, RequestKind::Send), answer);
         }
         let result = match result {

@@ -11,8 +11,6 @@ pub enum Owner {
     Group,
     /// All brokers. The property has no owner's name, and the statement `set NAME VALUE`.
     Brokers,
-    /// One broker. Each such property has a statement of its own.
-    Broker,
 }
 
 /// The values of a property.
@@ -26,8 +24,6 @@ pub enum Values {
     Number(i64, i64),
     /// A percentage, held in hundredths of a percent.
     Share,
-    /// The name of a master, with the replication lag in ms as the number.
-    Master,
 }
 
 /// The number that stands for 100% in a [`Values::Share`].
@@ -51,8 +47,6 @@ pub enum PropertyKind {
     TotalReplicas,
     ActingMaster,
     LockInStrictMode,
-    Slave,
-    DiskLost,
     OnInterrupt,
 }
 
@@ -95,8 +89,6 @@ impl PropertyKind {
         Self::TotalReplicas,
         Self::ActingMaster,
         Self::LockInStrictMode,
-        Self::Slave,
-        Self::DiskLost,
         Self::OnInterrupt,
     ];
 
@@ -198,46 +190,24 @@ impl PropertyKind {
             Self::TotalReplicas => &Descriptor { name: "totalReplicas", ..REPLICAS },
             Self::ActingMaster => &Descriptor { name: "enableSlaveActingMaster", ..SETTING_OF_5 },
             Self::LockInStrictMode => &Descriptor { name: "lockInStrictMode", ..SETTING_OF_5 },
-            Self::Slave => &Descriptor {
-                keyword: "slave",
-                owner: Owner::Broker,
-                values: Values::Master,
-                ..SETTING
-            },
-            Self::DiskLost => &Descriptor {
-                keyword: "disk",
-                owner: Owner::Broker,
-                values: Values::Choice(&["", "lost"]),
-                ..SETTING
-            },
         }
     }
 }
 
 impl Descriptor {
-    /// Returns the name under which the property travels in a command.
-    pub(super) fn command_name(&self) -> &'static str {
-        match (self.name, self.values) {
-            ("", Values::Choice([.., last])) => last,
-            ("", _) => self.keyword,
-            (name, _) => name,
-        }
-    }
-
     pub(super) fn accepts(&self, number: i64) -> bool {
         match self.values {
             Values::Word => number == 0,
             Values::Choice(_) => !self.write(number).is_empty(),
             Values::Number(least, most) => (least..=most).contains(&number),
             Values::Share => (0..=WHOLE_SHARE).contains(&number),
-            Values::Master => (0..=crate::protocol::command::MAX_TIME_MS).contains(&number),
         }
     }
 
     /// Returns the value that a number stands for, as the scenario language writes it.
     pub fn write(&self, number: i64) -> String {
         match self.values {
-            Values::Word | Values::Master => String::new(),
+            Values::Word => String::new(),
             Values::Choice(words) => {
                 let word = usize::try_from(number).ok().and_then(|index| words.get(index));
                 word.copied().unwrap_or_default().to_owned()

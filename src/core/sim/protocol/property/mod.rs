@@ -1,15 +1,8 @@
-//! Properties that an application gives its consumers, and those of brokers that the released model
-//! and commands cannot express.
-//!
-//! [`Command`] is a closed type, so a property travels in [`Command::SetConstant`] under a
-//! qualified name that no model constant has. Only this module knows that spelling.
+//! Properties that an application gives its consumers, and the replication settings of brokers.
 
 mod descriptor;
 
 pub use descriptor::{Descriptor, Owner, PropertyKind, Values, WHOLE_SHARE};
-
-use crate::base::ids::Ms;
-use crate::protocol::command::Command;
 
 /// An `AllocateMessageQueueStrategy`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -23,7 +16,7 @@ pub enum Strategy {
 
 /// A property of a consumer, a consumer group or brokers. Unless stated otherwise, it applies to
 /// the classic consumers that start afterwards.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Property {
     /// The client ID, `clientIP@instanceName`.
     ClientId {
@@ -81,20 +74,6 @@ pub enum Property {
         /// The number, or the index of the word.
         value: u8,
     },
-    /// A new broker is the slave of a master.
-    Slave {
-        /// The slave's name.
-        name: String,
-        /// The master's name.
-        master: String,
-        /// The time from storing a message to transferring it.
-        lag_ms: Ms,
-    },
-    /// A broker's host fails, and its files are lost.
-    DiskLost {
-        /// The broker's name.
-        broker: String,
-    },
     /// What a running listener call does from now on when a shutdown interrupts its thread.
     OnInterrupt {
         /// The consumer group's name.
@@ -120,9 +99,6 @@ impl Default for ListenerOptions {
         Self { failure_rate: 0, max_attempts: 1, next_delay_level: 0 }
     }
 }
-
-/// Separates the parts of a qualified name. The scenario language cannot express it in a name.
-const SEPARATOR: char = '\n';
 
 impl Property {
     /// Creates a property. `word` is the value of one that takes text, and `number` that of any
@@ -152,11 +128,12 @@ impl Property {
             | PropertyKind::TotalReplicas
             | PropertyKind::ActingMaster
             | PropertyKind::LockInStrictMode => Self::BrokerSetting { kind, value: number as u8 },
-            PropertyKind::Slave => {
-                Self::Slave { name: owner, master: word.to_owned(), lag_ms: number }
-            }
-            PropertyKind::DiskLost => Self::DiskLost { broker: owner },
         })
+    }
+
+    /// Creates the setting of brokers with this name, if there is one and it has this value.
+    pub fn of_brokers(name: &str, value: i64) -> Option<Self> {
+        Self::new(PropertyKind::of_broker_setting(name)?, "", value, "")
     }
 
     /// Returns the arguments of [`Self::new`].
@@ -165,10 +142,6 @@ impl Property {
         let (kind, owner, number) = match self {
             Self::ClientId { consumer, id } => return (Kind::ClientId, consumer, 0, Some(id)),
             Self::BrokerSetting { kind, value } => return (*kind, "", i64::from(*value), None),
-            Self::Slave { name, master, lag_ms } => {
-                return (Kind::Slave, name, *lag_ms, Some(master))
-            }
-            Self::DiskLost { broker } => (Kind::DiskLost, broker, 1),
             Self::Strategy { consumer, strategy } => (Kind::Strategy, consumer, *strategy as i64),
             Self::MessageModel { group, broadcasting } => {
                 (Kind::MessageModel, group, i64::from(*broadcasting))
@@ -184,30 +157,6 @@ impl Property {
             }
         };
         (kind, owner, number, None)
-    }
-
-    /// Returns the command that sets this property.
-    pub fn command(&self) -> Command {
-        let (kind, owner, value, word) = self.parts();
-        let owner = Some(owner).filter(|_| kind.descriptor().owner != Owner::Brokers);
-        let parts: Vec<&str> =
-            [kind.descriptor().command_name()].into_iter().chain(owner).chain(word).collect();
-        Command::SetConstant { name: parts.join(&SEPARATOR.to_string()), value }
-    }
-
-    /// Returns the property that a command sets, if it sets one.
-    pub fn of(command: &Command) -> Option<Self> {
-        let Command::SetConstant { name, value } = command else { return None };
-        let Some((name, rest)) = name.split_once(SEPARATOR) else {
-            return Self::new(PropertyKind::of_broker_setting(name)?, "", *value, "");
-        };
-        let kind =
-            PropertyKind::ALL.iter().find(|kind| kind.descriptor().command_name() == name)?;
-        let (owner, word) = match kind.descriptor().values {
-            Values::Word | Values::Master => rest.split_once(SEPARATOR)?,
-            _ => (rest, ""),
-        };
-        Self::new(*kind, owner, *value, word)
     }
 
     /// Returns which property this is.

@@ -82,7 +82,7 @@ impl Link {
 
     /// Closes the connection, unless the broker's host is gone without a word.
     pub fn on_stop(&mut self, broker: BrokerId, how: BrokerStop, now_ms: Ms) {
-        if how != BrokerStop::PowerLoss && [self.master, self.slave].contains(&broker) {
+        if !how.is_host_failure() && [self.master, self.slave].contains(&broker) {
             self.interrupt(State::Closed { retry_ms: now_ms + RECONNECT_MS });
         }
     }

@@ -6,9 +6,8 @@ use std::rc::Rc;
 use super::wake_at;
 use crate::base::ids::{BrokerId, Ms, MsgId, Party};
 use crate::model::Version;
-use crate::protocol::detail::SendStatus;
-use crate::protocol::event::{Event, Packet, Rpc};
-use crate::protocol::fact::{BrokerStop, RequestKind};
+use crate::protocol::event::{Event, Packet, Refused, Rpc};
+use crate::protocol::fact::{BrokerStop, RequestKind, SendStatus};
 use crate::runtime::replicas::ReplicaConfig;
 use crate::world::World;
 
@@ -33,7 +32,7 @@ impl World {
     }
 
     /// Whether the response to a request waits for slaves.
-    pub(super) fn holds_send(&self, sender: Party, token: u32) -> bool {
+    pub(in crate::world) fn holds_send(&self, sender: Party, token: u32) -> bool {
         self.replication.held.iter().any(|send| (send.sender, send.rpc.token) == (sender, token))
     }
 
@@ -49,15 +48,13 @@ impl World {
         let open = links.filter(|link| link.is_open());
         let alive = open.clone().filter(|link| self.shared.name_server.lists(link.slave)).count();
         let is_connected = open.count() > 0;
-        if config.slave_acts_as_master && alive < config.required_slaves {
-            let status = SendStatus::InSyncReplicasNotEnough;
-            self.replication.statuses.insert((sender, rpc.token), status);
-            return self.fail_send(sender, rpc);
-        }
         let broker = Rc::make_mut(&mut self.brokers[master.index()]);
-        let result = broker.accept_all(&mut self.shared, sender, msgs, queue);
+        let result = match config.slave_acts_as_master && alive < config.required_slaves {
+            true => Err(Refused::TooFewReplicas),
+            false => broker.accept_all(&mut self.shared, sender, msgs, queue),
+        };
         let Ok(offset) = result else {
-            let answer = Packet::Sent { token: rpc.token, result };
+            let answer = Packet::Sent { token: rpc.token, result, status: None };
             let request = (rpc, RequestKind::Send);
             return self.shared.answer(Party::Broker(master), sender, request, answer);
         };
@@ -103,15 +100,11 @@ impl World {
     pub(super) fn drop_sends(&mut self, master: BrokerId, how: BrokerStop) {
         let own = self.replication.held.extract_if(.., |send| send.master == master);
         for send in own.collect::<Vec<_>>() {
-            if how != BrokerStop::PowerLoss {
-                self.fail_send(send.sender, send.rpc);
+            if !how.is_host_failure() {
+                let (party, token) = (send.sender, send.rpc.token);
+                self.shared.after(0, Event::TimedOut { party, token, request: RequestKind::Send });
             }
         }
-    }
-
-    fn fail_send(&mut self, party: Party, rpc: Rpc) {
-        let event = Event::TimedOut { party, token: rpc.token, request: RequestKind::Send };
-        self.shared.after(0, event);
     }
 
     fn answer_send(&mut self, send: &HeldSend, status: Option<SendStatus>) {
@@ -119,10 +112,7 @@ impl World {
         if self.shared.now_ms > rpc.deadline_ms {
             return;
         }
-        if let Some(status) = status {
-            self.replication.statuses.insert((sender, rpc.token), status);
-        }
-        let answer = Packet::Sent { token: rpc.token, result: Ok(offset) };
+        let answer = Packet::Sent { token: rpc.token, result: Ok(offset), status };
         self.shared.answer(Party::Broker(master), sender, (rpc, RequestKind::Send), answer);
     }
 }

@@ -293,7 +293,7 @@ impl<'a> Reader<'a> {
     /// Returns the number of records on disk, if the broker loses power in this run.
     fn flushed(&self) -> Option<u32> {
         let furthest = self.source.furthest().broker(self.broker.id);
-        let matters = self.broker.is_up && furthest.has_lost_power;
+        let matters = self.broker.is_up && furthest.had_host_failure;
         matters.then(|| self.broker.flushed_records())
     }
 

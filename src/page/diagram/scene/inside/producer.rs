@@ -271,7 +271,7 @@ fn send(source: &Source<'_>, producer: ProducerState<'_>, recorded: &SendRecord)
         }
     } else if let Some(failure) = recorded.failure {
         let word = match failure {
-            SendFailure::TimedOut => text.timed_out(),
+            SendFailure::TimedOut { .. } => text.timed_out(),
             _ if failure.is_by_proxy() => text.rejected_by_proxy(),
             SendFailure::TypeConflict { .. } | SendFailure::GroupWithDelay => text.never_sent(),
             _ => text.send_failed(),

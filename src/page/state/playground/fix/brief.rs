@@ -183,6 +183,9 @@ fn table(kind: Kind) -> Option<(Words, Words)> {
         Kind::DelayLimit => (
             ["Raise the limit on delays", " above the longest one.", "the broker keeps delayed messages for longer."],
             ["调高延迟上限", "，让它超过最长的延迟。", "Broker 要更久地保存延迟消息。"]),
+        Kind::NoTransactions => (
+            ["Send without a transaction", ", for example from an outbox table.", "the application must store and send the messages itself."],
+            ["不使用事务消息", "，例如改用本地消息表。", "应用须自行保存并发送消息。"]),
         Kind::CommitBeforeNextSend => (
             ["Commit before the next send", " of the same order.", "the next message waits, and order is still not guaranteed."],
             ["先提交事务", "，再发同一订单的下一条消息。", "下一条消息要等待，而且顺序仍然没有保证。"]),

@@ -37,6 +37,7 @@ impl Writer<'_> {
                 BrokerStop::Crash => text.crashed(self.broker(broker.as_deref())),
                 BrokerStop::Clean => text.stopped(self.broker(broker.as_deref())),
                 BrokerStop::PowerLoss => words.cut_power(self.broker(broker.as_deref())),
+                BrokerStop::DiskLoss => words.destroyed_disk(self.broker(broker.as_deref())),
             },
             Command::StartBroker { broker } => text.started(self.broker(broker.as_deref())),
             Command::StartConsumer { name, .. } | Command::Pop(PopCommand::Start { name, .. }) => {

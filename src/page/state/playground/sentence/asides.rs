@@ -20,7 +20,7 @@ impl Writer<'_> {
         };
 
         let (queue, offset) = self.run.place_of(msg)?;
-        let is_lost = self.run.state(msg, group) == Reason::Lost;
+        let is_lost = matches!(self.run.state(msg, group), Reason::Lost { .. });
         let is_unfetched = self.run.first_calls(msg, group).started.is_none();
         if !is_lost && (world.brokers[queue.broker.index()].up || !is_unfetched) {
             return None;

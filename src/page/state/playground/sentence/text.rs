@@ -9,6 +9,7 @@ catalogue! {
         // Actions
         froze(name: &str) = "You made {name} hang.", "你让 {name} 假死了。";
         failed_host(name: &str) = "You made the host of {name} fail.", "你让 {name} 的主机失联了。";
+        destroyed_disk(name: &str) = "You destroyed the disk of {name}.", "你损坏了 {name} 的磁盘。";
         cut_power(name: &str) = "You cut the power of {name}.", "你让 {name} 断电了。";
         resumed(name: &str) = "You resumed {name}.", "你恢复了 {name}。";
         paused(name: &str) = "You paused {name}.", "你暂停了 {name}。";

@@ -239,7 +239,7 @@ pub(super) fn differs(claim: &Claim, session: &Session, replay: &Session) -> boo
                         let is_gone = |msg| {
                             matches!(
                                 state(msg),
-                                Reason::Dead | Reason::Lost | Reason::Passed { .. }
+                                Reason::Dead { .. } | Reason::Lost { .. } | Reason::Passed { .. }
                             )
                         };
                         *before =
@@ -252,7 +252,7 @@ pub(super) fn differs(claim: &Claim, session: &Session, replay: &Session) -> boo
                         return Some(
                             matches!(
                                 state(entry.msg),
-                                Reason::Lost | Reason::Deleted | Reason::Passed { .. }
+                                Reason::Lost { .. } | Reason::Deleted | Reason::Passed { .. }
                             ) && other.successes(entry.msg).is_empty(),
                         )
                     }

@@ -252,10 +252,10 @@ fn token(frame: &Frame, speaker: &Speaker<'_>, msg: MsgId, reason: Reason) -> Ht
         (Some(token), _) => token.state.into(),
         (_, Some(slot)) => slot.state.into(),
         _ => match reason {
-            Reason::Done | Reason::DoneBehind { .. } | Reason::DoneLost => {
+            Reason::Done | Reason::DoneBehind { .. } | Reason::DoneLost { .. } => {
                 MessageState::Acknowledged
             }
-            Reason::Dead => MessageState::DeadLetter,
+            Reason::Dead { .. } => MessageState::DeadLetter,
             _ if reason.is_over() => MessageState::Skipped,
             _ => MessageState::Ready,
         },

@@ -125,9 +125,10 @@ pub fn word(
             }
             Command::Cut { a, b } => texts.cut(a, b),
             Command::Heal { a, b } => texts.heal(a, b),
-            command @ (Command::SetGroup { .. } | Command::SetConstant { .. }) => {
-                speaker.command(command)
-            }
+            command @ (Command::SetGroup { .. }
+            | Command::AddSlave { .. }
+            | Command::Set(_)
+            | Command::SetConstant { .. }) => speaker.command(command),
             _ => return None,
         },
     })

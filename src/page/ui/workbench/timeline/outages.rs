@@ -36,7 +36,7 @@ fn outages(run: &RunData, key: RowKey, window: &Window<'_>) -> Vec<(Ms, Ms)> {
             (Fact::BrokerStopped { broker, .. }, None) if broker == queue.broker => {
                 outages.push((mark.at_ms, OPEN_MS));
             }
-            (Fact::BrokerStarted { broker }, Some((_, to_ms))) if broker == queue.broker => {
+            (Fact::BrokerStarted { broker, .. }, Some((_, to_ms))) if broker == queue.broker => {
                 *to_ms = mark.at_ms;
             }
             _ => {}

@@ -1,6 +1,7 @@
 //! The remedies of each [`Cause`].
 
 use lockstep_sim::model::Version;
+use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::command::GroupSetting;
 use lockstep_sim::protocol::property::Property;
 
@@ -91,7 +92,7 @@ impl Scope<'_> {
         match cause {
             Cause::BroadcastNotRetried { .. } => {
                 let attempts = |attempts: u8| {
-                    let property = |group| Property::MaxAttempts { group, attempts }.command();
+                    let property = |group| Command::Set(Property::MaxAttempts { group, attempts });
                     (attempts.into(), self.for_groups(property))
                 };
                 vec![
@@ -135,9 +136,8 @@ impl Scope<'_> {
                 vec![Kind::StableClientId.by(self.without_client_ids(client))]
             }
             Cause::MixedStrategies { .. } => {
-                vec![Kind::SameStrategy.by([without(run, |c| {
-                    matches!(Property::of(c), Some(Property::Strategy { .. }))
-                })])]
+                vec![Kind::SameStrategy
+                    .by([without(run, |c| matches!(c, Command::Set(Property::Strategy { .. })))])]
             }
             _ => Vec::new(),
         }

@@ -69,6 +69,9 @@ fn with_margin(ms: Ms) -> Ms {
 
 fn is_same_setting(first: &Command, second: &Command) -> bool {
     match (first, second) {
+        (Command::Set(first), Command::Set(second)) => {
+            (first.kind(), first.owner()) == (second.kind(), second.owner())
+        }
         (Command::SetConstant { name, .. }, Command::SetConstant { name: other, .. })
         | (Command::SetOrderConf { topic: name, .. }, Command::SetOrderConf { topic: other, .. }) => {
             name == other
@@ -151,7 +154,8 @@ impl Scope<'_> {
     }
 
     fn idempotence(&self) -> Candidate {
-        Kind::Idempotence.by([self.for_groups(|group| Property::Idempotent { group }.command())])
+        Kind::Idempotence
+            .by([self.for_groups(|group| Command::Set(Property::Idempotent { group }))])
     }
 
     /// Returns the remedies for an incident that no setting rules out, so that the listener must
@@ -257,6 +261,7 @@ impl Scope<'_> {
                 Kind::OrderedGroup.by([self.set(GroupSetting::Pop(PopSetting::Orderly(true)))])
             }
             Missing::KeyedSelector(_) => self.keyed_selector(),
+            Missing::NoTransactions(_) => Kind::NoTransactions.as_advice(),
             Missing::SyncSends(_) => Kind::SyncSends.by([self.sync_sends()]),
             Missing::OneProducer(_) | Missing::OneThread(_) => {
                 Kind::OneSender.by(self.one_sender())
@@ -279,7 +284,7 @@ impl Scope<'_> {
                 constant(Kind::Retention, "fileReservedTime", hours)
             }
             Missing::Room => Kind::DiskSpace.as_advice(),
-            Missing::RetryQueues(_) => {
+            Missing::RetryQueues(_) | Missing::Clustering(_) => {
                 // A retry topic keeps the queue count with which it was created.
                 let change = instead(self.run, |command| match command {
                     Command::SetGroup {
@@ -385,7 +390,7 @@ impl Scope<'_> {
         let is_poison_shared = self.occurrences.iter().any(is_poison);
 
         let retries = self.retries_until_success(msg, attempts).unwrap_or(attempts);
-        let skips_retries = |command: &Command| matches!(Property::of(command), Some(Property::NextDelayLevel { group, level: ..0 }) if self.has_group(&group));
+        let skips_retries = |command: &Command| matches!(command, Command::Set(Property::NextDelayLevel { group, level: ..0 }) if self.has_group(group));
         let retried = Kind::BrokerRetries.by([without(self.run, skips_retries)]);
         vec![
             self.repair(),

@@ -113,7 +113,7 @@ impl Scope<'_> {
                 let limit_ms = model.timer_max_delay_ms.min(model.proxy_max_delay_time_ms);
                 messages().any(|one| one.timer_delay_ms > limit_ms)
             }
-            Kind::CommitBeforeNextSend | Kind::AnswerChecks | Kind::TransactionTimeout => {
+            Kind::NoTransactions | Kind::CommitBeforeNextSend | Kind::AnswerChecks | Kind::TransactionTimeout => {
                 messages().any(|one| one.transaction)
             }
 
@@ -197,7 +197,7 @@ impl Scope<'_> {
     }
 
     fn has_property(&self, is_wanted: impl Fn(Property) -> bool) -> bool {
-        self.has_command(|command| Property::of(command).is_some_and(&is_wanted))
+        self.has_command(|command| command.property().cloned().is_some_and(&is_wanted))
     }
 
     fn has_broker_setting(&self, wanted: PropertyKind, least: u8) -> bool {

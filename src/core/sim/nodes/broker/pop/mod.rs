@@ -85,7 +85,7 @@ impl Broker {
             }
             PopPacket::SendBatch { rpc, msgs, queue } => {
                 let result = self.accept_all(shared, from, &msgs, queue);
-                let answer = Packet::Sent { token: rpc.token, result };
+                let answer = Packet::Sent { token: rpc.token, result, status: None };
                 shared.answer(self.party(), from, (rpc, RequestKind::Send), answer);
             }
             _ => {}
@@ -97,7 +97,7 @@ impl Broker {
         match packet {
             Packet::Send { rpc, msg, queue } => {
                 let result = self.accept(shared, from, msg, queue);
-                let answer = Packet::Sent { token: rpc.token, result };
+                let answer = Packet::Sent { token: rpc.token, result, status: None };
                 shared.answer(self.party(), from, (rpc, RequestKind::Send), answer);
             }
             Packet::SendBack { rpc, group, msg, at, delay_level, max } => {
@@ -183,7 +183,7 @@ impl Broker {
             let (party, token) = (request.from, request.rpc.token);
             let event = Event::TimedOut { party, token, request: RequestKind::Receive };
             let at_ms = match how {
-                BrokerStop::PowerLoss => request.rpc.deadline_ms,
+                BrokerStop::PowerLoss | BrokerStop::DiskLoss => request.rpc.deadline_ms,
                 BrokerStop::Clean | BrokerStop::Crash => shared.now_ms,
             };
             shared.at(at_ms, event);

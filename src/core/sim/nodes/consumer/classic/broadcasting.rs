@@ -71,7 +71,11 @@ impl Client {
     /// `ConsumeMessageConcurrentlyService.processConsumeResult`.
     pub(super) fn drop_failed(&mut self, shared: &mut Shared, call: &Call) {
         for message in &call.batch {
-            shared.fact(Fact::SentNowhere { group: self.group, msg: message.msg });
+            shared.fact(Fact::BroadcastDropped {
+                group: self.group,
+                client: self.id,
+                msg: message.msg,
+            });
         }
         self.finish_concurrent(shared, call, &call.batch);
         self.release_thread(shared);

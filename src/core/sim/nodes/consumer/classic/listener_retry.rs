@@ -61,7 +61,7 @@ impl Client {
         let call = call.number;
         self.retries.failures.insert(call, failures);
         self.retries.backing_off.insert(call);
-        shared.after(back_off_ms, self.timer(ClientTimer::ListenerStart { call }));
+        shared.after(back_off_ms, self.timer(ClientTimer::NextAttempt { call }));
         true
     }
 }

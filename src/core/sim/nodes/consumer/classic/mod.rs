@@ -442,7 +442,9 @@ impl Client {
             ClientTimer::ShutdownWait => self.on_shutdown_wait(shared),
             ClientTimer::CleanExpired => self.on_clean_expired(shared),
             ClientTimer::ResetDone { reset } => self.on_reset_done(shared, reset),
-            ClientTimer::ListenerStart { call } => self.on_listener_start(shared, call),
+            ClientTimer::ListenerStart { call } | ClientTimer::NextAttempt { call } => {
+                self.on_listener_start(shared, call)
+            }
             ClientTimer::ListenerEnd { .. } => {}
         }
     }

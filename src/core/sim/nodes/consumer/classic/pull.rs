@@ -144,6 +144,7 @@ impl Client {
                 shared.after(shared.model.offset_illegal_delay_ms, timer);
             }
             PullStatus::IllegalQueue
+            | PullStatus::Busy
             | PullStatus::SubscriptionNotExist
             | PullStatus::SubscriptionNotLatest => {
                 self.on_pull_failed(shared, queue, serial);
