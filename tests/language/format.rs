@@ -64,8 +64,8 @@ fn prose_continues_on_indented_lines() {
 
 #[test]
 fn a_hash_in_prose_needs_a_blank_to_be_a_comment() {
-    let program = load("title Issue #7 # comment\n").expect("fine");
-    assert_eq!(program.title.en, "Issue #7");
+    let program = load("title Finding #7 # comment\n").expect("fine");
+    assert_eq!(program.title.en, "Finding #7");
 }
 
 #[test]

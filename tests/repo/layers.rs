@@ -9,7 +9,7 @@ use crate::support::files_below;
 const SIM_LAYERS: [&str; 9] =
     ["base", "model", "rules", "protocol", "runtime", "nodes", "world", "monitor", "session"];
 /// Modules of `lockstep-analysis`. Each may import only those before it.
-const ANALYSIS_LAYERS: [&str; 18] = [
+const ANALYSIS_LAYERS: [&str; 19] = [
     "work",
     "command_index",
     "index",
@@ -21,6 +21,7 @@ const ANALYSIS_LAYERS: [&str; 18] = [
     "summary",
     "sweep",
     "limits",
+    "cause",
     "guarantee",
     "counterfactual",
     "order",

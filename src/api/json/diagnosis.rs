@@ -1,7 +1,7 @@
 //! The result of `lockstep diagnose` as JSON. The codes are stable and listed in `docs/json-codes.md`.
 
 use lockstep_analysis::counterfactual::Change;
-use lockstep_analysis::diagnose::{Cause, Diagnosis, Issue, Remedy, RemedyEffect, Symptom};
+use lockstep_analysis::diagnose::{Diagnosis, Finding, Remedy, RemedyEffect, Symptom};
 use lockstep_analysis::guarantee::{Promise, Verdict};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::monitor::guarantee::Guarantee;
@@ -20,8 +20,11 @@ pub fn diagnosis_json(
     scenario: &Scenario,
 ) -> Value {
     let until_ms = diagnosis.summary.until_ms;
-    let findings: Value =
-        diagnosis.issues.iter().map(|one| finding_json(one, until_ms, session, scenario)).collect();
+    let findings: Value = diagnosis
+        .findings
+        .iter()
+        .map(|one| finding_json(one, until_ms, session, scenario))
+        .collect();
     let symptoms = symptoms_json(diagnosis, session.world());
     let guarantees: Option<Value> = verdicts
         .map(|all| all.iter().map(|one| guarantee_json(one, all, diagnosis, session)).collect());
@@ -51,16 +54,13 @@ fn plan_json(diagnosis: &Diagnosis, session: &Session, scenario: &Scenario) -> V
     })
 }
 
-fn finding_json(issue: &Issue, until_ms: Ms, session: &Session, scenario: &Scenario) -> Value {
+fn finding_json(issue: &Finding, until_ms: Ms, session: &Session, scenario: &Scenario) -> Value {
     let speaker = english(session.world());
     let quoted = |index| scenario.program.quote(&scenario.source, index);
     let describe = |changes: &[Change]| -> Value {
         changes.iter().map(|change| speaker.fix_of(change, session, until_ms, &quoted)).collect()
     };
-    let symptom = match issue.cause {
-        Cause::Problem { symptom, .. } => symptom_code(symptom),
-        _ => heading_code(issue),
-    };
+    let symptom = issue.category.map_or_else(|| heading_code(issue), symptom_code);
     json!({
         "code": issue.code(),
         "symptom": symptom,
@@ -78,7 +78,7 @@ fn finding_json(issue: &Issue, until_ms: Ms, session: &Session, scenario: &Scena
 
 /// Serializes the remedies of an issue of the run up to `until_ms`.
 pub(super) fn remedies_json(
-    issue: &Issue,
+    issue: &Finding,
     until_ms: Ms,
     session: &Session,
     scenario: &Scenario,

@@ -1,6 +1,6 @@
 //! The symptoms of a diagnosis as JSON. The codes are stable and listed in `docs/json-codes.md`.
 
-use lockstep_analysis::diagnose::{Cause, Diagnosis, Issue, Observation, SymptomKind};
+use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding, Observation, SymptomKind};
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
 use lockstep_sim::world::World;
@@ -23,13 +23,13 @@ pub(crate) fn symptoms_json(diagnosis: &Diagnosis, world: &World) -> Value {
             "finding": finding,
         })
     };
-    let issues = diagnosis.issues.iter().enumerate();
+    let issues = diagnosis.findings.iter().enumerate();
     let all = issues.flat_map(|(index, issue)| issue.symptoms.iter().map(move |one| (index, one)));
     all.map(|(finding, one)| symptom_json(finding, one)).collect()
 }
 
-/// Returns the `symptom` field of a finding whose cause is not a `Problem`.
-pub(crate) fn heading_code(issue: &Issue) -> &'static str {
+/// Returns the `symptom` field of a finding whose cause is not a `Cause`.
+pub(crate) fn heading_code(issue: &Finding) -> &'static str {
     match issue.cause {
         Cause::CommittedAfterRollback { .. } => return "redelivered",
         Cause::TransactionMismatch { .. } => return "transaction-mismatch",

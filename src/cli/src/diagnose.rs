@@ -73,7 +73,7 @@ fn diagnose_file(
         && order.groups.iter().all(|group| group.verdict == OrderVerdict::Guaranteed);
     let fails_on =
         |value| matches.get_many::<String>("fail-on").into_iter().flatten().any(|one| one == value);
-    let fails = !diagnosis.issues.is_empty()
+    let fails = !diagnosis.findings.is_empty()
         || cannot_tell && fails_on(CANNOT_TELL)
         || !is_guaranteed && fails_on(NOT_GUARANTEED);
     let outcome = if fails { Outcome::Found } else { Outcome::Good };

@@ -1,6 +1,7 @@
 //! Analysis of a run: outcomes, explanations, guarantees, counterfactuals, diagnosis and fault
 //! search. `tests/repo/layers.rs` lists the order in which the modules may import each other.
 
+mod cause;
 mod change;
 mod command_index;
 pub mod counterfactual;

@@ -104,7 +104,7 @@ pub mod bench;
 
 #[doc(inline)]
 pub use lockstep_analysis as analysis;
-pub use lockstep_analysis::diagnose::diagnose;
+pub use lockstep_analysis::diagnose::{diagnose, Diagnosis, Finding};
 pub use lockstep_analysis::explain::{why, About, Explanation, Run};
 pub use lockstep_analysis::index::FactIndex;
 #[doc(inline)]

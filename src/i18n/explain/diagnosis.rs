@@ -1,20 +1,31 @@
 //! Texts of diagnoses: symptoms, root causes, problems and fixes.
 
-use lockstep_analysis::diagnose::{Above, Finding, Held, Problem, Symptom};
-use lockstep_analysis::explain::{Reason, Undone};
+use crate::clock;
+use crate::deployment::DeploymentText;
+use crate::explain::reason_text::ReasonText;
+use crate::issues::IssueText;
+use crate::limits::LimitsText;
+use crate::number;
+use crate::replication::ReplicationText;
+use crate::sentence::Speaker;
+use crate::symptoms::CauseText;
+use lockstep_analysis::diagnose::Cause;
+use lockstep_analysis::diagnose::{Above, Held, Symptom};
+use lockstep_analysis::explain::Reason;
+use lockstep_analysis::explain::Undone;
 use lockstep_analysis::violation::RootCause;
-use lockstep_sim::base::ids::{GroupId, MessageGroupId, MsgId, Party, ProducerId};
+use lockstep_sim::base::code::Code;
+use lockstep_sim::base::ids::MsgId;
+use lockstep_sim::base::ids::Party;
+use lockstep_sim::base::ids::{GroupId, MessageGroupId, ProducerId};
 use lockstep_sim::model::Blocking;
+use lockstep_sim::model::Version;
 use lockstep_sim::nodes::consumer::process::Process;
+use lockstep_sim::protocol::fact::Decision;
 use lockstep_sim::protocol::fact::SendFailure;
 use lockstep_sim::protocol::pop::GrpcKind;
-use lockstep_sim::session::Session;
 
-use super::page::{section, PageText};
-use super::Quoted;
-use crate::number;
 use crate::order::OrderText;
-use crate::sentence::Speaker;
 
 crate::catalogue! {
     /// Symptoms.
@@ -203,31 +214,34 @@ impl Speaker<'_> {
         }
     }
 
-    /// Describes a problem.
-    pub fn problem(&self, problem: &Problem) -> String {
+    /// Describes a cause.
+    pub fn cause(&self, cause: &Cause) -> String {
         let text = ProblemText(self.locale);
         let (msg, group) = (|m: MsgId| self.msg(m), |g: GroupId| self.group(g).to_owned());
         let producer = |p: ProducerId| self.producer(p).to_owned();
         let by_group = self.world.shared.model.blocking == Blocking::MessageGroup;
-        match *problem {
-            Problem::SeveralProducers { series } => text.several_producers(self.series(series)),
-            Problem::SeveralThreads { series, producer: by } => {
+        let (causes, model) = (CauseText(self.locale), &self.world.shared.model);
+        let (deployment, replication) = (DeploymentText(self.locale), ReplicationText(self.locale));
+        let broker = |id| self.party(Party::Broker(id));
+        match *cause {
+            Cause::SeveralProducers { series } => text.several_producers(self.series(series)),
+            Cause::SeveralThreads { series, producer: by } => {
                 text.several_threads(&producer(by), self.series(series))
             }
-            Problem::AsyncSends { producer: by } => text.async_sends(&producer(by)),
-            Problem::CommittedLate { msg: m } => text.committed_late(&msg(m)),
-            Problem::SentLate { msg: m } => text.sent_late(&msg(m)),
-            Problem::Delays { series } => text.delays(self.series(series)),
-            Problem::Broken { guilt: ref root_cause, series } => {
+            Cause::AsyncSends { producer: by } => text.async_sends(&producer(by)),
+            Cause::CommittedLate { msg: m } => text.committed_late(&msg(m)),
+            Cause::SentLate { msg: m } => text.sent_late(&msg(m)),
+            Cause::Delays { series } => text.delays(self.series(series)),
+            Cause::Broken { guilt: ref root_cause, series } => {
                 text.broken(self.series(series), &self.guilt(root_cause))
             }
-            Problem::TwoOwners { from, by } => {
+            Cause::TwoOwners { from, by } => {
                 text.two_owners(self.client(by), &self.earlier_client(from, by))
             }
-            Problem::AnswersEarly { client, work_ms } => {
+            Cause::AnswersEarly { client, work_ms } => {
                 text.answers_early(self.client(client), &self.locale.left(work_ms))
             }
-            Problem::GivenUp { msg: m, group: g, attempts, with, above } => {
+            Cause::GivenUp { msg: m, group: g, attempts, with, above } => {
                 let said = match with {
                     0 => text.given_up(&msg(m), &group(g), attempts),
                     _ => text.given_up_with(&msg(m), with, &group(g), attempts),
@@ -242,76 +256,76 @@ impl Speaker<'_> {
                     }
                 }
             }
-            Problem::DeadTwice { group: g, msg: m, messages } => {
+            Cause::DeadTwice { group: g, msg: m, messages } => {
                 text.dead_twice(&msg(m), &group(g), messages)
             }
-            Problem::OneQueue { topic, .. } => text.one_queue(self.topic(topic)),
-            Problem::FewQueues { topic, used, queues } => {
+            Cause::OneQueue { topic, .. } => text.one_queue(self.topic(topic)),
+            Cause::FewQueues { topic, used, queues } => {
                 text.few_queues(self.topic(topic), used, queues)
             }
-            Problem::HotGroup { series, percent } => text.hot_group(self.series(series), percent),
-            Problem::Poison { msg: m, group: g, failures, limit: None } if by_group => {
+            Cause::HotGroup { series, percent } => text.hot_group(self.series(series), percent),
+            Cause::Poison { msg: m, group: g, failures, limit: None } if by_group => {
                 text.poison_of_group(&msg(m), &group(g), failures)
             }
-            Problem::Poison { msg: m, group: g, failures, limit: Some(limit) } if by_group => {
+            Cause::Poison { msg: m, group: g, failures, limit: Some(limit) } if by_group => {
                 text.poison_of_group_to_limit(&msg(m), &group(g), failures, limit)
             }
-            Problem::Poison { msg: m, group: g, failures, limit: None } => {
+            Cause::Poison { msg: m, group: g, failures, limit: None } => {
                 text.poison(&msg(m), &group(g), failures)
             }
-            Problem::Poison { msg: m, group: g, failures, limit: Some(limit) } => {
+            Cause::Poison { msg: m, group: g, failures, limit: Some(limit) } => {
                 text.poison_to_limit(&msg(m), &group(g), failures, limit)
             }
-            Problem::DeadUnbegun { msg: m, group: g, deliveries } => {
+            Cause::DeadUnbegun { msg: m, group: g, deliveries } => {
                 text.dead_unbegun(&msg(m), &group(g), deliveries)
             }
-            Problem::Subscriptions { group: g, pop: false } => text.subscriptions(&group(g)),
-            Problem::Subscriptions { group: g, pop: true } => text.filters(&group(g)),
-            Problem::WriteAboveRead { topic, messages, removed: true } => {
+            Cause::Subscriptions { group: g, pop: false } => text.subscriptions(&group(g)),
+            Cause::Subscriptions { group: g, pop: true } => text.filters(&group(g)),
+            Cause::WriteAboveRead { topic, messages, removed: true } => {
                 text.taken_away(self.topic(topic), messages)
             }
-            Problem::WriteAboveRead { topic, messages, removed: false } => {
+            Cause::WriteAboveRead { topic, messages, removed: false } => {
                 text.write_above_read(self.topic(topic), messages)
             }
-            Problem::TypeMismatch { topic, producer: by } => {
+            Cause::TypeMismatch { topic, producer: by } => {
                 text.type_mismatch(self.topic(topic), &producer(by))
             }
-            Problem::NegativeKey { producer: by, msg: m } => {
+            Cause::NegativeKey { producer: by, msg: m } => {
                 text.negative_key(&producer(by), &msg(m))
             }
-            Problem::DeadOwner { client, waited_ms, member: true } => {
+            Cause::DeadOwner { client, waited_ms, member: true } => {
                 text.dead_member(self.client(client), &self.locale.left(waited_ms))
             }
-            Problem::DeadOwner { client, waited_ms, member: false } => {
+            Cause::DeadOwner { client, waited_ms, member: false } => {
                 text.dead_owner(self.client(client), &self.locale.left(waited_ms))
             }
-            Problem::SendsFailed { producer: by, failure, messages, full: Some(broker) }
+            Cause::SendsFailed { producer: by, failure, messages, full: Some(broker) }
                 if failure != SendFailure::DiskFull =>
             {
                 let (why, broker) = (self.send_failure(failure), self.party(Party::Broker(broker)));
                 text.sends_refused(&producer(by), messages, &why, broker)
             }
-            Problem::SendsFailed { producer: by, failure, messages, .. } => {
+            Cause::SendsFailed { producer: by, failure, messages, .. } => {
                 text.sends_failed(&producer(by), messages, &self.send_failure(failure))
             }
-            Problem::CommandsRefused { index, commands } => {
+            Cause::CommandsRefused { index, commands } => {
                 let why = self.world.refusal(index).map(|refusal| self.refusal(refusal));
                 text.commands_refused(commands, &why.unwrap_or_default())
             }
-            Problem::RollsBack { msg: m, group: g, times } => {
+            Cause::RollsBack { msg: m, group: g, times } => {
                 text.rolls_back(&msg(m), &group(g), times)
             }
-            Problem::Returned { client, group: g, messages, offset } => {
+            Cause::Returned { client, group: g, messages, offset } => {
                 let said = text.returned(self.client(client), &group(g), messages);
                 match offset {
                     true => self.two(said, text.returned_offset().to_owned()),
                     false => said,
                 }
             }
-            Problem::Hung { client, msg: m, waited_ms } => {
+            Cause::Hung { client, msg: m, waited_ms } => {
                 text.hung(self.client(client), &msg(m), &self.locale.left(waited_ms))
             }
-            Problem::Slow { client, msg: m, took_ms, runs, waited, waited_ms } => {
+            Cause::Slow { client, msg: m, took_ms, runs, waited, waited_ms } => {
                 let (took, long) = (self.locale.left(took_ms), self.locale.left(waited_ms));
                 let client = self.client(client);
                 match runs {
@@ -319,25 +333,25 @@ impl Speaker<'_> {
                     false => text.slow(client, &msg(m), &took, &msg(waited), &long),
                 }
             }
-            Problem::Held { msg: m, group: g, by, waited_ms } => {
+            Cause::Held { msg: m, group: g, by, waited_ms } => {
                 text.held(&msg(m), &group(g), &self.locale.left(waited_ms), &self.held_by(by))
             }
-            Problem::AcksFail { client, msg: m, failures, code, again } => {
+            Cause::AcksFail { client, msg: m, failures, code, again } => {
                 let (client, code) = (self.client(client), self.code(code));
                 match again {
                     true => text.acks_fail_again(client, failures, &code, &msg(m)),
                     false => text.acks_fail(client, failures, &code, &msg(m)),
                 }
             }
-            Problem::NeverAcknowledged { client, msg: m, times, dead: false, .. } => {
+            Cause::NeverAcknowledged { client, msg: m, times, dead: false, .. } => {
                 text.never_acked(self.client(client), &msg(m), times)
             }
-            Problem::NeverAcknowledged { client, msg: m, times, dead: true, .. } => {
+            Cause::NeverAcknowledged { client, msg: m, times, dead: true, .. } => {
                 text.never_acked_dead(self.client(client), &msg(m), times)
             }
-            Problem::HalfLost { msg: m, messages: 1 } => text.half_lost(&msg(m)),
-            Problem::HalfLost { msg: m, messages } => text.halves_lost(&msg(m), messages),
-            Problem::FallsBehind { group: g, topic, came, handled, waiting, waited_ms } => {
+            Cause::HalfLost { msg: m, messages: 1 } => text.half_lost(&msg(m)),
+            Cause::HalfLost { msg: m, messages } => text.halves_lost(&msg(m), messages),
+            Cause::FallsBehind { group: g, topic, came, handled, waiting, waited_ms } => {
                 let [came, handled, waiting] =
                     [came, handled, waiting].map(|count| number(i64::from(count)));
                 let topic = self.topic(topic);
@@ -350,60 +364,238 @@ impl Speaker<'_> {
                     &self.locale.left(waited_ms),
                 )
             }
-            Problem::GoesRound { msg: m, group: g, times } => {
+            Cause::GoesRound { msg: m, group: g, times } => {
                 let release = self.world.shared.model.version.to_string();
                 text.goes_round(&msg(m), &group(g), times, &release)
             }
-            Problem::MixedStacks { group: g, classic, grpc } => {
+            Cause::MixedStacks { group: g, classic, grpc } => {
                 text.mixed_stacks(&group(g), self.client(classic), self.client(grpc))
             }
-            Problem::Undecided { msg: m, checks, undone } => self.undecided(m, checks, undone),
-            Problem::NotTakenBack { broker, group: g, msg: m, times } => {
+            Cause::Undecided { msg: m, checks, undone } => self.undecided(m, checks, undone),
+            Cause::NotTakenBack { broker, group: g, msg: m, times } => {
                 text.not_taken_back(&msg(m), &group(g), self.party(Party::Broker(broker)), times)
             }
-            Problem::NotPutBack { broker, msg: m, waited_ms } => text.not_put_back(
+            Cause::NotPutBack { broker, msg: m, waited_ms } => text.not_put_back(
                 &msg(m),
                 self.party(Party::Broker(broker)),
                 &self.locale.left(waited_ms),
             ),
-            Problem::PassedAfterLoss { broker, group: g, messages } => {
+            Cause::PassedAfterLoss { broker, group: g, messages } => {
                 text.after_loss(&group(g), self.party(Party::Broker(broker)), messages)
             }
-            Problem::InvisibleTooShort { group: g, msg: m } => text.invisible(&group(g), &msg(m)),
-            Problem::Uncommitted { client: by, group: g, msg: m, waited_ms, again } => {
+            Cause::InvisibleTooShort { group: g, msg: m } => text.invisible(&group(g), &msg(m)),
+            Cause::Uncommitted { client: by, group: g, msg: m, waited_ms, again } => {
                 let (by, time) = (self.client(by), self.locale.left(waited_ms));
                 match again {
                     true => text.uncommitted_again(&msg(m), by, &time, &group(g)),
                     false => text.uncommitted_until(&msg(m), by, &time),
                 }
             }
-            Problem::BatchFails { group: g, messages } => text.batch(&group(g), messages),
-            Problem::BeginsBehind { group: g, messages } => text.begins_behind(&group(g), messages),
-            Problem::ResetLost { group: g, client, in_pause: true } => {
+            Cause::BatchFails { group: g, messages } => text.batch(&group(g), messages),
+            Cause::BeginsBehind { group: g, messages } => text.begins_behind(&group(g), messages),
+            Cause::ResetLost { group: g, client, in_pause: true } => {
                 text.reset_in_pause(&group(g), self.client(client))
             }
-            Problem::ResetLost { group: g, client, in_pause: false } => {
+            Cause::ResetLost { group: g, client, in_pause: false } => {
                 text.reset_unheard(&group(g), self.client(client))
             }
-            Problem::Lost { group: g, messages } => text.lost(&group(g), messages),
-            Problem::Stands {
+            Cause::Lost { group: g, messages } => text.lost(&group(g), messages),
+            Cause::Stands {
                 msg: m,
                 group: g,
                 reason: ref reason @ Reason::Stranded { .. },
                 ..
             } => text.stands_stranded(&msg(m), &group(g), &self.reason(Some(m), reason)),
-            Problem::Stands {
+            Cause::Stands {
                 msg: m,
                 group: g,
                 reason: ref reason @ Reason::Uncommitted { .. },
                 ..
             } => text.stands_uncommitted(&msg(m), &group(g), &self.reason(Some(m), reason)),
-            Problem::Stands { msg: m, group: g, ref reason, waited_ms } => text.stands(
+            Cause::Stands { msg: m, group: g, ref reason, waited_ms } => text.stands(
                 &msg(m),
                 &group(g),
                 &self.locale.left(waited_ms),
                 &self.reason(Some(m), reason),
             ),
+            Cause::RejectedPolls(ref polls) => {
+                LimitsText(self.locale).rejected_polls(polls, self.world)
+            }
+            Cause::ShutdownDidNotWait { client, .. } if model.version < Version(4, 7, 1) => {
+                causes.shutdown_cannot_wait(self.client(client), &model.version.to_string())
+            }
+            Cause::ProgressNotReported { client, by } => {
+                let why =
+                    by.map_or_else(|| causes.hung(self.client(client)), |by| self.held_by(by));
+                causes.not_reported(self.client(client), &why)
+            }
+            Cause::ProducerBacklog { producer, waited_ms } => {
+                causes.producer_backlog(self.producer(producer), &self.locale.span(waited_ms))
+            }
+            Cause::RollbackAcknowledged { client } => {
+                causes.rollback_acknowledged(self.client(client))
+            }
+            Cause::StaleOffset { client, other, by } => {
+                causes.stale_offset(self.client(client), self.client(other), &self.held_by(by))
+            }
+            Cause::CommittedAfterRollback { msg } => {
+                causes.committed_after_rollback(&self.msg(msg))
+            }
+            Cause::RetriesExhausted { group, msg, attempts } => {
+                self.skipped_retries(group).unwrap_or_else(|| {
+                    causes.retries_exhausted(&self.msg(msg), self.group(group), attempts)
+                })
+            }
+            Cause::ResetLeftRetries { group, msg } => {
+                causes.reset_left_retries(self.group(group), &self.msg(msg))
+            }
+            Cause::MemberNotRemoved { client } => causes.member_not_removed(self.client(client)),
+            Cause::ConsumersBusy { group } => causes.consumers_busy(self.group(group)),
+            Cause::ReceiveOnOtherBroker { client } => {
+                causes.receive_on_other_broker(self.client(client))
+            }
+            Cause::ShutdownDidNotWait { client, await_ms } => {
+                causes.shutdown_did_not_wait(self.client(client), &self.locale.span(await_ms))
+            }
+            Cause::ConsumerCrashed { client } if self.world.shared.names.broadcasts(client) => {
+                deployment.cause_crashed(self.client(client))
+            }
+            Cause::ConsumerCrashed { client } => causes.consumer_crashed(self.client(client)),
+            Cause::QueueReassigned { from, to } if from == to => {
+                causes.queue_returned(self.client(to))
+            }
+            Cause::QueueReassigned { from, to } => {
+                causes.queue_reassigned(&self.earlier_client(from, to), self.client(to))
+            }
+            Cause::BrokerCrashed { broker } => {
+                causes.broker_crashed(self.party(Party::Broker(broker)))
+            }
+            Cause::SendRetried { producer } => causes.send_retried(self.producer(producer)),
+            Cause::Resent { first, had_failed, .. } => {
+                let msg = self.msg(first);
+                let sends = if had_failed {
+                    causes.resent_after_failure(&msg)
+                } else {
+                    causes.resent(&msg)
+                };
+                self.two(sends, causes.different_ids().to_owned())
+            }
+            Cause::SubscribedLate { group, msg, at_ms, .. } => {
+                causes.subscribed_late(self.group(group), &self.msg(msg), &clock(at_ms))
+            }
+            Cause::OffsetRewound { group } => causes.offset_rewound(self.group(group)),
+            Cause::ConsumeTimeout { client } => causes.consume_timeout(self.client(client)),
+            Cause::NotCommitted { group } => causes.not_committed(self.group(group)),
+            Cause::NotRenewed { client, invisible_ms } => causes.not_renewed(
+                self.client(client),
+                &self.locale.span(invisible_ms),
+                &model.version.to_string(),
+            ),
+            Cause::AckMissed { client } => causes.ack_missed(self.client(client)),
+            Cause::NoAttempts { group } => causes.no_attempts(self.group(group)),
+            Cause::SkippedByReset { group } => causes.skipped_by_reset(self.group(group)),
+            Cause::UnlockDelayed { client, delay_ms } => {
+                causes.unlock_delayed(self.client(client), &self.locale.span(delay_ms))
+            }
+            Cause::UnlockAbandoned { client, delay_ms } => {
+                causes.unlock_abandoned(self.client(client), &self.locale.span(delay_ms))
+            }
+            Cause::LockExpired { from, to } => {
+                causes.lock_expired(&self.earlier_client(from, to), self.client(to))
+            }
+            Cause::UnlockLost { client } => causes.unlock_lost(
+                self.client(client),
+                &self.locale.span(model.rebalance_lock_max_live_time_ms),
+            ),
+            Cause::CallHoldsOffset { client } => causes.call_holds_offset(self.client(client)),
+            Cause::CallBlocksQueue { client } => causes.call_blocks_queue(self.client(client)),
+            Cause::RetriesBlockQueue { group } => causes.retries_block_queue(self.group(group)),
+            Cause::DelayIgnored => causes.delay_ignored().to_owned(),
+            Cause::DelayInBatch => causes.delay_in_batch().to_owned(),
+            Cause::DelayInTransaction => causes.delay_in_transaction().to_owned(),
+            Cause::DelayRounded => causes.delay_rounded().to_owned(),
+            Cause::ClockSkew { party } => causes.clock_skew(self.party(party)),
+            Cause::DelayAboveLimit { by_proxy: true, limit_ms } => {
+                causes.above_proxy_limit(&self.locale.span(limit_ms))
+            }
+            Cause::DelayAboveLimit { limit_ms, .. } => {
+                causes.above_broker_limit(&self.locale.span(limit_ms))
+            }
+            Cause::Status { msg, at_ms, ref reason } => {
+                let status =
+                    causes.status(&self.msg(msg), &clock(at_ms), &self.reason(Some(msg), reason));
+                let period = self.locale.span(self.world.shared.model.rebalance_wait_interval_ms);
+                match reason {
+                    Reason::Rebalancing { .. } => {
+                        self.two(status, IssueText(self.locale).rebalance_period(&period))
+                    }
+                    Reason::LockHeld { gives_ms: Some(_), .. } => {
+                        self.two(status, IssueText(self.locale).unlock_delay().to_owned())
+                    }
+                    _ => status,
+                }
+            }
+            Cause::SameClientId { first, second } => {
+                let id = self.world.shared.names.fixed_client_id(first).unwrap_or_default();
+                deployment.cause_same_id(self.client(first), self.client(second), id)
+            }
+            Cause::MixedStrategies { first, second } => {
+                deployment.cause_mixed(self.client(first), self.client(second))
+            }
+            Cause::BroadcastConsumerStuck { client } => deployment.cause_stuck(self.client(client)),
+            Cause::BroadcastLockRefused { client } => {
+                deployment.cause_lock_refused(self.client(client))
+            }
+            Cause::BroadcastNeverLocked => deployment.cause_never_locked().to_owned(),
+            Cause::DelayProgressAhead { level } => ReasonText(self.locale).below_progress(level),
+            Cause::NoOffsetFile { client } => deployment.cause_no_file(self.client(client)),
+            Cause::BroadcastNotRetried { client } => deployment.cause_dropped(self.client(client)),
+            Cause::NoFailover { master, slave, obstacle } => {
+                replication.no_failover(broker(master), &self.failover_obstacle(slave, obstacle))
+            }
+            Cause::MasterHasOldOffsets { master, slave } => {
+                replication.master_has_old_offsets(broker(master), broker(slave))
+            }
+            Cause::SlaveHasOldOffsets { slave } => replication.slave_has_old_offsets(broker(slave)),
+            Cause::LocksNotShared { first, second } => replication.locks_not_shared(
+                self.client(first.0),
+                broker(first.1),
+                self.client(second.0),
+                broker(second.1),
+            ),
+            Cause::DiskLost { broker, on_restart: true } => {
+                self.two(self.disk_lost(broker, true), replication.offsets_start_again().to_owned())
+            }
+            Cause::DiskLost { broker, on_restart } => self.disk_lost(broker, on_restart),
+            Cause::TooFewReplicas => replication.too_few_replicas().to_owned(),
+            Cause::TimedOutAtSyncMaster { msg } => replication.timed_out_at_master(&self.msg(msg)),
+            Cause::NotReplicated { msg, status } => {
+                replication.not_replicated_status(&self.msg(msg), status.code())
+            }
+            Cause::StoredDespiteFailure { msg, at_ms } => {
+                replication.stored_despite_failure(&self.msg(msg), &clock(at_ms))
+            }
+            Cause::CommittedTwice => causes.committed_twice().to_owned(),
+            Cause::DelayLevelsChanged => causes.delay_levels_changed().to_owned(),
+            Cause::OffsetBeyondEnd { client, from, to } => {
+                causes.offset_beyond_end(self.client(client), from, to)
+            }
+            Cause::RetryToOtherListener { client, msg } => {
+                causes.retry_to_other_listener(&self.msg(msg), self.client(client))
+            }
+            Cause::NoLockQuorum { master } => self.no_lock_quorum(master),
+            Cause::KeepsFailing { msg, failures, limit: Some(limit), .. } => {
+                causes.keeps_failing(&self.msg(msg), failures, limit)
+            }
+            Cause::KeepsFailing { msg, failures, .. } => {
+                causes.fails_without_limit(&self.msg(msg), failures)
+            }
+            Cause::TransactionMismatch { msg, local: Decision::Commit } => {
+                causes.wrongly_rolled_back(&self.msg(msg))
+            }
+            Cause::TransactionMismatch { msg, .. } => causes.wrongly_committed(&self.msg(msg)),
+            Cause::InjectedFault => causes.injected_fault().to_owned(),
+            _ => causes.unknown().to_owned(),
         }
     }
 
@@ -456,48 +648,5 @@ impl Speaker<'_> {
             Held::Threads { client, threads } => text.held_threads(self.client(client), threads),
             Held::Refused { code } => text.held_refused(&self.code(Some(code))),
         }
-    }
-
-    /// Formats a finding as lines.
-    pub fn finding(&self, session: &Session, finding: &Finding) -> Vec<String> {
-        self.finding_of(session, finding, &|_| None)
-    }
-
-    fn finding_of(&self, session: &Session, finding: &Finding, quoted: Quoted<'_>) -> Vec<String> {
-        let page = PageText(self.locale);
-        let mut lines = vec![
-            self.symptom(finding.symptom).to_owned(),
-            format!("  {}", self.problem(&finding.problem)),
-        ];
-        let facts = finding.evidence.iter().filter_map(|i| session.facts().get(*i as usize));
-        section(&mut lines, page.colon(page.evidence()), facts.map(|r| self.dated(session, r)));
-        let needs = finding.needs.iter().map(|missing| self.missing(missing));
-        let changes = finding.repair.iter().map(|c| self.change_of(c, session.journal(), quoted));
-        let leaves = finding.leaves.iter();
-        let leaves =
-            leaves.map(|[earlier, later]| page.leaves(&self.msg(*earlier), &self.msg(*later)));
-        section(&mut lines, page.colon(page.repair()), needs.chain(changes).chain(leaves));
-        lines
-    }
-
-    /// Formats a diagnosis as lines, or as a single line if there are no findings. `quoted` looks
-    /// up scenario source lines.
-    pub fn diagnosis(
-        &self,
-        session: &Session,
-        findings: &[Finding],
-        quoted: Quoted<'_>,
-    ) -> Vec<String> {
-        if findings.is_empty() {
-            return vec![PageText(self.locale).healthy().to_owned()];
-        }
-        let mut lines = Vec::new();
-        for finding in findings {
-            if !lines.is_empty() {
-                lines.push(String::new());
-            }
-            lines.extend(self.finding_of(session, finding, quoted));
-        }
-        lines
     }
 }

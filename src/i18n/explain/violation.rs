@@ -1,6 +1,6 @@
 //! Texts of violation reports.
 
-use lockstep_analysis::diagnose::Problem;
+use lockstep_analysis::diagnose::Cause;
 use lockstep_analysis::violation::ViolationReport;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
@@ -41,7 +41,7 @@ impl Speaker<'_> {
         let breach = &story.breach;
         let msg = &self.msg(breach.msg);
         let group = breach.group.map_or("", |group| self.group(group));
-        if let Some(Problem::TwoOwners { from, by }) = story.problem {
+        if let Some(Cause::TwoOwners { from, by }) = story.cause {
             return text.two_owners(self.client(by), &self.earlier_client(from, by), msg);
         }
         let Some(earlier) = breach.earlier.map(|earlier| self.msg(earlier)) else {
@@ -50,8 +50,8 @@ impl Speaker<'_> {
                 _ => text.attempts(msg, group),
             };
         };
-        match (breach.guarantee, story.problem) {
-            (Guarantee::OrderStored, Some(Problem::Broken { .. })) => {
+        match (breach.guarantee, story.cause) {
+            (Guarantee::OrderStored, Some(Cause::Broken { .. })) => {
                 text.stored_apart(&earlier, msg)
             }
             (Guarantee::OrderStored, _) => text.stored_behind(&earlier, msg),

@@ -1,6 +1,6 @@
 //! What a replay cannot show: advice for the application or its operator, and the caveats of remedies.
 
-use lockstep_analysis::diagnose::{Issue, Remedy, RemedyKind as Kind, SymptomKind};
+use lockstep_analysis::diagnose::{Finding, Remedy, RemedyKind as Kind, SymptomKind};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::Version;
 
@@ -24,7 +24,7 @@ crate::catalogue! {
 
 impl Speaker<'_> {
     /// Says what the application must do about an issue, as far as no setting prevents it.
-    pub fn general_advice(&self, issue: &Issue) -> Option<&'static str> {
+    pub fn general_advice(&self, issue: &Finding) -> Option<&'static str> {
         let text = AdviceText(self.locale);
         match issue.symptoms.first()?.kind {
             SymptomKind::Reordered => Some(text.disorder()),

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{
-    Cause, Diagnosis, Issue, Plan, Remedy, RemedyKind, RootFactor, RunOrder, SymptomKind,
+    Cause, Diagnosis, Finding, Plan, Remedy, RemedyKind, RootFactor, RunOrder, SymptomKind,
 };
 use lockstep_analysis::summary::Summary;
 use lockstep_analysis::sweep::Bottleneck;
@@ -46,15 +46,15 @@ impl Speaker<'_> {
         let text = IssueText(self.locale);
         let page = PageText(self.locale);
         let notes = self.notes_of_run(session, diagnosis, Length::Short);
-        if diagnosis.issues.is_empty() {
+        if diagnosis.findings.is_empty() {
             let all_clear = self.all_clear(&diagnosis.summary, order);
             return [vec![all_clear], notes, self.order_lines(diagnosis, order)].concat();
         }
 
         let mut lines =
             vec![verdict(&diagnosis.summary, self.locale), String::new(), page.colon(text.why())];
-        for (index, issue) in diagnosis.issues.iter().enumerate() {
-            let detail = match &diagnosis.issues[..index] {
+        for (index, issue) in diagnosis.findings.iter().enumerate() {
+            let detail = match &diagnosis.findings[..index] {
                 [] => Some(self.cause_text(issue, Length::Short)),
                 earlier => self.subject_of(issue, earlier),
             };
@@ -122,7 +122,7 @@ impl Speaker<'_> {
     /// Returns another way to remove the worst issue, if that of the plan may be out of reach: it
     /// needs a pause in sending, or faster code.
     fn alternative(&self, diagnosis: &Diagnosis) -> Option<RemedyText> {
-        let worst = diagnosis.issues.first()?;
+        let worst = diagnosis.findings.first()?;
         let step = worst.remedies.iter().find(|one| one.is_recommended)?;
         let needs_faster_code =
             matches!(step.kind, RemedyKind::ShorterCalls | RemedyKind::BoundedCalls);
@@ -153,7 +153,7 @@ impl Speaker<'_> {
         let page = PageText(self.locale);
 
         let why = diagnosis
-            .issues
+            .findings
             .first()
             .map(|worst| page.labelled(text.why(), &self.first_cause(worst)));
 
@@ -171,14 +171,14 @@ impl Speaker<'_> {
 
     /// Says what a plan costs that only sets the worst issue's failing message aside.
     pub(crate) fn cost_of_setting_aside(&self, diagnosis: &Diagnosis) -> Option<String> {
-        let worst = diagnosis.issues.first()?;
+        let worst = diagnosis.findings.first()?;
         let limit = worst.remedies.iter().find(|one| one.is_recommended && is_temporary(one));
         let failing = limit.and(worst.example.as_ref())?.example;
         Some(IssueText(self.locale).set_aside(&self.msg(failing)))
     }
 
     /// Says which consumer, message group or status the title of a lesser issue means.
-    fn subject_of(&self, issue: &Issue, earlier: &[Issue]) -> Option<String> {
+    fn subject_of(&self, issue: &Finding, earlier: &[Finding]) -> Option<String> {
         if let Some(consumer) = issue.bad_consumer {
             let is_named = earlier.iter().any(|one| one.bad_consumer == Some(consumer));
             return (!is_named).then(|| self.bad_consumer(consumer));
@@ -196,7 +196,7 @@ impl Speaker<'_> {
 
     /// Returns the title of an issue with its total, its consumer groups and the outage behind it, as far
     /// as the verdict and the title leave them open.
-    fn issue_heading(&self, session: &Session, diagnosis: &Diagnosis, issue: &Issue) -> String {
+    fn issue_heading(&self, session: &Session, diagnosis: &Diagnosis, issue: &Finding) -> String {
         let page = PageText(self.locale);
         let title = self.issue_title(issue);
         let Some(mut total) = self.issue_total(issue) else { return title.to_owned() };
@@ -204,7 +204,7 @@ impl Speaker<'_> {
         let groups: BTreeSet<_> = issue.symptoms.iter().filter_map(|one| one.group).collect();
         let needs_groups = !groups.is_empty() && diagnosis.summary.groups.len() > 1;
         let outage = triggering_outage(session, issue);
-        let is_in_verdict = diagnosis.issues.len() == 1
+        let is_in_verdict = diagnosis.findings.len() == 1
             && issue.symptoms.first().is_some_and(|one| is_in_verdict(one.kind));
         if is_in_verdict && !needs_groups && outage.is_none() {
             return title.to_owned();
@@ -225,7 +225,7 @@ impl Speaker<'_> {
             return None;
         }
 
-        let worst = diagnosis.issues.first()?;
+        let worst = diagnosis.findings.first()?;
         let reason = self.unaddressed(&diagnosis.plan)?.to_owned();
         Some(match self.general_advice(worst) {
             Some(advice) => self.two(reason, advice.to_owned()),
@@ -238,7 +238,7 @@ impl Speaker<'_> {
         let mut unplanned = Unplanned::default();
         let mut stated = BTreeSet::new();
 
-        for (index, issue) in diagnosis.issues.iter().enumerate() {
+        for (index, issue) in diagnosis.findings.iter().enumerate() {
             let [before, after] = if index == 0 {
                 around_plan(issue, plan)
             } else {
@@ -295,7 +295,7 @@ fn is_in_verdict(kind: SymptomKind) -> bool {
 
 /// Returns the broker whose outage is all that the check of an issue removes, unless the issue is named
 /// after that outage.
-fn triggering_outage(session: &Session, issue: &Issue) -> Option<BrokerId> {
+fn triggering_outage(session: &Session, issue: &Finding) -> Option<BrokerId> {
     let [Change::Without(removed)] = &issue.checks[..] else { return None };
     let is_named = matches!(issue.factor, Some(RootFactor::SendPath { .. }))
         || matches!(issue.cause, Cause::BrokerCrashed { .. });
@@ -317,7 +317,7 @@ fn triggering_outage(session: &Session, issue: &Issue) -> Option<BrokerId> {
 
 /// Returns the remedies of the worst issue to state before the plan, and those to state after it: its
 /// first, its advice, one recovery, a low retry limit, and the one against a cause that the plan leaves.
-fn around_plan<'a>(issue: &'a Issue, plan: &Plan) -> [Vec<&'a Remedy>; 2] {
+fn around_plan<'a>(issue: &'a Finding, plan: &Plan) -> [Vec<&'a Remedy>; 2] {
     let remedies = &issue.remedies;
     let step = remedies.iter().position(|one| one.is_recommended);
     let recovery = remedies.iter().position(|one| is_recovery(one) && !is_temporary(one));
@@ -353,7 +353,7 @@ fn around_plan<'a>(issue: &'a Issue, plan: &Plan) -> [Vec<&'a Remedy>; 2] {
 
 /// Returns a lesser issue's first advice and first recovery, as far as the plan leaves a need, and the
 /// remedy against a cause that the plan leaves.
-fn of_lesser<'a>(issue: &'a Issue, plan: &Plan) -> Vec<&'a Remedy> {
+fn of_lesser<'a>(issue: &'a Finding, plan: &Plan) -> Vec<&'a Remedy> {
     let is_reduced =
         issue.symptoms.iter().any(|one| plan.effects.iter().any(|effect| effect.kind == one.kind));
     let has_step = issue.remedies.iter().any(|one| one.is_recommended);

@@ -1,7 +1,7 @@
 //! The words for the circumstance behind a cause.
 
 use lockstep_analysis::diagnose::{BadConsumer, Cause, Held, RootFactor, SecondCause};
-use lockstep_analysis::diagnose::{Issue, Problem, RemedyKind, SymptomKind};
+use lockstep_analysis::diagnose::{Finding, RemedyKind, SymptomKind};
 use lockstep_analysis::explain::Reason;
 use lockstep_analysis::sweep::{Bottleneck, Throughput};
 use lockstep_sim::base::ids::{GroupId, Party};
@@ -16,7 +16,7 @@ use crate::{clock, number};
 
 impl Speaker<'_> {
     /// Returns the figure that an example of one message does not show.
-    pub(super) fn trigger(&self, issue: &Issue) -> Option<String> {
+    pub(super) fn trigger(&self, issue: &Finding) -> Option<String> {
         let text = IssueText(self.locale);
         let exceeds_limit = |group, attempts: u32| {
             self.is_not_renewed(group)
@@ -24,9 +24,9 @@ impl Speaker<'_> {
                     > i64::from(self.world.shared.group(group).pop.retry_max_times) + 1
         };
 
-        let problem = match issue.cause {
+        match issue.cause {
             Cause::RetriesExhausted { group, attempts, .. }
-            | Cause::Problem { problem: Problem::GivenUp { group, attempts, .. }, .. }
+            | Cause::GivenUp { group, attempts, .. }
                 if exceeds_limit(group, attempts) =>
             {
                 return Some(
@@ -34,17 +34,12 @@ impl Speaker<'_> {
                 );
             }
             Cause::MemberNotRemoved { .. }
-            | Cause::Problem {
-                problem:
-                    Problem::DeadOwner { member: true, .. }
-                    | Problem::Stands { reason: Reason::OfAbsentMember { .. }, .. },
-                ..
-            } => {
+            | Cause::DeadOwner { member: true, .. }
+            | Cause::Stands { reason: Reason::OfAbsentMember { .. }, .. } => {
                 return Some(self.heartbeat_timeout());
             }
             Cause::RetriesBlockQueue { .. } => return self.several_failed(issue),
-            Cause::RetriesExhausted { .. }
-            | Cause::Problem { problem: Problem::GivenUp { .. }, .. }
+            Cause::RetriesExhausted { .. } | Cause::GivenUp { .. }
                 if issue
                     .remedies
                     .iter()
@@ -57,15 +52,11 @@ impl Speaker<'_> {
             {
                 return Some(text.acks_used_attempts().to_owned());
             }
-            Cause::Problem { problem, .. } => problem,
-            _ => return None,
-        };
-        match problem {
-            Problem::Poison { .. } if self.retries_outlast_delivery(issue) => {
+            Cause::Poison { .. } if self.retries_outlast_delivery(issue) => {
                 Some(self.two(text.not_renewed().to_owned(), text.limit_is_later().to_owned()))
             }
-            Problem::Poison { .. } | Problem::GivenUp { with: 0, .. } => self.several_failed(issue),
-            Problem::InvisibleTooShort { group, .. } => {
+            Cause::Poison { .. } | Cause::GivenUp { with: 0, .. } => self.several_failed(issue),
+            Cause::InvisibleTooShort { group, .. } => {
                 let members = self.world.clients.iter().filter(|one| one.group() == group);
                 let durations = members.map(|one| match one.grpc()?.kind {
                     GrpcKind::Simple(SimpleMode::Loops { invisible_ms, .. }) => Some(invisible_ms),
@@ -73,9 +64,9 @@ impl Speaker<'_> {
                 });
                 Some(text.invisible_for(&self.locale.span(durations.min()??)))
             }
-            Problem::Subscriptions { group, .. } => self.different_topics(issue, group),
-            Problem::Held { by: Held::Lost { .. }, .. } => Some(text.lost_answer().to_owned()),
-            Problem::FallsBehind { .. } => {
+            Cause::Subscriptions { group, .. } => self.different_topics(issue, group),
+            Cause::Held { by: Held::Lost { .. }, .. } => Some(text.lost_answer().to_owned()),
+            Cause::FallsBehind { .. } => {
                 issue.stopped_consumer.map(|client| text.consumer_is_gone(self.client(client)))
             }
             _ => None,
@@ -90,9 +81,8 @@ impl Speaker<'_> {
     }
 
     /// Whether a failing message is delivered again before its consumer has used up the retries.
-    pub(super) fn retries_outlast_delivery(&self, issue: &Issue) -> bool {
-        let Cause::Problem { problem, .. } = issue.cause else { return false };
-        let Problem::Poison { group, limit: Some(limit), .. } = problem else { return false };
+    pub(super) fn retries_outlast_delivery(&self, issue: &Finding) -> bool {
+        let Cause::Poison { group, limit: Some(limit), .. } = issue.cause else { return false };
         if !self.is_not_renewed(group) || issue.has_recovered() {
             return false;
         }
@@ -106,14 +96,14 @@ impl Speaker<'_> {
         })
     }
 
-    fn several_failed(&self, issue: &Issue) -> Option<String> {
+    fn several_failed(&self, issue: &Finding) -> Option<String> {
         let count = issue.symptoms.first()?.messages.len();
         let is_general = count > 1 && issue.bad_consumer.is_none();
         is_general.then(|| IssueText(self.locale).several_failed().to_owned())
     }
 
     /// Names the topics of a group's members, if those have none in common.
-    fn different_topics(&self, issue: &Issue, group: GroupId) -> Option<String> {
+    fn different_topics(&self, issue: &Finding, group: GroupId) -> Option<String> {
         let text = IssueText(self.locale);
         let has = |kind| issue.remedies.iter().any(|one| one.kind == kind);
         if has(RemedyKind::SameSubscription) || !has(RemedyKind::GroupPerListener) {
@@ -255,15 +245,11 @@ impl Speaker<'_> {
 }
 
 /// Whether the factor of an issue has the facts of its cause, and more.
-pub(super) fn restates_cause(issue: &Issue) -> bool {
+pub(super) fn restates_cause(issue: &Finding) -> bool {
     match (&issue.factor, issue.cause) {
         (Some(RootFactor::LongCall { .. }), Cause::CallBlocksQueue { .. }) => true,
-        (Some(RootFactor::SendPath { .. }), Cause::Problem { problem, .. }) => {
-            matches!(problem, Problem::SendsFailed { .. })
-        }
-        (Some(RootFactor::Limit(_)), Cause::Problem { problem, .. }) => {
-            matches!(problem, Problem::FallsBehind { .. } | Problem::HotGroup { .. })
-        }
+        (Some(RootFactor::SendPath { .. }), Cause::SendsFailed { .. }) => true,
+        (Some(RootFactor::Limit(_)), Cause::FallsBehind { .. } | Cause::HotGroup { .. }) => true,
         _ => false,
     }
 }

@@ -11,8 +11,8 @@ mod titles;
 
 use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{
-    BadConsumer, Cause, Diagnosis, Issue, Plan, Problem, Remedy, RemedyEffect, RemedyKind,
-    RootFactor, RunOrder, SymptomKind, Unaddressed,
+    BadConsumer, Cause, Diagnosis, Finding, Plan, Remedy, RemedyEffect, RemedyKind, RootFactor,
+    RunOrder, SymptomKind, Unaddressed,
 };
 use lockstep_analysis::guarantee::Missing;
 use lockstep_analysis::processed::Disorder;
@@ -79,12 +79,12 @@ impl Speaker<'_> {
     }
 
     /// Returns the heading of an issue, which names its cause.
-    pub fn issue_title(&self, issue: &Issue) -> &'static str {
+    pub fn issue_title(&self, issue: &Finding) -> &'static str {
         titles::title(issue, self.locale)
     }
 
     /// Returns the totals of an issue's symptoms over all consumer groups.
-    pub fn issue_total(&self, issue: &Issue) -> Option<String> {
+    pub fn issue_total(&self, issue: &Finding) -> Option<String> {
         let mut amounts = Vec::new();
         for kind in SymptomKind::ALL {
             let own = issue.symptoms.iter().filter(|one| one.kind == *kind);
@@ -120,7 +120,7 @@ impl Speaker<'_> {
     }
 
     /// Describes the cause of an issue.
-    pub fn issue_cause(&self, issue: &Issue) -> String {
+    pub fn issue_cause(&self, issue: &Finding) -> String {
         let cause = self.first_cause(issue);
         match issue.second_cause {
             Some(second) => self.two(cause, self.second_cause(second)),
@@ -129,12 +129,12 @@ impl Speaker<'_> {
     }
 
     /// Like [`Self::issue_cause`], without the second cause that a replay has shown.
-    pub(crate) fn first_cause(&self, issue: &Issue) -> String {
+    pub(crate) fn first_cause(&self, issue: &Finding) -> String {
         self.cause_text(issue, Length::Full)
     }
 
     /// The short form leaves out a cause that says no more than the title and the factor.
-    fn cause_text(&self, issue: &Issue, length: Length) -> String {
+    fn cause_text(&self, issue: &Finding, length: Length) -> String {
         let mut sentences = Vec::from_iter(issue.bad_consumer.map(|one| self.bad_consumer(one)));
         if length == Length::Full || !factor::restates_cause(issue) {
             sentences.push(self.qualified_cause(issue));
@@ -151,7 +151,7 @@ impl Speaker<'_> {
         sentences.into_iter().reduce(|all, next| self.two(all, next)).unwrap_or_default()
     }
 
-    fn qualified_cause(&self, issue: &Issue) -> String {
+    fn qualified_cause(&self, issue: &Finding) -> String {
         let (text, cause) = (IssueText(self.locale), self.cause(&issue.cause));
         if let (Cause::RetriesBlockQueue { .. }, Some(stall)) = (issue.cause, &issue.example) {
             if let Some(ms) = stall.duration_ms.filter(|_| issue.has_recovered()) {
@@ -159,9 +159,9 @@ impl Speaker<'_> {
             }
         }
 
-        let Cause::Problem { problem, .. } = issue.cause else { return cause };
+        let problem = issue.cause;
         // The limit states the rates.
-        if let (Problem::FallsBehind { group, topic, waiting, waited_ms, .. }, Some(_)) =
+        if let (Cause::FallsBehind { group, topic, waiting, waited_ms, .. }, Some(_)) =
             (problem, &issue.factor)
         {
             let waiting = number(waiting.into());
@@ -175,24 +175,24 @@ impl Speaker<'_> {
 
         match problem {
             // The heading counts the messages, so one message group adds nothing.
-            Problem::Broken { guilt: root_cause, .. } if issue.example.is_some() => {
+            Cause::Broken { guilt: root_cause, .. } if issue.example.is_some() => {
                 return self.guilt(&root_cause)
             }
             // The retry limit was never reached.
-            Problem::Poison { msg, failures, .. } if issue.has_recovered() => {
+            Cause::Poison { msg, failures, .. } if issue.has_recovered() => {
                 return text.failed_for_a_while(&self.msg(msg), failures);
             }
             _ => {}
         }
 
         let how = match (problem, issue.advice) {
-            (Problem::Lost { .. }, Some(Missing::SyncFlush)) => text.not_flushed(),
-            (Problem::Lost { .. }, Some(Missing::Retention)) => text.deleted(),
-            (Problem::Lost { .. }, Some(Missing::Room)) => text.dropped_by_timer(),
-            (Problem::Lost { .. }, Some(Missing::RetryQueues(_) | Missing::Clustering(_))) => {
+            (Cause::Lost { .. }, Some(Missing::SyncFlush)) => text.not_flushed(),
+            (Cause::Lost { .. }, Some(Missing::Retention)) => text.deleted(),
+            (Cause::Lost { .. }, Some(Missing::Room)) => text.dropped_by_timer(),
+            (Cause::Lost { .. }, Some(Missing::RetryQueues(_) | Missing::Clustering(_))) => {
                 text.no_retry_queue()
             }
-            (Problem::DeadTwice { .. }, _)
+            (Cause::DeadTwice { .. }, _)
                 if issue
                     .remedies
                     .iter()
@@ -200,8 +200,8 @@ impl Speaker<'_> {
             {
                 text.whole_batch()
             }
-            (Problem::TwoOwners { .. }, Some(Missing::OrderlyListener(_))) => text.no_lock(),
-            (Problem::Poison { failures, limit: Some(limit), .. }, _)
+            (Cause::TwoOwners { .. }, Some(Missing::OrderlyListener(_))) => text.no_lock(),
+            (Cause::Poison { failures, limit: Some(limit), .. }, _)
                 if failures > limit && !self.retries_outlast_delivery(issue) =>
             {
                 text.counted_anew()
@@ -213,13 +213,13 @@ impl Speaker<'_> {
     }
 
     /// Returns the sentences that describe one example of an issue, and its cause.
-    pub fn issue_example(&self, issue: &Issue) -> Vec<String> {
+    pub fn issue_example(&self, issue: &Finding) -> Vec<String> {
         let example = issue.example.iter().map(|one| self.example(one));
         example.chain([self.issue_cause(issue)]).collect()
     }
 
     /// Returns a labelled line for each symptom of an issue, and one for its cause.
-    pub fn issue_summary(&self, issue: &Issue) -> Vec<String> {
+    pub fn issue_summary(&self, issue: &Finding) -> Vec<String> {
         let (text, page) = (ObservationText(self.locale), PageText(self.locale));
         let cause = self.issue_cause(issue);
         if issue.symptoms.is_empty() {
@@ -233,7 +233,7 @@ impl Speaker<'_> {
     /// Describes the replays that confirm the cause of an issue. `quoted` looks up source lines.
     pub fn issue_checks(
         &self,
-        issue: &Issue,
+        issue: &Finding,
         journal: &[(Ms, Command)],
         quoted: Quoted<'_>,
     ) -> Vec<String> {
@@ -243,7 +243,7 @@ impl Speaker<'_> {
     }
 
     /// Returns a sentence if no remedy prevents the symptoms of an issue whose changes were replayed.
-    pub fn no_remedy(&self, issue: &Issue) -> Option<String> {
+    pub fn no_remedy(&self, issue: &Finding) -> Option<String> {
         let text = IssueText(self.locale);
         let tried = match issue.ineffective.as_ref()?.len() {
             0 => text.nothing_to_try().to_owned(),
@@ -388,7 +388,7 @@ impl Speaker<'_> {
     /// Formats the remedies of an issue, and adds them to those already `shown`.
     pub(crate) fn remedies_lines<'r>(
         &self,
-        issue: &'r Issue,
+        issue: &'r Finding,
         shown: &mut Vec<&'r Remedy>,
         describe: &dyn Fn(&Change) -> String,
     ) -> Vec<String> {
@@ -463,7 +463,7 @@ impl Speaker<'_> {
         let (mut lines, mut shown) = (Vec::new(), Vec::new());
         let describe =
             &|change: &Change| self.fix_of(change, session, diagnosis.summary.until_ms, quoted);
-        for issue in &diagnosis.issues {
+        for issue in &diagnosis.findings {
             if !lines.is_empty() {
                 lines.push(String::new());
             }
@@ -526,10 +526,10 @@ impl Speaker<'_> {
 }
 
 /// Whether a problem lasted for clearly less time than the stall in its example.
-fn explains_part_of_stall(issue: &Issue, problem: Problem) -> bool {
-    let (Problem::Held { waited_ms, .. }
-    | Problem::Hung { waited_ms, .. }
-    | Problem::DeadOwner { waited_ms, .. }) = problem
+fn explains_part_of_stall(issue: &Finding, problem: Cause) -> bool {
+    let (Cause::Held { waited_ms, .. }
+    | Cause::Hung { waited_ms, .. }
+    | Cause::DeadOwner { waited_ms, .. }) = problem
     else {
         return false;
     };

@@ -38,7 +38,7 @@ impl Speaker<'_> {
         length: Length,
     ) -> Vec<String> {
         let text = IssueText(self.locale);
-        let is_short = length == Length::Short && !diagnosis.issues.is_empty();
+        let is_short = length == Length::Short && !diagnosis.findings.is_empty();
         let figures = diagnosis.summary.total();
         let has = |kind| diagnosis.symptoms().any(|one| one.kind == kind);
         let circumstances = diagnosis.notes.iter();
@@ -162,7 +162,7 @@ fn against_moved_keys(
     }
 
     let has_masters = session.world().masters().count() > 1;
-    let mut remedies = diagnosis.issues.iter().flat_map(|issue| &issue.remedies);
+    let mut remedies = diagnosis.findings.iter().flat_map(|issue| &issue.remedies);
     let has_drain = remedies.any(|one| one.kind == RemedyKind::DrainBeforeMaintenance);
     let past = session.journal().iter().filter(|(at_ms, _)| (1..=breach.at_ms).contains(at_ms));
 

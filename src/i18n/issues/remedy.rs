@@ -2,7 +2,7 @@
 //! trade-off.
 
 use lockstep_analysis::counterfactual::Change;
-use lockstep_analysis::diagnose::{Issue, Plan, Remedy, RemedyKind, SymptomKind};
+use lockstep_analysis::diagnose::{Finding, Plan, Remedy, RemedyKind, SymptomKind};
 use lockstep_sim::base::ids::MsgId;
 
 use super::remedy_table::{self, Wording};
@@ -75,7 +75,7 @@ pub(super) fn is_temporary(remedy: &Remedy) -> bool {
 
 impl Speaker<'_> {
     /// Describes a remedy of an issue.
-    pub fn remedy(&self, issue: &Issue, remedy: &Remedy) -> RemedyText {
+    pub fn remedy(&self, issue: &Finding, remedy: &Remedy) -> RemedyText {
         self.remedy_text(issue, remedy, Length::Full)
     }
 
@@ -89,7 +89,12 @@ impl Speaker<'_> {
         self.step_text(&plan.steps, step, Length::Full)
     }
 
-    pub(super) fn remedy_text(&self, issue: &Issue, remedy: &Remedy, length: Length) -> RemedyText {
+    pub(super) fn remedy_text(
+        &self,
+        issue: &Finding,
+        remedy: &Remedy,
+        length: Length,
+    ) -> RemedyText {
         let out_of_order = issue.still_out_of_order;
         let is_ineffective = issue.ineffective.iter().flatten().any(|kind| *kind == remedy.kind);
         let remedies = &issue.remedies;

@@ -1,6 +1,6 @@
 //! The title of each cause, which is also the meaning of its JSON code.
 
-use lockstep_analysis::diagnose::{BadConsumer, Cause, Held, Issue, Problem};
+use lockstep_analysis::diagnose::{BadConsumer, Cause, Finding, Held};
 use lockstep_analysis::explain::{FailoverObstacle, Reason};
 use lockstep_analysis::violation::RootCause;
 
@@ -126,7 +126,7 @@ pub fn cause_titles(locale: Locale) -> impl Iterator<Item = (&'static str, &'sta
     TITLES.iter().map(move |(code, en, zh)| (*code, locale.pick(*en, *zh)))
 }
 
-pub(super) fn title(issue: &Issue, locale: Locale) -> &'static str {
+pub(super) fn title(issue: &Finding, locale: Locale) -> &'static str {
     // These titles would blame a message or the capacity of the whole group.
     match (issue.bad_consumer, issue.code()) {
         (
@@ -147,15 +147,10 @@ pub(super) fn title(issue: &Issue, locale: Locale) -> &'static str {
         cause_titles(locale).find(|(of, _)| *of == code).map_or("", |(_, title)| title)
     };
     let specific = match issue.cause {
-        Cause::Problem { problem: Problem::Broken { guilt: root_cause, .. }, .. } => {
-            Some(of_root_cause(root_cause))
-        }
-        Cause::Problem { problem: Problem::DeadOwner { member: true, .. }, .. } => {
-            return of_code("member-not-removed")
-        }
-        Cause::Problem { problem: Problem::Held { by, .. }, .. } => Some(of_stall(by)),
-        Cause::Problem { problem: Problem::Stands { reason, .. }, .. }
-        | Cause::Status { reason, .. } => match reason {
+        Cause::Broken { guilt: root_cause, .. } => Some(of_root_cause(root_cause)),
+        Cause::DeadOwner { member: true, .. } => return of_code("member-not-removed"),
+        Cause::Held { by, .. } => Some(of_stall(by)),
+        Cause::Stands { reason, .. } | Cause::Status { reason, .. } => match reason {
             Reason::Hangs { .. } => return of_code("hung-consumer"),
             Reason::LockHeld { gone: true, .. } => return of_code("lock-not-released"),
             Reason::OfAbsentMember { .. } => return of_code("member-not-removed"),

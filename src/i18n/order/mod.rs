@@ -248,7 +248,7 @@ fn is_lucky(order: &GroupOrder) -> bool {
 
 /// Returns the verdicts that a diagnosis states. Beside findings, only luck is worth the room.
 pub(crate) fn stated(diagnosis: &Diagnosis, order: &RunOrder, locale: Locale) -> Vec<OrderReport> {
-    let has_room = diagnosis.issues.is_empty() && diagnosis.summary.sent > 0;
+    let has_room = diagnosis.findings.is_empty() && diagnosis.summary.sent > 0;
     let shown = order.groups.iter().filter(|order| has_room || is_lucky(order));
     shown.map(|order| OrderReport::of(order, locale)).collect()
 }

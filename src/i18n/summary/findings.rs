@@ -1,7 +1,7 @@
 //! The findings of a diagnosis, as the texts of a report.
 
 use lockstep_analysis::counterfactual::source_with_change;
-use lockstep_analysis::diagnose::{Diagnosis, Issue, Remedy};
+use lockstep_analysis::diagnose::{Diagnosis, Finding, Remedy};
 use lockstep_sim::base::ids::Ms;
 use serde::{Deserialize, Serialize};
 
@@ -107,11 +107,11 @@ impl Reporter<'_> {
 
     pub(super) fn findings(&self, diagnosis: &Diagnosis) -> Vec<FindingReport> {
         let mut shown: Vec<&Remedy> = diagnosis.plan.steps.iter().collect();
-        diagnosis.issues.iter().map(|issue| self.finding(issue, &mut shown)).collect()
+        diagnosis.findings.iter().map(|issue| self.finding(issue, &mut shown)).collect()
     }
 
     /// Describes an issue, and adds its remedies to those that the report has `shown`.
-    fn finding<'r>(&self, issue: &'r Issue, shown: &mut Vec<&'r Remedy>) -> FindingReport {
+    fn finding<'r>(&self, issue: &'r Finding, shown: &mut Vec<&'r Remedy>) -> FindingReport {
         let (session, speaker) = (self.session, self.speaker());
         let facts = issue.evidence.iter().filter_map(|index| session.facts().get(*index as usize));
         let evidence: Vec<Moment> = facts
@@ -148,7 +148,7 @@ impl Reporter<'_> {
         }
     }
 
-    fn remedy(&self, issue: &Issue, remedy: &Remedy, is_repeated: bool) -> RemedyReport {
+    fn remedy(&self, issue: &Finding, remedy: &Remedy, is_repeated: bool) -> RemedyReport {
         let mut report =
             RemedyReport::new(self.speaker().remedy(issue, remedy), remedy.is_recommended);
         report.is_trade_off = is_only_trade_off(remedy);

@@ -125,13 +125,13 @@ impl<'a> Reporter<'a> {
         report.findings = Some(self.findings(diagnosis));
         report.without_findings = self.speaker().all_clear(before, order);
         let doubt = OrderWords(self.locale).no_all_clear(&order.groups);
-        if diagnosis.issues.is_empty() && doubt == Some(&report.without_findings) {
+        if diagnosis.findings.is_empty() && doubt == Some(&report.without_findings) {
             report.verdicts = vec![report.without_findings.clone()];
         }
         report.order = order::stated(diagnosis, order, self.locale);
         report.answer = self.speaker().answer_sentences(diagnosis);
         report.notes = self.speaker().reservations(self.session, diagnosis);
-        if diagnosis.issues.is_empty() {
+        if diagnosis.findings.is_empty() {
             report.answer.clone_from(&report.notes);
         }
         if let Some(after) = &diagnosis.after {

@@ -28,7 +28,7 @@ fn every_fix_of_a_lesson_can_be_applied_to_its_source() {
     support::each("www/lessons", 30, |name, text| {
         let program = load(text).unwrap();
         let (session, until_ms) = (play(&program), program.until_ms);
-        let issues = Diagnosis::of(&session, &FactIndex::of(session.facts()), until_ms).issues;
+        let issues = Diagnosis::of(&session, &FactIndex::of(session.facts()), until_ms).findings;
         let fault = |change: &Change| {
             let Some(source) = source_with_change(text, change, until_ms) else {
                 return Some(format!("{name}: no source for {change:?}"));
@@ -42,7 +42,7 @@ fn every_fix_of_a_lesson_can_be_applied_to_its_source() {
                 // queues. It must still remove every problem.
                 let run = play(&fixed);
                 let left =
-                    Diagnosis::of(&run, &FactIndex::of(run.facts()), fixed.until_ms).findings();
+                    Diagnosis::of(&run, &FactIndex::of(run.facts()), fixed.until_ms).findings;
                 return (!left.is_empty()).then(|| format!("{name}: {left:?}"));
             }
             let mut branch = with_change(&session, change, until_ms + 1);

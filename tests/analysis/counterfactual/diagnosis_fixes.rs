@@ -4,13 +4,14 @@
 use std::collections::BTreeSet;
 
 use lockstep_analysis::counterfactual::{attempt, Change, Counterfactual, Effect};
-use lockstep_analysis::diagnose::{Diagnosis, Problem, Symptom};
+use lockstep_analysis::diagnose::{Cause, Diagnosis, Symptom};
 use lockstep_analysis::explain::{why, About, Run};
 use lockstep_analysis::guarantee::verdicts;
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::ids::Ms;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
     changed, fails, found, map_lessons_and_reports, Scenario, SUSPENDED,
 };
@@ -33,8 +34,8 @@ fn longer_invisible_duration_fixes_a_pop_overlap() {
     let program = load(OVERLAP).unwrap();
     let session = play(&program);
     let findings = found(&session, program.until_ms);
-    let one = findings.iter().find(|f| f.symptom == Symptom::TwoOwners).unwrap();
-    let [change @ Change::Instead(_)] = &one.repair[..] else { panic!("{:?}", one.repair) };
+    let one = findings.iter().find(|f| f.category == Some(Symptom::TwoOwners)).unwrap();
+    let [change @ Change::Instead(_)] = &one.repairs()[..] else { panic!("{:?}", one.repairs()) };
     let repaired = changed(&program, change);
     assert_eq!(session.violations().len(), 1);
     assert!(repaired.violations().is_empty(), "{:?}", repaired.violations());
@@ -53,17 +54,17 @@ fn fixes_for_a_failing_message_do_not_contradict_each_other() {
         let (mut fixed, mut limited) = (0, 0);
         for finding in scenario.findings() {
             let Some(of) = fails(&finding) else { continue };
-            for change in &finding.repair {
-                if limits(change) && matches!(finding.problem, Problem::Poison { .. }) {
+            for change in &finding.repairs() {
+                if limits(change) && matches!(finding.cause, Cause::Poison { .. }) {
                     continue;
                 }
                 let session = changed(program, change);
                 let again = found(&session, program.until_ms);
                 if let Some(again) = again.iter().find(|f| fails(f) == Some(of)) {
                     // A limit that outlasts an outage leaves the wait, and is not lowered again.
-                    let is_wait = limits(change) && matches!(again.problem, Problem::Poison { .. });
+                    let is_wait = limits(change) && matches!(again.cause, Cause::Poison { .. });
                     assert!(
-                        is_wait && !again.repair.iter().any(limits),
+                        is_wait && !again.repairs().iter().any(limits),
                         "{name}: {change:?} leaves {again:?}"
                     );
                 }
@@ -72,7 +73,7 @@ fn fixes_for_a_failing_message_do_not_contradict_each_other() {
         }
 
         // The cost of a limit is reported, but removing it again is not suggested.
-        let issues = scenario.diagnosis().issues.iter();
+        let issues = scenario.diagnosis().findings.iter();
         for remedy in issues
             .filter(|issue| issue.code() == "poison-message")
             .flat_map(|issue| &issue.remedies)
@@ -84,7 +85,7 @@ fn fixes_for_a_failing_message_do_not_contradict_each_other() {
             let mut session = changed(program, change);
             session.run_until(until_ms);
             let again = found(&session, until_ms);
-            let back = again.iter().any(|f| fails(f).is_some() && f.repair.iter().any(limits));
+            let back = again.iter().any(|f| fails(f).is_some() && f.repairs().iter().any(limits));
             assert!(!back, "{name}: {change:?}, then {again:?}");
             limited += 1;
         }
@@ -99,7 +100,7 @@ fn fix_for_an_order_violation_preserves_the_order() {
     map_lessons_and_reports(|scenario| {
         let (name, session) = (&scenario.name, scenario.session());
         for finding in scenario.findings() {
-            let Problem::Broken { series, .. } = finding.problem else { continue };
+            let Cause::Broken { series, .. } = finding.cause else { continue };
             let group =
                 session.violations().iter().find_map(|v| match v.broken {
                     lockstep_sim::monitor::invariants::ViolationKind::Order {
@@ -110,7 +111,7 @@ fn fix_for_an_order_violation_preserves_the_order() {
             // The monitors record no violation while the overtaken message is undelivered.
             let Some(group) = group else { continue };
             let effect = Effect::OrderKept { series, group };
-            for change in &finding.repair {
+            for change in &finding.repairs() {
                 let one = Counterfactual { change: change.clone(), effect };
                 assert!(attempt(session, &one).works, "{name}: {one:?}");
             }
@@ -125,23 +126,23 @@ fn few_queues_hot_groups_and_late_sends_have_fixes() {
         let Scenario { name, program, .. } = scenario;
         let mut repaired = BTreeSet::new();
         for finding in scenario.findings() {
-            let kind = match finding.problem {
-                Problem::FewQueues { .. } => "FewQueues",
-                Problem::HotGroup { .. } => "HotGroup",
-                Problem::SentLate { .. } => "SentLate",
+            let kind = match finding.cause {
+                Cause::FewQueues { .. } => "FewQueues",
+                Cause::HotGroup { .. } => "HotGroup",
+                Cause::SentLate { .. } => "SentLate",
                 _ => continue,
             };
-            for change in &finding.repair {
+            for change in &finding.repairs() {
                 let again = changed(program, change);
                 let fact_index = FactIndex::of(again.facts());
-                let again = Diagnosis::of(&again, &fact_index, program.until_ms).findings();
+                let again = Diagnosis::of(&again, &fact_index, program.until_ms).findings;
                 let same = |f: &lockstep_analysis::diagnose::Finding| {
-                    std::mem::discriminant(&f.problem) == std::mem::discriminant(&finding.problem)
+                    std::mem::discriminant(&f.cause) == std::mem::discriminant(&finding.cause)
                 };
                 assert!(!again.iter().any(same), "{name}: {finding:?}: {again:?}");
                 repaired.insert((kind, name.clone()));
             }
-            assert!(!finding.repair.is_empty(), "{name}: {finding:?}");
+            assert!(!finding.repairs().is_empty(), "{name}: {finding:?}");
         }
         repaired
     });

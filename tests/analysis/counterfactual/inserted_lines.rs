@@ -8,6 +8,7 @@ use lockstep_i18n::Locale;
 use lockstep_scenario::{load, play};
 use lockstep_sim::session::Session;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{at, handled_at, line_errors, lines, map_corpus, SUSPENDED};
 
 /// Covers the fixes of diagnoses. `verification.rs` covers those of explanations.
@@ -18,7 +19,7 @@ fn every_diagnosis_fix_parses_as_scenario_lines() {
         let session = scenario.session();
         let (mut count, mut faults) = (0, Vec::new());
         for finding in scenario.findings() {
-            for change in &finding.repair {
+            for change in &finding.repairs() {
                 count += 1;
                 let wrong = line_errors(session.world(), change, session);
                 faults.extend(wrong.into_iter().map(|fault| format!("{name}: {fault}")));

@@ -2,23 +2,24 @@
 //! leaves out of order.
 
 use lockstep_analysis::counterfactual::with_change;
-use lockstep_analysis::diagnose::{Finding, Problem};
+use lockstep_analysis::diagnose::{Cause, Finding};
 use lockstep_sim::base::ids::{MessageGroupId, Ms, MsgId};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::session::Session;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{find, findings, map_corpus, with, Scenario};
 
 /// The message group that a finding is about, and whether it concerns storage order.
-fn order_of(session: &Session, problem: &Problem) -> Option<(MessageGroupId, bool)> {
+fn order_of(session: &Session, problem: &Cause) -> Option<(MessageGroupId, bool)> {
     let of = |msg: MsgId| session.world().shared.message(msg).series;
     Some(match *problem {
-        Problem::SeveralProducers { series }
-        | Problem::SeveralThreads { series, .. }
-        | Problem::Delays { series } => (series, true),
-        Problem::SentLate { msg } | Problem::CommittedLate { msg } => (of(msg), true),
-        Problem::Broken { series, .. } => (series, false),
+        Cause::SeveralProducers { series }
+        | Cause::SeveralThreads { series, .. }
+        | Cause::Delays { series } => (series, true),
+        Cause::SentLate { msg } | Cause::CommittedLate { msg } => (of(msg), true),
+        Cause::Broken { series, .. } => (series, false),
         _ => return None,
     })
 }
@@ -48,15 +49,15 @@ fn wrong(scenario: &Scenario) -> (u32, Vec<String>) {
     let session = scenario.session();
     let (mut tried, mut faults) = (0, Vec::new());
     for finding in scenario.findings() {
-        let Some((series, stored)) = order_of(session, &finding.problem) else { continue };
+        let Some((series, stored)) = order_of(session, &finding.cause) else { continue };
         let series = session.world().shared.names.series[series.index()].name.clone();
-        for change in &finding.repair {
+        for change in &finding.repairs() {
             let mut after = with_change(session, change, program.until_ms);
             after.run_until(program.until_ms + Ms::from(change.is_now()));
             let left = out_of_order(&after, (&series, stored));
             tried += 1;
-            if (left > 0) != finding.leaves.is_some() {
-                faults.push(format!("{name}: {:?}: {change:?} leaves {left}", finding.problem));
+            if (left > 0) != finding.still_out_of_order.is_some() {
+                faults.push(format!("{name}: {:?}: {change:?} leaves {left}", finding.cause));
             }
         }
     }
@@ -95,14 +96,14 @@ fn single_producer_fix_sends_the_messages_in_order() {
     for text in [TWO, &late, &threads] {
         let found = find(text, |f| {
             matches!(
-                f.problem,
-                Problem::SeveralProducers { .. }
-                    | Problem::SeveralThreads { .. }
-                    | Problem::SentLate { .. }
+                f.cause,
+                Cause::SeveralProducers { .. }
+                    | Cause::SeveralThreads { .. }
+                    | Cause::SentLate { .. }
             )
         });
-        assert_eq!((found.repair.len(), found.leaves), (1, None), "{text}{found:?}");
-        let after = with(text, &found.repair[0]);
+        assert_eq!((found.repairs().len(), found.still_out_of_order), (1, None), "{text}{found:?}");
+        let after = with(text, &found.repairs()[0]);
         assert_eq!(after.watch().breaches(Guarantee::OrderStored, None).count(), 0, "{text}");
     }
 }
@@ -112,11 +113,10 @@ fn fix_for_one_of_two_causes_reports_what_remains() {
     let text = TWO.replace("billing reads orders orderly", "billing reads orders concurrent");
     let text = text.replace("producer p1\n", "producer p1 selects by round-robin\n");
     let text = text.replace("at 1s p2 sends A1 A3", "at 1.1s p2 sends A1 A3 A5 A7");
-    let broken: Vec<Finding> = findings(&text)
-        .into_iter()
-        .filter(|f| matches!(f.problem, Problem::Broken { .. }))
-        .collect();
+    let broken: Vec<Finding> =
+        findings(&text).into_iter().filter(|f| matches!(f.cause, Cause::Broken { .. })).collect();
     assert!(broken.len() > 1, "{broken:?}");
-    let partial = broken.iter().filter(|f| f.leaves.is_some() && !f.repair.is_empty());
+    let partial =
+        broken.iter().filter(|f| f.still_out_of_order.is_some() && !f.repairs().is_empty());
     assert!(partial.count() > 0, "{broken:?}");
 }

@@ -2,12 +2,13 @@
 //! others.
 
 use lockstep_analysis::counterfactual::Change;
+use lockstep_analysis::diagnose::Cause;
 use lockstep_analysis::diagnose::Diagnosis;
-use lockstep_analysis::diagnose::Problem;
 use lockstep_analysis::index::FactIndex;
 use lockstep_sim::protocol::command::{Command, Refusal};
 use lockstep_sim::protocol::fact::Fact;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
     at, changed, find, left_out, map_corpus, offered, played, Scenario,
 };
@@ -29,9 +30,11 @@ run until 60s
 
 #[test]
 fn only_the_partition_that_failed_the_send_is_removed() {
-    let one = find(CUTS, |f| matches!(f.problem, Problem::SendsFailed { .. }));
+    let one = find(CUTS, |f| matches!(f.cause, Cause::SendsFailed { .. }));
     let session = played(CUTS);
-    let [change @ Change::Without(gone)] = &one.repair[..] else { panic!("{:?}", one.repair) };
+    let [change @ Change::Without(gone)] = &one.repairs()[..] else {
+        panic!("{:?}", one.repairs())
+    };
     assert_eq!(left_out(&session, change).len(), 2);
     let instants: Vec<_> = gone.iter().map(|i| session.journal()[*i as usize].0).collect();
     assert_eq!(instants, [2_000, 20_000]);
@@ -57,9 +60,9 @@ fn no_fix_leaves_a_start_without_its_stop() {
         };
         let before = refused(session.facts(), session.world());
         let (mut seen, mut faults) = (0, Vec::new());
-        for change in scenario.findings().iter().flat_map(|f| &f.repair) {
+        for change in scenario.findings().iter().flat_map(|f| f.repairs()) {
             if let Change::Without(_) = change {
-                let after = changed(program, change);
+                let after = changed(program, &change);
                 seen += 1;
                 if refused(after.facts(), after.world()) > before {
                     faults.push(format!("{name}: {change:?}"));
@@ -89,7 +92,7 @@ run until 3m
 ";
     let session = played(text);
     let diagnosis = Diagnosis::of(&session, &FactIndex::of(session.facts()), 180_000);
-    let gone = left_out(&session, &diagnosis.issues[0].checks[0]);
+    let gone = left_out(&session, &diagnosis.findings[0].checks[0]);
     assert!(
         matches!(gone[..], [Command::StopBroker { .. }, Command::StartBroker { .. }]),
         "{gone:?}"

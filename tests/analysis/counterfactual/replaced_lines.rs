@@ -9,6 +9,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
     applied, at, fifo, findings, handled_at, offered, played, with, LESSONS, REGRESSIONS, REPORTS,
 };
@@ -138,8 +139,8 @@ fn fix_for_conflicting_tag_filters_can_be_substituted() {
     .unwrap();
     let program = load(&text).unwrap();
     let found = findings(&text);
-    let repair = found.iter().flat_map(|f| &f.repair).next().unwrap();
-    let healed = substituted(&text, &formatted(&text, &program, repair));
+    let repair = found.iter().flat_map(|f| f.repairs()).next().unwrap();
+    let healed = substituted(&text, &formatted(&text, &program, &repair));
     let run = played(&healed);
     for label in ["A1", "A4", "B1", "B4"] {
         assert!(handled_at(&run, label).is_some(), "{label}: {healed}");
@@ -161,7 +162,7 @@ run      until 60s
     let session = play(&program);
     let mut lines = Vec::new();
     for finding in findings(text) {
-        for change in finding.repair {
+        for change in finding.repairs() {
             let speaker = Speaker { world: session.world(), locale: Locale::ALL[0] };
             let formatted = speaker.change(&change, session.journal());
             lines.extend(formatted.split('`').skip(1).step_by(2).map(str::to_owned));

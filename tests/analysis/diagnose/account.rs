@@ -31,7 +31,7 @@ fn destroyed_messages_that_are_stuck_in_a_cache_are_lost() {
     let text = case("lost-disk-stuck-cache");
     assert_eq!(losses(&text), [20; 3]);
     let (diagnosis, _) = diagnosed(&text);
-    let lost = &diagnosis.issues[0];
+    let lost = &diagnosis.findings[0];
     assert_eq!(
         (lost.code(), lost.symptoms[0].kind, lost.symptoms[0].total),
         ("disk-lost", SymptomKind::Lost, 20)
@@ -66,7 +66,7 @@ fn nothing_is_said_about_loss_while_only_a_cache_holds_a_message() {
 fn a_run_that_ends_too_early_cannot_tell() {
     let short = case("pauses-overload").replace("3420", "600").replace("until 1m", "until 13s");
     let (diagnosis, report) = diagnosed(&short);
-    assert!(diagnosis.issues.is_empty() && !diagnosis.summary.is_conclusive());
+    assert!(diagnosis.findings.is_empty() && !diagnosis.summary.is_conclusive());
     assert!(report.starts_with("Cannot tell yet"), "{report}");
     assert!(verdict(&diagnosis.summary, Locale::En).starts_with("So far, "));
 

@@ -1,7 +1,7 @@
 //! A cause names the fault or the consumer without which the symptom goes away.
 
 use lockstep_analysis::diagnose::RemedyKind::RepairConsumer;
-use lockstep_analysis::diagnose::{Cause, Problem, SymptomKind};
+use lockstep_analysis::diagnose::{Cause, SymptomKind};
 use lockstep_scenario::{load, play};
 
 use super::reported_cases::{case, diagnosed};
@@ -10,7 +10,7 @@ use super::reported_cases::{case, diagnosed};
 fn a_duplicate_that_remains_without_an_outage_is_not_blamed_on_it() {
     let (diagnosis, report) = diagnosed(&case("proxy-blamed"));
     let issue = diagnosis
-        .issues
+        .findings
         .iter()
         .find(|issue| issue.symptoms.iter().any(|one| one.kind == SymptomKind::Duplicated));
     assert_eq!(issue.unwrap().code(), "invisible-time-not-renewed", "{report}");
@@ -26,7 +26,7 @@ fn a_stall_is_not_blamed_on_a_later_fault() {
         [("master-blamed", "member-not-removed"), ("subscriptions", "inconsistent-subscriptions")]
     {
         let (diagnosis, report) = diagnosed(&case(name));
-        assert_eq!(diagnosis.issues[0].code(), code, "{report}");
+        assert_eq!(diagnosis.findings[0].code(), code, "{report}");
         assert!(!report.contains("was down"), "{report}");
     }
 }
@@ -54,7 +54,7 @@ fn one_bad_consumer_is_named_and_repaired() {
 fn a_poison_message_is_not_blamed_on_the_consumer_that_has_it() {
     let text = case("poison-deploy") + "at 1s every message takes 100ms at c1\n";
     let (diagnosis, report) = diagnosed(&text);
-    let poison = diagnosis.issues.iter().find(|issue| issue.code() == "poison-message");
+    let poison = diagnosis.findings.iter().find(|issue| issue.code() == "poison-message");
     assert_eq!(poison.expect(&report).bad_consumer, None, "{report}");
 }
 
@@ -64,10 +64,8 @@ fn an_example_and_its_cause_are_about_the_same_message_group() {
     let session = play(&load(&text).unwrap());
     let mut compared = 0;
 
-    for issue in diagnosed(&text).0.issues {
-        if let (Cause::Problem { problem: Problem::Broken { series, .. }, .. }, Some(one)) =
-            (issue.cause, issue.example)
-        {
+    for issue in diagnosed(&text).0.findings {
+        if let (Cause::Broken { series, .. }, Some(one)) = (issue.cause, issue.example) {
             assert_eq!(session.world().shared.message(one.example).series, series);
             compared += 1;
         }

@@ -1,8 +1,9 @@
 //! Runs with a problem that is easy to miss produce a finding.
 
-use lockstep_analysis::diagnose::Problem;
+use lockstep_analysis::diagnose::Cause;
 use lockstep_scenario::{load, play};
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{changed, fails, found, word};
 
 /// Scenarios and the problem that each must report.
@@ -109,7 +110,7 @@ fn every_listed_problem_is_diagnosed() {
     for (text, wanted) in SILENT {
         let program = load(text).unwrap();
         let findings = found(&play(&program), program.until_ms);
-        let one = findings.iter().find(|f| word(&f.problem) == *wanted);
+        let one = findings.iter().find(|f| word(&f.cause) == *wanted);
         let one = one.unwrap_or_else(|| panic!("{text}: {findings:?}"));
         assert!(!one.evidence.is_empty(), "{one:?}");
     }
@@ -130,8 +131,8 @@ run until 300s
     for (how, expected) in [("vanishes", true), ("crashes", false)] {
         let program = load(&text.replace("HOW", how)).unwrap();
         let findings = found(&play(&program), program.until_ms);
-        let held = findings.iter().find_map(|f| match f.problem {
-            Problem::DeadOwner { member, .. } => Some(member),
+        let held = findings.iter().find_map(|f| match f.cause {
+            Cause::DeadOwner { member, .. } => Some(member),
             _ => None,
         });
         assert_eq!(held, Some(expected), "{how}: {findings:?}");
@@ -147,7 +148,7 @@ run until 130s
     let program = load(text).unwrap();
     for finding in found(&play(&program), program.until_ms) {
         let Some((msg, group)) = fails(&finding) else { continue };
-        for change in &finding.repair {
+        for change in &finding.repairs() {
             let again = found(&changed(&program, change), program.until_ms);
             assert!(again.iter().all(|f| fails(f) != Some((msg, group))), "{finding:?}: {again:?}");
         }

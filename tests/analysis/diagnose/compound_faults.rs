@@ -16,7 +16,7 @@ fn an_invisible_duration_covers_the_slowest_batch_twice() {
 #[test]
 fn a_change_that_turns_loss_into_disorder_is_a_trade_off() {
     let (diagnosis, report) = diagnosed(&case("no-retry-queue"));
-    let remedy = diagnosis.issues[0].remedies.first().expect(&report);
+    let remedy = diagnosis.findings[0].remedies.first().expect(&report);
     assert_eq!((remedy.kind, remedy.is_harmful, remedy.is_recommended), (RetryQueue, true, false));
 }
 
@@ -119,7 +119,7 @@ fn a_hang_is_no_lack_of_threads() {
     let (diagnosis, report) = diagnosed(&case("hang-fills-batches"));
     assert!(!report.contains("The bottleneck is the threads"), "{report}");
 
-    let mut remedies = diagnosis.issues.iter().flat_map(|issue| &issue.remedies);
+    let mut remedies = diagnosis.findings.iter().flat_map(|issue| &issue.remedies);
     assert!(remedies.any(|remedy| remedy.kind == InvisibleDuration), "{report}");
 }
 

@@ -2,12 +2,13 @@
 //! autocommit and constants). A fix applied later in the run neither hides nor changes a cause.
 
 use lockstep_analysis::diagnose::Diagnosis;
-use lockstep_analysis::diagnose::{Finding, Problem};
+use lockstep_analysis::diagnose::{Cause, Finding};
 use lockstep_analysis::explain::{Reason, SkippedBy};
 use lockstep_analysis::guarantee::{verdicts, Missing, Promise};
 use lockstep_analysis::violation::RootCause;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{at, commands, find, findings, played, reason_at, with};
 
 /// Inserts the lines `later`, which fix the configuration after the damage is done.
@@ -30,9 +31,9 @@ fn missing(text: &str, guarantee: Guarantee) -> Option<Missing> {
 fn same_when_repaired(text: &str, later: &str, predicate: impl Fn(&Finding) -> bool) -> Finding {
     let [before, after] =
         [text.to_owned(), repaired(text, later)].map(|text| find(&text, &predicate));
-    assert_eq!(before.problem, after.problem, "{later}");
-    assert_eq!(before.symptom, after.symptom, "{later}");
-    assert!(!after.repair.is_empty(), "{after:?}");
+    assert_eq!(before.cause, after.cause, "{later}");
+    assert_eq!(before.category, after.category, "{later}");
+    assert!(!after.repairs().is_empty(), "{after:?}");
     after
 }
 
@@ -57,7 +58,7 @@ at 40s c2 reads orders tagged paid or shipped
 
 #[test]
 fn past_subscription_mismatch_is_still_diagnosed() {
-    let predicate = |f: &Finding| matches!(f.problem, Problem::Subscriptions { .. });
+    let predicate = |f: &Finding| matches!(f.cause, Cause::Subscriptions { .. });
     same_when_repaired(TAGS, SAME_TAGS, predicate);
     let text = repaired(TAGS, SAME_TAGS);
     assert_eq!(reason_at(&text, 90_000, "A1"), Reason::Passed { by: SkippedBy::Filter });
@@ -101,14 +102,14 @@ at 5s s1 acks everything
 run until 60s
 ";
     let predicate = |f: &Finding| {
-        matches!(f.problem, Problem::Broken { guilt: RootCause::UnorderedGroup { .. }, .. })
+        matches!(f.cause, Cause::Broken { guilt: RootCause::UnorderedGroup { .. }, .. })
     };
     for text in [push, simple] {
         let later = "at 20s billing consume-message-orderly on\n";
         let found = same_when_repaired(text, later, predicate);
         let after = repaired(text, later);
         assert!(played(&after).violations().len() == 1);
-        assert!(with(&after, &found.repair[0]).violations().is_empty());
+        assert!(with(&after, &found.repairs()[0]).violations().is_empty());
         let missing = missing(&after, Guarantee::OrderHandled);
         assert!(matches!(missing, Some(Missing::OrderlyGroup(_))), "{missing:?}");
     }
@@ -123,7 +124,7 @@ at 1s A3 fails twice
 at 1s p1 sends A1..A5
 run until 60s
 ";
-    let predicate = |f: &Finding| matches!(f.problem, Problem::BatchFails { messages: 5, .. });
+    let predicate = |f: &Finding| matches!(f.cause, Cause::BatchFails { messages: 5, .. });
     same_when_repaired(text, "at 20s billing batch 1\n", predicate);
 }
 
@@ -139,14 +140,12 @@ run until 90s
     let again = repaired(text, &format!("at 20s c1 stops\nat 25s c1 starts\n{later}"));
     let running = repaired(text, later);
     for (text, wanted) in [(again, true), (running, false)] {
-        let found = find(
-            &text,
-            |f| matches!(f.problem, Problem::Uncommitted { again, .. } if again == wanted),
-        );
-        let [repair] = &found.repair[..] else { panic!("{found:?}") };
+        let found =
+            find(&text, |f| matches!(f.cause, Cause::Uncommitted { again, .. } if again == wanted));
+        let [repair] = &found.repairs()[..] else { panic!("{found:?}") };
         let after = with(&text, repair);
         let fact_index = lockstep_analysis::index::FactIndex::of(after.facts());
-        let left = Diagnosis::of(&after, &fact_index, 90_000).findings();
+        let left = Diagnosis::of(&after, &fact_index, 90_000).findings;
         assert_eq!(left, [], "{text}");
     }
     // A listener that returns COMMIT needs no autocommit.

@@ -1,12 +1,13 @@
 //! Poison messages and dead letters. Attempts above the limit, and dead letters that are refused or
 //! stored twice, have a reason.
 
-use lockstep_analysis::diagnose::{Above, Finding, Problem};
+use lockstep_analysis::diagnose::{Above, Cause, Finding};
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{find, findings, handled_at, has, left_out, played, with, LOST};
 
 const OWNERS: &str = "\
@@ -54,8 +55,8 @@ run until 150s
 #[test]
 fn extra_attempts_and_refused_dead_letters_have_a_reason() {
     let above = |text: &str| {
-        let found = find(text, |f| matches!(f.problem, Problem::GivenUp { .. }));
-        let Problem::GivenUp { attempts, above, .. } = found.problem else { panic!() };
+        let found = find(text, |f| matches!(f.cause, Cause::GivenUp { .. }));
+        let Cause::GivenUp { attempts, above, .. } = found.cause else { panic!() };
         (attempts, above)
     };
     let (attempts, owners) = above(OWNERS);
@@ -86,13 +87,13 @@ at 7s c1 starts
 run until 120s
 ";
     let all = findings(text);
-    assert!(!all.iter().any(|f| matches!(f.problem, Problem::GivenUp { .. })), "{all:?}");
-    find(text, |f| matches!(f.problem, Problem::DeadTwice { messages: 5, .. }));
+    assert!(!all.iter().any(|f| matches!(f.cause, Cause::GivenUp { .. })), "{all:?}");
+    find(text, |f| matches!(f.cause, Cause::DeadTwice { messages: 5, .. }));
     // A later message outside the batch overtakes them.
     let passed = text.replace("at 6s c1 crashes\nat 7s c1 starts", "at 6s p1 sends A6");
-    let found = find(&passed, |f| matches!(f.problem, Problem::GivenUp { with: 4, .. }));
+    let found = find(&passed, |f| matches!(f.cause, Cause::GivenUp { with: 4, .. }));
     assert_eq!(found.evidence.len(), 2);
-    assert!(!findings(&passed).iter().any(|f| matches!(f.problem, Problem::DeadTwice { .. })));
+    assert!(!findings(&passed).iter().any(|f| matches!(f.cause, Cause::DeadTwice { .. })));
 }
 
 #[test]
@@ -112,7 +113,7 @@ run until 100s
 ";
     let session = played(text);
     for found in findings(text) {
-        let Problem::AcksFail { client, msg, failures, .. } = found.problem else { continue };
+        let Cause::AcksFail { client, msg, failures, .. } = found.cause else { continue };
         use lockstep_sim::protocol::fact::Fact;
         use lockstep_sim::protocol::pop::{ActKind, PopFact};
         let own = session.facts().iter().filter(|r| {
@@ -142,16 +143,16 @@ run until 1000s
 #[test]
 fn poison_is_diagnosed_below_a_high_limit() {
     let is_poison =
-        |p: &Problem| matches!(p, Problem::Poison { failures: 5.., limit: Some(1_001), .. });
-    let one = find(HIGH, |f| is_poison(&f.problem));
-    assert!(one.repair.len() > 1, "{:?}", one.repair);
-    for change in &one.repair {
+        |p: &Cause| matches!(p, Cause::Poison { failures: 5.., limit: Some(1_001), .. });
+    let one = find(HIGH, |f| is_poison(&f.cause));
+    assert!(one.repairs().len() > 1, "{:?}", one.repairs());
+    for change in &one.repairs() {
         assert!(handled_at(&with(HIGH, change), "A2").is_some(), "{change:?}");
     }
     // A message that soon reaches its limit is reported as given up.
     let low = HIGH.replace("times 1000", "times 7");
-    assert!(!findings(&low).iter().any(|f| matches!(f.problem, Problem::Poison { .. })));
-    assert!(findings(&low).iter().any(|f| matches!(f.problem, Problem::GivenUp { .. })));
+    assert!(!findings(&low).iter().any(|f| matches!(f.cause, Cause::Poison { .. })));
+    assert!(findings(&low).iter().any(|f| matches!(f.cause, Cause::GivenUp { .. })));
 }
 
 #[test]
@@ -167,11 +168,9 @@ fn poison_blocking_one_message_group_is_not_reported_as_blocking_all() {
     for text in [classic, grpc] {
         for (model, everything) in [("5.3", true), ("documents", false)] {
             let text = format!("model {model}\n{text}");
-            let one = find(&text, |f| matches!(f.problem, Problem::Poison { .. }));
+            let one = find(&text, |f| matches!(f.cause, Cause::Poison { .. }));
             let session = played(&text);
-            let formatted = |locale| {
-                Speaker { world: session.world(), locale }.finding(&session, &one).join("\n")
-            };
+            let formatted = |locale| Speaker { world: session.world(), locale }.cause(&one.cause);
             let [english, chinese] = Locale::ALL.map(formatted);
             assert_eq!(
                 english.contains("blocked all later messages in its queue"),
@@ -186,9 +185,9 @@ fn poison_blocking_one_message_group_is_not_reported_as_blocking_all() {
 
 #[test]
 fn dead_letter_that_was_never_handled_is_not_reported_as_failed() {
-    let one = find(LOST, |f| matches!(f.problem, Problem::DeadUnbegun { deliveries: 2, .. }));
-    assert!(!has(LOST, |p| matches!(p, Problem::GivenUp { .. })));
-    let [change] = &one.repair[..] else { panic!("{:?}", one.repair) };
+    let one = find(LOST, |f| matches!(f.cause, Cause::DeadUnbegun { deliveries: 2, .. }));
+    assert!(!has(LOST, |p| matches!(p, Cause::GivenUp { .. })));
+    let [change] = &one.repairs()[..] else { panic!("{:?}", one.repairs()) };
     let gone = left_out(&played(LOST), change);
     assert!(matches!(gone[..], [Command::DropNext { .. }]), "{gone:?}");
     assert!(handled_at(&with(LOST, change), "A1").is_some());
@@ -208,10 +207,9 @@ run until 150s
 ";
     let simple = text.replace("grpc push", "simple in a loop");
     for text in [text, &simple, &simple.replace("at 100s c1 crashes\n", "")] {
-        let one = find(text, |f| {
-            matches!(f.problem, Problem::Poison { failures: 5.., limit: Some(17), .. })
-        });
-        for change in &one.repair {
+        let one =
+            find(text, |f| matches!(f.cause, Cause::Poison { failures: 5.., limit: Some(17), .. }));
+        for change in &one.repairs() {
             assert!(handled_at(&with(text, change), "A2") < Some(100_000), "{change:?}");
         }
     }
@@ -227,13 +225,13 @@ at 0 A3 fails always
 at 1s p1 sends A1..A12
 run until 60s
 ";
-    let given_up = |f: &Finding| matches!(f.problem, Problem::GivenUp { .. });
+    let given_up = |f: &Finding| matches!(f.cause, Cause::GivenUp { .. });
     let all: Vec<Finding> = findings(text).into_iter().filter(given_up).collect();
-    let [Finding { problem: Problem::GivenUp { msg, with: 4, .. }, repair, .. }] = &all[..] else {
+    let [one @ Finding { cause: Cause::GivenUp { msg, with: 4, .. }, .. }] = &all[..] else {
         panic!("{all:?}");
     };
     assert_eq!(played(text).world().shared.label(*msg).to_string(), "A3");
-    let after = with(text, &repair[0]);
+    let after = with(text, &one.repairs()[0]);
     let dead =
         |r: &lockstep_sim::protocol::fact::FactRecord| matches!(r.fact, Fact::DeadLettered { .. });
     assert!(!after.facts().iter().any(dead));

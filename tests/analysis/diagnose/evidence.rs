@@ -1,6 +1,6 @@
 //! A finding about order or ownership cites the two messages or consumers involved.
 
-use lockstep_analysis::diagnose::{Finding, Problem};
+use lockstep_analysis::diagnose::{Cause, Finding};
 use lockstep_scenario::load;
 use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::protocol::fact::Fact;
@@ -30,7 +30,7 @@ run      until 30s
 #[test]
 fn evidence_of_an_order_violation_is_the_violating_pair() {
     let (session, findings) = diagnosed(&load(OVERTAKEN).unwrap());
-    let broken = |f: &&Finding| matches!(f.problem, Problem::Broken { .. });
+    let broken = |f: &&Finding| matches!(f.cause, Cause::Broken { .. });
     let one = findings.iter().find(broken).unwrap();
     let calls = one.evidence.iter().filter_map(|i| match session.facts()[*i as usize].fact {
         Fact::HandlingStarted { msg, attempt, .. } => Some((msg, attempt)),
@@ -47,8 +47,8 @@ fn every_violation_finding_cites_both_sides() {
         let mut seen = 0;
         for one in scenario.findings() {
             let facts = || one.evidence.iter().map(|i| session.facts()[*i as usize].fact);
-            match one.problem {
-                Problem::Broken { .. } => {
+            match one.cause {
+                Cause::Broken { .. } => {
                     let mut messages: Vec<MsgId> = facts()
                         .filter_map(|f| lockstep_sim::protocol::participants::participants(&f).msg)
                         .collect();
@@ -56,7 +56,7 @@ fn every_violation_finding_cites_both_sides() {
                     messages.dedup();
                     assert_eq!(messages.len(), 2, "{name}: {one:?}");
                 }
-                Problem::TwoOwners { from, by } => {
+                Cause::TwoOwners { from, by } => {
                     let calls = |of| move |f: Fact| matches!(f, Fact::HandlingStarted { client, .. } if client == of);
                     let both = facts().any(calls(from)) && facts().any(calls(by));
                     assert!(both, "{name}: {one:?}");

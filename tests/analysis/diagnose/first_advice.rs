@@ -10,7 +10,7 @@ use super::reported_cases::{diagnosed, kinds};
 #[test]
 fn capacity_is_not_credited_with_restoring_the_order() {
     let (diagnosis, report) = diagnosed(&incident("broker-returns"));
-    assert_eq!(kinds(&diagnosis.issues[0]), [PinnedQueues, DrainBeforeMaintenance], "{report}");
+    assert_eq!(kinds(&diagnosis.findings[0]), [PinnedQueues, DrainBeforeMaintenance], "{report}");
 
     let is_order = |kind| kind == SymptomKind::Reordered;
     assert!(!diagnosis.plan.effects.iter().any(|effect| is_order(effect.kind)), "{report}");
@@ -44,7 +44,7 @@ fn a_long_pause_after_the_last_failure_is_blamed_on_its_setting() {
         (&classic, KeepRetrying, "Keep the retry settings"),
     ] {
         let (diagnosis, report) = diagnosed(text);
-        assert_eq!(kinds(&diagnosis.issues[0]), [kind], "{report}");
+        assert_eq!(kinds(&diagnosis.findings[0]), [kind], "{report}");
         assert!(answer(text).contains(setting), "{report}");
     }
 }
@@ -81,7 +81,7 @@ fn a_silent_host_gets_the_setting_that_its_wait_depends_on() {
 #[test]
 fn a_broadcasting_consumer_that_got_its_lock_in_the_end_has_a_cause() {
     let (diagnosis, report) = diagnosed(&incident("broadcast-lock"));
-    assert_eq!(diagnosis.issues[0].code(), "broadcast-lock-refused", "{report}");
+    assert_eq!(diagnosis.findings[0].code(), "broadcast-lock-refused", "{report}");
 }
 
 #[test]
@@ -107,7 +107,7 @@ fn kills_of_every_consumer_in_turn_are_deployments() {
     let text = format!("{}\n{kills}\n", lines.collect::<Vec<_>>().join("\n"));
 
     let (diagnosis, report) = diagnosed(&text);
-    assert_eq!(kinds(&diagnosis.issues[0])[0], GracefulShutdown, "{report}");
+    assert_eq!(kinds(&diagnosis.findings[0])[0], GracefulShutdown, "{report}");
 }
 
 #[test]

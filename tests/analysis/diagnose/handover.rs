@@ -1,13 +1,14 @@
 //! Queue handover while the old owner's listener is running.
 
 use lockstep_analysis::counterfactual::Change;
-use lockstep_analysis::diagnose::{Diagnosis, Finding, Held, Problem};
+use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding, Held};
 use lockstep_analysis::explain::Reason;
 use lockstep_analysis::guarantee::Missing;
 use lockstep_analysis::index::FactIndex;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
     at, changed, find, findings, handled_at, has_cause, load_scenario, map_lessons_and_reports,
     offered, played, reason_at, with, Scenario, REPORTS,
@@ -65,11 +66,11 @@ fn stall_caused_by_a_handover_is_diagnosed() {
     for (text, least_ms) in [(JOINS, 15_000), (&old, 30_000)] {
         let one = find(
             text,
-            |f| matches!(f.problem, Problem::Held { by: Held::HandOver { .. }, waited_ms, .. } if waited_ms >= least_ms),
+            |f| matches!(f.cause, Cause::Held { by: Held::HandOver { .. }, waited_ms, .. } if waited_ms >= least_ms),
         );
-        assert!(!one.repair.is_empty(), "{text}");
+        assert!(!one.repairs().is_empty(), "{text}");
         let began = handled_at(&played(text), "A2").unwrap();
-        for change in &one.repair {
+        for change in &one.repairs() {
             assert!(handled_at(&with(text, change), "A2").unwrap() < began, "{change:?}");
         }
     }
@@ -84,24 +85,24 @@ fn two_owners_get_a_fix_that_fits_the_group_and_the_handover() {
         let Scenario { name, program, .. } = scenario;
         let (mut stops, mut rebalances) = (0, 0);
         for finding in scenario.findings() {
-            let Problem::TwoOwners { from, by } = finding.problem else { continue };
-            let waits = matches!(finding.needs, Some(Missing::AwaitTermination(_)));
+            let Cause::TwoOwners { from, by } = finding.cause else { continue };
+            let waits = matches!(finding.advice, Some(Missing::AwaitTermination(_)));
             let text = format!("{name}: {finding:?}");
-            for change in &finding.repair {
+            for change in &finding.repairs() {
                 let again = changed(program, change);
                 let fact_index = FactIndex::of(again.facts());
-                let again = Diagnosis::of(&again, &fact_index, program.until_ms).findings();
-                let same = |f: &Finding| f.problem == Problem::TwoOwners { from, by };
+                let again = Diagnosis::of(&again, &fact_index, program.until_ms).findings;
+                let same = |f: &Finding| f.cause == Cause::TwoOwners { from, by };
                 assert!(!again.iter().any(same), "{text}");
             }
-            assert!(!finding.repair.is_empty(), "{text}");
+            assert!(!finding.repairs().is_empty(), "{text}");
             *(if waits { &mut stops } else { &mut rebalances }) += 1;
         }
         (stops, rebalances)
     });
     let (stops, rebalances) = counts.iter().fold((0, 0), |sum, n| (sum.0 + n.0, sum.1 + n.1));
     assert!(stops > 1 && rebalances > 3, "{stops} {rebalances}");
-    let of = |name: &str| load_scenario(REPORTS, name).findings().iter().find_map(|f| f.needs);
+    let of = |name: &str| load_scenario(REPORTS, name).findings().iter().find_map(|f| f.advice);
     assert!(matches!(of("R47-concurrent"), Some(Missing::OrderlyListener(_))));
     assert!(matches!(of("R79-no-wait"), Some(Missing::AwaitTermination(_))));
 }
@@ -121,7 +122,7 @@ at 10s c2 joins billing
 run until 100s
 ";
     let one = find(text, |f| {
-        matches!(f.problem, Problem::Held { by: Held::HandOver { delayed_ms: 20_000, .. }, .. })
+        matches!(f.cause, Cause::Held { by: Held::HandOver { delayed_ms: 20_000, .. }, .. })
     });
     let unlocks = |change: &Change| {
         match change {
@@ -131,7 +132,7 @@ run until 100s
         _ => false,
     }
     };
-    assert!(one.repair.iter().any(unlocks), "{one:?}");
+    assert!(one.repairs().iter().any(unlocks), "{one:?}");
 }
 
 #[test]
@@ -151,7 +152,7 @@ at 60s orders 2 queues
 run until 200s
 ";
     for found in findings(text) {
-        if let Problem::Held { by: Held::HandOver { .. }, waited_ms, .. } = found.problem {
+        if let Cause::Held { by: Held::HandOver { .. }, waited_ms, .. } = found.cause {
             assert!(waited_ms < 30_000, "{found:?}");
         }
     }

@@ -1,6 +1,6 @@
 //! Healthy runs have no findings, and a lesson has exactly those that are listed for it.
 
-use lockstep_analysis::diagnose::{Cause, Issue};
+use lockstep_analysis::diagnose::Finding;
 
 use crate::analysis::helpers::{map_scenarios, word, LESSONS, REPORTS};
 
@@ -90,11 +90,11 @@ const UNHEALTHY: &[(&str, &[&str])] = &[
     ("core-12-delay-levels", &["Delays"]),
 ];
 
-/// Names a cause by its `Problem` or root cause, or else by its code.
-fn cause(issue: &Issue) -> String {
-    match &issue.cause {
-        Cause::Problem { problem, .. } => word(problem),
-        _ => issue.code().to_owned(),
+/// Names a cause by its `Cause` or root cause, or else by its code.
+fn cause(issue: &Finding) -> String {
+    match issue.category {
+        Some(_) => word(&issue.cause),
+        None => issue.code().to_owned(),
     }
 }
 
@@ -103,7 +103,7 @@ fn lessons_have_exactly_their_listed_findings() {
     let lessons = map_scenarios(&[LESSONS], |scenario| {
         let name = &scenario.name;
         let expected = UNHEALTHY.iter().find(|(lesson, _)| lesson == name).map_or(&[][..], |l| l.1);
-        let formatted: Vec<String> = scenario.diagnosis().issues.iter().map(cause).collect();
+        let formatted: Vec<String> = scenario.diagnosis().findings.iter().map(cause).collect();
         (formatted != expected).then(|| format!("(\"{name}\", &{formatted:?}),"))
     });
     let faults: Vec<String> = lessons.iter().flatten().cloned().collect();

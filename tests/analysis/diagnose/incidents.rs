@@ -26,7 +26,7 @@ fn each_answer_starts_with_the_expected_remedy() {
         let (name, expected) = line.split_once(' ').unwrap();
         let (diagnosis, report) = diagnosed(&incident(name));
 
-        let first = diagnosis.issues.first().and_then(|issue| issue.remedies.first());
+        let first = diagnosis.findings.first().and_then(|issue| issue.remedies.first());
         assert_eq!(first.map_or("none", |remedy| remedy.kind.code()), expected, "{report}");
 
         let first_line = |text: &str, heading| {
@@ -41,7 +41,7 @@ fn each_answer_starts_with_the_expected_remedy() {
 fn one_outage_is_one_finding_with_a_resend_and_a_higher_limit() {
     let (diagnosis, report) = diagnosed(&incident("outage-dead-letters"));
     let with_symptoms: Vec<_> =
-        diagnosis.issues.iter().filter(|one| !one.symptoms.is_empty()).collect();
+        diagnosis.findings.iter().filter(|one| !one.symptoms.is_empty()).collect();
 
     assert_eq!(with_symptoms.len(), 1, "{report}");
     assert_eq!(kinds(with_symptoms[0]), [DeadLetterHandling, RetryLimit]);
@@ -51,14 +51,14 @@ fn one_outage_is_one_finding_with_a_resend_and_a_higher_limit() {
 #[test]
 fn a_long_stall_behind_a_poison_message_gets_a_small_limit_for_now() {
     let (diagnosis, report) = diagnosed(&incident("grpc-poison"));
-    assert_eq!(kinds(&diagnosis.issues[0]), [DeadLetterHandling, RetryLimit, CatchErrors]);
+    assert_eq!(kinds(&diagnosis.findings[0]), [DeadLetterHandling, RetryLimit, CatchErrors]);
     assert!(
         report.contains("-o true -r 2") && report.contains("raise the limit again"),
         "{report}"
     );
     assert!(report.contains("each delivery has attempts of its own"), "{report}");
 
-    let limit = diagnosis.issues[0].remedies[1].change.as_ref().unwrap();
+    let limit = diagnosis.findings[0].remedies[1].change.as_ref().unwrap();
     let changed = source_with_change(&incident("grpc-poison"), limit, 0).unwrap();
     let after = diagnosed(&changed).0.summary.total();
     assert_eq!((after.duplicates, after.is_stalled), (0, false));
@@ -80,7 +80,7 @@ fn neither_slower_calls_nor_a_topic_that_has_grown_enough_get_a_resize() {
 fn a_steady_overload_gets_the_least_that_suffices_within_its_keys() {
     let first = |text: String| {
         let (diagnosis, report) = diagnosed(&text);
-        let remedy = diagnosis.issues[0].remedies.first().expect(&report);
+        let remedy = diagnosis.findings[0].remedies.first().expect(&report);
         assert!(remedy.is_complete, "{report}");
         (remedy.kind, remedy.value)
     };
@@ -91,14 +91,14 @@ fn a_steady_overload_gets_the_least_that_suffices_within_its_keys() {
 
     // Three keys cannot use more than three queues.
     let (diagnosis, report) = diagnosed(&overload(20, 3, ""));
-    assert_eq!(kinds(&diagnosis.issues[0]), [FinerMessageGroups, ShorterCalls], "{report}");
+    assert_eq!(kinds(&diagnosis.findings[0]), [FinerMessageGroups, ShorterCalls], "{report}");
 }
 
 #[test]
 fn a_setting_that_the_run_has_already_changed_is_not_advised() {
     let text = incident("outage-dead-letters") + "at 70s g max-reconsume-times 1000\n";
     let (diagnosis, report) = diagnosed(&text);
-    assert_eq!(kinds(&diagnosis.issues[0]), [DeadLetterHandling], "{report}");
+    assert_eq!(kinds(&diagnosis.findings[0]), [DeadLetterHandling], "{report}");
 }
 
 #[test]
@@ -138,7 +138,7 @@ fn an_answer_has_the_fact_that_decides_what_to_do() {
 #[test]
 fn an_early_unlock_is_in_no_plan() {
     let (diagnosis, report) = diagnosed(&incident("resize-handover"));
-    assert!(kinds(&diagnosis.issues[0]).contains(&HandoverDelays), "{report}");
+    assert!(kinds(&diagnosis.findings[0]).contains(&HandoverDelays), "{report}");
     assert!(diagnosis.plan.steps.iter().all(|step| step.kind != HandoverDelays), "{report}");
 }
 

@@ -8,7 +8,7 @@ mod trace_count;
 
 use faults::{Client, Fault, Setup, FAULTS};
 use lockstep_analysis::counterfactual::{source_with_change, Change};
-use lockstep_analysis::diagnose::{Cause, Diagnosis, Held, Issue, Problem, Remedy, SymptomKind};
+use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding, Held, Remedy, SymptomKind};
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::rng::{Stream, Streams};
@@ -44,37 +44,29 @@ pub(super) fn without_fixes(text: &str) -> Diagnosis {
 
 /// Whether an issue names the fault: in its cause or, for a mechanism that many faults set off, in
 /// the check that removes the fault.
-fn names(fault: &Fault, issue: &Issue) -> bool {
+fn names(fault: &Fault, issue: &Finding) -> bool {
     let is_mechanism = matches!(
         issue.cause,
         Cause::QueueReassigned { .. }
             | Cause::Status { .. }
             | Cause::AckMissed { .. }
-            | Cause::Problem {
-                problem: Problem::FallsBehind { .. } | Problem::Held { by: Held::Lost { .. }, .. },
-                ..
-            }
+            | Cause::FallsBehind { .. }
+            | Cause::Held { by: Held::Lost { .. }, .. }
     ) || issue.code() == "two-owners";
     let cause = format!("{:?}", issue.cause);
     fault.causes.iter().any(|name| cause.contains(&format!("{name} ")))
         || is_mechanism && matches!(issue.checks[..], [Change::Without(_)])
 }
 
-fn is_about_capacity(issue: &Issue) -> bool {
-    matches!(
-        issue.cause,
-        Cause::Problem { problem: Problem::FallsBehind { .. }, .. } | Cause::ConsumersBusy { .. }
-    )
+fn is_about_capacity(issue: &Finding) -> bool {
+    matches!(issue.cause, Cause::FallsBehind { .. } | Cause::ConsumersBusy { .. })
 }
 
 /// Whether an issue is a true consequence of the fault. It may only accompany one that names it.
-fn is_consequence(fault: &Fault, setup: &Setup, issue: &Issue) -> bool {
+fn is_consequence(fault: &Fault, setup: &Setup, issue: &Finding) -> bool {
     match fault.name {
         "kill" | "host failure" => setup.needs_every_consumer() && is_about_capacity(issue),
-        "partition" => matches!(
-            issue.cause,
-            Cause::Problem { problem: Problem::Held { by: Held::Lost { .. }, .. }, .. }
-        ),
+        "partition" => matches!(issue.cause, Cause::Held { by: Held::Lost { .. }, .. }),
         // Without renewal, the retries outlast the invisible time of the whole batch.
         "poison message" if setup.client == Client::Push && setup.model == "5.3" => {
             let cause = format!("{:?}", issue.cause);
@@ -88,7 +80,7 @@ fn is_consequence(fault: &Fault, setup: &Setup, issue: &Issue) -> bool {
 fn check_fixes(text: &str, diagnosis: &Diagnosis) -> usize {
     consistency::check(text, diagnosis);
 
-    let remedies = diagnosis.issues.iter().flat_map(|issue| &issue.remedies);
+    let remedies = diagnosis.findings.iter().flat_map(|issue| &issue.remedies);
     let replayed = remedies.filter_map(|remedy| Some((remedy, remedy.change.as_ref()?)));
     let check = |(remedy, change): (&Remedy, &Change)| {
         let source = source_with_change(text, change, diagnosis.summary.until_ms);
@@ -144,7 +136,7 @@ fn diagnosis_names_the_injected_fault() {
         for run in 0..runs {
             let setup = setup(&mut Streams::new(1_000 * kind + run), fault.clients);
             let healthy = setup.source();
-            assert_eq!(without_fixes(&healthy).issues, [], "{healthy}");
+            assert_eq!(without_fixes(&healthy).findings, [], "{healthy}");
             let text = (fault.inject)(&setup, healthy);
             let program = load(&text).unwrap_or_else(|errors| panic!("{text}{errors:?}"));
             let session = play(&program);
@@ -155,7 +147,7 @@ fn diagnosis_names_the_injected_fault() {
             fixes += check_fixes(&text, &diagnosis);
 
             // The traffic that shows a resize overloads its queue even without the resize.
-            let mut issues: Vec<&Issue> = diagnosis.issues.iter().collect();
+            let mut issues: Vec<&Finding> = diagnosis.findings.iter().collect();
             issues.retain(|issue| fault.name != "resize" || !is_about_capacity(issue));
             if issues.is_empty() {
                 continue;

@@ -2,11 +2,12 @@
 //! barely help are not suggested.
 
 use lockstep_analysis::counterfactual::Effect;
-use lockstep_analysis::diagnose::{Held, Problem};
+use lockstep_analysis::diagnose::{Cause, Held};
 use lockstep_analysis::explain::Reason;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::Fact;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
     at, find, findings, handled_at, has, offered, played, with, STARVED,
 };
@@ -21,8 +22,8 @@ at 1s p1 sends 400 messages over 10 groups, 2 a second
 run until 150s
 ";
 
-fn is_lag(problem: &Problem) -> bool {
-    matches!(problem, Problem::FallsBehind { .. })
+fn is_lag(problem: &Cause) -> bool {
+    matches!(problem, Cause::FallsBehind { .. })
 }
 
 /// Number of stored messages that were never handled.
@@ -41,15 +42,15 @@ fn growing_lag_is_diagnosed_with_rates_and_a_fix() {
     let threads =
         SLOW.replace("1 queue", "4 queues").replace("c1 in billing", "c1 in billing 1 thread");
     for text in [SLOW, &grpc, &one.replace("1 groups", "1 group"), &threads] {
-        let found = find(text, |f| is_lag(&f.problem));
-        let Problem::FallsBehind { came, handled, waiting: lag, .. } = found.problem else {
+        let found = find(text, |f| is_lag(&f.cause));
+        let Cause::FallsBehind { came, handled, waiting: lag, .. } = found.cause else {
             panic!("{found:?}");
         };
         assert_eq!(came, 120, "{text}");
         assert!((55..=65).contains(&handled), "{text}{handled}");
         assert_eq!(lag as usize, waiting(&played(text)), "{text}");
-        assert!(!found.repair.is_empty(), "{text}{found:?}");
-        for change in &found.repair {
+        assert!(!found.repairs().is_empty(), "{text}{found:?}");
+        for change in &found.repairs() {
             let left = waiting(&with(text, change));
             assert!(left * 4 <= lag as usize, "{text}{change:?} leaves {left} of {lag}");
         }
@@ -63,7 +64,7 @@ fn shrinking_or_constant_lag_is_not_diagnosed() {
     let stands = SLOW.replace("run until", "at 60s c1 hangs\nrun until");
     let stops = SLOW.replace("run until", "at 20s cut c1 from broker\nrun until");
     for text in [&fast, &burst, &stands, &stops] {
-        assert!(!findings(text).iter().any(|f| is_lag(&f.problem)), "{text}");
+        assert!(!findings(text).iter().any(|f| is_lag(&f.cause)), "{text}");
     }
 }
 
@@ -104,16 +105,16 @@ run until 300s
 #[test]
 fn lag_caused_by_a_stall_is_attributed_to_the_stall() {
     let found = findings(HUNG);
-    assert!(!found.iter().any(|f| is_lag(&f.problem)), "{found:?}");
-    assert!(found.iter().any(|f| matches!(f.problem, Problem::Hung { .. })), "{found:?}");
+    assert!(!found.iter().any(|f| is_lag(&f.cause)), "{found:?}");
+    assert!(found.iter().any(|f| matches!(f.cause, Cause::Hung { .. })), "{found:?}");
     // A group that is also too slow without the stall is reported as such. More queues do not help
     // a single key.
     let slow = HUNG.replace("900ms", "3s");
-    let found = find(&slow, |f| is_lag(&f.problem));
+    let found = find(&slow, |f| is_lag(&f.cause));
     let more = |change: &lockstep_analysis::counterfactual::Change| {
         format!("{change:?}").contains("c-new-1")
     };
-    assert!(!found.repair.iter().any(more), "{found:?}");
+    assert!(!found.repairs().iter().any(more), "{found:?}");
 }
 
 #[test]
@@ -126,24 +127,24 @@ at 1s A1 takes 90s always
 at 3s p1 sends A1 A2
 run until 150s
 ";
-    let slow = |p: &Problem| matches!(p, Problem::Slow { took_ms: 90_000, waited_ms: 90_000, .. });
-    let one = find(text, |f| slow(&f.problem));
-    let [change] = &one.repair[..] else { panic!("{:?}", one.repair) };
+    let slow = |p: &Cause| matches!(p, Cause::Slow { took_ms: 90_000, waited_ms: 90_000, .. });
+    let one = find(text, |f| slow(&f.cause));
+    let [change] = &one.repairs()[..] else { panic!("{:?}", one.repairs()) };
     assert_eq!(handled_at(&with(text, change), "A2"), Some(4_000));
     // Nothing waits with a concurrent listener, or for the last message.
-    let any = |p: &Problem| matches!(p, Problem::Slow { .. });
+    let any = |p: &Cause| matches!(p, Cause::Slow { .. });
     assert!(!has(&text.replace("orderly", "concurrent"), any));
     assert!(!has(&text.replace("sends A1 A2", "sends A1"), any));
 }
 
 #[test]
 fn starved_queue_suggests_more_threads() {
-    let starved = |p: &Problem| {
-        matches!(p, Problem::Held { by: Held::Threads { threads: 1, .. }, waited_ms: 55_000.., .. })
+    let starved = |p: &Cause| {
+        matches!(p, Cause::Held { by: Held::Threads { threads: 1, .. }, waited_ms: 55_000.., .. })
     };
-    let one = find(STARVED, |f| starved(&f.problem));
-    let [repair] = &one.repair[..] else { panic!("{one:?}") };
+    let one = find(STARVED, |f| starved(&f.cause));
+    let [repair] = &one.repairs()[..] else { panic!("{one:?}") };
     assert!(handled_at(&with(STARVED, repair), "B1").unwrap() < 5_000);
     let enough = STARVED.replace("threads 1", "threads 2");
-    assert!(!findings(&enough).iter().any(|f| starved(&f.problem)));
+    assert!(!findings(&enough).iter().any(|f| starved(&f.cause)));
 }

@@ -1,7 +1,7 @@
 //! Symptoms are measured from the facts and reported with or without a known cause.
 
 use lockstep_analysis::counterfactual::source_with_change;
-use lockstep_analysis::diagnose::{Cause, Diagnosis, Issue, Problem, SymptomKind};
+use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding, SymptomKind};
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
 use lockstep_i18n::sentence::Speaker;
@@ -16,22 +16,22 @@ fn diagnosis_of(session: &Session, until_ms: i64) -> Diagnosis {
     Diagnosis::of(session, &FactIndex::of(session.facts()), until_ms)
 }
 
-pub(super) fn issues(text: &str) -> Vec<Issue> {
+pub(super) fn issues(text: &str) -> Vec<Finding> {
     let program = load(text).unwrap();
-    diagnosis_of(&play(&program), program.until_ms).issues
+    diagnosis_of(&play(&program), program.until_ms).findings
 }
 
 /// The cause, kind and message count of each symptom.
-pub(super) fn summary(issues: &[Issue]) -> Vec<(&'static str, SymptomKind, usize)> {
+pub(super) fn summary(issues: &[Finding]) -> Vec<(&'static str, SymptomKind, usize)> {
     let rows = issues.iter().flat_map(|issue| {
-        let code = issue.cause.code().unwrap_or("problem");
+        let code = issue.code();
         issue.symptoms.iter().map(move |one| (code, one.kind, one.messages.len()))
     });
     rows.collect()
 }
 
 /// Returns the source with each change applied that removes an issue: its fixes, then its checks.
-pub(super) fn fixed_sources(text: &str, issue: &Issue) -> Vec<String> {
+pub(super) fn fixed_sources(text: &str, issue: &Finding) -> Vec<String> {
     let until_ms = load(text).unwrap().until_ms;
     let fixes = issue.remedies.iter().filter(|remedy| remedy.is_complete);
     let changes = fixes.filter_map(|remedy| remedy.change.as_ref()).chain(&issue.checks);
@@ -45,7 +45,7 @@ pub(super) fn assert_only_issue(
     text: &str,
     expected: (&str, SymptomKind, usize),
     changes: &[&str],
-) -> Issue {
+) -> Finding {
     let mut found = issues(text);
     assert_eq!((found.len(), summary(&found)), (1, vec![expected]), "{found:#?}");
     let remedies = found[0].remedies.iter().map(|remedy| remedy.kind.code());
@@ -221,9 +221,8 @@ run until 60s
     let unacknowledged = text.replace("at 12s c1 acks A4 A5\n", "");
     let program = load(&unacknowledged).unwrap();
     let session = play(&program);
-    for issue in diagnosis_of(&session, program.until_ms).issues {
-        if let Cause::Problem { problem: Problem::NeverAcknowledged { msg, .. }, .. } = issue.cause
-        {
+    for issue in diagnosis_of(&session, program.until_ms).findings {
+        if let Cause::NeverAcknowledged { msg, .. } = issue.cause {
             assert_eq!(session.world().shared.label(msg).to_string(), "A4");
         }
     }
@@ -359,7 +358,7 @@ fn every_issue_of_the_corpus_has_a_cause_and_text_in_both_languages() {
     let faults = map_corpus(|scenario| {
         let session = scenario.session();
         let mut faults = Vec::new();
-        for issue in diagnosis_of(session, scenario.program.until_ms).issues {
+        for issue in diagnosis_of(session, scenario.program.until_ms).findings {
             let [english, chinese] = Locale::ALL
                 .map(|locale| Speaker { world: session.world(), locale }.issue_summary(&issue));
             let unknown =
@@ -388,7 +387,7 @@ fn scenarios_of_the_corpus_are_traced_to_their_causes() {
     ];
     let checked = map_corpus(|scenario| {
         let (_, code) = EXPECTED.iter().find(|(name, _)| *name == scenario.name)?;
-        let found = diagnosis_of(scenario.session(), scenario.program.until_ms).issues;
+        let found = diagnosis_of(scenario.session(), scenario.program.until_ms).findings;
         assert!(found.iter().any(|issue| issue.code() == *code), "{found:#?}");
         Some(())
     });
@@ -399,7 +398,7 @@ fn scenarios_of_the_corpus_are_traced_to_their_causes() {
 fn release_that_never_renews_is_fixed_by_a_newer_one_or_a_shorter_call() {
     let text = NO_RENEWAL.replace("set renewSchedulePeriodMillis 1h\n", "");
     let found = issues(&text);
-    let codes: Vec<_> = found.iter().map(Issue::code).collect();
+    let codes: Vec<_> = found.iter().map(Finding::code).collect();
     assert_eq!(codes, ["invisible-time-not-renewed", "call-blocks-queue"], "{found:#?}");
 
     let [newer, longer, shorter] = &fixed_sources(&text, &found[0])[..] else {

@@ -67,7 +67,7 @@ fn an_outage_of_the_listener_gets_a_higher_retry_limit() {
     );
     // Without the end of the outage, a higher limit would only postpone the dead letters.
     let endless = case("listener-outage").replace("at 50s billing fails 0%\n", "");
-    assert_eq!(kinds(&diagnosed(&endless).0.issues[0]), [DeadLetterHandling]);
+    assert_eq!(kinds(&diagnosed(&endless).0.findings[0]), [DeadLetterHandling]);
 }
 
 #[test]
@@ -97,7 +97,7 @@ fn more_queues_also_undo_a_later_resize() {
     let text = case("hot-key").replace(", zipf 1.3", "").replace("40ms", "60ms")
         + "at 5s orders 4 queues\n";
     let (diagnosis, report) = diagnosed(&text);
-    let lag = diagnosis.issues.iter().find(|issue| issue.code() == "growing-lag").expect(&report);
+    let lag = diagnosis.findings.iter().find(|issue| issue.code() == "growing-lag").expect(&report);
     assert!(kinds(lag).contains(&MoreQueues), "{report}");
 }
 
@@ -107,7 +107,7 @@ fn a_recovery_names_the_later_end_and_destroys_nothing() {
         consumer c in g\nat 3s p sends 200 messages over 8 groups, 20 a second\nat 20s broker stops\nrun until 2m\n";
     let (diagnosis, report) = diagnosed(text);
     assert!(report.contains("with `run until 3m30.001s`"), "{report}");
-    for change in diagnosis.issues.iter().flat_map(|issue| &issue.fixes) {
+    for change in diagnosis.findings.iter().flat_map(|issue| &issue.fixes) {
         assert!(source_with_change(text, change, 120_000).is_some(), "{change:?}");
     }
     // This master would return with an empty disk, and its slave would drop its copies.
@@ -155,7 +155,7 @@ fn a_plan_fixes_what_its_own_run_shows() {
 #[test]
 fn a_plan_says_why_it_leaves_the_worst_finding() {
     let (diagnosis, report) = diagnosed(&case("plan-skips-worst"));
-    let pinning = &diagnosis.issues[0].remedies[0];
+    let pinning = &diagnosis.findings[0].remedies[0];
     assert_eq!(
         (pinning.kind, pinning.is_harmful, pinning.is_recommended),
         (PinnedQueues, true, false)
@@ -173,7 +173,7 @@ fn a_limit_that_dead_letters_good_messages_is_not_offered() {
         + "at 20m billing fails 100%\nat 21m p1 sends B3\nat 35m billing fails 0%\n";
     let (diagnosis, report) = diagnosed(&text);
     assert!(!steps(&diagnosis).contains(&RetryLimit), "{report}");
-    assert_eq!(kinds(&diagnosis.issues[0]), [FixListener, CatchErrors], "{report}");
+    assert_eq!(kinds(&diagnosis.findings[0]), [FixListener, CatchErrors], "{report}");
 }
 
 #[test]

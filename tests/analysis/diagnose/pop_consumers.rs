@@ -1,9 +1,10 @@
 //! Diagnosis of POP consumers: late or lost responses, receive loops and missing acknowledgements.
 
-use lockstep_analysis::diagnose::{Finding, Held, Problem};
+use lockstep_analysis::diagnose::{Cause, Finding, Held};
 use lockstep_analysis::violation::RootCause;
 use lockstep_sim::protocol::fact::Fact;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{find, findings, handled_at, has, with, LOST};
 
 /// c1 hangs and reads its delivery long after the invisible time has expired.
@@ -20,8 +21,8 @@ run until 350s
 
 #[test]
 fn late_read_is_attributed_to_the_hang_not_the_invisible_time() {
-    assert!(has(READ_LATE, |p| matches!(p, Problem::Hung { .. })));
-    assert!(!has(READ_LATE, |p| matches!(p, Problem::InvisibleTooShort { .. })));
+    assert!(has(READ_LATE, |p| matches!(p, Cause::Hung { .. })));
+    assert!(!has(READ_LATE, |p| matches!(p, Cause::InvisibleTooShort { .. })));
     let short = "\
 series A message-group order-1
 group billing reads orders fifo, handles in 20s
@@ -30,19 +31,19 @@ at 8s p1 sends A1 A2
 run until 60s
 ";
     assert!(
-        has(short, |p| matches!(p, Problem::InvisibleTooShort { .. })),
+        has(short, |p| matches!(p, Cause::InvisibleTooShort { .. })),
         "without a standstill it is"
     );
 }
 
 #[test]
 fn unanswered_receive_is_not_reported_as_refused() {
-    assert!(!has(LOST, |p| matches!(p, Problem::Held { by: Held::Refused { .. }, .. })));
+    assert!(!has(LOST, |p| matches!(p, Cause::Held { by: Held::Refused { .. }, .. })));
     let refused = LOST.replace(
         "at 2900ms lose next 2 receive-answer from proxy to c1",
         "at 2900ms proxy answers receive with TOO_MANY_REQUESTS\nat 60s proxy serves receive",
     );
-    assert!(has(&refused, |p| matches!(p, Problem::Held { by: Held::Refused { .. }, .. })));
+    assert!(has(&refused, |p| matches!(p, Cause::Held { by: Held::Refused { .. }, .. })));
 }
 
 /// A loop gets A2 to A4 in one receive, and A2 fails.
@@ -59,15 +60,15 @@ run until 60s
 #[test]
 fn sequential_loop_is_not_reported_as_holding_several_messages() {
     let came_back =
-        |p: &Problem| matches!(p, Problem::Broken { guilt: RootCause::CameBack { .. }, .. });
+        |p: &Cause| matches!(p, Cause::Broken { guilt: RootCause::CameBack { .. }, .. });
     assert!(has(LOOP, came_back), "{:?}", findings(LOOP));
     assert!(!has(LOOP, |p| matches!(
         p,
-        Problem::Broken { guilt: RootCause::Application { .. }, .. }
+        Cause::Broken { guilt: RootCause::Application { .. }, .. }
     )));
-    let one = find(LOOP, |f| came_back(&f.problem));
-    let healed = with(LOOP, &one.repair[0]);
-    assert!(handled_at(&healed, "A4") > handled_at(&healed, "A3"), "{:?}", one.repair);
+    let one = find(LOOP, |f| came_back(&f.cause));
+    let healed = with(LOOP, &one.repairs()[0]);
+    assert!(handled_at(&healed, "A4") > handled_at(&healed, "A3"), "{:?}", one.repairs());
 }
 
 #[test]
@@ -80,9 +81,9 @@ at 2s c1 receives max-message-num 1, invisible-duration 60s
 at 40s c1 receives
 run until 50s
 ";
-    let never = |f: &Finding| matches!(f.problem, Problem::NeverAcknowledged { times: 1, .. });
+    let never = |f: &Finding| matches!(f.cause, Cause::NeverAcknowledged { times: 1, .. });
     let found = find(text, never);
-    let after = with(text, &found.repair[0]);
+    let after = with(text, &found.repairs()[0]);
     let acked = |r: &lockstep_sim::protocol::fact::FactRecord| {
         matches!(r.fact, Fact::MessageAcknowledged { .. })
     };

@@ -1,6 +1,6 @@
 //! The cause and the premises choose the remedies, whatever a replay measures.
 
-use lockstep_analysis::diagnose::{Diagnosis, Issue, RemedyKind, RunOrder};
+use lockstep_analysis::diagnose::{Diagnosis, Finding, RemedyKind, RunOrder};
 use lockstep_analysis::index::FactIndex;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
@@ -28,8 +28,8 @@ fn answer(source: &str) -> String {
     speaker.answer_with_order(&session, &diagnosis, &order).join("\n")
 }
 
-fn issue_with(diagnosis: &Diagnosis, kind: RemedyKind) -> Option<&Issue> {
-    diagnosis.issues.iter().find(|issue| issue.remedies.iter().any(|one| one.kind == kind))
+fn issue_with(diagnosis: &Diagnosis, kind: RemedyKind) -> Option<&Finding> {
+    diagnosis.findings.iter().find(|issue| issue.remedies.iter().any(|one| one.kind == kind))
 }
 
 /// Returns the two sources of a remedy's row.

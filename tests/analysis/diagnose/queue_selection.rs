@@ -1,11 +1,12 @@
 //! When two messages of one key land in different queues, only a change between their sends is
 //! reported as the cause.
 
-use lockstep_analysis::diagnose::Problem;
+use lockstep_analysis::diagnose::Cause;
 use lockstep_analysis::guarantee::{verdicts, Missing, Promise};
 use lockstep_analysis::violation::RootCause;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{find, findings, played, with};
 
 const TWO: &str = "\
@@ -25,11 +26,10 @@ run until 20s
 
 /// The root cause of the order violation, and whether a fix preserves the order.
 fn root_cause(text: &str) -> RootCause {
-    let predicate =
-        |p: &Problem| matches!(p, Problem::Broken { .. } | Problem::SeveralProducers { .. });
-    let found = findings(text).into_iter().filter(|f| predicate(&f.problem));
-    let mut root_causes = found.filter_map(|f| match f.problem {
-        Problem::Broken { guilt: root_cause, .. } => Some(root_cause),
+    let predicate = |p: &Cause| matches!(p, Cause::Broken { .. } | Cause::SeveralProducers { .. });
+    let found = findings(text).into_iter().filter(|f| predicate(&f.cause));
+    let mut root_causes = found.filter_map(|f| match f.cause {
+        Cause::Broken { guilt: root_cause, .. } => Some(root_cause),
         _ => None,
     });
     root_causes.next().unwrap_or_else(|| panic!("{text}{:?}", findings(text)))
@@ -42,9 +42,9 @@ fn broker_added_before_the_first_send_is_not_a_cause() {
         assert!(matches!(root_cause(text), RootCause::DifferentChoice { .. }), "{text}");
     }
     let found = find(TWO, |f| {
-        matches!(f.problem, Problem::Broken { guilt: RootCause::DifferentChoice { .. }, .. })
+        matches!(f.cause, Cause::Broken { guilt: RootCause::DifferentChoice { .. }, .. })
     });
-    let [repair] = &found.repair[..] else { panic!("{found:?}") };
+    let [repair] = &found.repairs()[..] else { panic!("{found:?}") };
     assert!(with(TWO, repair).violations().is_empty());
 }
 

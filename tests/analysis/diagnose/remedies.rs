@@ -1,7 +1,7 @@
 //! Over the whole corpus: one issue per cause, totals that add up, and remedies with text.
 
 use lockstep_analysis::counterfactual::source_with_change;
-use lockstep_analysis::diagnose::{diagnose, Diagnosis, SymptomKind};
+use lockstep_analysis::diagnose::SymptomKind;
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::summary::Summary;
 use lockstep_i18n::sentence::Speaker;
@@ -46,7 +46,7 @@ fn every_issue_and_remedy_has_text_in_both_languages() {
         let mut faults = Vec::new();
         for (issue, locale) in scenario
             .diagnosis()
-            .issues
+            .findings
             .iter()
             .flat_map(|issue| Locale::ALL.map(|locale| (issue, locale)))
         {
@@ -77,16 +77,6 @@ fn recommended_changes_applied_in_turn_give_the_stated_figures() {
             "{name}"
         );
     }
-}
-
-#[test]
-fn released_function_returns_the_problems_of_the_diagnosis() {
-    let program = load(&case("broker-outage")).unwrap();
-    let session = play(&program);
-    let index = FactIndex::of(session.facts());
-    let findings = diagnose(&session, &index, program.until_ms);
-    assert_eq!(findings.len(), 3);
-    assert_eq!(findings, Diagnosis::of(&session, &index, program.until_ms).findings());
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Causes in the replication between a master and its slaves, and their remedies.
 
-use lockstep_analysis::diagnose::Issue;
+use lockstep_analysis::diagnose::Finding;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
 use lockstep_scenario::{load, play};
@@ -17,9 +17,9 @@ fn has(text: &str, code: &str) -> bool {
 }
 
 #[track_caller]
-fn issue(text: &str, code: &str) -> Issue {
+fn issue(text: &str, code: &str) -> Finding {
     let found = issues(text);
-    let codes: Vec<_> = found.iter().map(Issue::code).collect();
+    let codes: Vec<_> = found.iter().map(Finding::code).collect();
     found.into_iter().find(|issue| issue.code() == code).unwrap_or_else(|| panic!("{codes:?}"))
 }
 
@@ -123,7 +123,7 @@ at 1s lose next send-answer
 at 2s p sends A1
 run until 20s
 ";
-    let codes: Vec<_> = issues(text).iter().map(Issue::code).collect();
+    let codes: Vec<_> = issues(text).iter().map(Finding::code).collect();
     assert_eq!(codes, ["stored-despite-failure"]);
 }
 

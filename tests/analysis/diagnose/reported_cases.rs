@@ -1,7 +1,7 @@
 //! Runs that users brought, each with the one answer that is true of it.
 
 use lockstep_analysis::diagnose::RemedyKind::{self, *};
-use lockstep_analysis::diagnose::{Cause, Diagnosis, Issue, Problem, SymptomKind};
+use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding, SymptomKind};
 use lockstep_analysis::index::FactIndex;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
@@ -24,14 +24,14 @@ pub(super) fn diagnosed(text: &str) -> (Diagnosis, String) {
 }
 
 fn codes(diagnosis: &Diagnosis) -> Vec<&'static str> {
-    diagnosis.issues.iter().map(Issue::code).collect()
+    diagnosis.findings.iter().map(Finding::code).collect()
 }
 
-pub(super) fn kinds(issue: &Issue) -> Vec<RemedyKind> {
+pub(super) fn kinds(issue: &Finding) -> Vec<RemedyKind> {
     issue.remedies.iter().map(|remedy| remedy.kind).collect()
 }
 
-fn total(issue: &Issue, kind: SymptomKind) -> u32 {
+fn total(issue: &Finding, kind: SymptomKind) -> u32 {
     issue.symptoms.iter().filter(|one| one.kind == kind).map(|one| one.total).sum()
 }
 
@@ -42,10 +42,10 @@ fn rolling_restart_has_two_causes_whose_totals_are_the_summarys() {
     let (diagnosis, report) = diagnosed(&case("rolling-restart"));
     assert_eq!(codes(&diagnosis), ["queue-reassigned", "shutdown-did-not-wait"]);
     let totals: Vec<u32> =
-        diagnosis.issues.iter().map(|issue| total(issue, SymptomKind::Duplicated)).collect();
+        diagnosis.findings.iter().map(|issue| total(issue, SymptomKind::Duplicated)).collect();
     assert_eq!((&totals[..], diagnosis.summary.total().duplicates), (&[28, 9][..], 37));
     // The shutdown wait says how little it helps, and nothing but idempotence helps with the rest.
-    assert_eq!(kinds(&diagnosis.issues[0]), [Idempotence]);
+    assert_eq!(kinds(&diagnosis.findings[0]), [Idempotence]);
     assert!(
         report.contains("RocketMQ delivers at least once") && report.contains("duplicates 37 → 32"),
         "{report}"
@@ -57,7 +57,7 @@ fn rolling_restart_has_two_causes_whose_totals_are_the_summarys() {
 fn killed_consumer_is_fixed_by_a_shutdown_and_needs_no_retry_limit() {
     let (diagnosis, report) = diagnosed(&case("kill-consumer"));
     assert_eq!(codes(&diagnosis), ["lock-not-released", "consumer-crashed"]);
-    assert_eq!(kinds(&diagnosis.issues[0]), [GracefulShutdown, ShorterLease]);
+    assert_eq!(kinds(&diagnosis.findings[0]), [GracefulShutdown, ShorterLease]);
     assert!(report.contains("consumer::shutdown") && report.contains("a real crash"), "{report}");
     assert!(!report.contains("retry limit"), "{report}");
     let (before, after) = (diagnosis.summary.total(), diagnosis.after.unwrap().total());
@@ -69,7 +69,7 @@ fn killed_consumer_is_fixed_by_a_shutdown_and_needs_no_retry_limit() {
 fn removing_the_incident_is_a_check_and_never_a_fix() {
     for name in ["poison", "broker-outage", "fix-after-end-of-run"] {
         let (diagnosis, report) = diagnosed(&case(name));
-        for issue in &diagnosis.issues {
+        for issue in &diagnosis.findings {
             assert_eq!(issue.checks.len(), 1, "{report}");
             assert!(
                 !issue.remedies.is_empty() && !issue.fixes.contains(&issue.checks[0]),
@@ -89,8 +89,8 @@ fn broker_outage_names_each_mechanism_once_and_the_price_of_keeping_order() {
         codes(&diagnosis),
         ["order-violated", "growing-lag", "sends-failed", "broker-crashed", "queue-reassigned"]
     );
-    assert_eq!(kinds(&diagnosis.issues[0]), [PinnedQueues, DrainBeforeMaintenance], "{report}");
-    let pinned = &diagnosis.issues[0].remedies[0];
+    assert_eq!(kinds(&diagnosis.findings[0]), [PinnedQueues, DrainBeforeMaintenance], "{report}");
+    let pinned = &diagnosis.findings[0].remedies[0];
     assert!(
         pinned.side_effects.iter().any(|effect| effect.kind == SymptomKind::Refused),
         "{report}"
@@ -107,7 +107,7 @@ fn short_invisible_time_is_one_finding_whose_fixes_change_every_consumer() {
     let (diagnosis, report) = diagnosed(&text);
     // Two loops for four queues are too few whatever the invisible time.
     assert_eq!(codes(&diagnosis), ["invisible-time-too-short", "consumers-busy"]);
-    let issue = &diagnosis.issues[0];
+    let issue = &diagnosis.findings[0];
     assert_eq!(total(issue, SymptomKind::Duplicated), diagnosis.summary.total().duplicates);
     assert_eq!(kinds(issue), [InvisibleDuration, SingleMessageReceives, Idempotence], "{report}");
     let fixed = super::measured_symptoms::fixed_sources(&text, issue).remove(0);
@@ -131,7 +131,7 @@ fn every_dead_letter_is_mentioned_in_one_finding() {
     {
         let (diagnosis, _) = diagnosed(&text);
         assert_eq!(codes(&diagnosis), ["dead-lettered"]);
-        assert_eq!(total(&diagnosis.issues[0], SymptomKind::DeadLettered), count);
+        assert_eq!(total(&diagnosis.findings[0], SymptomKind::DeadLettered), count);
         assert_eq!(diagnosis.summary.total().dead_letters, count);
     }
 }
@@ -162,7 +162,7 @@ fn commit_after_a_rollback_is_reported() {
     let text = format!("{ONE_QUEUE}at 5s p sends A1 in a transaction that commits after 40s, checks answered rollback\nrun until 1m\n");
     let (diagnosis, _) = diagnosed(&text);
     assert_eq!(codes(&diagnosis), ["committed-after-rollback"]);
-    assert_eq!(kinds(&diagnosis.issues[0]), [TransactionTimeout]);
+    assert_eq!(kinds(&diagnosis.findings[0]), [TransactionTimeout]);
 }
 
 #[test]
@@ -171,25 +171,25 @@ fn repeats_behind_a_held_offset_are_the_long_calls() {
         let text = format!("series A without message-group\n{ONE_QUEUE}at 0s A1 takes 1h once\nat 5s p sends A1 A2\nat 2m c {how}\nat 125s consumer d in g\nrun until 3m\n");
         let (diagnosis, report) = diagnosed(&text);
         let repeated =
-            diagnosis.issues.iter().find(|issue| total(issue, SymptomKind::Duplicated) > 0);
-        assert_eq!(repeated.map(Issue::code), Some("call-holds-offset"), "{report}");
+            diagnosis.findings.iter().find(|issue| total(issue, SymptomKind::Duplicated) > 0);
+        assert_eq!(repeated.map(Finding::code), Some("call-holds-offset"), "{report}");
     }
 }
 
 #[test]
 fn shutdown_wait_is_not_offered_before_its_release() {
     let (diagnosis, report) = diagnosed(&case("held-offset"));
-    assert_eq!(total(&diagnosis.issues[0], SymptomKind::Duplicated), 2_499);
+    assert_eq!(total(&diagnosis.findings[0], SymptomKind::Duplicated), 2_499);
     assert_eq!(codes(&diagnosis), ["call-holds-offset", "shutdown-did-not-wait"]);
     assert!(!report.to_lowercase().contains("awaittermination"), "{report}");
-    assert!(diagnosis.issues.iter().all(|issue| issue.advice.is_none()));
+    assert!(diagnosis.findings.iter().all(|issue| issue.advice.is_none()));
 }
 
 #[test]
 fn receive_that_waits_on_another_broker_is_named_with_its_fixes() {
     let (diagnosis, _) = diagnosed(&case("two-brokers"));
     assert_eq!(codes(&diagnosis), ["receive-on-other-broker"]);
-    assert_eq!(kinds(&diagnosis.issues[0]), [Threads, AwaitDuration]);
+    assert_eq!(kinds(&diagnosis.findings[0]), [Threads, AwaitDuration]);
 }
 
 #[test]
@@ -205,15 +205,15 @@ fn timeouts_that_duplicate_have_their_setting_and_idempotence() {
         ("slow-transaction", &[TransactionTimeout, Idempotence]),
     ] {
         let (diagnosis, report) = diagnosed(&case(name));
-        assert_eq!(kinds(&diagnosis.issues[0]), expected, "{report}");
+        assert_eq!(kinds(&diagnosis.findings[0]), expected, "{report}");
     }
 }
 
 #[test]
 fn listeners_of_different_topics_get_separate_groups() {
     let (diagnosis, _) = diagnosed(&case("two-listeners"));
-    let [issue] = &diagnosis.issues[..] else { panic!("{diagnosis:?}") };
-    assert!(matches!(issue.cause, Cause::Problem { problem: Problem::Subscriptions { .. }, .. }));
+    let [issue] = &diagnosis.findings[..] else { panic!("{diagnosis:?}") };
+    assert!(matches!(issue.cause, Cause::Subscriptions { .. }));
     assert_eq!(kinds(issue), [GroupPerListener]);
 }
 
@@ -232,7 +232,7 @@ fn overload_is_reported_wherever_the_run_ends() {
     for name in ["short-overload", "drained-overload"] {
         let (diagnosis, report) = diagnosed(&case(name));
         assert_eq!(codes(&diagnosis), ["growing-lag"], "{report}");
-        assert!(kinds(&diagnosis.issues[0]).contains(&ShorterCalls), "{report}");
+        assert!(kinds(&diagnosis.findings[0]).contains(&ShorterCalls), "{report}");
     }
 }
 
@@ -240,7 +240,7 @@ fn overload_is_reported_wherever_the_run_ends() {
 fn two_causes_of_reordering_share_the_total_and_are_fixed_together() {
     let (diagnosis, report) = diagnosed(&case("two-mistakes"));
     let totals: Vec<u32> =
-        diagnosis.issues.iter().map(|issue| total(issue, SymptomKind::Reordered)).collect();
+        diagnosis.findings.iter().map(|issue| total(issue, SymptomKind::Reordered)).collect();
     assert_eq!((totals.len(), totals.iter().sum()), (2, diagnosis.summary.total().out_of_order));
     assert_eq!(diagnosis.after.map(|after| after.total().out_of_order), Some(0), "{report}");
 }
@@ -249,13 +249,13 @@ fn two_causes_of_reordering_share_the_total_and_are_fixed_together() {
 fn shutdown_during_a_delayed_unlock_leaves_the_lock() {
     let (diagnosis, report) = diagnosed(&case("quick-restarts"));
     assert_eq!(codes(&diagnosis)[0], "unlock-abandoned", "{report}");
-    assert!(kinds(&diagnosis.issues[0]).contains(&HandoverDelays), "{report}");
+    assert!(kinds(&diagnosis.findings[0]).contains(&HandoverDelays), "{report}");
 }
 
 #[test]
 fn shutdown_that_overlaps_a_call_is_offered_with_that_side_effect() {
     let (diagnosis, report) = diagnosed(&case("killed-in-a-call"));
-    let remedy = &diagnosis.issues[0].remedies[0];
+    let remedy = &diagnosis.findings[0].remedies[0];
     assert_eq!((remedy.kind, remedy.is_recommended), (GracefulShutdown, true), "{report}");
     assert_eq!(diagnosis.plan.steps[1].kind, AwaitTermination, "{report}");
     assert!(remedy.side_effects.iter().any(|effect| effect.kind == SymptomKind::TwoOwners));
@@ -278,7 +278,7 @@ fn dead_letter_without_retries_names_the_setting_and_offers_its_removal() {
     let text = ONE_QUEUE.replace("concurrent", "concurrent, delay-level-when-next-consume -1")
         + "at 0 A1 fails once\nat 3s p sends A1\nrun until 1m\n";
     let (diagnosis, report) = diagnosed(&text);
-    assert_eq!(kinds(&diagnosis.issues[0]), [DeadLetterHandling, BrokerRetries], "{report}");
+    assert_eq!(kinds(&diagnosis.findings[0]), [DeadLetterHandling, BrokerRetries], "{report}");
     assert!(report.contains("Cause: g sets delayLevelWhenNextConsume to -1"), "{report}");
     assert_eq!(diagnosis.after.unwrap().total().dead_letters, 0);
 }
@@ -289,7 +289,7 @@ fn broadcasting_loss_is_fixed_by_retries_in_the_listener() {
         "{ONE_QUEUE}message-model of g is broadcasting\nat 0 A1 fails twice\nat 3s p sends A1\n"
     );
     let (diagnosis, report) = diagnosed(&text);
-    assert_eq!(kinds(&diagnosis.issues[0])[0], ListenerRetries, "{report}");
+    assert_eq!(kinds(&diagnosis.findings[0])[0], ListenerRetries, "{report}");
     assert_eq!(diagnosis.after.unwrap().total().lost, 0);
 }
 
@@ -305,7 +305,7 @@ fn outcomes_of_older_releases_have_their_own_cause_and_a_fix() {
         let (diagnosis, report) =
             diagnosed(&scenario(&format!("tests/data/scenarios/regressions/{file}.scn")));
         assert_eq!(codes(&diagnosis), [code], "{report}");
-        assert_eq!(kinds(&diagnosis.issues[0]).first(), Some(&remedy), "{report}");
+        assert_eq!(kinds(&diagnosis.findings[0]).first(), Some(&remedy), "{report}");
     }
 }
 
@@ -314,7 +314,7 @@ fn power_loss_is_fixed_by_a_synchronous_flush_that_is_measured() {
     let text = format!("{ONE_QUEUE}at 0 c stops\nat 3s p sends A1\nat 4s broker loses power\nat 6s broker starts\n");
     let (diagnosis, report) = diagnosed(&text);
     let remedy =
-        diagnosis.issues.iter().flat_map(|issue| &issue.remedies).find(|r| r.kind == SyncFlush);
+        diagnosis.findings.iter().flat_map(|issue| &issue.remedies).find(|r| r.kind == SyncFlush);
     assert!(remedy.is_some() && report.contains("Measured: lost 1 → 0"), "{report}");
     let (fixed, report) = diagnosed(&format!("set flushDiskType SYNC_FLUSH\n{text}"));
     assert!(fixed.summary.total().lost == 0 && !report.contains("FLUSH"), "{report}");
@@ -361,5 +361,5 @@ fn an_overload_names_only_the_consumer_whose_stop_was_checked() {
 fn a_queue_that_nobody_reads_waits_for_no_handover() {
     let (diagnosis, report) = diagnosed(&case("release-of-unreadable-queue"));
     assert!(report.contains("more write queues than read queues"), "{report}");
-    assert!(!format!("{:?}", diagnosis.issues).contains("HandOver"), "{report}");
+    assert!(!format!("{:?}", diagnosis.findings).contains("HandOver"), "{report}");
 }

@@ -1,6 +1,6 @@
 //! Two sends of one label are one business event.
 
-use lockstep_analysis::diagnose::{Issue, RemedyKind};
+use lockstep_analysis::diagnose::{Finding, RemedyKind};
 use lockstep_scenario::{load, play};
 
 use super::answers::answer;
@@ -30,9 +30,9 @@ fn a_resend_of_a_processed_message_is_one_duplicate_and_no_disorder() {
         assert!(total.out_of_order == 0 && total.disorder.is_empty(), "{text}{report}");
         assert_eq!(account::check(&play(&load(&text).unwrap()), &diagnosis.summary), Ok(()));
 
-        let codes: Vec<_> = diagnosis.issues.iter().map(Issue::code).collect();
+        let codes: Vec<_> = diagnosis.findings.iter().map(Finding::code).collect();
         assert_eq!(codes, ["resent"], "{text}{report}");
-        assert_eq!(kinds(&diagnosis.issues[0]), [RemedyKind::Idempotence], "{report}");
+        assert_eq!(kinds(&diagnosis.findings[0]), [RemedyKind::Idempotence], "{report}");
         assert!(report.contains("different message IDs"), "{report}");
         assert!(!report.contains("different queues"), "{report}");
     }
@@ -73,5 +73,5 @@ fn a_late_resend_of_a_dead_letter_is_out_of_order() {
     let total = diagnosis.summary.total();
 
     assert_eq!((total.duplicates, total.disorder.overtaken), (0, 1), "{report}");
-    assert!(diagnosis.issues.iter().any(|issue| issue.code() == "sent-late"), "{report}");
+    assert!(diagnosis.findings.iter().any(|issue| issue.code() == "sent-late"), "{report}");
 }

@@ -1,7 +1,7 @@
 //! A legacy offset reset that never took effect is diagnosed as lost.
 
 use lockstep_analysis::counterfactual::Change;
-use lockstep_analysis::diagnose::{Finding, Problem};
+use lockstep_analysis::diagnose::{Cause, Finding};
 use lockstep_analysis::explain::{reason, Reason, Run};
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::load;
@@ -9,6 +9,7 @@ use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{changed, diagnosed};
 
 /// A legacy reset to the start; the only consumer crashes during the reset's pause.
@@ -35,9 +36,9 @@ fn lost_legacy_reset_is_diagnosed_and_fixed_by_repeating_it() {
     for (text, in_pause) in [(RESET, true), (&stopped, true), (&again, true), (&unheard, false)] {
         let program = load(text).unwrap();
         let (session, findings) = diagnosed(&program);
-        let lost = |f: &&Finding| matches!(f.problem, Problem::ResetLost { in_pause: of, .. } if of == in_pause);
+        let lost = |f: &&Finding| matches!(f.cause, Cause::ResetLost { in_pause: of, .. } if of == in_pause);
         let one = findings.iter().find(lost).unwrap_or_else(|| panic!("{text}{findings:?}"));
-        let wrong = |f: &Finding| matches!(f.problem, Problem::BeginsBehind { .. });
+        let wrong = |f: &Finding| matches!(f.cause, Cause::BeginsBehind { .. });
         assert!(!findings.iter().any(wrong), "{findings:?}");
         let first = session.facts()[one.evidence[0] as usize].fact;
         assert!(matches!(first, Fact::OffsetReset { .. }), "{first:?}");
@@ -45,7 +46,7 @@ fn lost_legacy_reset_is_diagnosed_and_fixed_by_repeating_it() {
         let fact_index = FactIndex::of(session.facts());
         let group = session.world().shared.names.group("billing");
         assert_eq!(reason(&Run::of(&session, &fact_index), MsgId(0), group), Reason::Done);
-        let [change @ Change::Now(_)] = &one.repair[..] else { panic!("{:?}", one.repair) };
+        let [change @ Change::Now(_)] = &one.repairs()[..] else { panic!("{:?}", one.repairs()) };
         let handled = |session: &Session| {
             let predicate = |r: &Fact| matches!(r, Fact::HandlingStarted { msg: MsgId(0), .. });
             session.facts().iter().filter(|r| predicate(&r.fact)).count()
@@ -63,7 +64,7 @@ fn completed_legacy_reset_is_not_reported_as_lost() {
     );
     for text in [done, second.replace("until 2m", "until 3m")] {
         let (_, findings) = diagnosed(&load(&text).unwrap());
-        let lost = |f: &Finding| matches!(f.problem, Problem::ResetLost { .. });
+        let lost = |f: &Finding| matches!(f.cause, Cause::ResetLost { .. });
         assert!(!findings.iter().any(lost), "{text}{findings:?}");
     }
 }

@@ -1,14 +1,15 @@
 //! A consumer that resumes after a hang or a partition and works on another's queue or repeats
 //! finished messages. The invariant checks, guarantees and diagnosis all report it.
 
+use lockstep_analysis::diagnose::Cause;
 use lockstep_analysis::diagnose::Diagnosis;
-use lockstep_analysis::diagnose::Problem;
 use lockstep_analysis::guarantee::verdicts;
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::violation::violation_report;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
 use super::reported_cases::{case, diagnosed};
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{find, findings, played, with};
 
 const BACK: &str = "\
@@ -33,9 +34,9 @@ fn resumed_call_on_a_reallocated_queue_is_a_second_owner_everywhere() {
     assert_eq!(session.world().shared.label(first.msg).to_string(), "A2");
     let fact_index = FactIndex::of(session.facts());
     let reported = violation_report(&session, &fact_index, &first).unwrap();
-    assert!(matches!(reported.problem, Some(Problem::TwoOwners { .. })), "{reported:?}");
-    let two = find(BACK, |f| matches!(f.problem, Problem::TwoOwners { .. }));
-    let [repair] = &two.repair[..] else { panic!("{two:?}") };
+    assert!(matches!(reported.cause, Some(Cause::TwoOwners { .. })), "{reported:?}");
+    let two = find(BACK, |f| matches!(f.cause, Cause::TwoOwners { .. }));
+    let [repair] = &two.repairs()[..] else { panic!("{two:?}") };
     assert!(with(BACK, repair).violations().is_empty());
 }
 
@@ -53,15 +54,15 @@ run until 300s
 
 #[test]
 fn duplicates_after_a_hang_are_diagnosed_with_the_offset_rollback() {
-    let again = |p: &Problem| matches!(p, Problem::Returned { messages: 30.., offset: true, .. });
-    let found = find(TWICE, |f| again(&f.problem));
-    let [repair] = &found.repair[..] else { panic!("{found:?}") };
+    let again = |p: &Cause| matches!(p, Cause::Returned { messages: 30.., offset: true, .. });
+    let found = find(TWICE, |f| again(&f.cause));
+    let [repair] = &found.repairs()[..] else { panic!("{found:?}") };
     let after = with(TWICE, repair);
     let fact_index = FactIndex::of(after.facts());
-    assert_eq!(Diagnosis::of(&after, &fact_index, 300_000).findings(), []);
+    assert_eq!(Diagnosis::of(&after, &fact_index, 300_000).findings, []);
     // A consumer that resumes before its queue is taken repeats nothing.
     let short = TWICE.replace("at 190s", "at 15s");
-    assert!(!findings(&short).iter().any(|f| matches!(f.problem, Problem::Returned { .. })));
+    assert!(!findings(&short).iter().any(|f| matches!(f.cause, Cause::Returned { .. })));
 }
 
 #[test]
@@ -70,7 +71,7 @@ fn duplicates_after_a_partition_are_blamed_on_the_stale_offset() {
     let long_call = format!("{skew}at 1s Z1 takes 100s once\n");
     for more in ["", skew, &long_call] {
         let (diagnosis, report) = diagnosed(&(case("healed-partition") + more));
-        let stale = diagnosis.issues.iter().find(|issue| issue.code() == "stale-offset");
+        let stale = diagnosis.findings.iter().find(|issue| issue.code() == "stale-offset");
         // The other two are repeated by c1, because c2 could not commit them.
         let duplicates = diagnosis.summary.total().duplicates;
         assert_eq!(stale.expect(&report).symptoms[0].total, duplicates - 2, "{report}");

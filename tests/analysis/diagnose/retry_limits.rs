@@ -11,10 +11,10 @@ use crate::analysis::helpers::scenario;
 #[test]
 fn a_poison_message_is_repaired_or_set_aside() {
     let (diagnosis, report) = diagnosed(&case("poison-in-long-run"));
-    assert_eq!(kinds(&diagnosis.issues[0]), [FixListener, RetryLimit, CatchErrors], "{report}");
+    assert_eq!(kinds(&diagnosis.findings[0]), [FixListener, RetryLimit, CatchErrors], "{report}");
     assert!(report.contains("consumer.setMaxReconsumeTimes(2);"), "{report}");
-    assert!(diagnosis.issues[0].remedies[0].resumes_at_ms.is_some(), "{report}");
-    assert_eq!(diagnosis.plan.steps, [diagnosis.issues[0].remedies[1].clone()]);
+    assert!(diagnosis.findings[0].remedies[0].resumes_at_ms.is_some(), "{report}");
+    assert_eq!(diagnosis.plan.steps, [diagnosis.findings[0].remedies[1].clone()]);
 
     // The limit must not be taken for a lasting setting.
     assert!(report.contains("For now, lower the retry limit"), "{report}");
@@ -60,11 +60,11 @@ fn every_client_survives_the_stated_outage_and_no_much_longer_one() {
 fn an_outage_gets_no_lower_limit() {
     let text = case("temporary-outage");
     let (diagnosis, report) = diagnosed(&text);
-    assert_eq!(kinds(&diagnosis.issues[0]), [KeepRetrying], "{report}");
+    assert_eq!(kinds(&diagnosis.findings[0]), [KeepRetrying], "{report}");
     assert_eq!(diagnosis.plan.steps, []);
 
     let (diagnosis, report) = diagnosed(&text.replace("fails 0%", "fails 100%"));
-    assert_eq!(kinds(&diagnosis.issues[0]), [FixListener], "{report}");
+    assert_eq!(kinds(&diagnosis.findings[0]), [FixListener], "{report}");
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn a_low_limit_is_measured_at_the_time_at_which_it_would_be_set() {
         let (diagnosis, report) = diagnosed(&text);
         assert_eq!(diagnosis.plan.steps, [], "{report}");
 
-        let limit = diagnosis.issues[0].remedies.iter().find(|one| one.kind == RetryLimit);
+        let limit = diagnosis.findings[0].remedies.iter().find(|one| one.kind == RetryLimit);
         let change = limit.and_then(|limit| limit.change.as_ref()).expect(&report);
         let changed = source_with_change(&text, change, diagnosis.summary.until_ms).unwrap();
         assert_eq!(diagnosed(&changed).0.summary.total().dead_letters, dead_letters, "{report}");

@@ -1,9 +1,7 @@
 //! Findings name what is behind a symptom, also when two things are going on.
 
 use lockstep_analysis::diagnose::RemedyKind::*;
-use lockstep_analysis::diagnose::{
-    Cause, Diagnosis, Held, Issue, Problem, RootFactor, SymptomKind,
-};
+use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding, Held, RootFactor, SymptomKind};
 use lockstep_analysis::sweep::{Bottleneck, Throughput};
 use lockstep_sim::base::ids::ClientId;
 
@@ -11,7 +9,7 @@ use super::reported_cases::{case, diagnosed, kinds};
 
 fn limit(diagnosis: &Diagnosis) -> &Throughput {
     let Some(RootFactor::Limit(limit)) =
-        diagnosis.issues.iter().find_map(|one| one.factor.as_ref())
+        diagnosis.findings.iter().find_map(|one| one.factor.as_ref())
     else {
         panic!("{diagnosis:?}")
     };
@@ -19,7 +17,7 @@ fn limit(diagnosis: &Diagnosis) -> &Throughput {
 }
 
 fn codes(diagnosis: &Diagnosis) -> Vec<&'static str> {
-    diagnosis.issues.iter().map(Issue::code).collect()
+    diagnosis.findings.iter().map(Finding::code).collect()
 }
 
 #[test]
@@ -30,7 +28,7 @@ fn pauses_after_failures_limit_the_throughput() {
             .replace("until 1m", &format!("until {until}"));
         let (diagnosis, report) = diagnosed(&text);
         assert!(limit(&diagnosis).is_limited_by_pauses(), "{report}");
-        let first = &diagnosis.issues[0].remedies[0];
+        let first = &diagnosis.findings[0].remedies[0];
         assert_eq!((first.kind, first.value, first.is_complete), (ShorterPause, 100, true));
     }
 }
@@ -40,7 +38,7 @@ fn a_hot_message_group_is_named_and_gets_no_more_queues() {
     let (diagnosis, report) = diagnosed(&case("hot-key"));
     assert_eq!(limit(&diagnosis).bottleneck, Bottleneck::MessageGroup("A".into()));
     assert!(report.contains("The bottleneck is message group A: it has 31%"), "{report}");
-    assert_eq!(kinds(&diagnosis.issues[0]), [FinerMessageGroups, ShorterCalls]);
+    assert_eq!(kinds(&diagnosis.findings[0]), [FinerMessageGroups, ShorterCalls]);
 }
 
 #[test]
@@ -51,7 +49,7 @@ fn too_few_threads_or_queues_are_named() {
     assert_eq!(limit(&threads).bottleneck, Bottleneck::Threads);
     let queues = diagnosed(&even.replace("8 queues", "2 queues")).0;
     assert_eq!(limit(&queues).bottleneck, Bottleneck::Queues);
-    assert!(!kinds(&queues.issues[0]).contains(&MoreConsumers), "the queues alone suffice");
+    assert!(!kinds(&queues.findings[0]).contains(&MoreConsumers), "the queues alone suffice");
 }
 
 #[test]
@@ -61,7 +59,7 @@ fn failed_sends_name_the_master_and_its_slave() {
         report.contains("`broker` was down;") && report.contains("Its slave s1 accepts no sends"),
         "{report}"
     );
-    assert_eq!(kinds(&diagnosis.issues[0]), [StartServer, AutomaticFailover]);
+    assert_eq!(kinds(&diagnosis.findings[0]), [StartServer, AutomaticFailover]);
     assert_eq!(diagnosis.summary.total().account.failed_to_send, 465);
 }
 
@@ -89,23 +87,21 @@ fn a_short_send_timeout_is_named_and_raised() {
 fn a_message_that_is_skipped_after_a_power_loss_is_not_blamed_on_a_new_group() {
     let (diagnosis, _) = diagnosed(&case("power-loss-skips"));
     assert_eq!(codes(&diagnosis), ["skipped-after-power-loss", "sends-failed"]);
-    assert_eq!(kinds(&diagnosis.issues[0]), [ResetOffset, SyncFlush]);
+    assert_eq!(kinds(&diagnosis.findings[0]), [ResetOffset, SyncFlush]);
 }
 
 #[test]
 fn an_offset_beyond_the_end_has_two_settings_that_help() {
     let (diagnosis, report) = diagnosed(&case("offset-beyond-end"));
-    assert!(matches!(diagnosis.issues[0].cause, Cause::OffsetBeyondEnd { from: 34, to: 0, .. }));
-    assert_eq!(kinds(&diagnosis.issues[0]), [SyncFlush, Upgrade, Idempotence]);
+    assert!(matches!(diagnosis.findings[0].cause, Cause::OffsetBeyondEnd { from: 34, to: 0, .. }));
+    assert_eq!(kinds(&diagnosis.findings[0]), [SyncFlush, Upgrade, Idempotence]);
     assert!(report.contains("OFFSET_OVERFLOW_BADLY"), "{report}");
 }
 
 #[test]
 fn the_consumer_that_died_at_the_pop_is_blamed_for_the_example() {
-    let issue = &diagnosed(&case("three-kills")).0.issues[0];
-    let Cause::Problem { problem: Problem::Held { msg, by, .. }, .. } = issue.cause else {
-        panic!("{issue:?}")
-    };
+    let issue = &diagnosed(&case("three-kills")).0.findings[0];
+    let Cause::Held { msg, by, .. } = issue.cause else { panic!("{issue:?}") };
     assert_eq!(
         (by, msg),
         (Held::Dead { client: ClientId(0) }, issue.example.as_ref().unwrap().example)
@@ -131,7 +127,7 @@ fn a_retry_that_reaches_another_listener_is_reported() {
 fn dead_letters_behind_a_failing_message_share_its_finding() {
     let (diagnosis, _) = diagnosed(&case("dead-behind-a-failure"));
     assert_eq!(
-        (codes(&diagnosis), diagnosis.issues[0].symptoms[0].total),
+        (codes(&diagnosis), diagnosis.findings[0].symptoms[0].total),
         (vec!["dead-lettered"], 4)
     );
 }
@@ -194,7 +190,7 @@ fn the_pauses_of_one_poison_message_are_not_a_limit_of_throughput() {
 #[test]
 fn a_fix_is_offered_although_another_fault_has_the_same_symptom() {
     let (diagnosis, _) = diagnosed(&case("wrong-type-and-dead-master"));
-    assert_eq!(diagnosis.issues[0].remedies[0].kind, MatchingTopicType);
+    assert_eq!(diagnosis.findings[0].remedies[0].kind, MatchingTopicType);
 }
 
 /// Four queues that carry 100 messages a second, and get 40.
@@ -226,7 +222,7 @@ fn a_backlog_in_part_of_the_run_is_measured_over_that_part() {
         assert!((period.start() - 60_000).abs() < 3_000, "{report}");
         assert!((period.end() - 115_000).abs() < 3_000, "{report}");
         assert!(report.contains("The rates are those from "), "{report}");
-        let complete = diagnosis.issues[0].remedies.iter().filter(|one| one.is_complete);
+        let complete = diagnosis.findings[0].remedies.iter().filter(|one| one.is_complete);
         let complete: Vec<_> = complete.map(|one| one.kind).collect();
         assert_eq!(complete.first(), Some(&first), "{report}");
         assert_eq!(complete.contains(&MoreQueues), first == MoreQueues, "{report}");
@@ -265,7 +261,7 @@ fn a_call_that_holds_up_its_queue_is_a_stall_after_the_same_time_as_an_idle_queu
 fn two_pop_consumers_on_one_queue_are_explained_by_what_released_it() {
     let names = ["overlapping-retries", "overlap-after-a-reset", "overlap-with-an-expired-batch"];
     let codes = names.map(|name| {
-        let mut issues = diagnosed(&case(name)).0.issues;
+        let mut issues = diagnosed(&case(name)).0.findings;
         issues.retain(|issue| issue.symptoms.iter().any(|one| one.kind == SymptomKind::TwoOwners));
         issues.iter().map(|issue| issue.code()).collect::<Vec<_>>()
     });

@@ -1,12 +1,13 @@
 //! Messages rejected for their type or key, and the fixes for them.
 
 use lockstep_analysis::counterfactual::{Change, Counterfactual};
-use lockstep_analysis::diagnose::{Finding, Problem};
+use lockstep_analysis::diagnose::{Cause, Finding};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::rules::message_type::TopicType;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
     at, commands, find, findings, handled_at, left_out, now, offered, played, with,
 };
@@ -33,21 +34,21 @@ fn kinds(change: &Change) -> Vec<TopicType> {
 
 #[test]
 fn two_message_types_are_fixed_only_by_a_mixed_topic() {
-    let mismatch = |f: &Finding| matches!(f.problem, Problem::TypeMismatch { .. });
+    let mismatch = |f: &Finding| matches!(f.cause, Cause::TypeMismatch { .. });
     for text in [TYPES.to_owned(), TYPES.replace("NORMAL", "TRANSACTION")] {
         let one = find(&text, mismatch);
-        let [change] = &one.repair[..] else { panic!("{:?}", one.repair) };
+        let [change] = &one.repairs()[..] else { panic!("{:?}", one.repairs()) };
         assert_eq!(kinds(change), [TopicType::Mixed]);
         let after = with(&text, change);
         assert!(handled_at(&after, "A1").is_some() && handled_at(&after, "A2").is_some());
         let old = format!("model 5.1.0\n{text}");
-        assert_eq!(find(&old, mismatch).repair, [], "there is no MIXED before 5.1.4");
+        assert_eq!(find(&old, mismatch).repairs(), [], "there is no MIXED before 5.1.4");
         // If a topic of that type exists, the fix sends there.
         let kind = if text == TYPES { "TRANSACTION" } else { "NORMAL" };
         let own = old.replace("series A", &format!("topic others {kind} 1 queue\nseries A"));
         let own = own.replace("producer p1", "producer p1 to orders");
         let one = find(&own, mismatch);
-        let [change] = &one.repair[..] else { panic!("{own}{:?}", one.repair) };
+        let [change] = &one.repairs()[..] else { panic!("{own}{:?}", one.repairs()) };
         let Change::Instead(sends) = change else { panic!("{change:?}") };
         let to = |c: &Command| match c {
             Command::Send { topic, .. } | Command::SendTransaction { topic, .. } => {
@@ -59,7 +60,7 @@ fn two_message_types_are_fixed_only_by_a_mixed_topic() {
     }
     // With a single message type, the topic takes that type.
     let one_type = TYPES.replace("at 3s p1 sends A1\n", "");
-    let [change] = &find(&one_type, mismatch).repair[..] else { panic!("no repair") };
+    let [change] = &find(&one_type, mismatch).repairs()[..] else { panic!("no repair") };
     assert_eq!(kinds(change), [TopicType::Transaction]);
     let offers = offered(&at(TYPES, 30_000, "A2"));
     let all: Vec<TopicType> = offers.iter().flat_map(|one| kinds(&one.change)).collect();
@@ -90,10 +91,9 @@ fn key_mismatch_reports_the_key_rule_and_is_fixed_by_it() {
     }
     let given_up = KEYED.replace("100ms", "100ms, max-reconsume-times 2");
     for text in [KEYED, &given_up] {
-        let one =
-            find(text, |f| matches!(f.problem, Problem::Poison { .. } | Problem::GivenUp { .. }));
+        let one = find(text, |f| matches!(f.cause, Cause::Poison { .. } | Cause::GivenUp { .. }));
         let session = played(text);
-        let check = one.repair.last().unwrap();
+        let check = &one.repairs().pop().unwrap();
         assert!(left_out(&session, check).iter().all(is_rule), "{one:?}");
         let healed = with(text, check);
         let failed = healed
@@ -109,7 +109,7 @@ fn key_mismatch_reports_the_key_rule_and_is_fixed_by_it() {
     }
     // It handles messages with its own key.
     let own = KEYED.replace("key k2", "key k1");
-    assert!(!findings(&own).iter().any(|f| matches!(f.problem, Problem::Poison { .. })));
+    assert!(!findings(&own).iter().any(|f| matches!(f.cause, Cause::Poison { .. })));
 }
 
 #[test]
@@ -124,8 +124,8 @@ at 4s broker starts
 at 5s c1 starts
 run until 20s
 ";
-    let counted = findings(text).into_iter().filter_map(|f| match f.problem {
-        Problem::CommandsRefused { commands, .. } => Some(commands),
+    let counted = findings(text).into_iter().filter_map(|f| match f.cause {
+        Cause::CommandsRefused { commands, .. } => Some(commands),
         _ => None,
     });
     assert_eq!(counted.collect::<Vec<_>>(), [2, 1, 1]);

@@ -2,7 +2,7 @@
 
 use lockstep_analysis::counterfactual::source_with_change;
 use lockstep_analysis::diagnose::RemedyKind::*;
-use lockstep_analysis::diagnose::{Issue, SymptomKind, Unaddressed};
+use lockstep_analysis::diagnose::{Finding, SymptomKind, Unaddressed};
 
 use super::answers::answer;
 use super::incidents::incident;
@@ -21,7 +21,7 @@ fn the_reset_recovers_every_skipped_message_and_states_its_time() {
         (incident("tag-added-late"), "00:09.000", ConsumersFirst),
     ] {
         let (diagnosis, report) = diagnosed(&text);
-        let issue = &diagnosis.issues[0];
+        let issue = &diagnosis.findings[0];
         assert_eq!(kinds(issue), [ResetOffset, prevention], "{report}");
         assert!(answer(&text).contains(&format!("reset the offsets of g to {time}")), "{report}");
 
@@ -38,27 +38,27 @@ fn destroyed_messages_get_no_reset() {
          consumer c in g\nat 2s c stops\nat 3s p sends A1 A2\nat 3.1s broker loses power\n\
          at 5s broker starts\nat 9s c starts\nrun until 2m\n",
     );
-    assert_eq!(kinds(&diagnosis.issues[0]), [SyncFlush], "{report}");
+    assert_eq!(kinds(&diagnosis.findings[0]), [SyncFlush], "{report}");
 }
 
 #[test]
 fn subscriptions_that_still_differ_are_corrected_before_the_reset() {
     let (diagnosis, report) = diagnosed(&incident("other-tags"));
     let expected = [SameSubscription, GroupPerListener, ResetOffset];
-    assert_eq!(kinds(&diagnosis.issues[0]), expected, "{report}");
+    assert_eq!(kinds(&diagnosis.findings[0]), expected, "{report}");
 }
 
 #[test]
 fn a_late_subscription_is_named_as_the_cause() {
     let (diagnosis, report) = diagnosed(&incident("tag-added-late"));
-    assert_eq!(diagnosis.issues[0].code(), "subscribed-late");
+    assert_eq!(diagnosis.findings[0].code(), "subscribed-late");
     assert!(report.contains("subscribed to the tag of R1 only at 01:15.000"), "{report}");
 }
 
 #[test]
 fn a_reset_during_an_outage_is_one_finding_beside_that_of_the_outage() {
     let (diagnosis, report) = diagnosed(&incident("reset-in-outage"));
-    let codes: Vec<_> = diagnosis.issues.iter().map(Issue::code).collect();
+    let codes: Vec<_> = diagnosis.findings.iter().map(Finding::code).collect();
     assert_eq!(codes, ["skipped-by-reset", "poison-message"], "{report}");
 
     let answer = answer(&incident("reset-in-outage"));
@@ -76,7 +76,7 @@ fn a_skipped_poison_message_is_not_brought_back_before_its_repair() {
     };
 
     let (diagnosis, report) = diagnosed(&skipping("A1"));
-    assert_eq!(kinds(&diagnosis.issues[0]), [CheckResetTarget], "{report}");
+    assert_eq!(kinds(&diagnosis.findings[0]), [CheckResetTarget], "{report}");
 
     let answer = answer(&skipping("A1 A2"));
     assert!(

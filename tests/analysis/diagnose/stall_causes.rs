@@ -2,7 +2,7 @@
 //! partitions, outages, refused receives, handovers, busy threads, and failed or missing
 //! acknowledgements.
 
-use lockstep_analysis::diagnose::{Diagnosis, Finding, Held, Problem};
+use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding, Held};
 use lockstep_analysis::index::FactIndex;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
@@ -13,27 +13,28 @@ use lockstep_sim::session::Session;
 use super::answers::answer;
 use super::incidents::incident;
 use super::reported_cases::diagnosed;
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{changed, fault, fifo};
 
 fn found(session: &Session, until_ms: Ms) -> Vec<Finding> {
-    Diagnosis::of(session, &FactIndex::of(session.facts()), until_ms).findings()
+    Diagnosis::of(session, &FactIndex::of(session.facts()), until_ms).findings
 }
 
 /// The problem's variant name, without its fields.
-fn kind(problem: &Problem) -> &'static str {
+fn kind(problem: &Cause) -> &'static str {
     match problem {
-        Problem::Held { by: Held::Dead { .. }, .. } => "dead",
-        Problem::Held { by: Held::Cut { .. }, .. } => "cut",
-        Problem::Held { by: Held::Down { .. }, .. } => "down",
-        Problem::Held { by: Held::Refused { .. }, .. } => "refused",
-        Problem::AcksFail { again: true, .. } => "acks fail, again",
-        Problem::AcksFail { again: false, .. } => "acks fail",
-        Problem::NeverAcknowledged { dead: true, .. } => "never acked, dead",
-        Problem::NeverAcknowledged { dead: false, .. } => "never acked",
-        Problem::Undecided { .. } => "undecided",
-        Problem::Hung { .. } => "hung",
-        Problem::SendsFailed { .. } => "sends failed",
-        Problem::GivenUp { .. } => "given up",
+        Cause::Held { by: Held::Dead { .. }, .. } => "dead",
+        Cause::Held { by: Held::Cut { .. }, .. } => "cut",
+        Cause::Held { by: Held::Down { .. }, .. } => "down",
+        Cause::Held { by: Held::Refused { .. }, .. } => "refused",
+        Cause::AcksFail { again: true, .. } => "acks fail, again",
+        Cause::AcksFail { again: false, .. } => "acks fail",
+        Cause::NeverAcknowledged { dead: true, .. } => "never acked, dead",
+        Cause::NeverAcknowledged { dead: false, .. } => "never acked",
+        Cause::Undecided { .. } => "undecided",
+        Cause::Hung { .. } => "hung",
+        Cause::SendsFailed { .. } => "sends failed",
+        Cause::GivenUp { .. } => "given up",
         _ => "another",
     }
 }
@@ -277,31 +278,31 @@ fn past_stalls_are_diagnosed_with_a_working_fix() {
         let program = program(lines);
         let session = play(&program);
         let findings = found(&session, program.until_ms);
-        let formatted: Vec<_> = findings.iter().map(|f| kind(&f.problem)).collect();
+        let formatted: Vec<_> = findings.iter().map(|f| kind(&f.cause)).collect();
         let wanted: Vec<_> = Some(*wanted).into_iter().filter(|w| !w.is_empty()).collect();
         if formatted != wanted {
             faults.push(format!("{lines}: {findings:?}"));
         }
         for finding in &findings {
-            if let Problem::Held { waited_ms, .. } | Problem::Hung { waited_ms, .. } =
-                finding.problem
-            {
+            if let Cause::Held { waited_ms, .. } | Cause::Hung { waited_ms, .. } = finding.cause {
                 if !(*least_ms..=140_000).contains(&waited_ms) {
                     faults.push(format!("{lines}: waited {waited_ms}"));
                 }
             }
             let mut facts = finding.evidence.iter().map(|i| session.facts().get(*i as usize));
-            if finding.evidence.len() < 2 || facts.any(|f| f.is_none()) || finding.repair.is_empty()
+            if finding.evidence.len() < 2
+                || facts.any(|f| f.is_none())
+                || finding.repairs().is_empty()
             {
                 faults.push(format!("{lines}: {finding:?}"));
             }
             for locale in Locale::ALL {
                 let speaker = Speaker { world: session.world(), locale };
-                faults.extend(fault(locale, &speaker.problem(&finding.problem)));
+                faults.extend(fault(locale, &speaker.cause(&finding.cause)));
             }
-            for change in &finding.repair {
+            for change in &finding.repairs() {
                 let again = found(&changed(&program, change), program.until_ms);
-                if again.iter().any(|f| kind(&f.problem) == kind(&finding.problem)) {
+                if again.iter().any(|f| kind(&f.cause) == kind(&finding.cause)) {
                     faults.push(format!("{lines}: {change:?} leaves {again:?}"));
                 }
             }
@@ -397,7 +398,7 @@ fn each_stall_of_a_crash_loop_has_a_cause() {
     for text in [orderly, concurrent, grpc] {
         let (diagnosis, report) = diagnosed(&text);
         let is_unexplained = |code| matches!(code, "unknown" | "injected-fault");
-        assert!(!diagnosis.issues.iter().any(|one| is_unexplained(one.code())), "{report}");
+        assert!(!diagnosis.findings.iter().any(|one| is_unexplained(one.code())), "{report}");
 
         let has_finding = diagnosis.symptoms().any(|one| one.kind.code() == "stalled");
         assert!(has_finding || diagnosis.pause.is_some(), "{report}");

@@ -1,13 +1,14 @@
 //! The reported duration of a stall counts only the delay that it caused, and an ongoing stall
 //! lasts until the present. A wait for a lease starts only when another consumer is running.
 
-use lockstep_analysis::diagnose::{Finding, Problem};
+use lockstep_analysis::diagnose::{Cause, Finding};
 use lockstep_analysis::guarantee::verdicts_at;
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::session::Session;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{diagnosed, find, findings, handled_at, left_out, played, with};
 
 /// c1 crashes while holding the lock, and no other consumer is running.
@@ -21,8 +22,8 @@ run until 300s
 ";
 
 fn dead_owner(finding: &Finding) -> Option<Ms> {
-    match finding.problem {
-        Problem::DeadOwner { waited_ms, .. } => Some(waited_ms),
+    match finding.cause {
+        Cause::DeadOwner { waited_ms, .. } => Some(waited_ms),
         _ => None,
     }
 }
@@ -55,14 +56,14 @@ fn lease_wait_starts_when_another_consumer_runs() {
             .unwrap()
             .at_ms;
         assert_eq!(dead_owner(&one), Some(granted - from_ms), "{text}");
-        let [change] = &one.repair[..] else { panic!("{:?}", one.repair) };
+        let [change] = &one.repairs()[..] else { panic!("{:?}", one.repairs()) };
         assert!(handled_at(&with(&text, change), "A1") < handled_at(&session, "A1"), "{text}");
     }
 }
 
 fn hung(finding: &Finding) -> Option<Ms> {
-    match finding.problem {
-        Problem::Hung { waited_ms, .. } => Some(waited_ms),
+    match finding.cause {
+        Cause::Hung { waited_ms, .. } => Some(waited_ms),
         _ => None,
     }
 }
@@ -119,11 +120,11 @@ at 100s c1 resumes
 run until 300s
 ";
     let one = find(text, |f| hung(f).is_some());
-    let [change] = &one.repair[..] else { panic!("{:?}", one.repair) };
+    let [change] = &one.repairs()[..] else { panic!("{:?}", one.repairs()) };
     assert_eq!(left_out(&played(text), change).len(), 2);
     let free = with(text, change);
-    let label = |f: &Finding| match f.problem {
-        Problem::Hung { msg, .. } => played(text).world().shared.label(msg).to_string(),
+    let label = |f: &Finding| match f.cause {
+        Cause::Hung { msg, .. } => played(text).world().shared.label(msg).to_string(),
         _ => String::new(),
     };
     // A1 was being handled and would have been until 23 s anyway.
@@ -160,8 +161,8 @@ fn longest(session: &Session, now_ms: Ms) -> (Ms, Ms, MsgId, bool) {
 fn stall_runs_from_the_first_subscribed_message_to_the_present() {
     let program = load(FILTERED).unwrap();
     let (session, findings) = diagnosed(&program);
-    let stands = findings.iter().find_map(|f| match f.problem {
-        Problem::Stands { msg, waited_ms, .. } => Some((msg, waited_ms)),
+    let stands = findings.iter().find_map(|f| match f.cause {
+        Cause::Stands { msg, waited_ms, .. } => Some((msg, waited_ms)),
         _ => None,
     });
     assert_eq!(stands, Some((MsgId(2), 200_000)), "{findings:?}");
@@ -170,8 +171,8 @@ fn stall_runs_from_the_first_subscribed_message_to_the_present() {
     let resumed = FILTERED.replace("run      until 300s", "at 200s  c1 resumes\nat 250s  p1 sends A4, tag y\nat 300s  p1 sends A5, tag x\nrun      until 400s");
     let program = load(&resumed).unwrap();
     let (session, findings) = diagnosed(&program);
-    let hung = findings.iter().find_map(|f| match f.problem {
-        Problem::Hung { msg, waited_ms, .. } => Some((msg, waited_ms)),
+    let hung = findings.iter().find_map(|f| match f.cause {
+        Cause::Hung { msg, waited_ms, .. } => Some((msg, waited_ms)),
         _ => None,
     });
     assert_eq!(hung.map(|(msg, ms)| (msg, ms / 1_000)), Some((MsgId(2), 100)), "{findings:?}");

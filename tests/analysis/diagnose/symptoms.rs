@@ -3,6 +3,7 @@
 use lockstep_analysis::diagnose::Symptom;
 use lockstep_scenario::{check, play, Evidence, State};
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
     found, load_scenarios, map_scenarios, word, Scenario, REPORTS, SYMPTOMS,
 };
@@ -27,10 +28,10 @@ fn the_four_symptoms_of_the_checklist_are_traced_to_their_causes() {
             assert_eq!(verdict.finding.state, State::Holds, "{name}:{}", verdict.line);
         }
         let findings = found(&session, program.until_ms);
-        let formatted: Vec<_> = findings.iter().map(|f| (f.symptom, word(&f.problem))).collect();
-        assert_eq!(formatted, [(symptom, problem.to_owned())], "{name}");
+        let formatted: Vec<_> = findings.iter().map(|f| (f.category, word(&f.cause))).collect();
+        assert_eq!(formatted, [(Some(symptom), problem.to_owned())], "{name}");
         let one = &findings[0];
-        assert!(!one.evidence.is_empty() && !one.repair.is_empty(), "{name}: {one:?}");
+        assert!(!one.evidence.is_empty() && !one.repairs().is_empty(), "{name}: {one:?}");
     }
 }
 
@@ -78,7 +79,7 @@ fn reports_are_traced_to_their_causes() {
             return faults;
         };
         let findings = scenario.findings();
-        if !findings.iter().any(|f| word(&f.problem) == *wanted) {
+        if !findings.iter().any(|f| word(&f.cause) == *wanted) {
             faults.push(format!("{name}: {findings:?}"));
         }
         for one in findings.iter().filter(|f| f.evidence.is_empty()) {

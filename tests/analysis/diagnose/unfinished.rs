@@ -1,6 +1,6 @@
 //! Unfinished messages are judged by why they wait, however few they are.
 
-use lockstep_analysis::diagnose::Issue;
+use lockstep_analysis::diagnose::Finding;
 use lockstep_analysis::diagnose::RemedyKind::*;
 
 use super::reported_cases::{case, diagnosed, kinds};
@@ -11,9 +11,9 @@ fn messages_that_keep_failing_are_the_only_finding() {
         [("failing-few", 20), ("cannot-tell", 20), ("grpc-failing", 1), ("lone-poison", 1)]
     {
         let (diagnosis, report) = diagnosed(&case(name));
-        let codes: Vec<_> = diagnosis.issues.iter().map(Issue::code).collect();
+        let codes: Vec<_> = diagnosis.findings.iter().map(Finding::code).collect();
         assert_eq!(codes, ["keeps-failing"], "{report}");
-        assert_eq!(diagnosis.issues[0].symptoms[0].total, count, "{report}");
+        assert_eq!(diagnosis.findings[0].symptoms[0].total, count, "{report}");
         assert!(!diagnosis.summary.is_conclusive(), "{name}");
     }
 }
@@ -21,7 +21,7 @@ fn messages_that_keep_failing_are_the_only_finding() {
 #[test]
 fn a_poison_message_with_nothing_behind_it_gets_a_retry_limit() {
     let (diagnosis, report) = diagnosed(&case("lone-poison"));
-    assert_eq!(kinds(&diagnosis.issues[0]), [FixListener, RetryLimit, CatchErrors], "{report}");
+    assert_eq!(kinds(&diagnosis.findings[0]), [FixListener, RetryLimit, CatchErrors], "{report}");
 }
 
 #[test]

@@ -15,7 +15,7 @@ use super::verdicts::swept;
 use crate::analysis::helpers::played;
 
 fn limit(diagnosis: &Diagnosis) -> Option<&Throughput> {
-    diagnosis.issues.iter().find_map(|issue| match &issue.factor {
+    diagnosis.findings.iter().find_map(|issue| match &issue.factor {
         Some(RootFactor::Limit(limit)) => Some(limit),
         _ => None,
     })
@@ -104,9 +104,9 @@ at 4s p1 sends A1 A2 B1
 run until 10m",
     );
 
-    assert!(diagnosis.issues.iter().any(|issue| issue.code() == "one-queue-used"), "{report}");
+    assert!(diagnosis.findings.iter().any(|issue| issue.code() == "one-queue-used"), "{report}");
     assert!(
-        !diagnosis.issues.iter().flat_map(kinds).any(|kind| kind == RemedyKind::MoreQueues),
+        !diagnosis.findings.iter().flat_map(kinds).any(|kind| kind == RemedyKind::MoreQueues),
         "{report}"
     );
 }
@@ -119,7 +119,7 @@ fn failures_at_a_low_load_get_no_resize() {
         let (diagnosis, report) = diagnosed(&text);
         assert_eq!(limit(&diagnosis), None, "{report}");
         assert!(
-            !diagnosis.issues.iter().flat_map(kinds).any(|kind| kind == RemedyKind::MoreQueues),
+            !diagnosis.findings.iter().flat_map(kinds).any(|kind| kind == RemedyKind::MoreQueues),
             "{report}"
         );
         assert!(diagnosis.backlogs[0].waits.share(WaitKind::Failures) > 0.8, "{report}");
@@ -134,7 +134,7 @@ fn a_wait_that_is_no_finding_has_its_cause_and_no_reassurance() {
         ("deploy-pause", "rebalance"),
     ] {
         let (diagnosis, report) = diagnosed(&case(name));
-        assert_eq!(diagnosis.issues, [], "{report}");
+        assert_eq!(diagnosis.findings, [], "{report}");
         assert!(report.contains(cause) && !report.contains("No problems"), "{report}");
         assert!(verdict(&diagnosis.summary, Locale::En).contains(", but "), "{name}");
     }
@@ -164,7 +164,7 @@ fn a_backlog_behind_one_long_call_is_no_overload() {
 #[test]
 fn the_retries_during_one_outage_do_not_count_against_the_capacity() {
     let (diagnosis, report) = diagnosed(&case("short-listener-outage"));
-    assert!(matches!(&diagnosis.issues[..], [only] if only.has_recovered()), "{report}");
+    assert!(matches!(&diagnosis.findings[..], [only] if only.has_recovered()), "{report}");
     assert!(!report.contains("would fall behind"), "{report}");
 }
 

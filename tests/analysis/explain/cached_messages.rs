@@ -1,7 +1,7 @@
 //! Messages in a consumer's cache are handled even if the broker or the stored record is gone. They
 //! count as lost only when the consumer drops them.
 
-use lockstep_analysis::diagnose::{Finding, Problem};
+use lockstep_analysis::diagnose::{Cause, Finding};
 use lockstep_analysis::explain::{Doing, Reason, Rule};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::protocol::command::Command;
@@ -24,7 +24,7 @@ run until 60s
 ";
 
 fn is_lost(finding: &Finding) -> bool {
-    matches!(finding.problem, Problem::Lost { .. })
+    matches!(finding.cause, Cause::Lost { .. })
 }
 
 /// Number of messages that `billing` has lost according to the guarantee verdicts.
@@ -73,7 +73,7 @@ fn cached_message_is_lost_if_the_consumer_ends_first() {
     }
     assert_eq!(reason_at(&dies, 20_000, "A2"), Reason::DoneLost { loss: Loss::Power });
     let one = find(&dies, is_lost);
-    assert_eq!(one.problem, Problem::Lost { group: group(&dies), messages: 4 });
+    assert_eq!(one.cause, Cause::Lost { group: group(&dies), messages: 4 });
     // It counts as lost at that time, not earlier.
     let session = played(&dies);
     let mut breaches = session.watch().breaches(Guarantee::NothingLost, Some(group(&dies)));

@@ -1,7 +1,7 @@
 //! Messages skipped because the log lost its tail and reused offsets, or because of retention.
 
 use lockstep_analysis::counterfactual::Change;
-use lockstep_analysis::diagnose::{Finding, Problem};
+use lockstep_analysis::diagnose::{Cause, Finding};
 use lockstep_analysis::explain::{Reason, Rule, SkippedBy};
 use lockstep_analysis::guarantee::Missing;
 use lockstep_sim::monitor::guarantee::Guarantee;
@@ -10,6 +10,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::fact::Loss;
 use lockstep_sim::protocol::property::{Property, PropertyKind};
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
     at, commands, find, findings, handled_at, has_cause, now, offered, played, reason_at, with,
 };
@@ -51,11 +52,11 @@ fn messages_at_reused_offsets_are_reported_as_skipped_by_the_loss() {
 
 #[test]
 fn skip_after_a_loss_is_not_diagnosed_as_a_late_start() {
-    let one = find(POWER, |f| matches!(f.problem, Problem::PassedAfterLoss { messages: 2, .. }));
-    assert_eq!(one.needs, Some(Missing::SyncFlush));
-    let late = |f: &Finding| matches!(f.problem, Problem::BeginsBehind { .. });
+    let one = find(POWER, |f| matches!(f.cause, Cause::PassedAfterLoss { messages: 2, .. }));
+    assert_eq!(one.advice, Some(Missing::SyncFlush));
+    let late = |f: &Finding| matches!(f.cause, Cause::BeginsBehind { .. });
     assert!(!findings(POWER).iter().any(late));
-    let [change] = &one.repair[..] else { panic!("{:?}", one.repair) };
+    let [change] = &one.repairs()[..] else { panic!("{:?}", one.repairs()) };
     let commands =
         vec![Command::Set(Property::BrokerSetting { kind: PropertyKind::FlushDiskType, value: 1 })];
     assert_eq!(*change, Change::From { at_ms: 0, commands });
@@ -95,7 +96,7 @@ fn retention_before_a_groups_first_offset_is_not_a_loss() {
     let late = session.world().shared.names.group("late");
     let breaches = session.watch().breaches(Guarantee::NothingLost, late);
     assert_eq!(breaches.count(), 0);
-    let lost = |f: &Finding| matches!(f.problem, Problem::Lost { .. });
+    let lost = |f: &Finding| matches!(f.cause, Cause::Lost { .. });
     assert!(!findings(LATE).iter().any(lost));
     let text = LATE.replace("group billing reads orders orderly, handles in 10ms\n", "");
     let text = text.replace("consumer c1 in billing\n", "");
@@ -110,6 +111,6 @@ fn retention_before_a_groups_first_offset_is_not_a_loss() {
     assert!(!findings(&slow).iter().any(lost));
     let slow = format!("set pullThresholdForQueue 2\nset pullBatchSize 1\n{slow}");
     let lost = find(&slow, lost);
-    let Problem::Lost { messages, .. } = lost.problem else { panic!("{lost:?}") };
+    let Cause::Lost { messages, .. } = lost.cause else { panic!("{lost:?}") };
     assert!(messages > 0);
 }

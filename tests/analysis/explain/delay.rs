@@ -1,13 +1,14 @@
 //! Delayed messages that are stranded by a shorter level table or late because the broker is down.
 
 use lockstep_analysis::counterfactual::Change;
-use lockstep_analysis::diagnose::{Diagnosis, Held, Problem};
+use lockstep_analysis::diagnose::{Cause, Diagnosis, Held};
 use lockstep_analysis::explain::{
     resolve_subject, Bound, Headline, LevelState, Reason, ResolveError, Rule, Run,
 };
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
     at, explain, find, fix_changes, handled_at, has_cause, now, offered, played, reason_of, run_to,
     with,
@@ -76,11 +77,10 @@ fn restoring_the_level_delivers_stranded_messages() {
 #[test]
 fn a_stranded_message_is_diagnosed() {
     let (session, fact_index) = run_to(SHRUNK, 200_000);
-    let findings = Diagnosis::of(&session, &fact_index, 200_000).findings();
-    let stands = |p: &Problem| matches!(p, Problem::Stands { reason: Reason::Stranded { .. }, .. });
-    let one =
-        findings.iter().find(|f| stands(&f.problem)).unwrap_or_else(|| panic!("{findings:?}"));
-    assert!(!one.repair.is_empty() && !one.evidence.is_empty(), "{one:?}");
+    let findings = Diagnosis::of(&session, &fact_index, 200_000).findings;
+    let stands = |p: &Cause| matches!(p, Cause::Stands { reason: Reason::Stranded { .. }, .. });
+    let one = findings.iter().find(|f| stands(&f.cause)).unwrap_or_else(|| panic!("{findings:?}"));
+    assert!(!one.repairs().is_empty() && !one.evidence.is_empty(), "{one:?}");
 }
 
 /// A1 is due at 13 s, while its broker is down.
@@ -123,11 +123,11 @@ fn due_message_waits_for_a_broker_that_is_down() {
 fn broker_outage_that_delays_delivery_is_diagnosed() {
     for text in both() {
         let one = find(&text, |f| {
-            matches!(f.problem, Problem::Held { by: Held::Down { .. }, waited_ms: 180_000.., .. })
+            matches!(f.cause, Cause::Held { by: Held::Down { .. }, waited_ms: 180_000.., .. })
         });
         let late = handled_at(&played(&text), "A1").unwrap();
-        assert!(!one.repair.is_empty());
-        for change in &one.repair {
+        assert!(!one.repairs().is_empty());
+        for change in &one.repairs() {
             assert!(handled_at(&with(&text, change), "A1").unwrap() < late, "{change:?}");
         }
     }

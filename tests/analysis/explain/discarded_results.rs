@@ -2,7 +2,7 @@
 //! the work and the time at which the run actually releases the queue.
 
 use lockstep_analysis::counterfactual::Change;
-use lockstep_analysis::diagnose::{Held, Problem};
+use lockstep_analysis::diagnose::{Cause, Held};
 use lockstep_analysis::explain::{Explanation, Headline, LockState, Reason, Rule, WorkState};
 use lockstep_sim::base::ids::{ClientId, Ms};
 use lockstep_sim::protocol::command::Command;
@@ -10,6 +10,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
 use lockstep_sim::session::Session;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
     at, commands, find, has_cause, now, offered, played, reason_at, with,
 };
@@ -142,13 +143,13 @@ fn queue_returning_during_its_call_reports_the_return_time() {
 fn returned_queue_is_diagnosed_with_a_fix_that_releases_it_earlier() {
     let one = find(
         BOUNCES,
-        |f| matches!(f.problem, Problem::Held { by: Held::Returned { .. }, waited_ms, .. } if waited_ms > 60_000),
+        |f| matches!(f.cause, Cause::Held { by: Held::Returned { .. }, waited_ms, .. } if waited_ms > 60_000),
     );
     let idle = |change: &Change| {
         matches!(change, Change::From { commands, .. }
         if matches!(&commands[..], [Command::SetConstant { name, .. }] if name.ends_with("pullMaxIdleTime")))
     };
-    assert!(one.repair.iter().any(idle), "{one:?}");
+    assert!(one.repairs().iter().any(idle), "{one:?}");
 }
 
 /// s1 asks for an invisible time of 10 s and needs 12 s.
@@ -203,15 +204,15 @@ at 2s A1 takes 300s once
 at 3s p1 sends A1 A2
 run until 200s
 ";
-    let runs = |wanted: bool| move |f: &lockstep_analysis::diagnose::Finding| matches!(f.problem, Problem::Slow { runs, .. } if runs == wanted);
+    let runs = |wanted: bool| move |f: &lockstep_analysis::diagnose::Finding| matches!(f.cause, Cause::Slow { runs, .. } if runs == wanted);
     find(text, runs(true));
     find(&text.replace("until 200s", "until 400s"), runs(false));
 }
 
 #[test]
 fn no_retry_limit_is_suggested_for_calls_that_are_always_late() {
-    let one = find(SHORT, |f| matches!(f.problem, Problem::InvisibleTooShort { .. }));
-    let [repair] = &one.repair[..] else { panic!("{one:?}") };
+    let one = find(SHORT, |f| matches!(f.cause, Cause::InvisibleTooShort { .. }));
+    let [repair] = &one.repairs()[..] else { panic!("{one:?}") };
     let after = with(SHORT, repair);
     assert!(!after.facts().iter().any(|r| matches!(r.fact, Fact::DeadLettered { .. })));
 }

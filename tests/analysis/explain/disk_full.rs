@@ -1,11 +1,12 @@
 //! Effects of a full disk on failed messages, delayed messages and sends, with fixes that work.
 
-use lockstep_analysis::diagnose::{Finding, Problem};
+use lockstep_analysis::diagnose::{Cause, Finding};
 use lockstep_analysis::explain::{Headline, LevelState, Reason, Rule};
 use lockstep_analysis::guarantee::Missing;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
     at, commands, find, findings, has, has_cause, left_out, now, offered, played, possible,
     reason_at,
@@ -70,17 +71,17 @@ fn failure_below_the_limit_does_not_report_the_disk() {
     // Nor does a failure after disk space is freed.
     let room = ORDERLY.replace("run until", "at 63.5s disk 20% full\nrun until");
     assert_eq!(reason_at(&room, 99_000, "A1"), Reason::Dead { skipped_retries: false });
-    let reported = |f: &Finding| matches!(f.problem, Problem::NotTakenBack { .. });
+    let reported = |f: &Finding| matches!(f.cause, Cause::NotTakenBack { .. });
     assert!(!findings(&text).iter().any(reported));
 }
 
 #[test]
 fn refused_send_back_is_diagnosed_with_the_command_that_fills_the_disk() {
     for text in [ORDERLY, &concurrent(), &grpc()] {
-        let one = find(text, |f| matches!(f.problem, Problem::NotTakenBack { .. }));
-        let Problem::NotTakenBack { times, .. } = one.problem else { panic!("{one:?}") };
+        let one = find(text, |f| matches!(f.cause, Cause::NotTakenBack { .. }));
+        let Cause::NotTakenBack { times, .. } = one.cause else { panic!("{one:?}") };
         assert!(times > 5, "{text}{times}");
-        let [change] = &one.repair[..] else { panic!("{:?}", one.repair) };
+        let [change] = &one.repairs()[..] else { panic!("{:?}", one.repairs()) };
         assert!(matches!(&left_out(&played(text), change)[..], [only] if fills(only)), "{text}");
         let facts = one.evidence.iter().map(|i| played(text).facts()[*i as usize].fact);
         let facts: Vec<Fact> = facts.collect();
@@ -113,8 +114,8 @@ fn due_message_reports_the_full_disk() {
             assert!(commands(&one).iter().any(fills), "{text}");
             assert!(now(&offered(&one), empties), "{text}");
         }
-        let one = find(text, |f| matches!(f.problem, Problem::NotPutBack { .. }));
-        let Problem::NotPutBack { waited_ms, .. } = one.problem else { panic!("{one:?}") };
+        let one = find(text, |f| matches!(f.cause, Cause::NotPutBack { .. }));
+        let Cause::NotPutBack { waited_ms, .. } = one.cause else { panic!("{one:?}") };
         assert_eq!(waited_ms, 47_000);
     }
     let level = at(DELAYED, 79_000, "level 3").1;
@@ -124,7 +125,7 @@ fn due_message_reports_the_full_disk() {
     let room = DELAYED.replace("run until", "at 64s disk 20% full\nrun until");
     let room = room.replace("at 52s p1", "at 58s p1");
     assert_eq!(reason_at(&room, 89_000, "A1"), Reason::Done);
-    let reported = |f: &Finding| matches!(f.problem, Problem::NotPutBack { .. });
+    let reported = |f: &Finding| matches!(f.cause, Cause::NotPutBack { .. });
     assert!(!findings(&room).iter().any(reported), "two seconds are nothing to speak of");
 }
 
@@ -157,8 +158,8 @@ run until 80s
         commands(&one)
     );
     assert!(!offered(&one).is_empty());
-    let one = find(text, |f| matches!(f.problem, Problem::SendsFailed { full: Some(_), .. }));
-    let [change] = &one.repair[..] else { panic!("{:?}", one.repair) };
+    let one = find(text, |f| matches!(f.cause, Cause::SendsFailed { full: Some(_), .. }));
+    let [change] = &one.repairs()[..] else { panic!("{:?}", one.repairs()) };
     assert!(matches!(&left_out(&played(text), change)[..], [only] if fills(only)));
     // A refusal by the proxy itself is not attributed to the disk.
     let refused = text.replace("disk 92% full", "proxy answers send with INTERNAL_SERVER_ERROR");
@@ -188,7 +189,7 @@ run until 149s
     );
     assert!(commands(&one).iter().any(fills), "{:?}", commands(&one));
     assert!(now(&possible(&one), empties));
-    find(text, |f| matches!(f.problem, Problem::NotTakenBack { times: 2, .. }));
+    find(text, |f| matches!(f.cause, Cause::NotTakenBack { times: 2, .. }));
     let free = text.replace("fifo, retry-max-times 1", "concurrent");
     let one = at(&free, 79_000, "A1");
     let reason = one.1.headline.reason().unwrap();
@@ -223,12 +224,12 @@ run until 350s
 
 #[test]
 fn dropped_timer_message_suggests_disk_space_not_longer_retention() {
-    let one = find(DROPPED, |f| matches!(f.problem, Problem::Lost { .. }));
-    assert_eq!(one.needs, Some(Missing::Room));
-    let [change] = &one.repair[..] else { panic!("{:?}", one.repair) };
+    let one = find(DROPPED, |f| matches!(f.cause, Cause::Lost { .. }));
+    assert_eq!(one.advice, Some(Missing::Room));
+    let [change] = &one.repairs()[..] else { panic!("{:?}", one.repairs()) };
     assert!(matches!(left_out(&played(DROPPED), change)[..], [Command::SetDisk { .. }]));
     assert!(
-        !has(DROPPED, |p| matches!(p, Problem::NotPutBack { .. })),
+        !has(DROPPED, |p| matches!(p, Cause::NotPutBack { .. })),
         "it is not waited for any more"
     );
 }

@@ -1,11 +1,12 @@
 //! Consumers that hang or are partitioned while they have messages in flight.
 
-use lockstep_analysis::diagnose::{Finding, Problem};
+use lockstep_analysis::diagnose::{Cause, Finding};
 use lockstep_analysis::explain::{Longer, Reason, Rule};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::session::Session;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{at, find, findings, left_out, now, offered, played, reason_at};
 
 /// c1 hangs while handling A1. A copy goes to the retry topic, where c2 could receive it.
@@ -37,7 +38,7 @@ fn retry_copy_is_not_hidden_by_the_call_of_a_hung_consumer() {
 
 #[test]
 fn message_in_a_call_waits_for_its_hung_consumer() {
-    let one = find(POP, |f| matches!(f.problem, Problem::Stands { .. }));
+    let one = find(POP, |f| matches!(f.cause, Cause::Stands { .. }));
     let session = played(POP);
     let stops = one.evidence.iter().any(|i| {
         matches!(
@@ -57,8 +58,8 @@ at 100s c1 resumes
 run until 200s
 ";
     // Its call would have lasted until 23 s anyway.
-    let one = find(classic, |f| matches!(f.problem, Problem::Hung { waited_ms: 77_000, .. }));
-    let [change] = &one.repair[..] else { panic!("{:?}", one.repair) };
+    let one = find(classic, |f| matches!(f.cause, Cause::Hung { waited_ms: 77_000, .. }));
+    let [change] = &one.repairs()[..] else { panic!("{:?}", one.repairs()) };
     assert_eq!(left_out(&played(classic), change).len(), 2, "it neither hangs nor resumes");
 }
 
@@ -204,7 +205,7 @@ fn messages_of_a_hung_consumer_are_done_after_a_takeover() {
     for text in [TAKEN_OVER, &concurrent, &grpc] {
         assert!(matches!(reason_at(text, 30_000, "A5"), Reason::Hangs { .. }), "{text}");
         assert_eq!(reason_at(text, 200_000, "A5"), Reason::Done, "{text}");
-        let reported = |f: &Finding| matches!(f.problem, Problem::Stands { .. });
+        let reported = |f: &Finding| matches!(f.cause, Cause::Stands { .. });
         assert!(!findings(text).iter().any(reported), "{text}");
     }
 }

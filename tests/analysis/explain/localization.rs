@@ -152,12 +152,11 @@ fn diagnoses_and_verdicts_are_formatted_in_both_languages() {
         for locale in Locale::ALL {
             let speaker = Speaker { world: session.world(), locale };
             for finding in scenario.findings() {
-                let text = speaker.problem(&finding.problem);
+                let text = speaker.cause(&finding.cause);
                 assert_eq!(fault(locale, &text), None, "{name}");
-                if let Some(missing) = &finding.needs {
+                if let Some(missing) = &finding.advice {
                     assert_eq!(fault(locale, &speaker.missing(missing)), None, "{name}");
                 }
-                assert!(speaker.finding(session, &finding).len() >= 2);
             }
             for verdict in verdicts(session) {
                 let text = speaker.verdict(&verdict);

@@ -2,10 +2,11 @@
 //! retry topic.
 
 use lockstep_analysis::counterfactual::Change;
-use lockstep_analysis::diagnose::{Diagnosis, Finding, Problem};
+use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding};
 use lockstep_analysis::explain::{Bound, Reason};
 use lockstep_sim::protocol::command::Command;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{explain, fix_changes, reason_of, run_to};
 
 /// A classic consumer handles A1 under its lock while a push consumer receives the same queue by
@@ -20,20 +21,20 @@ run      until 60s
 
 fn findings(text: &str, until_ms: i64) -> Vec<Finding> {
     let (session, fact_index) = run_to(text, until_ms);
-    Diagnosis::of(&session, &fact_index, until_ms).findings()
+    Diagnosis::of(&session, &fact_index, until_ms).findings
 }
 
 #[test]
 fn mixed_client_types_are_reported_as_the_problem() {
     let all = findings(MIXED, 60_000);
-    let mixed = |f: &&Finding| matches!(f.problem, Problem::MixedStacks { .. });
+    let mixed = |f: &&Finding| matches!(f.cause, Cause::MixedStacks { .. });
     let one = all.iter().find(mixed).unwrap_or_else(|| panic!("{all:?}"));
-    assert!(one.evidence.len() >= 2 && !one.repair.is_empty(), "{one:?}");
+    assert!(one.evidence.len() >= 2 && !one.repairs().is_empty(), "{one:?}");
     // A shorter call is no fix, because the next call overlaps too.
     let shorter = |c: &Change| matches!(c, Change::From { commands, .. } if commands.iter().any(|c| matches!(c, Command::Handle(r) if r.handle_ms.is_some())));
     for finding in &all {
-        assert!(!finding.repair.iter().any(shorter), "{finding:?}");
-        assert!(!matches!(finding.problem, Problem::TwoOwners { .. }), "{finding:?}");
+        assert!(!finding.repairs().iter().any(shorter), "{finding:?}");
+        assert!(!matches!(finding.cause, Cause::TwoOwners { .. }), "{finding:?}");
     }
 }
 
@@ -75,12 +76,12 @@ fn retry_loop_is_diagnosed_without_later_messages() {
     let alone = CIRCLE.replace("A1 A2 B1", "A2");
     for text in [CIRCLE, &alone] {
         let all = findings(text, 600_000);
-        let round = |f: &&Finding| matches!(f.problem, Problem::GoesRound { times: 2.., .. });
+        let round = |f: &&Finding| matches!(f.cause, Cause::GoesRound { times: 2.., .. });
         let one = all.iter().find(round).unwrap_or_else(|| panic!("{all:?}"));
         assert!(one.evidence.len() >= 2, "{one:?}");
-        assert!(one.repair.iter().any(|c| matches!(c, Change::Release(_))), "{one:?}");
+        assert!(one.repairs().iter().any(|c| matches!(c, Change::Release(_))), "{one:?}");
     }
     let newer = alone.replace("5.0.0", "5.1.4");
-    let round = |f: &Finding| matches!(f.problem, Problem::GoesRound { .. });
+    let round = |f: &Finding| matches!(f.cause, Cause::GoesRound { .. });
     assert!(!findings(&newer, 600_000).iter().any(round));
 }

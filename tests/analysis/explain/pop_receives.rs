@@ -1,11 +1,12 @@
 //! Blocked POP receives: the behaviour of 5.0.0, lost responses and manually driven consumers.
 
 use lockstep_analysis::counterfactual::Change;
-use lockstep_analysis::diagnose::{Held, Problem};
+use lockstep_analysis::diagnose::{Cause, Held};
 use lockstep_analysis::explain::{Amount, Longer, Reason, ValueName};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
     at, find, handled_at, has_cause, played, reason_at, scenario, with,
 };
@@ -87,8 +88,8 @@ fn lost_response_without_attempt_ids_is_explained_and_diagnosed() {
     assert_eq!(longer(LOST, "A3"), Longer::Unheard);
     let modern = LOST.replace("model 5.0.0", "model 5.3");
     assert!(matches!(longer(&modern, "A2"), Longer::Repeatable { .. }));
-    let one = find(LOST, |f| matches!(f.problem, Problem::Held { by: Held::Lost { .. }, .. }));
-    let [change @ Change::Without(_)] = &one.repair[..] else { panic!("{:?}", one.repair) };
+    let one = find(LOST, |f| matches!(f.cause, Cause::Held { by: Held::Lost { .. }, .. }));
+    let [change @ Change::Without(_)] = &one.repairs()[..] else { panic!("{:?}", one.repairs()) };
     assert!(handled_at(&with(LOST, change), "A2") < handled_at(&played(LOST), "A2"));
 }
 

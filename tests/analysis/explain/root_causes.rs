@@ -50,7 +50,7 @@ fn await_termination_is_suggested_only_from_4_7_1() {
         let session = played(&text);
         let index = FactIndex::of(session.facts());
         assert!(!session.violations().is_empty(), "{model}");
-        let issues = lockstep_analysis::diagnose::Diagnosis::of(&session, &index, 180_000).issues;
+        let issues = lockstep_analysis::diagnose::Diagnosis::of(&session, &index, 180_000).findings;
         issues.iter().flat_map(|issue| &issue.fixes).any(|fix| {
             matches!(fix, Change::From { commands, .. } if matches!(commands[..],
                 [Command::SetGroup { setting: GroupSetting::AwaitTerminationMs(_), .. }]))

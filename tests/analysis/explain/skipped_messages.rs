@@ -4,7 +4,7 @@
 //! its offset is reused.
 
 use lockstep_analysis::counterfactual::Change;
-use lockstep_analysis::diagnose::{Diagnosis, Finding, Problem};
+use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding};
 use lockstep_analysis::explain::{Headline, LockState, Reason, Rule, SkippedBy};
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::load;
@@ -13,6 +13,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::fact::Loss;
 use lockstep_sim::protocol::pop::PopCommand;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
     at, commands, explain, fifo, findings, reason_at, reason_of, run_to, scenario,
 };
@@ -28,10 +29,10 @@ fn causes(text: &str, at_ms: i64, words: &str) -> Vec<Fact> {
 fn repair_of_start(text: &str) -> Vec<(String, Vec<Change>)> {
     let program = load(&fifo(text)).unwrap();
     let (session, fact_index) = run_to(text, program.until_ms);
-    let found = Diagnosis::of(&session, &fact_index, program.until_ms).findings();
-    let behind = found.into_iter().filter_map(|finding| match finding.problem {
-        Problem::BeginsBehind { group, .. } => {
-            Some((session.world().shared.group(group).name.clone(), finding.repair))
+    let found = Diagnosis::of(&session, &fact_index, program.until_ms).findings;
+    let behind = found.into_iter().filter_map(|finding| match finding.cause {
+        Cause::BeginsBehind { group, .. } => {
+            Some((session.world().shared.group(group).name.clone(), finding.repairs()))
         }
         _ => None,
     });
@@ -172,8 +173,8 @@ run      until 60s
     };
     assert!(stored("A1").is_none() && stored("A2").is_none(), "{:?}", stored("A1"));
     assert!(stored("A3").is_some());
-    let found = Diagnosis::of(&session, &FactIndex::of(session.facts()), 60_000).findings();
-    let lost = found.iter().any(|f| matches!(f.problem, Problem::Lost { messages: 2, .. }));
+    let found = Diagnosis::of(&session, &FactIndex::of(session.facts()), 60_000).findings;
+    let lost = found.iter().any(|f| matches!(f.cause, Cause::Lost { messages: 2, .. }));
     assert!(lost, "{found:?}");
 }
 
@@ -281,7 +282,7 @@ fn filtered_message_reports_the_receiver_that_filtered_it() {
     };
     let members: Vec<String> = commands(&one).iter().filter_map(of).collect();
     assert_eq!(members, ["c1", "c1"], "{:?}", commands(&one));
-    let reported = |f: &Finding| matches!(f.problem, Problem::Subscriptions { pop: true, .. });
+    let reported = |f: &Finding| matches!(f.cause, Cause::Subscriptions { pop: true, .. });
     assert!(findings(&text).iter().any(reported));
 
     let push = scenario("tests/data/scenarios/reports/R53-push.scn");
@@ -289,6 +290,6 @@ fn filtered_message_reports_the_receiver_that_filtered_it() {
     assert_eq!(one.1.rule, Rule::TagFilter);
     let members: Vec<String> = commands(&one).iter().filter_map(of).collect();
     assert_eq!(members, ["c1"], "{:?}", commands(&one));
-    let reported = |f: &Finding| matches!(f.problem, Problem::Subscriptions { pop: false, .. });
+    let reported = |f: &Finding| matches!(f.cause, Cause::Subscriptions { pop: false, .. });
     assert!(findings(&push).iter().any(reported));
 }

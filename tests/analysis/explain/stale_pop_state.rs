@@ -2,11 +2,12 @@
 //! redelivered, or blocks its queue through stale records, and is reported accordingly.
 
 use lockstep_analysis::diagnose::Diagnosis;
-use lockstep_analysis::diagnose::{Held, Problem};
+use lockstep_analysis::diagnose::{Cause, Held};
 use lockstep_analysis::explain::{Longer, Reason};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{at, commands, find, findings, has_cause, reason_at, with};
 
 /// c2 is 30 ms from the broker, so its offset update arrives after the restart and after c1's lock.
@@ -31,7 +32,7 @@ fn handled_message_is_not_reported_as_undelivered_after_an_offset_rollback() {
         }
     }
     let behind = findings(CLASSIC);
-    let behind = behind.iter().find(|f| matches!(f.problem, Problem::BeginsBehind { .. }));
+    let behind = behind.iter().find(|f| matches!(f.cause, Cause::BeginsBehind { .. }));
     assert!(behind.is_none(), "{behind:?}");
 }
 
@@ -72,15 +73,15 @@ fn ack_lost_in_a_crash_reports_the_crash() {
 
 #[test]
 fn stall_caused_by_stale_records_is_diagnosed() {
-    let predicate = |p: &Problem| {
-        matches!(p, Problem::Held { by: Held::Forgotten { .. }, waited_ms: 15_000.., .. })
+    let predicate = |p: &Cause| {
+        matches!(p, Cause::Held { by: Held::Forgotten { .. }, waited_ms: 15_000.., .. })
     };
-    let found = find(POP, |f| predicate(&f.problem));
-    let [repair] = &found.repair[..] else { panic!("{found:?}") };
+    let found = find(POP, |f| predicate(&f.cause));
+    let [repair] = &found.repairs()[..] else { panic!("{found:?}") };
     let after = with(POP, repair);
     let fact_index = lockstep_analysis::index::FactIndex::of(after.facts());
-    assert_eq!(Diagnosis::of(&after, &fact_index, 100_000).findings(), []);
+    assert_eq!(Diagnosis::of(&after, &fact_index, 100_000).findings, []);
     // A briefly invisible message causes no stall.
     let short = POP.replace("invisible-duration 30s", "invisible-duration 10s");
-    assert!(!findings(&short).iter().any(|f| predicate(&f.problem)));
+    assert!(!findings(&short).iter().any(|f| predicate(&f.cause)));
 }

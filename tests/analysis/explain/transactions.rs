@@ -2,13 +2,14 @@
 //! obstacle and a fix, and a late commit is not reported as a late send.
 
 use lockstep_analysis::counterfactual::{Change, Counterfactual};
-use lockstep_analysis::diagnose::{Finding, Problem};
+use lockstep_analysis::diagnose::{Cause, Finding};
 use lockstep_analysis::explain::{Reason, Undone};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::protocol::command::{Command, TransactionScript};
 use lockstep_sim::protocol::fact::{Decision, Fact};
 use lockstep_sim::protocol::pop::PopFact;
 
+use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
     at, commands, find, findings, handled_at, has_cause, now, offered, played, with,
 };
@@ -129,11 +130,11 @@ fn blocked_half_message_is_diagnosed() {
     let lasts = CUT.replace("at 300s heal p1 and proxy\n", "").replace("12m", "200s");
     let down = lasts.replace("cut p1 from proxy", "broker crashes");
     for text in [&lasts, &down] {
-        let one = find(text, |f| matches!(f.problem, Problem::Stands { .. }));
-        let Problem::Stands { reason, waited_ms, .. } = one.problem else { panic!("{one:?}") };
+        let one = find(text, |f| matches!(f.cause, Cause::Stands { .. }));
+        let Cause::Stands { reason, waited_ms, .. } = one.cause else { panic!("{one:?}") };
         assert!(undone(reason).is_some() || matches!(reason, Reason::BrokerDown { .. }));
         assert_eq!(waited_ms, 197_000, "{text}");
-        assert!(!one.repair.is_empty(), "{text}");
+        assert!(!one.repairs().is_empty(), "{text}");
     }
     let open = lasts.replace("commits after 2s, checks answered commit", "stays open");
     assert_eq!(findings(&open), [], "nobody decided, and the broker goes on to ask");
@@ -152,7 +153,7 @@ run until 90s
 ";
 
 fn late(finding: &Finding) -> bool {
-    matches!(finding.problem, Problem::CommittedLate { .. })
+    matches!(finding.cause, Cause::CommittedLate { .. })
 }
 
 #[test]
@@ -163,10 +164,10 @@ fn late_commit_is_not_reported_as_a_late_send() {
     let lost = lost.replace("at 3s", "at 2s lose next 1 end-transaction from p1\nat 3s");
     for text in [LATE, &both, &asked, &lost] {
         let all = findings(text);
-        let sent = |f: &Finding| matches!(f.problem, Problem::SentLate { .. });
+        let sent = |f: &Finding| matches!(f.cause, Cause::SentLate { .. });
         assert!(!all.iter().any(sent), "{text}{all:?}");
         let one = find(text, late);
-        let [change] = &one.repair[..] else { panic!("{text}{:?}", one.repair) };
+        let [change] = &one.repairs()[..] else { panic!("{text}{:?}", one.repairs()) };
         let after = with(text, change);
         let breaches = after.watch().breaches(Guarantee::OrderStored, None);
         assert_eq!(breaches.count(), 0, "{text}{change:?}");
@@ -190,9 +191,9 @@ run until 12m
 ";
 
 fn undone_with_fixes(text: &str) -> (Option<Undone>, Vec<Change>) {
-    let one = find(text, |f| matches!(f.problem, Problem::Undecided { .. }));
-    let Problem::Undecided { undone, .. } = one.problem else { panic!("{one:?}") };
-    (undone, one.repair)
+    let one = find(text, |f| matches!(f.cause, Cause::Undecided { .. }));
+    let Cause::Undecided { undone, .. } = one.cause else { panic!("{one:?}") };
+    (undone, one.repairs())
 }
 
 #[test]
@@ -271,9 +272,9 @@ at 5s broker loses power
 at 20s broker starts
 run until 150s
 ";
-    let one = find(text, |f| matches!(f.problem, Problem::HalfLost { messages: 1, .. }));
-    let [repair] = &one.repair[..] else { panic!("{one:?}") };
+    let one = find(text, |f| matches!(f.cause, Cause::HalfLost { messages: 1, .. }));
+    let [repair] = &one.repairs()[..] else { panic!("{one:?}") };
     assert!(handled_at(&with(text, repair), "A1").is_some());
     let early = text.replace("after 50s", "after 500ms");
-    assert!(!findings(&early).iter().any(|f| matches!(f.problem, Problem::HalfLost { .. })));
+    assert!(!findings(&early).iter().any(|f| matches!(f.cause, Cause::HalfLost { .. })));
 }

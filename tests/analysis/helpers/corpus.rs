@@ -57,7 +57,7 @@ impl Scenario {
 
     /// The problems of that diagnosis.
     pub fn findings(&self) -> Vec<Finding> {
-        self.diagnosis().findings()
+        self.diagnosis().findings.clone()
     }
 }
 

@@ -1,6 +1,6 @@
 //! Scenarios and helpers used by several test files.
 
-use lockstep_analysis::diagnose::{Diagnosis, Finding, Problem};
+use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding};
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{play, Program};
 use lockstep_sim::session::Session;
@@ -47,15 +47,15 @@ run until 30s
 ";
 
 /// Whether the diagnosis of `text` contains a matching problem.
-pub fn has(text: &str, predicate: impl Fn(&Problem) -> bool) -> bool {
-    findings(text).iter().any(|f| predicate(&f.problem))
+pub fn has(text: &str, predicate: impl Fn(&Cause) -> bool) -> bool {
+    findings(text).iter().any(|f| predicate(&f.cause))
 }
 
 /// Plays and diagnoses a program.
 pub fn diagnosed(program: &Program) -> (Session, Vec<Finding>) {
     let session = play(program);
     let fact_index = FactIndex::of(session.facts());
-    let findings = Diagnosis::of(&session, &fact_index, program.until_ms).findings();
+    let findings = Diagnosis::of(&session, &fact_index, program.until_ms).findings;
     (session, findings)
 }
 

@@ -3,6 +3,7 @@
 mod changes;
 mod corpus;
 mod fixtures;
+mod repairs;
 mod run;
 mod text;
 mod touched;
@@ -10,6 +11,7 @@ mod touched;
 pub use changes::*;
 pub use corpus::*;
 pub use fixtures::*;
+pub use repairs::Repairs;
 pub use run::*;
 pub use text::*;
 pub use touched::*;

@@ -3,7 +3,7 @@
 use lockstep_analysis::counterfactual::{
     verified_fixes, verified_fixes_at, Change, Counterfactual,
 };
-use lockstep_analysis::diagnose::{Diagnosis, Finding, Problem};
+use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding};
 use lockstep_analysis::explain::{resolve_subject, why, Explanation, Reason, Run};
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play};
@@ -40,7 +40,7 @@ pub fn reason_at(text: &str, at_ms: Ms, thing: &str) -> Reason {
 pub fn findings(text: &str) -> Vec<Finding> {
     let program = load(&fifo(text)).unwrap();
     let session = play(&program);
-    Diagnosis::of(&session, &FactIndex::of(session.facts()), program.until_ms).findings()
+    Diagnosis::of(&session, &FactIndex::of(session.facts()), program.until_ms).findings
 }
 
 /// Whether any cause matches the predicate.
@@ -183,9 +183,9 @@ run      until 60s
 ";
 
 /// The problem's variant name; for an order violation, that of its root cause.
-pub fn word(problem: &Problem) -> String {
+pub fn word(problem: &Cause) -> String {
     let debug = match problem {
-        Problem::Broken { guilt: root_cause, .. } => format!("{root_cause:?}"),
+        Cause::Broken { guilt: root_cause, .. } => format!("{root_cause:?}"),
         other => format!("{other:?}"),
     };
     debug.split([' ', '{']).next().unwrap().to_owned()
@@ -193,17 +193,15 @@ pub fn word(problem: &Problem) -> String {
 
 pub fn found(session: &Session, until_ms: lockstep_sim::base::ids::Ms) -> Vec<Finding> {
     let fact_index = FactIndex::of(session.facts());
-    Diagnosis::of(session, &fact_index, until_ms).findings()
+    Diagnosis::of(session, &fact_index, until_ms).findings
 }
 
 /// The failing message of a finding and its consumer group.
 pub fn fails(
     finding: &Finding,
 ) -> Option<(lockstep_sim::base::ids::MsgId, lockstep_sim::base::ids::GroupId)> {
-    match finding.problem {
-        Problem::GivenUp { msg, group, .. } | Problem::Poison { msg, group, .. } => {
-            Some((msg, group))
-        }
+    match finding.cause {
+        Cause::GivenUp { msg, group, .. } | Cause::Poison { msg, group, .. } => Some((msg, group)),
         _ => None,
     }
 }

@@ -10,7 +10,7 @@ use lockstep_sim::base::ids::{GroupId, Ms};
 use super::blame::Corrections;
 use super::cause::Key;
 use super::rules::{self, Attribution, Context};
-use super::{queue_skew, run_problems, Cause, Observation, Problem, RootFactor, SymptomKind};
+use super::{queue_skew, run_problems, Cause, Observation, RootFactor, SymptomKind};
 use crate::counterfactual::safety::PoisonMessages;
 use crate::measure::{Detail, Measurement, Occurrence};
 use crate::status::calls::succeeds_at;
@@ -25,7 +25,7 @@ const QUIET_MS: Ms = 30_000;
 /// The occurrences that share a cause.
 pub(super) struct Bucket<'a> {
     pub key: Key,
-    /// The most telling attribution for each variant of [`Cause`] and [`Problem`], best first.
+    /// The most telling attribution for each variant of [`Cause`] and [`Cause`], best first.
     pub examples: Vec<Attribution>,
     /// The occurrences behind them; `None` for a problem of the whole run.
     pub subjects: Vec<Option<&'a Occurrence>>,
@@ -70,13 +70,10 @@ impl<'a> Bucket<'a> {
     }
 
     fn offer(&mut self, attribution: Attribution, subject: Option<&'a Occurrence>) {
-        let variant = |cause: &Cause| {
-            (discriminant(cause), cause.problem().map(|problem| discriminant(&problem)))
-        };
         let same = self
             .examples
             .iter()
-            .position(|known| variant(&known.cause) == variant(&attribution.cause));
+            .position(|known| discriminant(&known.cause) == discriminant(&attribution.cause));
         if let Some(index) = same {
             let known = self.subjects[index];
             let is_better = (attribution.rank, subject.is_none_or(is_telling))
@@ -103,28 +100,32 @@ impl<'a> Bucket<'a> {
             own.map(|one| one.msg).collect::<BTreeSet<_>>().len().max(1) as u32
         };
         for (example, subject) in self.examples.iter_mut().zip(&self.subjects) {
-            if let (Cause::Problem { problem, .. }, Some(subject)) = (&mut example.cause, subject) {
-                match problem {
-                    Problem::Returned { client, messages, offset, .. } => {
+            if let Some(subject) = subject {
+                match &mut example.cause {
+                    Cause::Returned { client, messages, offset, .. } => {
                         let lower = rules::lower_offset(context.observer, *client, subject);
                         (*messages, *offset) =
                             (total(Some(SymptomKind::Duplicated), subject.group), lower.is_some());
                         example.evidence.extend(lower);
                     }
-                    Problem::DeadTwice { messages, .. } => {
+                    Cause::DeadTwice { messages, .. } => {
                         *messages = total(Some(SymptomKind::DeadLettered), subject.group)
                     }
-                    Problem::WriteAboveRead { messages, .. }
-                    | Problem::SendsFailed { messages, .. }
-                    | Problem::PassedAfterLoss { messages, .. }
-                    | Problem::BeginsBehind { messages, .. }
-                    | Problem::Lost { messages, .. }
-                    | Problem::HalfLost { messages, .. } => {
+                    Cause::WriteAboveRead { messages, .. }
+                    | Cause::SendsFailed { messages, .. }
+                    | Cause::PassedAfterLoss { messages, .. }
+                    | Cause::BeginsBehind { messages, .. }
+                    | Cause::Lost { messages, .. }
+                    | Cause::HalfLost { messages, .. } => {
                         *messages = total(Some(subject.kind), subject.group)
                     }
                     _ => {}
                 }
-                example.evidence.extend(rules::background(context.observer, problem, subject));
+                example.evidence.extend(rules::background(
+                    context.observer,
+                    &example.cause,
+                    subject,
+                ));
             }
             example.evidence.extend(subject.iter().flat_map(|one| &one.evidence));
             example.evidence.order();

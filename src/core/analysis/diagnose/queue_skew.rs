@@ -9,7 +9,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 
 use super::rules::Attribution;
-use super::{Problem, RootFactor, Symptom};
+use super::{Cause, RootFactor, Symptom};
 use crate::guarantee::Missing;
 use crate::measure::{Detail, Measurement, Occurrence};
 use crate::status::{config_history, ownership};
@@ -51,11 +51,9 @@ pub(super) fn explaining(
     let Detail::Backlog(lag) = &one.detail else { return None };
     let (_, attribution) = found.iter().find(|(topic, _)| *topic == lag.topic)?;
     // With a single queue, the rates say more.
-    let is_single = matches!(
-        attribution.cause.problem(),
-        Some(Problem::OneQueue { .. } | Problem::FewQueues { queues: 1, .. })
-    );
-    let is_hot = matches!(attribution.cause.problem(), Some(Problem::HotGroup { .. }));
+    let is_single =
+        matches!(attribution.cause, Cause::OneQueue { .. } | Cause::FewQueues { queues: 1, .. });
+    let is_hot = matches!(attribution.cause, Cause::HotGroup { .. });
     let limit = lag.limit.clone().filter(|_| is_hot).map(RootFactor::Limit);
     (!is_single).then(|| attribution.clone().because_of(limit))
 }
@@ -78,7 +76,7 @@ fn of_topic(
         *at_ms > first_ms && matches!(command, Command::UpdateTopic { name: of, .. } if of == name)
     });
     let found = |problem, evidence: Vec<u32>| {
-        Attribution::problem(Symptom::WaitForEachOther, problem, evidence)
+        Attribution::in_category(Symptom::WaitForEachOther, problem, evidence)
     };
     if messages.len() >= MANY && 2 * most > messages.len() && queues > 1 {
         let first = messages.iter().find(|one| one.series == *series)?;
@@ -87,15 +85,15 @@ fn of_topic(
             end - ownership::next_offset(world, group, first.queue).unwrap_or(0) >= MANY as i64 / 2
         };
         let problem =
-            Problem::HotGroup { series: *series, percent: (most * 100 / messages.len()) as u32 };
+            Cause::HotGroup { series: *series, percent: (most * 100 / messages.len()) as u32 };
         let attribution = found(problem, vec![first.stored]).advising(Missing::FinerGroup(*series));
         ownership::readers(world, topic).into_iter().any(lags).then_some(attribution)
     } else if sizes.len() >= 2 * usize::from(queues) && 2 * used <= queues && !is_resized {
-        Some(found(Problem::FewQueues { topic, used, queues }, vec![messages[0].stored]))
+        Some(found(Cause::FewQueues { topic, used, queues }, vec![messages[0].stored]))
     } else if used == 1 && world.shared.model.blocking == Blocking::Queue {
         let mut readers = ownership::readers(world, topic).into_iter();
         let evidence = readers.find_map(|group| waits_for_others(measurement, group, messages))?;
-        Some(found(Problem::OneQueue { topic, queues }, evidence))
+        Some(found(Cause::OneQueue { topic, queues }, evidence))
     } else {
         None
     }

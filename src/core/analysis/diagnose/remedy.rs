@@ -267,7 +267,7 @@ impl RemedyKind {
 
     /// Whether a change corrects a mistake in the setup. It is listed even if a listener call then
     /// overlaps that of the next owner.
-    pub(super) fn corrects_setup(self) -> bool {
+    pub fn corrects_setup(self) -> bool {
         matches!(
             self,
             Self::GracefulShutdown

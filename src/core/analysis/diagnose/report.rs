@@ -8,8 +8,8 @@ use super::fixes::Verifier;
 use super::grouping::{self, Bucket};
 use super::rules::{self, Attribution, Context};
 use super::{
-    blame, notes, BadConsumer, Cause, Finding, Key, Observation, Plan, Problem, Remedy, RemedyKind,
-    RootFactor, SecondCause, SymptomKind,
+    blame, notes, BadConsumer, Cause, Key, Observation, Plan, Remedy, RemedyKind, RootFactor,
+    SecondCause, Symptom, SymptomKind,
 };
 use crate::counterfactual::{source_with_change, Change};
 use crate::explain::Refinement;
@@ -27,7 +27,7 @@ const MIN_OVERLOAD_LAG: u32 = 5;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagnosis {
     /// One issue for each cause, worst first; empty only if the run has no symptoms.
-    pub issues: Vec<Issue>,
+    pub findings: Vec<Finding>,
     /// The figures of the run.
     pub summary: Summary,
     /// The recommended remedies.
@@ -51,12 +51,14 @@ pub struct Diagnosis {
 
 /// A cause with the symptoms that it explains, its evidence and its fixes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Issue {
+pub struct Finding {
     /// The measured symptoms, starting with the one that `cause` describes. Some causes have none,
     /// for example an unevenly used topic.
     pub symptoms: Vec<Observation>,
     /// The cause, as it appears in one example.
     pub cause: Cause,
+    /// The category, if the cause decides it. Otherwise it follows from the first symptom.
+    pub category: Option<Symptom>,
     /// Indices of the facts that support the example, oldest first.
     pub evidence: Vec<u32>,
     /// The missing setting or practice that would prevent the problem.
@@ -93,10 +95,10 @@ pub struct Issue {
     examples: Vec<(Attribution, Option<SymptomKind>)>,
 }
 
-impl Issue {
+impl Finding {
     /// Returns the stable name of the cause, as used in JSON.
     pub fn code(&self) -> &'static str {
-        self.cause.name()
+        self.cause.code()
     }
 
     /// Whether messages failed for a while, and retries processed them all.
@@ -116,36 +118,11 @@ impl Issue {
             self.examples.iter().find(|(example, of)| *of == Some(kind) && example.rank >= 0)
         {
             (self.cause, self.evidence) = (example.cause, example.evidence.clone());
+            self.category = example.category;
             self.factor.clone_from(&example.factor);
             self.example = self.symptoms.iter().find(|one| one.kind == kind).cloned();
         }
         self
-    }
-
-    /// Returns the changes that remove a problem, rather than reduce it or hide its effect.
-    fn repair(&self, problem: &Problem) -> Vec<Change> {
-        let removes = |remedy: &&Remedy| match remedy.kind {
-            kind if self.unproven == Some(kind) => false,
-            RemedyKind::Idempotence
-            | RemedyKind::ShorterLease
-            | RemedyKind::HeartbeatTimeout
-            | RemedyKind::ShorterInvisibleTime => false,
-            // The change acknowledges only the message that the problem names.
-            RemedyKind::Acknowledge => true,
-            RemedyKind::ResetOffset => {
-                matches!(problem, Problem::ResetLost { .. } | Problem::BeginsBehind { .. })
-                    && self.remedies.len() == 1
-            }
-            RemedyKind::Recovery => matches!(problem, Problem::Stands { .. }),
-            _ if remedy.side_effects.iter().any(|effect| effect.kind == SymptomKind::TwoOwners)
-                && remedy.kind.corrects_setup() =>
-            {
-                false
-            }
-            _ => remedy.is_complete || self.still_out_of_order.is_some(),
-        };
-        let changes = self.remedies.iter().filter(removes).filter_map(|one| one.change.as_ref());
-        changes.chain(&self.checks).cloned().collect()
     }
 
     pub(super) fn new(bucket: &Bucket<'_>) -> Self {
@@ -171,6 +148,7 @@ impl Issue {
             ineffective: None,
             symptoms,
             cause: example.cause,
+            category: example.category,
             evidence: example.evidence.clone(),
             advice: bucket.examples.iter().find_map(|example| example.advice),
             fixes: Vec::new(),
@@ -192,9 +170,9 @@ impl Issue {
 pub(super) fn test_causes<'a>(
     measurement: &'a Measurement<'_>,
     buckets: Vec<Bucket<'a>>,
-) -> (Vec<Bucket<'a>>, Vec<Issue>) {
+) -> (Vec<Bucket<'a>>, Vec<Finding>) {
     let with_issue = |(bucket, second_cause)| {
-        let issue = Issue { second_cause, ..Issue::new(&bucket) };
+        let issue = Finding { second_cause, ..Finding::new(&bucket) };
         (bucket, issue)
     };
     blame::test_causes(measurement, buckets).into_iter().map(with_issue).unzip()
@@ -210,31 +188,6 @@ fn cause_of_pause(measurement: &Measurement<'_>) -> Option<Cause> {
     let refuted = rules::attribute(&context, longest);
     let listed = Occurrence { is_minor: false, ..longest.clone() };
     Some(rules::attribute_if(&context, &listed, &|found| Some(found) != refuted.as_ref())?.cause)
-}
-
-impl From<Finding> for Issue {
-    fn from(Finding { symptom, problem, evidence, needs, repair, leaves }: Finding) -> Self {
-        Self {
-            symptoms: Vec::new(),
-            cause: Cause::Problem { symptom, problem },
-            evidence,
-            advice: needs,
-            fixes: repair,
-            still_out_of_order: leaves,
-            remedies: Vec::new(),
-            checks: Vec::new(),
-            factor: None,
-            example: None,
-            ineffective: None,
-            bad_consumer: None,
-            stopped_consumer: None,
-            second_cause: None,
-            unproven: None,
-            open_remedy: None,
-            key: Key::Code(problem.code()),
-            examples: Vec::new(),
-        }
-    }
 }
 
 impl Diagnosis {
@@ -262,13 +215,13 @@ impl Diagnosis {
 
     fn verified(measurement: &Measurement<'_>, now_ms: Ms, preview: impl FnOnce(&Self)) -> Self {
         let mut buckets = grouping::by_cause(measurement);
-        let mut diagnosis = Self::new(measurement, buckets.iter().map(Issue::new).collect());
+        let mut diagnosis = Self::new(measurement, buckets.iter().map(Finding::new).collect());
         if buckets.is_empty() {
             return diagnosis;
         }
         preview(&diagnosis);
 
-        (buckets, diagnosis.issues) = test_causes(measurement, buckets);
+        (buckets, diagnosis.findings) = test_causes(measurement, buckets);
         // A short stall is an issue only as long as it has a cause.
         if buckets.is_empty() {
             return Self::new(measurement, Vec::new());
@@ -278,7 +231,7 @@ impl Diagnosis {
         let mut verifier =
             Verifier::new(measurement, &buckets, verified.len(), &diagnosis.summary, now_ms);
         let options = diagnosis
-            .issues
+            .findings
             .iter_mut()
             .zip(verified)
             .map(|(issue, bucket)| verifier.complete(issue, bucket));
@@ -298,10 +251,10 @@ impl Diagnosis {
     /// Like [`Self::of`], without any replay: there are no fixes or checks, and causes are untested.
     pub fn without_fixes(session: &Session, index: &FactIndex, until_ms: Ms) -> Self {
         let measurement = Measurement::of(session, index, until_ms);
-        Self::new(&measurement, grouping::by_cause(&measurement).iter().map(Issue::new).collect())
+        Self::new(&measurement, grouping::by_cause(&measurement).iter().map(Finding::new).collect())
     }
 
-    fn new(measurement: &Measurement<'_>, issues: Vec<Issue>) -> Self {
+    fn new(measurement: &Measurement<'_>, issues: Vec<Finding>) -> Self {
         let summary = Summary::measured(measurement);
 
         let mut overloads = Vec::new();
@@ -332,7 +285,7 @@ impl Diagnosis {
                 .iter()
                 .filter_map(|tally| Backlog::of(measurement, tally))
                 .collect(),
-            issues,
+            findings: issues,
             summary,
             plan: Plan::default(),
             recommended: Vec::new(),
@@ -352,21 +305,6 @@ impl Diagnosis {
 
     /// Iterates over the symptoms of all issues.
     pub fn symptoms(&self) -> impl Iterator<Item = &Observation> {
-        self.issues.iter().flat_map(|issue| &issue.symptoms)
-    }
-
-    /// Returns the [`Problem`]s behind the issues, by symptom.
-    pub fn findings(&self) -> Vec<Finding> {
-        let mut findings = Vec::new();
-        for issue in &self.issues {
-            for (example, _) in &issue.examples {
-                let Cause::Problem { symptom, problem } = example.cause else { continue };
-                let (evidence, repair) = (example.evidence.clone(), issue.repair(&problem));
-                let (needs, leaves) = (issue.advice, issue.still_out_of_order);
-                findings.push(Finding { symptom, problem, evidence, needs, repair, leaves });
-            }
-        }
-        findings.order_by_key(|finding| finding.symptom);
-        findings
+        self.findings.iter().flat_map(|issue| &issue.symptoms)
     }
 }

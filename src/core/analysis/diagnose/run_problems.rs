@@ -10,7 +10,7 @@ use lockstep_sim::protocol::fact::{Decision, Fact, ResetHow};
 use lockstep_sim::protocol::pop::PopFact;
 
 use super::rules::Attribution;
-use super::{Cause, Problem, RootFactor, Symptom};
+use super::{Cause, RootFactor, Symptom};
 use crate::limits::rejected_polls;
 use crate::measure::{mismatched_transactions, History, Measurement, Observer, MIN_STALL_MS};
 use crate::status::config_history;
@@ -164,8 +164,8 @@ fn rejected_statements(observer: &Observer<'_>) -> Vec<Attribution> {
         }
     }
     let problem = |(_, index, facts): (_, u32, Vec<u32>)| {
-        let problem = Problem::CommandsRefused { index, commands: facts.len() as u32 };
-        Attribution::problem(Symptom::CommandRefused, problem, facts.into_iter().take(SHOWN))
+        let problem = Cause::CommandsRefused { index, commands: facts.len() as u32 };
+        Attribution::in_category(Symptom::CommandRefused, problem, facts.into_iter().take(SHOWN))
     };
     kinds.into_iter().map(problem).collect()
 }
@@ -185,9 +185,13 @@ fn lost_reset(observer: &Observer<'_>, reset: u32) -> Option<Attribution> {
     let is_received = |fact: &Fact| matches!(*fact, Fact::ResetReceived { client: of, topic, .. } if (of, topic) == (client, queue.topic));
     let received =
         observer.facts(reset, by).find(|(_, fact)| is_received(fact)).map(|(index, _)| index);
-    let problem = Problem::ResetLost { group, client, in_pause: received.is_some() };
+    let problem = Cause::ResetLost { group, client, in_pause: received.is_some() };
     (!is_repeated).then(|| {
-        Attribution::problem(Symptom::ResetLost, problem, [reset, by].into_iter().chain(received))
+        Attribution::in_category(
+            Symptom::ResetLost,
+            problem,
+            [reset, by].into_iter().chain(received),
+        )
     })
 }
 
@@ -230,9 +234,9 @@ fn early_ack(observer: &Observer<'_>, history: &History) -> Option<Attribution> 
     let work_ms = observer.work_ms(history.group?, history.msg);
     let is_early = observer.at_ms(acknowledged) - observer.at_ms(received) < work_ms;
     is_early.then(|| {
-        Attribution::problem(
+        Attribution::in_category(
             Symptom::HandledOutOfOrder,
-            Problem::AnswersEarly { client, work_ms },
+            Cause::AnswersEarly { client, work_ms },
             [received, acknowledged],
         )
     })

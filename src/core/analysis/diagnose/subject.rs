@@ -8,7 +8,7 @@ use super::fixes::{first_remedy, Verifier};
 use super::grouping::{self, Bucket};
 use super::report::test_causes;
 use super::rules::{message_of, obstacle_facts, Attribution};
-use super::{Cause, Issue, Problem, Remedy, Symptom, SymptomKind};
+use super::{Cause, Finding, Remedy, Symptom, SymptomKind};
 use crate::measure::{is_obstacle, Call, Detail, Measurement, Observer, Occurrence};
 use crate::status::{
     config_history, entity_states, message, Explanation, GroupState, Headline, QueueState, Reason,
@@ -86,7 +86,7 @@ fn first_in_queue(run: &Run<'_>, queue: MessageQueue, group: GroupId) -> Option<
 /// up to the explained time has it, with its remedies. `run` is the state of `session` at that time.
 ///
 /// A wait that is too short to be an issue so far gets the first remedy of its cause, without a replay.
-pub fn issue_for(session: &Session, run: &Run<'_>, explanation: &Explanation) -> Option<Issue> {
+pub fn issue_for(session: &Session, run: &Run<'_>, explanation: &Explanation) -> Option<Finding> {
     let subject = Subject::of(run, explanation)?;
     let now_ms = run.world.now_ms();
     let measurement = Measurement::of(session, run.ledger, now_ms);
@@ -118,12 +118,12 @@ pub fn slow_call_remedy(run: &Run<'_>, at_ms: Ms) -> Option<Remedy> {
     first_remedy(&observer, &bucket, observer.group_of(client)).filter(|one| one.change.is_some())
 }
 
-fn early_issue(observer: &Observer<'_>, subject: &Subject) -> Option<Issue> {
+fn early_issue(observer: &Observer<'_>, subject: &Subject) -> Option<Finding> {
     let group = subject.group?;
     let bucket = bucket_of(observer, cause_of_wait(observer, group, subject.queue?)?);
     let remedy = first_remedy(observer, &bucket, group)?;
 
-    let mut issue = Issue::new(&bucket);
+    let mut issue = Finding::new(&bucket);
     issue.remedies.push(Remedy { change: None, ..remedy });
     Some(issue)
 }
@@ -147,9 +147,9 @@ fn cause_of_wait(
     if is_obstacle(observer, &reason) {
         let (stored, ..) = history.first_copy()?;
         let waited_ms = observer.until_ms - observer.at_ms(stored);
-        let problem = Problem::Stands { msg, group, reason, waited_ms };
+        let problem = Cause::Stands { msg, group, reason, waited_ms };
         let evidence = obstacle_facts(run, msg, group);
-        return Some(Attribution::problem(Symptom::StandsStill, problem, evidence));
+        return Some(Attribution::in_category(Symptom::StandsStill, problem, evidence));
     }
 
     let is_retried = history.calls.iter().any(Call::has_failed)

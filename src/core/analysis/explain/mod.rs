@@ -18,7 +18,7 @@ use crate::status::{
 };
 pub use crate::status::{
     lies_at, lies_in, own_lag, reason, resolve_later_subject, resolve_subject, waiting, About,
-    Amount, Bound, Cause, Collateral, Constant, Counted, DiscardReason, Doing, Explanation,
+    Amount, Bound, CausalFact, Collateral, Constant, Counted, DiscardReason, Doing, Explanation,
     FailoverObstacle, GroupState, Headline, LevelState, LockState, Longer, QueueState, Reason,
     Refinement, Refusing, ResolveError, Rule, Run, SecondaryReason, SkippedBy, Undone, Value,
     ValueName, WorkState, MAX_BEHIND,

@@ -7,11 +7,11 @@ use lockstep_sim::world::World;
 use super::counterexample::end_ms;
 use super::run::{Hit, Verdict};
 use super::{shrink, Counterexample, Found, Goal, Search, Violation};
-use crate::diagnose::{Diagnosis, Issue, Key, Observation, SymptomKind};
+use crate::diagnose::{Diagnosis, Finding, Key, Observation, SymptomKind};
 use crate::index::FactIndex;
 
 /// The identity of the cause of a violation; `None` if the diagnosis has no issue for it.
-fn key_of(issue: Option<&Issue>) -> Option<Key> {
+fn key_of(issue: Option<&Finding>) -> Option<Key> {
     issue.map(|issue| issue.key)
 }
 
@@ -42,18 +42,18 @@ pub struct DistinctCause {
     shown: Attributed,
     schedules: u32,
     counterexample: Counterexample,
-    issue: Option<Issue>,
+    issue: Option<Finding>,
     world: World,
 }
 
 impl DistinctCause {
     /// Returns the code of the cause, as in the diagnosis.
     pub fn code(&self) -> &'static str {
-        self.issue.as_ref().map_or("unknown", Issue::code)
+        self.issue.as_ref().map_or("unknown", Finding::code)
     }
 
     /// Returns the issue, without fixes, and the world in which its ids are valid.
-    pub fn issue(&self) -> (Option<&Issue>, &World) {
+    pub fn issue(&self) -> (Option<&Finding>, &World) {
         (self.issue.as_ref(), &self.world)
     }
 
@@ -155,13 +155,13 @@ impl Search {
     }
 
     /// Returns the issue that explains a violation, and the final state of its run.
-    fn diagnose(&self, found: &Found) -> (Option<Issue>, World) {
+    fn diagnose(&self, found: &Found) -> (Option<Finding>, World) {
         let until_ms = end_ms(&self.runner, found);
         let session = self.runner.record(&found.faults, until_ms);
         let index = FactIndex::of(session.facts());
-        let mut issues = Diagnosis::without_fixes(&session, &index, until_ms).issues;
+        let mut issues = Diagnosis::without_fixes(&session, &index, until_ms).findings;
         let world = session.world();
-        let rank = |issue: &Issue| {
+        let rank = |issue: &Finding| {
             let distances = issue.symptoms.iter();
             distances.filter_map(|one| Some((distance(world, one, &found.hit)?, one.kind))).min()
         };

@@ -41,7 +41,7 @@ pub(crate) mod values;
 
 pub use blocked_messages::{Collateral, MAX_BEHIND};
 pub use broadcasting::own_lag;
-pub use causes::Cause;
+pub use causes::CausalFact;
 pub use detail::{DiscardReason, Doing, Longer, Refusing, SkippedBy};
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId};
 use lockstep_sim::model::Model;
@@ -130,7 +130,7 @@ pub struct Explanation {
     /// Current values relevant to the rule.
     pub values: Vec<Value>,
     /// The causal chain, newest first. It ends in a command if one is responsible.
-    pub causes: Vec<Cause>,
+    pub causes: Vec<CausalFact>,
     /// Other messages blocked by the same cause.
     pub collateral: Collateral,
     /// Unverified candidate fixes; see [`verified_fixes`](crate::counterfactual::verified_fixes).

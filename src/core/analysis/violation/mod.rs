@@ -16,7 +16,7 @@ use root_cause::find_root_cause;
 use crate::index::Category;
 pub use crate::problem::RootCause;
 use crate::status::causes::Chain;
-use crate::status::{Cause, Rule, Run};
+use crate::status::{CausalFact, Rule, Run};
 
 /// An explained violation of message group order or of single queue ownership.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,9 +34,9 @@ pub struct ViolationExplanation {
     /// The rule involved.
     pub rule: Rule,
     /// Causal chain of the earlier message being unfinished, newest first.
-    pub earlier_causes: Vec<Cause>,
+    pub earlier_causes: Vec<CausalFact>,
     /// Causal chain of the later message being started, newest first.
-    pub later_causes: Vec<Cause>,
+    pub later_causes: Vec<CausalFact>,
 }
 
 /// Explains a violation of a run. Returns `None` if the facts show no root cause.
@@ -85,7 +85,7 @@ fn explanation(
     let mut later_chain = chain(&begun, later, group, step);
     // For a call started before a hang, the overlap begins when the consumer resumes.
     let joins = started(run, violation).filter(|fact| later_chain.iter().all(|c| c.fact != *fact));
-    later_chain.extend(joins.map(|fact| Cause { fact, command: None }));
+    later_chain.extend(joins.map(|fact| CausalFact { fact, command: None }));
     ViolationExplanation {
         violation: *violation,
         earlier,
@@ -216,7 +216,7 @@ fn place_in_queue(run: &Run<'_>, stored: u32) -> u32 {
 }
 
 /// Returns the causal chain of one message in a violation.
-fn chain(run: &Run<'_>, msg: MsgId, group: GroupId, step: u32) -> Vec<Cause> {
+fn chain(run: &Run<'_>, msg: MsgId, group: GroupId, step: u32) -> Vec<CausalFact> {
     let mut chain = Chain { run, facts: Vec::new() };
     let mine = |c: ClientId| run.world.clients.get(c.index()).is_some_and(|p| p.group() == group);
     chain.last_of_message(msg, |f| match f {
@@ -248,7 +248,7 @@ fn chain(run: &Run<'_>, msg: MsgId, group: GroupId, step: u32) -> Vec<Cause> {
 }
 
 /// Extends a chain with the command behind the root cause, if there is one.
-fn with_root(run: &Run<'_>, causes: Vec<Cause>, root_cause: &RootCause) -> Vec<Cause> {
+fn with_root(run: &Run<'_>, causes: Vec<CausalFact>, root_cause: &RootCause) -> Vec<CausalFact> {
     let mut chain = Chain { run, facts: causes.iter().map(|cause| cause.fact).collect() };
     let names = &run.world.shared.names;
     match *root_cause {

@@ -10,9 +10,9 @@ use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::session::Session;
 
 use super::{chain, explain, find_root_cause, first_begun, stored, RootCause};
+use crate::cause::Cause;
 use crate::index::FactIndex;
-use crate::problem::Problem;
-use crate::status::{ownership, rule_selection, Cause, Rule, Run};
+use crate::status::{ownership, rule_selection, CausalFact, Rule, Run};
 
 /// A guarantee violation with its causes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,14 +22,14 @@ pub struct ViolationReport {
     /// Index of the fact at which the root cause took effect.
     pub step: u32,
     /// The underlying problem, if known.
-    pub problem: Option<Problem>,
+    pub cause: Option<Cause>,
     /// The rule involved.
     pub rule: Rule,
     /// Causal chain of the affected message, newest first.
-    pub later: Vec<Cause>,
+    pub later: Vec<CausalFact>,
     /// Causal chain of the message that should have come first, newest first. Empty if only one
     /// message is involved.
-    pub earlier: Vec<Cause>,
+    pub earlier: Vec<CausalFact>,
 }
 
 /// Builds the report for a breach. The session must be at or after the breach, and `ledger` must be
@@ -44,16 +44,16 @@ pub fn violation_report(
     if let Some(explanation) = checked.and_then(|violation| explain(&run, violation)) {
         let problem = match explanation.violation.broken {
             ViolationKind::Order { series, .. } => {
-                Problem::Broken { guilt: explanation.guilt, series }
+                Cause::Broken { guilt: explanation.guilt, series }
             }
             ViolationKind::TwoOwners { first, second, .. } => {
-                Problem::TwoOwners { from: first, by: second }
+                Cause::TwoOwners { from: first, by: second }
             }
         };
         return Some(ViolationReport {
             breach: *breach,
             step: explanation.step,
-            problem: Some(problem),
+            cause: Some(problem),
             rule: explanation.rule,
             later: explanation.later_causes,
             earlier: explanation.earlier_causes,
@@ -71,7 +71,7 @@ pub fn violation_report(
             None => sent(&before, msg),
         };
         if msg == breach.msg && !facts.iter().any(|cause| cause.fact == moment) {
-            facts.push(Cause { fact: moment, command: None });
+            facts.push(CausalFact { fact: moment, command: None });
             facts.order_by_key(|cause| std::cmp::Reverse(cause.fact));
         }
         facts
@@ -79,7 +79,7 @@ pub fn violation_report(
     Some(ViolationReport {
         breach: *breach,
         step,
-        problem,
+        cause: problem,
         rule,
         later: chain_of(breach.msg),
         earlier: breach.earlier.map(chain_of).unwrap_or_default(),
@@ -131,7 +131,7 @@ fn blame(
     run: &Run<'_>,
     breach: &Breach,
     moment: u32,
-) -> Option<(Option<Problem>, Rule, Option<u32>)> {
+) -> Option<(Option<Cause>, Rule, Option<u32>)> {
     Some(match (breach.guarantee, breach.group, breach.earlier) {
         (Guarantee::OrderStored, _, Some(earlier)) => {
             let (problem, rule) = super::storage_order::problem(run, earlier, breach.msg);
@@ -147,13 +147,13 @@ fn blame(
                 _ => return None,
             };
             let all = session.watch().breaches(Guarantee::NothingLost, Some(group));
-            (Some(Problem::Lost { group, messages: all.count() as u32 }), rule, None)
+            (Some(Cause::Lost { group, messages: all.count() as u32 }), rule, None)
         }
         (Guarantee::Attempts, ..) => (None, Rule::Attempts, None),
         (_, Some(group), Some(earlier)) => match overtaken(run, breach, group, earlier) {
             Some((root_cause, step)) => {
                 let series = run.world.shared.message(earlier).series;
-                (Some(Problem::Broken { guilt: root_cause, series }), root_cause.rule(), Some(step))
+                (Some(Cause::Broken { guilt: root_cause, series }), root_cause.rule(), Some(step))
             }
             None => (None, ordering_rule(run, group, [earlier, breach.msg]), None),
         },
@@ -189,7 +189,7 @@ fn overtaken(
 }
 
 /// Returns the causal chain of a message's send path.
-fn sent(run: &Run<'_>, msg: MsgId) -> Vec<Cause> {
+fn sent(run: &Run<'_>, msg: MsgId) -> Vec<CausalFact> {
     let mut chain = super::Chain { run, facts: Vec::new() };
     chain.last_of_message(msg, |f| matches!(f, Fact::SendStarted { .. }));
     chain.last_of_message(msg, |f| matches!(f, Fact::MessageStored { .. }));

@@ -7,12 +7,12 @@ use lockstep_sim::protocol::message::Message;
 
 use super::root_cause::scattered;
 use super::stored;
+use crate::cause::Cause;
 use crate::command_index::CommandKey;
-use crate::problem::Problem;
 use crate::status::{Rule, Run};
 
 /// Returns why `later` was stored before `earlier` or in another queue, and the rule involved.
-pub(super) fn problem(run: &Run<'_>, earlier: MsgId, later: MsgId) -> (Option<Problem>, Rule) {
+pub(super) fn problem(run: &Run<'_>, earlier: MsgId, later: MsgId) -> (Option<Cause>, Rule) {
     let [Some(first), Some(second)] = [earlier, later].map(|msg| stored(run, msg, run.facts.len()))
     else {
         return (None, Rule::SendInTurn);
@@ -21,7 +21,7 @@ pub(super) fn problem(run: &Run<'_>, earlier: MsgId, later: MsgId) -> (Option<Pr
         let root_cause = scattered(run, (earlier, later), (first.0, second.0));
         let series = run.world.shared.message(earlier).series;
         return (
-            root_cause.map(|root_cause| Problem::Broken { guilt: root_cause, series }),
+            root_cause.map(|root_cause| Cause::Broken { guilt: root_cause, series }),
             Rule::Routing,
         );
     }
@@ -29,7 +29,7 @@ pub(super) fn problem(run: &Run<'_>, earlier: MsgId, later: MsgId) -> (Option<Pr
 }
 
 /// Returns why `earlier` was stored after `later`, if the facts of their sends show it.
-pub(crate) fn inversion(run: &Run<'_>, earlier: MsgId, later: MsgId) -> Option<Problem> {
+pub(crate) fn inversion(run: &Run<'_>, earlier: MsgId, later: MsgId) -> Option<Cause> {
     let [a, b] = [earlier, later].map(|msg| run.world.shared.message(msg));
     let (series, producer) = (a.series, a.producer);
     let first = |msg, is_it: fn(&Fact) -> bool| {
@@ -47,18 +47,18 @@ pub(crate) fn inversion(run: &Run<'_>, earlier: MsgId, later: MsgId) -> Option<P
         matches!(fact, Fact::SendFailed { .. } | Fact::SendStarted { attempt: 2.., .. })
     };
     if prepared.is_some() && prepared < arrived {
-        Some(Problem::CommittedLate { msg: earlier })
+        Some(Cause::CommittedLate { msg: earlier })
     } else if is_delayed(a) || is_delayed(b) {
-        Some(Problem::Delays { series })
+        Some(Cause::Delays { series })
     } else if producer != b.producer {
-        Some(Problem::SeveralProducers { series })
+        Some(Cause::SeveralProducers { series })
     } else if thread(run, earlier) != thread(run, later) {
-        Some(Problem::SeveralThreads { series, producer })
+        Some(Cause::SeveralThreads { series, producer })
     } else if is_async && !is_built_later {
-        Some(Problem::AsyncSends { producer })
+        Some(Cause::AsyncSends { producer })
     } else {
         let is_late = is_built_later || first(earlier, has_failed).is_some();
-        is_late.then_some(Problem::SentLate { msg: earlier })
+        is_late.then_some(Cause::SentLate { msg: earlier })
     }
 }
 

@@ -7,7 +7,7 @@ mod narrator;
 mod summary;
 pub(super) mod text;
 
-use lockstep_analysis::diagnose::{Cause, Issue, RootFactor};
+use lockstep_analysis::diagnose::{Cause, Finding, RootFactor};
 use lockstep_analysis::explain::{Bound, Doing, Reason};
 use lockstep_analysis::processed::{Entry, Mark};
 use lockstep_scenario::SetupKey;
@@ -144,7 +144,7 @@ impl<'a> Writer<'a> {
     }
 
     /// Names the cause that the diagnosis gives for a claim, unless the claim's sentence does.
-    fn cause(&self, claim: &Claim, issue: Option<&Issue>) -> Option<String> {
+    fn cause(&self, claim: &Claim, issue: Option<&Finding>) -> Option<String> {
         if let (Consequence::Anomaly(entry), Some(group)) = (&claim.consequence, claim.group) {
             let state = self.run.state(entry.msg, group);
             if entry.mark == Mark::Missing && matches!(state, Reason::Lost { .. } | Reason::Deleted)

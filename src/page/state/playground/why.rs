@@ -2,7 +2,7 @@
 
 pub(super) mod cause;
 
-use lockstep_analysis::diagnose::{Cause, Issue, Problem};
+use lockstep_analysis::diagnose::{Cause, Finding};
 use lockstep_analysis::explain::{why, About, Bound, Reason, Rule};
 use lockstep_analysis::processed::Mark;
 use lockstep_sim::base::ids::{GroupId, MsgId};
@@ -57,7 +57,7 @@ impl Why {
         consequence: &Consequence,
         run: &Observed<'_>,
         group: GroupId,
-        issue: Option<&Issue>,
+        issue: Option<&Finding>,
         locale: Locale,
     ) -> Option<Self> {
         let explainer = Explainer { run, group, speaker: Speaker { world: &run.world, locale } };
@@ -66,9 +66,7 @@ impl Why {
         let diagnosed = issue.and_then(|issue| match issue.cause {
             Cause::Unknown => None,
             // The issue's example may be in another message group than the sentence's.
-            Cause::Problem { problem: Problem::Broken { guilt, .. }, .. } => {
-                Some(explainer.speaker.guilt(&guilt))
-            }
+            Cause::Broken { guilt, .. } => Some(explainer.speaker.guilt(&guilt)),
             _ => Some(explainer.speaker.issue_cause(issue)),
         });
         let (cause, lesson) = match *consequence {

@@ -44,7 +44,7 @@ fn retry_limit(world: &World) -> i64 {
 
 pub(super) fn check(text: &str, diagnosis: &Diagnosis) {
     let session = play(&load(text).unwrap());
-    let of_issues = diagnosis.issues.iter().flat_map(|issue| &issue.remedies);
+    let of_issues = diagnosis.findings.iter().flat_map(|issue| &issue.remedies);
     let all: Vec<&Remedy> = of_issues.chain(&diagnosis.plan.steps).collect();
 
     for remedy in &all {

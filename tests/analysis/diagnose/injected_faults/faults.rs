@@ -93,7 +93,7 @@ pub struct Fault {
     pub name: &'static str,
     pub clients: &'static [Client],
     pub inject: fn(&Setup, String) -> String,
-    /// The variants of `Cause`, `Problem`, `RootCause`, `Held` and `Reason` that name the fault.
+    /// The variants of `Cause`, `Cause`, `RootCause`, `Held` and `Reason` that name the fault.
     pub causes: &'static [&'static str],
 }
 

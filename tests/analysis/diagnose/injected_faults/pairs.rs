@@ -4,9 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use lockstep_analysis::diagnose::{
-    Cause, Diagnosis, Held, Issue, Observation, Problem, SymptomKind,
-};
+use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding, Held, Observation, SymptomKind};
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::ids::Ms;
@@ -64,7 +62,7 @@ fn draw(rng: &mut Streams) -> Option<Pair> {
     })
 }
 
-fn occurrences(issue: &Issue) -> u32 {
+fn occurrences(issue: &Finding) -> u32 {
     issue.symptoms.iter().map(|one| one.total).sum()
 }
 
@@ -78,7 +76,7 @@ fn has_example(text: &str, session: &Session, example: &Observation) -> bool {
 
     let label = session.world().shared.label(example.example);
     let mut all =
-        diagnosis.issues.iter().flat_map(|issue| issue.example.iter().chain(&issue.symptoms));
+        diagnosis.findings.iter().flat_map(|issue| issue.example.iter().chain(&issue.symptoms));
     all.any(|one| {
         (one.kind, one.at_ms) == (example.kind, example.at_ms)
             && one.duration_ms >= example.duration_ms
@@ -88,7 +86,7 @@ fn has_example(text: &str, session: &Session, example: &Observation) -> bool {
 
 /// Whether an issue blames a fault: it cites the fault's start, names its consumer, or has a cause
 /// that only this fault has when it is alone.
-fn blames(pair: &Pair, fault: usize, session: &Session, issue: &Issue) -> bool {
+fn blames(pair: &Pair, fault: usize, session: &Session, issue: &Finding) -> bool {
     let mut cited = issue.evidence.iter().map(|index| session.facts()[*index as usize]);
     let is_cited = cited.any(|record| {
         record.at_ms == pair.at_ms[fault]
@@ -104,17 +102,16 @@ fn blames(pair: &Pair, fault: usize, session: &Session, issue: &Issue) -> bool {
     let is_named = issue.bad_consumer.is_some_and(|one| Some(one.client()) == consumer);
 
     let has_cause =
-        |text: &String| without_fixes(text).issues.iter().any(|one| one.code() == issue.code());
+        |text: &String| without_fixes(text).findings.iter().any(|one| one.code() == issue.code());
     is_cited || is_named || has_cause(&pair.alone[fault]) && !has_cause(&pair.alone[1 - fault])
 }
 
 /// Returns why the cause of an issue is false, if it is.
-fn falsehood(pair: &Pair, session: &Session, issue: &Issue) -> Option<&'static str> {
+fn falsehood(pair: &Pair, session: &Session, issue: &Finding) -> Option<&'static str> {
     let example = issue.example.as_ref()?;
     let is_handover = matches!(
         issue.cause,
-        Cause::UnlockDelayed { .. }
-            | Cause::Problem { problem: Problem::Held { by: Held::HandOver { .. }, .. }, .. }
+        Cause::UnlockDelayed { .. } | Cause::Held { by: Held::HandOver { .. }, .. }
     );
     if is_handover && example.is_ongoing {
         return Some("blames a handover for a stall that never ends");
@@ -153,7 +150,7 @@ fn good_dead_letters(text: &str) -> usize {
 /// Returns what is wrong with the plan of a diagnosis, if anything.
 fn harm(text: &str, diagnosis: &Diagnosis) -> Option<&'static str> {
     let plan = &diagnosis.plan;
-    let worst = diagnosis.issues.first()?;
+    let worst = diagnosis.findings.first()?;
     let is_reduced = |kind: SymptomKind| plan.effects.iter().any(|effect| effect.kind == kind);
     let is_addressed = worst.symptoms.iter().any(|one| is_reduced(one.kind))
         || worst.remedies.iter().any(|one| one.is_recommended);
@@ -194,7 +191,7 @@ fn no_cause_is_false_and_every_fix_and_plan_has_its_effect() {
         fixes += check_fixes(text, &diagnosis);
         plans += usize::from(diagnosis.after.is_some());
         wrong.extend(harm(text, &diagnosis).map(|why| format!("the plan {why}\n{text}")));
-        for issue in &diagnosis.issues {
+        for issue in &diagnosis.findings {
             total += occurrences(issue);
             if !matches!(issue.cause, Cause::Unknown | Cause::InjectedFault) {
                 explained += occurrences(issue);

@@ -13,7 +13,7 @@ use crate::diagnose::fixes::injected_faults;
 use crate::diagnose::grouping::Bucket;
 use crate::diagnose::replay::ChangedRun;
 use crate::diagnose::rules::{Attribution, LATE_CAUSE_MS};
-use crate::diagnose::Problem;
+use crate::diagnose::Cause;
 use crate::measure::{Observer, Occurrence};
 
 /// The faults that a cause cites, by their start times. Faults that begin together cannot be told
@@ -44,8 +44,7 @@ impl Tests {
     /// Returns the faults that a cause cites in the run or in a replay.
     pub(super) fn blame(&self, observer: &Observer<'_>, cause: Option<&Attribution>) -> Blame {
         // This cause blames a full disk only for the rejections that it cites, not for the failures.
-        let cause =
-            cause.filter(|one| !matches!(one.cause.problem(), Some(Problem::NotTakenBack { .. })));
+        let cause = cause.filter(|one| !matches!(one.cause, Cause::NotTakenBack { .. }));
         let incidents = cause.iter().flat_map(|cause| &cause.evidence).filter(|index| {
             matches!(
                 observer.fact(**index),

@@ -12,7 +12,7 @@ use crate::diagnose::fixes::{is_limited_by_pauses, right_release, right_setting}
 use crate::diagnose::grouping::Bucket;
 use crate::diagnose::replay::ChangedRun;
 use crate::diagnose::rules::{self, Attribution};
-use crate::diagnose::{Cause, Problem, SymptomKind};
+use crate::diagnose::{Cause, SymptomKind};
 use crate::measure::{Detail, Measurement, Occurrence};
 use crate::status::config_history::is_ordered_at;
 use crate::status::Reason;
@@ -197,7 +197,7 @@ impl BlameCheck<'_> {
             let Some(own) = self.cause_with(index, key) else { continue };
 
             // A queue that was never readable would also stay unread without the other cause.
-            if matches!(own.cause.problem(), Some(Problem::WriteAboveRead { removed: false, .. })) {
+            if matches!(own.cause, Cause::WriteAboveRead { removed: false, .. }) {
                 self.seconds.add(index, key, *cause, measurement.session.world());
             } else {
                 self.settings.refute(index, key);
@@ -208,7 +208,7 @@ impl BlameCheck<'_> {
 }
 
 fn blames_batch(cause: &Attribution) -> bool {
-    matches!(cause.cause.problem(), Some(Problem::BatchFails { .. }))
+    matches!(cause.cause, Cause::BatchFails { .. })
 }
 
 fn is_wait(one: &Occurrence) -> bool {

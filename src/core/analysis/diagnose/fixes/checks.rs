@@ -15,7 +15,7 @@ use crate::counterfactual::edit::without;
 use crate::counterfactual::{self, Change};
 use crate::diagnose::grouping::Bucket;
 use crate::diagnose::rules::{Attribution, WITH_RENEWAL};
-use crate::diagnose::{Cause, Held, Problem, RemedyKind, RootFactor};
+use crate::diagnose::{Cause, Held, RemedyKind, RootFactor};
 use crate::measure::Observer;
 use crate::problem::RootCause;
 use crate::status::{faults, Reason, Run};
@@ -30,59 +30,46 @@ impl Scope<'_> {
         let remove = |is_incident: &dyn Fn(&Command) -> bool| {
             without(self.run, is_incident).into_iter().collect()
         };
-        let (problem, root_cause) = match cause {
-            Cause::Problem {
-                problem: problem @ Problem::Broken { guilt: root_cause, .. }, ..
-            } => (Some(problem), Some(root_cause)),
-            _ => (cause.problem(), None),
-        };
-        match (cause, problem, root_cause) {
-            (Cause::OffsetRewound { .. } | Cause::SkippedByReset { .. }, ..)
-            | (.., Some(RootCause::Reset { .. })) => remove(
+        match cause {
+            Cause::OffsetRewound { .. }
+            | Cause::SkippedByReset { .. }
+            | Cause::Broken { guilt: RootCause::Reset { .. }, .. } => remove(
                 &|c| matches!(c, Command::ResetOffset { group, .. } if self.has_group(group)),
             ),
-            (Cause::DiskLost { .. }, ..) => {
+            Cause::DiskLost { .. } => {
                 let loses = |c: &Command| {
                     matches!(c, Command::StopBroker { how: BrokerStop::DiskLoss, .. })
                 };
                 [remove(&loses), self.without_faults()].concat()
             }
-            (Cause::ClockSkew { .. }, ..) => remove(&|c| matches!(c, Command::SetClock { .. })),
-            (Cause::DelayLevelsChanged, ..)
-            | (_, Some(Problem::Stands { reason: Reason::Stranded { .. }, .. }), _) => {
+            Cause::ClockSkew { .. } => remove(&|c| matches!(c, Command::SetClock { .. })),
+            Cause::DelayLevelsChanged | Cause::Stands { reason: Reason::Stranded { .. }, .. } => {
                 remove(&|c| matches!(c, Command::SetDelayLevels { .. }))
             }
-            (.., Some(RootCause::QueuesChanged { .. })) => {
+            Cause::Broken { guilt: RootCause::QueuesChanged { .. }, .. } => {
                 remove(&|c| matches!(c, Command::UpdateTopic { .. }))
             }
-            (_, Some(Problem::AnswersEarly { .. }), _) => {
+            Cause::AnswersEarly { .. } => {
                 remove(&|c| matches!(c, Command::Pop(PopCommand::Ack { .. })))
             }
-            (_, Some(Problem::Stands { reason: Reason::OfOtherReader { .. }, .. }), _) => {
+            Cause::Stands { reason: Reason::OfOtherReader { .. }, .. } => {
                 remove(&|c| matches!(c, Command::Subscribe { .. }))
             }
-            (Cause::Status { reason: Reason::Paused, .. }, ..) => {
+            Cause::Status { reason: Reason::Paused, .. } => {
                 remove(&|c| matches!(c, Command::SetGroup { setting: GroupSetting::Paused(_), .. }))
             }
-            (
-                Cause::RetriesExhausted { .. }
-                | Cause::KeepsFailing { .. }
-                | Cause::RetriesBlockQueue { .. }
-                | Cause::BroadcastNotRetried { .. },
-                ..,
-            )
-            | (
-                _,
-                Some(
-                    Problem::Poison { .. }
-                    | Problem::GivenUp { .. }
-                    | Problem::GoesRound { .. }
-                    | Problem::RollsBack { .. },
-                ),
-                _,
-            )
-            | (.., Some(RootCause::ToRetryTopic { .. })) => self.without_failures(),
-            (_, Some(Problem::Lost { .. }), _) => {
+            Cause::RetriesExhausted { .. }
+            | Cause::KeepsFailing { .. }
+            | Cause::RetriesBlockQueue { .. }
+            | Cause::BroadcastNotRetried { .. }
+            | Cause::Poison { .. }
+            | Cause::GivenUp { .. }
+            | Cause::GoesRound { .. }
+            | Cause::RollsBack { .. }
+            | Cause::Broken { guilt: RootCause::ToRetryTopic { .. }, .. } => {
+                self.without_failures()
+            }
+            Cause::Lost { .. } => {
                 [self.without_faults(), remove(&|c| matches!(c, Command::SetDisk { .. }))].concat()
             }
             _ => self.without_faults(),
@@ -153,9 +140,7 @@ pub(in crate::diagnose) fn right_setting(
         cause @ (Cause::SkippedByReset { .. }
         | Cause::OffsetRewound { .. }
         | Cause::RetriesBlockQueue { .. }
-        | Cause::Problem { problem: Problem::Poison { .. }, .. }) => {
-            return Scope::new(observer, bucket).checks(cause).pop()
-        }
+        | Cause::Poison { .. }) => return Scope::new(observer, bucket).checks(cause).pop(),
         Cause::NotRenewed { .. } => RemedyKind::ProxyInvisibleTime,
         Cause::ShutdownDidNotWait { .. } => RemedyKind::AwaitTermination,
         Cause::ConsumeTimeout { .. } => RemedyKind::ConsumeTimeout,
@@ -163,25 +148,25 @@ pub(in crate::diagnose) fn right_setting(
         Cause::MixedStrategies { .. } => RemedyKind::SameStrategy,
         Cause::UnlockDelayed { .. } | Cause::UnlockAbandoned { .. } => RemedyKind::HandoverDelays,
         Cause::NotCommitted { .. } => RemedyKind::AutoCommit,
-        cause => match cause.problem()? {
-            Problem::Broken { guilt: RootCause::QueuesChanged { .. }, .. } => {
+        cause => match cause {
+            Cause::Broken { guilt: RootCause::QueuesChanged { .. }, .. } => {
                 return Scope::new(observer, bucket).checks(cause).pop()
             }
-            Problem::Broken { guilt: RootCause::BrokersChanged { .. }, .. } => {
+            Cause::Broken { guilt: RootCause::BrokersChanged { .. }, .. } => {
                 return without_outages(&observer.run)
             }
-            Problem::Broken { guilt: RootCause::RoundRobin { .. }, .. } => RemedyKind::HashSelector,
-            Problem::Broken { guilt: RootCause::ConcurrentListener { .. }, .. } => {
+            Cause::Broken { guilt: RootCause::RoundRobin { .. }, .. } => RemedyKind::HashSelector,
+            Cause::Broken { guilt: RootCause::ConcurrentListener { .. }, .. } => {
                 RemedyKind::OrderlyListener
             }
-            Problem::Uncommitted { .. }
-            | Problem::Stands { reason: Reason::Uncommitted { .. }, .. } => RemedyKind::AutoCommit,
-            Problem::Subscriptions { .. } => RemedyKind::SameSubscription,
-            Problem::MixedStacks { .. } => RemedyKind::OneClientType,
-            Problem::WriteAboveRead { .. } => RemedyKind::ReadQueues,
-            Problem::InvisibleTooShort { .. } => RemedyKind::InvisibleDuration,
-            Problem::BatchFails { .. } => RemedyKind::SingleMessageBatches,
-            Problem::Held { by: Held::Threads { .. }, .. } => RemedyKind::Threads,
+            Cause::Uncommitted { .. }
+            | Cause::Stands { reason: Reason::Uncommitted { .. }, .. } => RemedyKind::AutoCommit,
+            Cause::Subscriptions { .. } => RemedyKind::SameSubscription,
+            Cause::MixedStacks { .. } => RemedyKind::OneClientType,
+            Cause::WriteAboveRead { .. } => RemedyKind::ReadQueues,
+            Cause::InvisibleTooShort { .. } => RemedyKind::InvisibleDuration,
+            Cause::BatchFails { .. } => RemedyKind::SingleMessageBatches,
+            Cause::Held { by: Held::Threads { .. }, .. } => RemedyKind::Threads,
             _ => return None,
         },
     };

@@ -24,7 +24,7 @@ pub(super) use checks::{injected_faults, is_limited_by_pauses, right_release, ri
 pub(super) use verify::Verifier;
 
 use super::grouping::Bucket;
-use super::{BadConsumer, Cause, Problem, Remedy, RemedyKind, RootFactor, SymptomKind};
+use super::{BadConsumer, Cause, Remedy, RemedyKind, RootFactor, SymptomKind};
 use crate::counterfactual::Change;
 use crate::measure::{Observer, Occurrence};
 use crate::status::Run;
@@ -95,14 +95,10 @@ impl<'a> Scope<'a> {
         let (run, example, mut groups) = (&observer.run, bucket.example(), bucket.groups());
         let mut topic = example.map(|one| run.world.shared.message(one.msg).topic);
         match bucket.examples[0].cause {
-            Cause::Problem {
-                problem:
-                    Problem::OneQueue { topic: own, .. } | Problem::FewQueues { topic: own, .. },
-                ..
-            } => topic = Some(own),
-            Cause::Problem { problem: Problem::ResetLost { group, .. }, .. } => {
-                groups = vec![group]
+            Cause::OneQueue { topic: own, .. } | Cause::FewQueues { topic: own, .. } => {
+                topic = Some(own)
             }
+            Cause::ResetLost { group, .. } => groups = vec![group],
             _ => {}
         }
         let factor = bucket.examples[0].factor.as_ref();

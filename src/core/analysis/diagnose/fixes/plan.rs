@@ -11,7 +11,7 @@ use super::outcome::Outcome;
 use super::Verifier;
 use crate::counterfactual::Change;
 use crate::diagnose::cause::Key;
-use crate::diagnose::{Diagnosis, Issue, Plan, Remedy, RemedyKind, SymptomKind, Unaddressed};
+use crate::diagnose::{Diagnosis, Finding, Plan, Remedy, RemedyKind, SymptomKind, Unaddressed};
 
 /// The remedies of one issue from which the plan chooses.
 #[derive(Clone)]
@@ -27,7 +27,11 @@ pub(in crate::diagnose) struct Options {
 }
 
 impl Options {
-    pub(super) fn new(issue: &Issue, mut singles: Vec<Remedy>, mut all_parts: Vec<Remedy>) -> Self {
+    pub(super) fn new(
+        issue: &Finding,
+        mut singles: Vec<Remedy>,
+        mut all_parts: Vec<Remedy>,
+    ) -> Self {
         singles.retain(|one| !one.kind.is_trade_off());
         all_parts.retain(Remedy::can_be_combined);
 
@@ -65,22 +69,22 @@ impl Verifier<'_> {
     /// Adds the plan to a diagnosis whose issues have these options.
     pub(in crate::diagnose) fn plan(&mut self, diagnosis: &mut Diagnosis, options: Vec<Options>) {
         self.replays_left = self.replays_left.saturating_add(self.limits.plan);
-        let mut steps = self.choose_steps(&diagnosis.issues, &options);
-        steps.order_by_key(|step| position_in_table(&diagnosis.issues, step));
+        let mut steps = self.choose_steps(&diagnosis.findings, &options);
+        steps.order_by_key(|step| position_in_table(&diagnosis.findings, step));
 
-        drop_contradictions(&mut diagnosis.issues, &steps);
-        for issue in &mut diagnosis.issues {
+        drop_contradictions(&mut diagnosis.findings, &steps);
+        for issue in &mut diagnosis.findings {
             issue.open_remedy = self.open_remedy(issue, &steps);
         }
 
         // The figures are those of the steps in their final order.
         self.replays_left = 1;
         let (Some(changes), Some(after)) = (self.changes(&steps), self.replay_steps(&steps)) else {
-            diagnosis.plan.unaddressed = why_unaddressed(&diagnosis.issues[0]);
+            diagnosis.plan.unaddressed = why_unaddressed(&diagnosis.findings[0]);
             return;
         };
 
-        let remedies = diagnosis.issues.iter_mut().flat_map(|issue| &mut issue.remedies);
+        let remedies = diagnosis.findings.iter_mut().flat_map(|issue| &mut issue.remedies);
         for remedy in remedies {
             remedy.is_recommended = steps.iter().any(|step| step.change == remedy.change);
         }
@@ -89,7 +93,7 @@ impl Verifier<'_> {
         let mut effects = Vec::new();
         for kind in SymptomKind::ALL {
             let mut effect = before.effect(*kind, &after);
-            let skipped = left_to_reset(*kind, &diagnosis.issues, &options, &steps);
+            let skipped = left_to_reset(*kind, &diagnosis.findings, &options, &steps);
             effect.after = effect.after.max(skipped);
             if after.is_improved(&effect) {
                 effects.push(effect);
@@ -105,7 +109,7 @@ impl Verifier<'_> {
             }
         }
 
-        let worst = &diagnosis.issues[0];
+        let worst = &diagnosis.findings[0];
         let is_reduced =
             worst.symptoms.iter().any(|one| effects.iter().any(|effect| effect.kind == one.kind));
         let is_addressed = is_reduced && before.remaining(worst.key, &after, true).is_some()
@@ -120,7 +124,7 @@ impl Verifier<'_> {
     }
 
     /// Returns the index of an issue's first remedy against its cause, unless the steps remove that.
-    fn open_remedy(&mut self, issue: &Issue, steps: &[Remedy]) -> Option<usize> {
+    fn open_remedy(&mut self, issue: &Finding, steps: &[Remedy]) -> Option<usize> {
         let is_lasting = |one: &Remedy| one.kind.removes_cause() && !one.is_temporary_limit();
         let first = issue.remedies.iter().position(is_lasting)?;
 
@@ -137,7 +141,7 @@ impl Verifier<'_> {
     }
 
     /// Returns the fewest steps that help with the issues, worst first.
-    fn choose_steps(&mut self, issues: &[Issue], options: &[Options]) -> Vec<Remedy> {
+    fn choose_steps(&mut self, issues: &[Finding], options: &[Options]) -> Vec<Remedy> {
         let before = Rc::clone(&self.before);
         let mut outcome = Rc::clone(&before);
         let mut steps = Vec::new();
@@ -186,7 +190,7 @@ impl Verifier<'_> {
     /// Returns the first remedy of each issue that is gone only because idempotence hides its duplicates.
     fn steps_against_hidden_causes<'i>(
         &mut self,
-        issues: &'i [Issue],
+        issues: &'i [Finding],
         steps: &[Remedy],
     ) -> Vec<&'i Remedy> {
         let is_lasting_setting = |one: &&Remedy| {
@@ -196,7 +200,7 @@ impl Verifier<'_> {
                 && steps.iter().all(|step| step.kind != one.kind)
         };
         let has_duplicates =
-            |issue: &&Issue| issue.symptoms.iter().any(|one| one.kind == SymptomKind::Duplicated);
+            |issue: &&Finding| issue.symptoms.iter().any(|one| one.kind == SymptomKind::Duplicated);
         let mut firsts = Vec::new();
         for issue in issues.iter().filter(has_duplicates) {
             firsts.extend(
@@ -378,7 +382,7 @@ pub(super) fn is_better(before: &Outcome, after: &Outcome) -> bool {
 /// Returns the steps that a plan needs even if its replay escapes a fault by chance: faster consumers
 /// hide that a message group is spread over queues, the next crash is no deployment, and the next
 /// shutdown meets a running call.
-fn steps_against_chance<'a>(issues: &'a [Issue], options: &'a [Options]) -> Vec<&'a Remedy> {
+fn steps_against_chance<'a>(issues: &'a [Finding], options: &'a [Options]) -> Vec<&'a Remedy> {
     let mut needed = Vec::new();
     for issue in issues {
         let is_unavoidable =
@@ -400,7 +404,7 @@ fn steps_against_chance<'a>(issues: &'a [Issue], options: &'a [Options]) -> Vec<
 /// can process them before they are skipped, but in production only the offset reset recovers them.
 fn left_to_reset(
     kind: SymptomKind,
-    issues: &[Issue],
+    issues: &[Finding],
     options: &[Options],
     steps: &[Remedy],
 ) -> i64 {
@@ -421,7 +425,7 @@ fn left_to_reset(
 }
 
 /// Returns the place of a step among the remedies of all issues. One that no issue lists comes last.
-fn position_in_table(issues: &[Issue], step: &Remedy) -> usize {
+fn position_in_table(issues: &[Finding], step: &Remedy) -> usize {
     let is_its_place = |remedy: &Remedy| {
         let is_its_shutdown = step.kind == RemedyKind::AwaitTermination
             && remedy.kind == RemedyKind::GracefulShutdown;
@@ -431,7 +435,7 @@ fn position_in_table(issues: &[Issue], step: &Remedy) -> usize {
 }
 
 /// Replaces the advice to keep a group's retry settings, if another remedy changes them.
-fn drop_contradictions(issues: &mut [Issue], steps: &[Remedy]) {
+fn drop_contradictions(issues: &mut [Finding], steps: &[Remedy]) {
     let all = issues.iter().flat_map(|issue| &issue.remedies).chain(steps);
     let changing =
         all.filter(|one| matches!(one.kind, RemedyKind::RetryLimit | RemedyKind::ShorterPause));
@@ -446,7 +450,7 @@ fn drop_contradictions(issues: &mut [Issue], steps: &[Remedy]) {
 }
 
 /// Returns why no remedy of an issue is in the plan; `None` if it has no symptom to measure one by.
-fn why_unaddressed(issue: &Issue) -> Option<Unaddressed> {
+fn why_unaddressed(issue: &Finding) -> Option<Unaddressed> {
     let has = |is_it: fn(&Remedy) -> bool| issue.remedies.iter().any(is_it);
 
     if issue.symptoms.is_empty() {

@@ -24,7 +24,7 @@ use crate::diagnose::cause::Key;
 use crate::diagnose::grouping::{self, Bucket};
 use crate::diagnose::replay::{ChangedRun, Limits, Matcher};
 use crate::diagnose::rules::LATE_CAUSE_MS;
-use crate::diagnose::{BadConsumer, Cause, Issue, Remedy, RemedyKind, RootFactor, SymptomKind};
+use crate::diagnose::{BadConsumer, Cause, Finding, Remedy, RemedyKind, RootFactor, SymptomKind};
 use crate::guarantee::Missing;
 use crate::measure::{Detail, Measurement, Proof, Throughput};
 use crate::summary::Summary;
@@ -221,7 +221,7 @@ impl<'a> Verifier<'a> {
     /// Adds the remedies and checks of an issue, and returns its options for the plan.
     pub(in crate::diagnose) fn complete(
         &mut self,
-        issue: &mut Issue,
+        issue: &mut Finding,
         bucket: &Bucket<'_>,
     ) -> Options {
         let scope = Scope {
@@ -271,7 +271,7 @@ impl<'a> Verifier<'a> {
     fn add_remedies(
         &mut self,
         scope: &Scope<'_>,
-        issue: &mut Issue,
+        issue: &mut Finding,
         bucket: &Bucket<'_>,
     ) -> Vec<Remedy> {
         let mut verified = Vec::new();
@@ -354,7 +354,7 @@ impl<'a> Verifier<'a> {
 
     /// Adds a change that confirms the cause: a setting that the run has made since, or the removal
     /// of the incident.
-    fn add_check(&mut self, scope: &Scope<'_>, issue: &mut Issue, bucket: &Bucket<'_>) {
+    fn add_check(&mut self, scope: &Scope<'_>, issue: &mut Finding, bucket: &Bucket<'_>) {
         let mut superseded = scope.superseded_candidates(&bucket.examples).into_iter();
         let made = superseded.find_map(|one| {
             let best = self.best(bucket.key, one.variants?, Some(one.kind));
@@ -369,7 +369,7 @@ impl<'a> Verifier<'a> {
     }
 
     /// Names the bad consumer behind an issue, if its repair helps, and returns that repair.
-    fn repair_of_consumer(&mut self, scope: &Scope<'_>, issue: &mut Issue) -> Option<Remedy> {
+    fn repair_of_consumer(&mut self, scope: &Scope<'_>, issue: &mut Finding) -> Option<Remedy> {
         // A faster consumer escapes a power failure only by chance.
         if issue.advice == Some(Missing::SyncFlush) {
             return None;
@@ -422,7 +422,7 @@ impl<'a> Verifier<'a> {
     fn unproven(
         &mut self,
         scope: &Scope<'_>,
-        issue: &Issue,
+        issue: &Finding,
         kind: RemedyKind,
         (value, change): (i64, Change),
     ) -> Option<Remedy> {
@@ -575,7 +575,7 @@ impl Scope<'_> {
 }
 
 /// Names the fault that an issue's check removes, unless the issue began well before it.
-fn blame_checked_fault(scope: &Scope<'_>, bucket: &Bucket<'_>, issue: &mut Issue) {
+fn blame_checked_fault(scope: &Scope<'_>, bucket: &Bucket<'_>, issue: &mut Finding) {
     let [Change::Without(commands)] = &issue.checks[..] else { return };
     let starts = commands.iter().map(|index| scope.run.journal[*index as usize].0);
 

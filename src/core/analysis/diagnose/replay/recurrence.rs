@@ -6,7 +6,7 @@ use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::session::Session;
 
 use super::Matcher;
-use crate::diagnose::Issue;
+use crate::diagnose::Finding;
 use crate::index::FactIndex;
 use crate::measure::{Measurement, Observation, Occurrence, SymptomKind};
 
@@ -43,7 +43,7 @@ impl Harm {
     }
 
     /// Describes an issue by an example of this kind of harm.
-    pub fn as_example_of(&self, issue: Issue) -> Issue {
+    pub fn as_example_of(&self, issue: Finding) -> Finding {
         self.kinds.iter().fold(issue, |issue, kind| issue.showing(*kind))
     }
 

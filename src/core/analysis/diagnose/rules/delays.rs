@@ -6,7 +6,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, SendFailure};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
-use super::{Attribution, Case, Cause, Problem, Symptom};
+use super::{Attribution, Case, Cause, Symptom};
 use crate::command_index::CommandKey;
 use crate::measure::{Detail, SymptomKind, MIN_STALL_MS};
 use crate::problem::Held;
@@ -110,17 +110,18 @@ pub(super) fn broker_unavailable(case: &Case<'_>) -> Option<Attribution> {
         Fact::SendStarted { queue, .. } => Some(queue.broker),
         _ => None,
     })?;
-    let full = case.observer.full_disks(broker).map(|period| {
-        (period, Problem::NotPutBack { broker, msg, waited_ms: period.within(time) })
-    });
+    let full = case
+        .observer
+        .full_disks(broker)
+        .map(|period| (period, Cause::NotPutBack { broker, msg, waited_ms: period.within(time) }));
     let group = ownership::readers(world, world.shared.message(msg).topic).first().copied();
     let down = case.observer.outages(broker, None).filter_map(|(period, by): (_, Held)| {
-        Some((period, Problem::Held { msg, group: group?, by, waited_ms: period.within(time) }))
+        Some((period, Cause::Held { msg, group: group?, by, waited_ms: period.within(time) }))
     });
     let (period, problem) = full.chain(down).max_by_key(|(period, _)| period.within(time))?;
     let waited_ms = period.within(time);
     (waited_ms >= MIN_STALL_MS.min((time.1 - time.0) / 2)).then(|| {
-        Attribution::problem(Symptom::StandsStill, problem, [period.fact]).ranked(waited_ms)
+        Attribution::in_category(Symptom::StandsStill, problem, [period.fact]).ranked(waited_ms)
     })
 }
 

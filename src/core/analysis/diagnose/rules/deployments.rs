@@ -7,7 +7,7 @@ use lockstep_sim::protocol::command::{Command, Subscription};
 use lockstep_sim::protocol::fact::{Fact, PullPause};
 use lockstep_sim::runtime::names::Names;
 
-use super::{Attribution, Case, Cause, Problem, Symptom};
+use super::{Attribution, Case, Cause, Symptom};
 use crate::guarantee::Missing;
 use crate::index::Category;
 use crate::measure::{Call, Detail};
@@ -98,8 +98,8 @@ pub(super) fn mixed_client_types(case: &Case<'_>) -> Option<Attribution> {
         (true, false) => (second.client, first.client),
         _ => return None,
     };
-    let problem = Problem::MixedStacks { group: case.one.group?, classic, grpc };
-    Some(Attribution::problem(Symptom::TwoOwners, problem, [first.start, second.start]))
+    let problem = Cause::MixedStacks { group: case.one.group?, classic, grpc };
+    Some(Attribution::in_category(Symptom::TwoOwners, problem, [first.start, second.start]))
 }
 
 /// Before 5.3.2, orderly consumers depend on queue locks also in broadcasting mode.
@@ -167,9 +167,9 @@ pub(super) fn broadcasting(case: &Case<'_>) -> Option<Attribution> {
     });
     let (added, client) = skips.last()?;
     Some(match client == consumer {
-        true => Attribution::problem(
+        true => Attribution::in_category(
             Symptom::NotDelivered,
-            Problem::BeginsBehind { group: case.one.group?, messages: 1 },
+            Cause::BeginsBehind { group: case.one.group?, messages: 1 },
             [added],
         ),
         false => Attribution::of(Cause::NoOffsetFile { client }, [added]),
@@ -211,8 +211,9 @@ pub(super) fn subscriptions(case: &Case<'_>) -> Option<Attribution> {
     };
     let count = read.map_or(run.facts.len(), |fact| fact as usize);
     let replaced = run.ledger.newest_in(Category::Subscription(queue.broker, group), count).take(2);
-    let problem = Problem::Subscriptions { group, pop: ownership::is_grpc(run.world, group) };
-    let attribution = Attribution::problem(Symptom::NotDelivered, problem, replaced.chain(read));
+    let problem = Cause::Subscriptions { group, pop: ownership::is_grpc(run.world, group) };
+    let attribution =
+        Attribution::in_category(Symptom::NotDelivered, problem, replaced.chain(read));
     config_history::differ_at(run, group, count)
         .then(|| attribution.advising(Missing::SameSubscriptions(group)))
 }

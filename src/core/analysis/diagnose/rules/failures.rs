@@ -6,7 +6,7 @@ use lockstep_sim::protocol::fact::{Fact, StoredKind};
 use lockstep_sim::protocol::pop::{ActKind, PopFact};
 use lockstep_sim::rules::retry::{limit_makes_dead_letters, max_attempts};
 
-use super::{Attribution, Case, Cause, Problem, RootFactor, Symptom};
+use super::{Attribution, Case, Cause, RootFactor, Symptom};
 use crate::counterfactual::{self, Change};
 use crate::diagnose::retry_schedule::wait_ms;
 use crate::guarantee::Missing;
@@ -114,9 +114,9 @@ pub(super) fn send_back_rejected(case: &Case<'_>) -> Option<Attribution> {
             let [first, .., last] = rejected[..] else { return None };
             let times = rejected.len() as u32;
             let problem =
-                Problem::NotTakenBack { broker, group: history.group?, msg: history.msg, times };
+                Cause::NotTakenBack { broker, group: history.group?, msg: history.msg, times };
             Some(
-                Attribution::problem(Symptom::StandsStill, problem, [period.fact, first, last])
+                Attribution::in_category(Symptom::StandsStill, problem, [period.fact, first, last])
                     .advising(Missing::Room)
                     .ranked(times.into()),
             )
@@ -145,8 +145,8 @@ pub(super) fn dead_letter(case: &Case<'_>) -> Option<Attribution> {
     }
     let copies: Vec<u32> = history.all(|fact| matches!(fact, Fact::DeadLettered { .. })).collect();
     if let [first, second, ..] = copies[..] {
-        let problem = Problem::DeadTwice { group, msg: history.msg, messages: 1 };
-        return Some(Attribution::problem(Symptom::DeliveredAgain, problem, [first, second]));
+        let problem = Cause::DeadTwice { group, msg: history.msg, messages: 1 };
+        return Some(Attribution::in_category(Symptom::DeliveredAgain, problem, [first, second]));
     }
     let shared = &observer.run.world.shared;
     let is_keyed = shared.names.series[shared.message(msg).series.index()].key.is_some();
@@ -174,9 +174,9 @@ pub(super) fn dead_letter(case: &Case<'_>) -> Option<Attribution> {
             }
             _ => None,
         });
-    let problem = Problem::GivenUp { msg, group, attempts, with: size - 1, above };
+    let problem = Cause::GivenUp { msg, group, attempts, with: size - 1, above };
     Some(
-        Attribution::problem(Symptom::PassedAfterFailure, problem, [dead, next])
+        Attribution::in_category(Symptom::PassedAfterFailure, problem, [dead, next])
             .ranked(2 + i64::from(history.msg == msg)),
     )
 }
@@ -215,9 +215,9 @@ pub(super) fn rolled_back(case: &Case<'_>) -> Option<Attribution> {
         let rollbacks: Vec<u32> = history
             .all(|fact| matches!(fact, Fact::HandlingEnded { outcome: Outcome::Rollback, .. }))
             .collect();
-        let problem = Problem::RollsBack { msg, group, times: rollbacks.len() as u32 };
+        let problem = Cause::RollsBack { msg, group, times: rollbacks.len() as u32 };
         (rollbacks.len() >= POISON as usize).then(|| {
-            Attribution::problem(
+            Attribution::in_category(
                 Symptom::DeliveredAgain,
                 problem,
                 [rollbacks[0], rollbacks[rollbacks.len() - 1]],
@@ -235,8 +235,8 @@ pub(super) fn retry_loop(case: &Case<'_>) -> Option<Attribution> {
     let is_retry = |fact: &Fact| matches!(*fact, Fact::MessageStored { queue, kind, .. } if kind == StoredKind::Retry || queue.topic == case.observer.run.world.shared.group(group).retry_topic);
     let rounds: Vec<u32> = case.history.all(is_retry).collect();
     let [first, .., last] = rounds[..] else { return None };
-    let problem = Problem::GoesRound { msg: case.one.msg, group, times: rounds.len() as u32 };
-    Some(Attribution::problem(Symptom::DeliveredAgain, problem, [first, last]))
+    let problem = Cause::GoesRound { msg: case.one.msg, group, times: rounds.len() as u32 };
+    Some(Attribution::in_category(Symptom::DeliveredAgain, problem, [first, last]))
 }
 
 /// A message keeps failing in an ordered consumer group while later ones wait.
@@ -265,9 +265,9 @@ pub(super) fn poison(case: &Case<'_>) -> Option<Attribution> {
     }
     let can_end = limit_makes_dead_letters(world.shared.model.version)
         && succeeds_at(&case.observer.run, msg, group, failures).is_none();
-    let attribution = Attribution::problem(
+    let attribution = Attribution::in_category(
         Symptom::StandsStill,
-        Problem::Poison { msg, group, failures, limit },
+        Cause::Poison { msg, group, failures, limit },
         first
             .end
             .into_iter()
@@ -283,8 +283,7 @@ pub(super) fn poison(case: &Case<'_>) -> Option<Attribution> {
 
 /// Whether a cause lies in the retries of the first message of a queue.
 pub(super) fn is_blocked_by_retries(cause: Cause) -> bool {
-    matches!(cause, Cause::RetriesBlockQueue { .. })
-        || matches!(cause.problem(), Some(Problem::Poison { .. }))
+    matches!(cause, Cause::RetriesBlockQueue { .. }) || matches!(cause, Cause::Poison { .. })
 }
 
 /// Returns the pause before the message's successful attempt, if the group's settings made it long.
@@ -330,9 +329,9 @@ pub(super) fn batch(case: &Case<'_>) -> Option<Attribution> {
         || history.calls.iter().filter(|call| call.has_failed()).count() >= POISON as usize;
     let mut failures = history.calls.iter().filter(|own| own.has_failed());
     let failed = failures.find(|own| own.end > Some(call.start))?.end;
-    let problem = Problem::BatchFails { group, messages };
+    let problem = Cause::BatchFails { group, messages };
     (messages > 1 && !is_worse).then(|| {
-        Attribution::problem(
+        Attribution::in_category(
             Symptom::DeliveredAgain,
             problem,
             [call.start].into_iter().chain(failed),
@@ -361,8 +360,8 @@ pub(super) fn not_committed(case: &Case<'_>) -> Option<Attribution> {
         return case.duplicate().map(|_| Attribution::of(Cause::NotCommitted { group }, [handled]));
     }
     let symptom = if again { Symptom::DeliveredAgain } else { Symptom::StandsStill };
-    let problem = Problem::Uncommitted { client, group, msg: history.msg, waited_ms, again };
-    Some(Attribution::problem(symptom, problem, [handled, next]).ranked(1))
+    let problem = Cause::Uncommitted { client, group, msg: history.msg, waited_ms, again };
+    Some(Attribution::in_category(symptom, problem, [handled, next]).ranked(1))
 }
 
 /// With `autoCommit`, the client takes `ROLLBACK` for success. Source:

@@ -5,7 +5,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, GrantKind, StopKind};
 
 use super::stalls::Stalled;
-use super::{Attribution, Case, Cause, Problem, RootFactor, Symptom};
+use super::{Attribution, Case, Cause, RootFactor, Symptom};
 use crate::index::Category;
 use crate::measure::Detail;
 use crate::problem::Held;
@@ -76,8 +76,8 @@ pub(super) fn dead_owner(stalled: &Stalled<'_>) -> Option<Attribution> {
         + config_history::model_at(&observer.run, granted as usize).rebalance_lock_max_live_time_ms;
     let left = left.filter(|left| observer.at_ms(*left) > lease_end_ms);
     let problem =
-        Problem::DeadOwner { client, waited_ms: waited_ms(granted), member: left.is_some() };
-    let attribution = Attribution::problem(
+        Cause::DeadOwner { client, waited_ms: waited_ms(granted), member: left.is_some() };
+    let attribution = Attribution::in_category(
         Symptom::StandsStill,
         problem,
         [died, granted].into_iter().chain(left),
@@ -222,7 +222,7 @@ impl Stalled<'_> {
 /// Whether a cause lies in the handover of a queue between two running consumers.
 pub(super) fn is_handover(cause: Cause) -> bool {
     matches!(cause, Cause::UnlockDelayed { .. } | Cause::QueueReassigned { .. })
-        || matches!(cause.problem(), Some(Problem::Held { by: Held::HandOver { .. }, .. }))
+        || matches!(cause, Cause::Held { by: Held::HandOver { .. }, .. })
 }
 
 /// Returns the resize that led to a handover, if no consumer or broker has started or stopped since.

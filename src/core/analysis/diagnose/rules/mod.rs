@@ -24,7 +24,7 @@ pub(super) use receipts::WITH_RENEWAL;
 pub(super) use stalls::obstacle_facts;
 pub(super) use takeover::lower_offset;
 
-use super::{Cause, Key, Observation, Problem, RootFactor, Symptom, SymptomKind};
+use super::{Cause, Key, Observation, RootFactor, Symptom, SymptomKind};
 use crate::guarantee::Missing;
 use crate::measure::{self, Call, Detail, History, Observer, Occurrence, Waits};
 use crate::problem::{Held, RootCause};
@@ -39,6 +39,7 @@ pub(super) const LATE_CAUSE_MS: Ms = 5_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Attribution {
     pub cause: Cause,
+    pub category: Option<Symptom>,
     pub evidence: Vec<u32>,
     pub advice: Option<Missing>,
     pub factor: Option<RootFactor>,
@@ -52,18 +53,19 @@ impl Attribution {
         Self {
             cause,
             evidence: evidence.into_iter().collect(),
+            category: None,
             advice: None,
             factor: None,
             rank: 0,
         }
     }
 
-    pub(super) fn problem(
-        symptom: Symptom,
-        problem: Problem,
+    pub(super) fn in_category(
+        category: Symptom,
+        cause: Cause,
         evidence: impl IntoIterator<Item = u32>,
     ) -> Self {
-        Self::of(Cause::Problem { symptom, problem }, evidence)
+        Self { category: Some(category), ..Self::of(cause, evidence) }
     }
 
     /// Returns the key of the issue that has this cause.
@@ -268,8 +270,8 @@ pub(super) fn attribute_if(
 fn is_late(context: &Context<'_>, one: &Occurrence, found: &Attribution) -> bool {
     // These causes cite one of many facts, not the first.
     let cites_sample = matches!(
-        found.cause.problem(),
-        Some(Problem::Held { by: Held::Threads { .. }, .. } | Problem::Subscriptions { .. })
+        found.cause,
+        Cause::Held { by: Held::Threads { .. }, .. } | Cause::Subscriptions { .. }
     );
     let first_ms = found.evidence.iter().min().map(|fact| context.observer.at_ms(*fact));
 
@@ -279,18 +281,16 @@ fn is_late(context: &Context<'_>, one: &Occurrence, found: &Attribution) -> bool
 }
 
 /// Returns the facts that set the scene for the example of a problem, such as the stop of a broker.
-pub(super) fn background(observer: &Observer<'_>, problem: &Problem, one: &Occurrence) -> Vec<u32> {
+pub(super) fn background(observer: &Observer<'_>, problem: &Cause, one: &Occurrence) -> Vec<u32> {
     match (*problem, &one.detail) {
-        (Problem::Stands { msg, group, .. }, _) => {
-            stalls::obstacle_facts(&observer.run, msg, group)
-        }
-        (Problem::Broken { .. }, Detail::Overtaken { violation: Some(violation), .. }) => {
+        (Cause::Stands { msg, group, .. }, _) => stalls::obstacle_facts(&observer.run, msg, group),
+        (Cause::Broken { .. }, Detail::Overtaken { violation: Some(violation), .. }) => {
             let explanation = crate::violation::explain(&observer.run, violation);
             explanation
                 .map(|one| crate::violation::evidence(&observer.run, &one))
                 .unwrap_or_default()
         }
-        (Problem::Poison { msg, group, .. } | Problem::GivenUp { msg, group, .. }, _) => {
+        (Cause::Poison { msg, group, .. } | Cause::GivenUp { msg, group, .. }, _) => {
             failures::key_rule(observer, msg, group).into_iter().collect()
         }
         _ => Vec::new(),
@@ -310,17 +310,17 @@ pub fn causes_for(run: &Run<'_>, explanation: &Explanation) -> Vec<(Option<Obser
     let current =
         occurrences.iter().filter(|one| one.kind != SymptomKind::Stalled || one.is_ongoing);
     let known = current.filter_map(|one| {
-        let cause = attribute(&context, one)?.cause;
+        let Attribution { cause, category, .. } = attribute(&context, one)?;
         // The explanation itself describes a problem that the message's status shows.
-        let is_evident = matches!(
-            cause,
-            Cause::Problem { .. }
-                | Cause::RetriesExhausted { .. }
-                | Cause::Status { .. }
-                | Cause::NoFailover { .. }
-                | Cause::TooFewReplicas
-                | Cause::NoLockQuorum { .. }
-        );
+        let is_evident = category.is_some()
+            || matches!(
+                cause,
+                Cause::RetriesExhausted { .. }
+                    | Cause::Status { .. }
+                    | Cause::NoFailover { .. }
+                    | Cause::TooFewReplicas
+                    | Cause::NoLockQuorum { .. }
+            );
         (!is_evident || one.kind == SymptomKind::Duplicated)
             .then(|| (Observation::summarize([one]).pop(), cause))
     });

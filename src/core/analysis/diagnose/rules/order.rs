@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::listener::ListenerKind;
 
-use super::{Attribution, Case, Context, Problem, Symptom};
+use super::{Attribution, Case, Cause, Context, Symptom};
 use crate::diagnose::cause::Key;
 use crate::guarantee::Missing;
 use crate::measure::{Detail, Occurrence};
@@ -13,25 +13,25 @@ pub(super) fn in_store(case: &Case<'_>) -> Option<Attribution> {
     let Detail::Overtaken { by, violation: None, .. } = case.one.detail else { return None };
     let problem = inversion(&case.observer.run, case.one.msg, by)?;
     let advice = match problem {
-        Problem::Delays { series } => Some(Missing::NoDelay(series)),
-        Problem::SeveralProducers { series } => Some(Missing::OneProducer(series)),
-        Problem::SeveralThreads { series, .. } => Some(Missing::OneThread(series)),
-        Problem::AsyncSends { producer } => Some(Missing::SyncSends(producer)),
+        Cause::Delays { series } => Some(Missing::NoDelay(series)),
+        Cause::SeveralProducers { series } => Some(Missing::OneProducer(series)),
+        Cause::SeveralThreads { series, .. } => Some(Missing::OneThread(series)),
+        Cause::AsyncSends { producer } => Some(Missing::SyncSends(producer)),
         _ => None,
     };
-    Some(Attribution::problem(Symptom::OutOfOrder, problem, []).advising(advice))
+    Some(Attribution::in_category(Symptom::OutOfOrder, problem, []).advising(advice))
 }
 
 /// Names the invariant that was violated and, for order, its root cause.
 pub(super) fn in_listener(case: &Case<'_>) -> Option<Attribution> {
     let shared = &case.observer.run.world.shared;
     if let Detail::Overlap { first, second } = case.one.detail {
-        let problem = Problem::TwoOwners { from: first.client, by: second.client };
+        let problem = Cause::TwoOwners { from: first.client, by: second.client };
         let consumer = case.observer.process(first.client).classic();
         let concurrent = consumer.filter(|client| client.listener == ListenerKind::Concurrent);
         let advice = concurrent.map(|client| Missing::OrderlyListener(client.group));
         return Some(
-            Attribution::problem(Symptom::TwoOwners, problem, []).advising(advice).ranked(1),
+            Attribution::in_category(Symptom::TwoOwners, problem, []).advising(advice).ranked(1),
         );
     }
     let root_cause = case.root_cause?;
@@ -68,9 +68,8 @@ pub(super) fn in_listener(case: &Case<'_>) -> Option<Attribution> {
         RootCause::Reset { group } => (Symptom::PassedAfterFailure, Some(Missing::NoReset(group))),
         RootCause::ToRetryTopic { .. } => (Symptom::PassedAfterFailure, None),
     };
-    let problem =
-        Problem::Broken { guilt: root_cause, series: shared.message(case.one.msg).series };
-    Some(Attribution::problem(symptom, problem, []).advising(advice).ranked(2))
+    let problem = Cause::Broken { guilt: root_cause, series: shared.message(case.one.msg).series };
+    Some(Attribution::in_category(symptom, problem, []).advising(advice).ranked(2))
 }
 
 /// Returns the violated invariant of an occurrence whose cause, with this key, is more specific.

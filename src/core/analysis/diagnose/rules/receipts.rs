@@ -8,7 +8,7 @@ use lockstep_sim::protocol::pop::{AckResult, GrpcKind, PopFact};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
 use super::context::failed_ack;
-use super::{Attribution, Case, Cause, Problem, Symptom};
+use super::{Attribution, Case, Cause, Symptom};
 use crate::measure::{Call, Detail, History, LONG_STALL_MS};
 use crate::problem::Held;
 use crate::status::{message, Reason};
@@ -206,8 +206,8 @@ pub(super) fn expired(case: &Case<'_>) -> Option<Attribution> {
         return Some(Attribution::of(cause, evidence));
     }
 
-    let problem = Problem::InvisibleTooShort { group: case.one.group?, msg };
-    Some(Attribution::problem(Symptom::DeliveredAgain, problem, evidence))
+    let problem = Cause::InvisibleTooShort { group: case.one.group?, msg };
+    Some(Attribution::in_category(Symptom::DeliveredAgain, problem, evidence))
 }
 
 /// Acks were rejected or went unanswered, without an outage that explains it.
@@ -261,9 +261,9 @@ pub(super) fn acks_failed(case: &Case<'_>) -> Option<Attribution> {
         };
         let symptom = if again.is_some() { Symptom::DeliveredAgain } else { Symptom::StandsStill };
         let problem =
-            Problem::AcksFail { client, msg: history.msg, failures, code, again: again.is_some() };
+            Cause::AcksFail { client, msg: history.msg, failures, code, again: again.is_some() };
         (is_cause && !is_cut_off).then(|| {
-            Attribution::problem(symptom, problem, [first, again.unwrap_or(last)])
+            Attribution::in_category(symptom, problem, [first, again.unwrap_or(last)])
                 .ranked(again.is_some().into())
         })
     })
@@ -314,9 +314,9 @@ pub(super) fn never_acknowledged(case: &Case<'_>) -> Option<Attribution> {
     }
     let symptom = if times == 1 { Symptom::StandsStill } else { Symptom::DeliveredAgain };
     let problem =
-        Problem::NeverAcknowledged { client, group, msg: history.msg, times, dead: dead.is_some() };
+        Cause::NeverAcknowledged { client, group, msg: history.msg, times, dead: dead.is_some() };
     Some(
-        Attribution::problem(symptom, problem, [first, last].into_iter().chain(dead))
+        Attribution::in_category(symptom, problem, [first, last].into_iter().chain(dead))
             .ranked(times.into()),
     )
 }

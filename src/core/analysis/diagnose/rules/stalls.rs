@@ -9,7 +9,7 @@ use lockstep_sim::protocol::pop::{PopCommand, PopFact};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
 use super::{
-    deployments, handover, replication, Attribution, Case, Cause, Problem, RootFactor, Symptom,
+    deployments, handover, replication, Attribution, Case, Cause, RootFactor, Symptom,
     LATE_CAUSE_MS,
 };
 use crate::explain::why;
@@ -89,8 +89,8 @@ impl<'a> Stalled<'a> {
         waited_ms: Ms,
         evidence: impl IntoIterator<Item = u32>,
     ) -> Attribution {
-        let problem = Problem::Held { msg: self.stall.msg, group: self.stall.group, by, waited_ms };
-        Attribution::problem(Symptom::StandsStill, problem, evidence).ranked(waited_ms)
+        let problem = Cause::Held { msg: self.stall.msg, group: self.stall.group, by, waited_ms };
+        Attribution::in_category(Symptom::StandsStill, problem, evidence).ranked(waited_ms)
     }
 
     /// Returns the classic consumer that took the queue last before a fact.
@@ -237,9 +237,9 @@ fn hang(stalled: &Stalled<'_>) -> Option<Attribution> {
                     observer.at_ms(call.start) + observer.work_ms(stall.group, call.msg)
                 });
             let waited_ms = stall.within((hang.from_ms.max(due_ms.unwrap_or(0)), hang.until_ms));
-            Attribution::problem(
+            Attribution::in_category(
                 Symptom::StandsStill,
-                Problem::Hung { client, msg: stall.msg, waited_ms },
+                Cause::Hung { client, msg: stall.msg, waited_ms },
                 [hang.fact],
             )
             .ranked(waited_ms)
@@ -438,17 +438,13 @@ pub(super) fn obstacle(case: &Case<'_>) -> Option<Attribution> {
         }
     }
     let since = case.history.first_copy().map(|(stored, ..)| stored).or(case.history.accepted())?;
-    let problem = Problem::Stands {
-        msg,
-        group,
-        reason,
-        waited_ms: observer.until_ms - observer.at_ms(since),
-    };
+    let problem =
+        Cause::Stands { msg, group, reason, waited_ms: observer.until_ms - observer.at_ms(since) };
     is_obstacle(observer, &reason).then(|| {
         // A stall cites its faults, so that a replay tests them.
         let faults = case.one.stall().map(|_| obstacle_facts(&observer.run, msg, group));
         let evidence = [since].into_iter().chain(faults.into_iter().flatten());
-        Attribution::problem(Symptom::StandsStill, problem, evidence)
+        Attribution::in_category(Symptom::StandsStill, problem, evidence)
             .ranked(case.one.until_ms - case.one.from_ms)
     })
 }
@@ -498,7 +494,7 @@ fn long_call(stalled: &Stalled<'_>) -> Option<Attribution> {
             let history = observer.history(held, Some(stall.group));
             let from_ms = observer.at_ms(history.first_copy()?.0.max(call.start));
             let until_ms = observer.end_ms(history.calls.first().map(|call| call.start));
-            let problem = Problem::Slow {
+            let problem = Cause::Slow {
                 client,
                 msg: stall.msg,
                 took_ms: observer.duration_ms(call),
@@ -506,11 +502,13 @@ fn long_call(stalled: &Stalled<'_>) -> Option<Attribution> {
                 waited: held,
                 waited_ms: until_ms.min(end_ms(call)) - from_ms,
             };
-            Cause::Problem { symptom: Symptom::StandsStill, problem }
+            problem
         }
         _ => Cause::CallBlocksQueue { client },
     };
-    Some(Attribution::of(cause, [call.start].into_iter().chain(call.end)).ranked(running_ms(call)))
+    let category = matches!(cause, Cause::Slow { .. }).then_some(Symptom::StandsStill);
+    let attribution = Attribution::of(cause, [call.start].into_iter().chain(call.end));
+    Some(Attribution { category, ..attribution }.ranked(running_ms(call)))
 }
 
 /// Whether a cause can lie in a long listener call that it does not name.
@@ -580,7 +578,7 @@ fn retries(stalled: &Stalled<'_>) -> Option<Attribution> {
 
 pub(super) fn backlog(case: &Case<'_>) -> Option<Attribution> {
     let Detail::Backlog(lag) = &case.one.detail else { return None };
-    let problem = Problem::FallsBehind {
+    let problem = Cause::FallsBehind {
         group: case.one.group?,
         topic: lag.topic,
         came: lag.arrival_rate,
@@ -589,7 +587,7 @@ pub(super) fn backlog(case: &Case<'_>) -> Option<Attribution> {
         waited_ms: lag.waited_ms,
     };
     let limit = lag.limit.clone().map(RootFactor::Limit);
-    Some(Attribution::problem(Symptom::FallsBehind, problem, []).because_of(limit))
+    Some(Attribution::in_category(Symptom::FallsBehind, problem, []).because_of(limit))
 }
 
 /// The status of the message in the middle of its wait, or at the end, names an obstacle.

@@ -8,7 +8,7 @@ use lockstep_sim::protocol::fact::{
 };
 use lockstep_sim::protocol::pop::{ActKind, PopFact};
 
-use super::{Attribution, Case, Cause, Problem, Symptom};
+use super::{Attribution, Case, Cause, Symptom};
 use crate::guarantee::{can_await_termination, Missing};
 use crate::index::Category;
 use crate::measure::{Call, Detail, Observer, Occurrence, MIN_STALL_MS};
@@ -169,12 +169,12 @@ pub(super) fn hang(case: &Case<'_>) -> Option<Attribution> {
         let has_resumed =
             observer.end_ms(own.end) >= hang.until_ms && hang.until_ms < observer.until_ms;
         if is_taken_over && has_resumed && observer.process(client).classic().is_some() {
-            let problem = Problem::Returned { client, group, messages: 1, offset: false };
+            let problem = Cause::Returned { client, group, messages: 1, offset: false };
             let mut incidents = observer.incidents(hang.fact, u32::MAX);
             let resumed = incidents
                 .find(|(_, fact)| *fact == Fact::ConsumerResumed { client })
                 .map(|(index, _)| index);
-            return Some(Attribution::problem(
+            return Some(Attribution::in_category(
                 Symptom::DeliveredAgain,
                 problem,
                 [hang.fact].into_iter().chain(resumed),

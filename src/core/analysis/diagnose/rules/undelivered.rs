@@ -6,7 +6,7 @@ use lockstep_sim::protocol::fact::{BrokerStop, Fact, SendFailure};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::runtime::names::TopicUse;
 
-use super::{Attribution, Case, Cause, Problem, RootFactor, Symptom};
+use super::{Attribution, Case, Cause, RootFactor, Symptom};
 use crate::guarantee::Missing;
 use crate::index::Category;
 use crate::measure::Detail;
@@ -20,23 +20,23 @@ pub(super) fn send_failed(case: &Case<'_>) -> Option<Attribution> {
     let (producer, at_ms) = (message.producer, case.observer.at_ms(failed));
     let (problem, fault) = match failure {
         SendFailure::TypeConflict { .. } => {
-            (Problem::TypeMismatch { topic: message.topic, producer }, None)
+            (Cause::TypeMismatch { topic: message.topic, producer }, None)
         }
-        SendFailure::SelectorThrew => (Problem::NegativeKey { producer, msg }, None),
+        SendFailure::SelectorThrew => (Cause::NegativeKey { producer, msg }, None),
         _ => {
             let full = sending::refused_by(run, msg, failure, failed);
             let filled = full.and_then(|broker| {
                 case.observer.full_disks(broker).filter(|period| period.from_ms <= at_ms).last()
             });
-            (Problem::SendsFailed { producer, failure, messages: 1, full }, filled)
+            (Cause::SendsFailed { producer, failure, messages: 1, full }, filled)
         }
     };
     let attempt = case.history.facts.first().map(|(index, _)| *index);
-    let is_unexplained = matches!(problem, Problem::SendsFailed { full: None, failure, .. } if failure != SendFailure::GroupWithDelay);
+    let is_unexplained = matches!(problem, Cause::SendsFailed { full: None, failure, .. } if failure != SendFailure::GroupWithDelay);
     let obstacle = is_unexplained.then(|| send_obstacle(case, at_ms)).flatten();
     let fault = fault.map(|period| period.fact).or(obstacle.as_ref().map(|(fact, _)| *fact));
     let attribution =
-        Attribution::problem(Symptom::Refused, problem, fault.into_iter().chain(attempt));
+        Attribution::in_category(Symptom::Refused, problem, fault.into_iter().chain(attempt));
 
     // An obstacle that remains makes the example, because it must be removed first.
     let factor = obstacle.map(|(_, factor)| factor);
@@ -88,12 +88,12 @@ pub(super) fn without_delivery(case: &Case<'_>) -> Option<Attribution> {
     let pops: Vec<u32> =
         history.all(|fact| matches!(fact, Fact::Pop(PopFact::Popped { .. }))).collect();
     // On the last POP, the proxy dead-lettered the message instead of delivering it.
-    let problem = Problem::DeadUnbegun {
+    let problem = Cause::DeadUnbegun {
         msg: history.msg,
         group,
         deliveries: pops.len().checked_sub(1)? as u32,
     };
-    Some(Attribution::problem(Symptom::NotDelivered, problem, [pops[0], pops[pops.len() - 1]]))
+    Some(Attribution::in_category(Symptom::NotDelivered, problem, [pops[0], pops[pops.len() - 1]]))
 }
 
 /// The consumer offset moved past the message, or its queue is not read.
@@ -114,14 +114,14 @@ pub(super) fn skipped(case: &Case<'_>) -> Option<Attribution> {
             return Some(Attribution::of(Cause::SkippedByReset { group }, reset).ranked(rank));
         }
         Reason::Passed { by: SkippedBy::Start } => {
-            (Problem::BeginsBehind { group, messages: 1 }, positions().filter(is_own).last())
+            (Cause::BeginsBehind { group, messages: 1 }, positions().filter(is_own).last())
         }
         Reason::Passed { by: SkippedBy::Loss(Loss::Power) } => {
             let lost = Fact::BrokerStopped { broker: queue.broker, how: BrokerStop::PowerLoss };
             let (stop, _) = observer.incidents(0, stored).rfind(|(_, fact)| *fact == lost)?;
-            let problem = Problem::PassedAfterLoss { broker: queue.broker, group, messages: 1 };
+            let problem = Cause::PassedAfterLoss { broker: queue.broker, group, messages: 1 };
             return Some(
-                Attribution::problem(Symptom::NotDelivered, problem, [stop])
+                Attribution::in_category(Symptom::NotDelivered, problem, [stop])
                     .advising(Missing::SyncFlush),
             );
         }
@@ -131,7 +131,7 @@ pub(super) fn skipped(case: &Case<'_>) -> Option<Attribution> {
                 return None;
             }
             (
-                Problem::WriteAboveRead {
+                Cause::WriteAboveRead {
                     topic: queue.topic,
                     messages: 1,
                     removed: topic.write_queues <= topic.read_queues,
@@ -141,7 +141,7 @@ pub(super) fn skipped(case: &Case<'_>) -> Option<Attribution> {
         }
         _ => return None,
     };
-    Some(Attribution::problem(Symptom::NotDelivered, problem, fact))
+    Some(Attribution::in_category(Symptom::NotDelivered, problem, fact))
 }
 
 /// The broker lost, deleted or discarded the message.
@@ -154,11 +154,11 @@ pub(super) fn destroyed(case: &Case<'_>) -> Option<Attribution> {
         history.first_copy().is_none() && case.observer.run.world.shared.message(msg).transaction;
     history.facts.iter().rev().find_map(|(index, fact)| {
         let lost =
-            |advice| Some((Problem::Lost { group: case.one.group?, messages: 1 }, Some(advice)));
+            |advice| Some((Cause::Lost { group: case.one.group?, messages: 1 }, Some(advice)));
         let mut evidence = vec![*index];
         let (problem, advice) = match *fact {
             Fact::MessageLost { .. } if is_half => {
-                (Problem::HalfLost { msg, messages: 1 }, Some(Missing::SyncFlush))
+                (Cause::HalfLost { msg, messages: 1 }, Some(Missing::SyncFlush))
             }
             Fact::MessageLost { .. } => lost(Missing::SyncFlush)?,
             Fact::MessageDeleted { .. } => lost(Missing::Retention)?,
@@ -175,7 +175,7 @@ pub(super) fn destroyed(case: &Case<'_>) -> Option<Attribution> {
                     checked.map(|(index, _)| index).into_iter().chain(decision.map(|one| one.fact)),
                 );
                 (
-                    Problem::Undecided {
+                    Cause::Undecided {
                         msg,
                         checks: checked.map_or(0, |(_, count)| count),
                         undone: decision.map(|one| one.why),
@@ -185,6 +185,6 @@ pub(super) fn destroyed(case: &Case<'_>) -> Option<Attribution> {
             }
             _ => return None,
         };
-        Some(Attribution::problem(Symptom::NotDelivered, problem, evidence).advising(advice))
+        Some(Attribution::in_category(Symptom::NotDelivered, problem, evidence).advising(advice))
     })
 }

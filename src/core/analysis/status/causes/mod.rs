@@ -21,7 +21,7 @@ use crate::index::Newest;
 
 /// One step of a causal chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Cause {
+pub struct CausalFact {
     /// Index into the facts of the run.
     pub fact: u32,
     /// Journal index of the command, if the fact is a command result.
@@ -35,7 +35,7 @@ pub(crate) fn of(
     headline: &Headline,
     core: Core,
     also: &[SecondaryReason],
-) -> Vec<Cause> {
+) -> Vec<CausalFact> {
     let mut chain = Chain { run, facts: Vec::new() };
     if let About::Command(index) = about {
         chain.facts.extend(run.ledger.command(index, run.facts.len()));
@@ -70,14 +70,14 @@ pub(crate) struct Chain<'r, 'a> {
 }
 
 impl Chain<'_, '_> {
-    pub(crate) fn finish(mut self) -> Vec<Cause> {
+    pub(crate) fn finish(mut self) -> Vec<CausalFact> {
         self.facts.order_by(|a, b| b.cmp(a));
         self.facts.dedup();
         let command = |fact: u32| match self.run.facts.get(fact as usize)?.fact {
             Fact::CommandApplied { index } | Fact::CommandRefused { index } => Some(index),
             _ => None,
         };
-        self.facts.iter().map(|fact| Cause { fact: *fact, command: command(*fact) }).collect()
+        self.facts.iter().map(|fact| CausalFact { fact: *fact, command: command(*fact) }).collect()
     }
 
     /// Adds the newest fact in `list` that matches `is_it`.

@@ -8,7 +8,7 @@ mod text;
 use brief::Brief;
 pub(crate) use figures::Figure;
 use lockstep_analysis::counterfactual::source_with_change;
-use lockstep_analysis::diagnose::{slow_call_remedy, Diagnosis, Issue, Remedy, RemedyKind};
+use lockstep_analysis::diagnose::{slow_call_remedy, Diagnosis, Finding, Remedy, RemedyKind};
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
 use lockstep_i18n::sentence::Speaker;
@@ -153,14 +153,15 @@ fn played(source: &str) -> Option<(Session, Ms)> {
 
 /// Returns the issues with the symptoms of a concern, and then those that cite one of their facts. A
 /// wait that has none of its own symptoms may lead to any other.
-fn issues_of(diagnosis: &Diagnosis, concern: Concern) -> Vec<&Issue> {
+fn issues_of(diagnosis: &Diagnosis, concern: Concern) -> Vec<&Finding> {
     if let Concern::Finding(index) = concern {
-        return Vec::from_iter(diagnosis.issues.get(index));
+        return Vec::from_iter(diagnosis.findings.get(index));
     }
 
     let is_own =
-        |issue: &&Issue| issue.symptoms.iter().any(|one| concern.symptoms().contains(&one.kind));
-    let (own, mut others): (Vec<&Issue>, Vec<&Issue>) = diagnosis.issues.iter().partition(is_own);
+        |issue: &&Finding| issue.symptoms.iter().any(|one| concern.symptoms().contains(&one.kind));
+    let (own, mut others): (Vec<&Finding>, Vec<&Finding>) =
+        diagnosis.findings.iter().partition(is_own);
 
     let is_cited = |fact: &u32| own.iter().any(|issue| issue.evidence.contains(fact));
     others.retain(|other| match concern {
@@ -172,10 +173,10 @@ fn issues_of(diagnosis: &Diagnosis, concern: Concern) -> Vec<&Issue> {
 }
 
 /// Returns the changes of each card: one remedy, or the few that only work together.
-fn cards<'a>(diagnosis: &'a Diagnosis, issues: &[&'a Issue]) -> Vec<Vec<&'a Remedy>> {
+fn cards<'a>(diagnosis: &'a Diagnosis, issues: &[&'a Finding]) -> Vec<Vec<&'a Remedy>> {
     let plan = &diagnosis.plan;
     let is_listed = |step: &Remedy| {
-        let mut remedies = diagnosis.issues.iter().flat_map(|issue| &issue.remedies);
+        let mut remedies = diagnosis.findings.iter().flat_map(|issue| &issue.remedies);
         step.kind == RemedyKind::AwaitTermination || remedies.any(|one| one.change == step.change)
     };
     let whole_plan: Vec<&Remedy> = plan.steps.iter().collect();

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_analysis::diagnose::{Issue, Recurrence};
+use lockstep_analysis::diagnose::{Finding, Recurrence};
 use lockstep_analysis::explain::Reason;
 use lockstep_sim::base::ids::Ms;
 
@@ -110,7 +110,7 @@ impl Statement {
 struct Findings {
     claim: Claim,
     at_ms: Ms,
-    issue: Option<Issue>,
+    issue: Option<Finding>,
     /// The time at which a stalled message gets its next listener call.
     next_call_ms: Option<Ms>,
 }

@@ -1,6 +1,6 @@
 //! Each behaviour that Lockstep teaches, brought about in the shop with the playground's controls alone.
 
-use lockstep_analysis::diagnose::{diagnose, Problem};
+use lockstep_analysis::diagnose::{diagnose, Cause};
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::SetupKey;
 use lockstep_sim::base::ids::ProducerId;
@@ -326,7 +326,8 @@ fn the_diagnosis_names_several_producers_and_a_retry_limit() {
     page.toggle("B1", Behaviour::FailAlways);
     page.wait(60_000);
 
-    let found = diagnose(&page.session(), &FactIndex::of(page.session().facts()), page.now_ms());
-    assert!(found.iter().any(|one| matches!(one.problem, Problem::SeveralProducers { .. })));
-    assert!(found.iter().any(|one| matches!(one.problem, Problem::GivenUp { .. })));
+    let found =
+        diagnose(&page.session(), &FactIndex::of(page.session().facts()), page.now_ms()).findings;
+    assert!(found.iter().any(|one| matches!(one.cause, Cause::SeveralProducers { .. })));
+    assert!(found.iter().any(|one| matches!(one.cause, Cause::GivenUp { .. })));
 }

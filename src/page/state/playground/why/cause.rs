@@ -1,6 +1,6 @@
 //! The diagnosed cause of harm, which the sentence names and "Why?" explains.
 
-use lockstep_analysis::diagnose::{Diagnosis, Issue};
+use lockstep_analysis::diagnose::{Diagnosis, Finding};
 use lockstep_sim::base::ids::Ms;
 
 use crate::state::playground::consequence::replay::Replay;
@@ -19,7 +19,7 @@ pub(in crate::state::playground) fn diagnose(
     claim: &Claim,
     run: &Observed<'_>,
     max_events: u32,
-) -> Option<Issue> {
+) -> Option<Finding> {
     if !claim.consequence.is_problem() {
         return None;
     }
@@ -34,9 +34,9 @@ pub(in crate::state::playground) fn diagnose(
     issue_of(claim, &Replay::without(run.session, &[]).advance(until_ms, &|| false)?)
 }
 
-fn issue_of(claim: &Claim, run: &Observed<'_>) -> Option<Issue> {
+fn issue_of(claim: &Claim, run: &Observed<'_>) -> Option<Finding> {
     let harm = claim.harm(run)?;
-    let mut issues = Diagnosis::with_tested_causes(run.session, run.index, run.now_ms()).issues;
+    let mut issues = Diagnosis::with_tested_causes(run.session, run.index, run.now_ms()).findings;
     issues.retain(|issue| issue.symptoms.iter().any(|symptom| harm.is_in(symptom)));
 
     // A message can have one symptom for two causes. The later cause is that of the later case.

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use lockstep_analysis::explain::Cause;
+use lockstep_analysis::explain::CausalFact;
 use lockstep_sim::base::ids::MsgId;
 use yew::prelude::*;
 
@@ -29,8 +29,8 @@ pub fn broken(frame: &Frame, violation: &Rc<SelectedViolation>, on: &Callback<Ms
         Callback::from(move |_: MouseEvent| on.emit(Msg::SeekEvent(event)))
     };
     // Show the root cause in only one of the two chains.
-    let is_new = |cause: &&Cause| !(cause.fact == story.step && story.later.contains(cause));
-    let earlier: Vec<Cause> = story.earlier.iter().filter(is_new).copied().collect();
+    let is_new = |cause: &&CausalFact| !(cause.fact == story.step && story.later.contains(cause));
+    let earlier: Vec<CausalFact> = story.earlier.iter().filter(is_new).copied().collect();
     let chains = [(Some(story.breach.msg), &story.later), (story.breach.earlier, &earlier)];
     html! {
         <div key="broken" data-testid="broken">
@@ -46,8 +46,8 @@ pub fn broken(frame: &Frame, violation: &Rc<SelectedViolation>, on: &Callback<Ms
                     Some(chain(&core, &speaker, violation, (msg?, facts), on))
                 }) }
             </div>
-            if let Some(problem) = &story.problem {
-                <p key="problem" class="read" data-testid="problem">{ speaker.problem(problem) }</p>
+            if let Some(problem) = &story.cause {
+                <p key="problem" class="read" data-testid="problem">{ speaker.cause(problem) }</p>
             }
             <div key="rule" class="rule">
                 <p class="rule-head"><span class="section-label">{ RuleText(frame.locale).heading_rule() }</span><code>{ story.rule.source_in(speaker.world.shared.model.version) }</code></p>
@@ -62,7 +62,7 @@ fn chain(
     core: &RunData,
     speaker: &Speaker<'_>,
     violation: &SelectedViolation,
-    (msg, facts): (MsgId, &[Cause]),
+    (msg, facts): (MsgId, &[CausalFact]),
     on: &Callback<Msg>,
 ) -> Html {
     let root_cause_label = BrokenText(speaker.locale).guilty();

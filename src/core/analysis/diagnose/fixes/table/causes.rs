@@ -28,11 +28,8 @@ const WITH_TIMERS: Version = Version(5, 3, 3);
 
 impl Scope<'_> {
     pub(super) fn for_cause(&self, cause: Cause) -> Vec<Candidate> {
-        if let Some(problem) = cause.problem() {
-            return self.for_problem(problem);
-        }
-
         let tables = [
+            Self::for_problem,
             Self::for_consumer_cause,
             Self::for_failure_cause,
             Self::for_deployment_cause,

@@ -1,4 +1,4 @@
-//! The remedies of each [`Problem`].
+//! The remedies of each [`Cause`].
 
 use lockstep_sim::base::ids::Party;
 use lockstep_sim::protocol::command::{Command, FromWhere, GroupSetting};
@@ -8,11 +8,11 @@ use super::{shorter_lease, upgrade, SHORT_CALL_MS};
 use crate::counterfactual;
 use crate::counterfactual::edit::{scripted, without, WITH_DEAD_LETTERS};
 use crate::diagnose::fixes::{Candidate, Scope};
-use crate::diagnose::{Held, Problem, RemedyKind as Kind, RootFactor};
+use crate::diagnose::{Cause, Held, RemedyKind as Kind, RootFactor};
 use crate::status::{ownership, Reason};
 
 impl Scope<'_> {
-    pub(super) fn for_problem(&self, problem: Problem) -> Vec<Candidate> {
+    pub(super) fn for_problem(&self, problem: Cause) -> Vec<Candidate> {
         let tables = [
             Self::for_consumer_problem,
             Self::for_send_problem,
@@ -22,29 +22,29 @@ impl Scope<'_> {
         tables.into_iter().flat_map(|table| table(self, problem)).collect()
     }
 
-    fn for_consumer_problem(&self, problem: Problem) -> Vec<Candidate> {
+    fn for_consumer_problem(&self, problem: Cause) -> Vec<Candidate> {
         match problem {
-            Problem::TwoOwners { .. } => vec![self.shorter(&[SHORT_CALL_MS])],
-            Problem::Slow { .. } => vec![self.for_stuck_call()],
-            Problem::Hung { .. }
-            | Problem::Returned { .. }
-            | Problem::Stands { reason: Reason::Hangs { .. }, .. } => {
+            Cause::TwoOwners { .. } => vec![self.shorter(&[SHORT_CALL_MS])],
+            Cause::Slow { .. } => vec![self.for_stuck_call()],
+            Cause::Hung { .. }
+            | Cause::Returned { .. }
+            | Cause::Stands { reason: Reason::Hangs { .. }, .. } => {
                 self.idempotence_and(Kind::InvestigateHang.as_advice())
             }
-            Problem::AnswersEarly { .. } => vec![Kind::Acknowledge.as_advice()],
-            Problem::NeverAcknowledged { .. } => vec![Kind::Acknowledge.by([self.acknowledge()])],
-            Problem::GivenUp { msg, attempts, .. } => self.for_dead_letter(msg, attempts),
-            Problem::DeadTwice { .. } => {
+            Cause::AnswersEarly { .. } => vec![Kind::Acknowledge.as_advice()],
+            Cause::NeverAcknowledged { .. } => vec![Kind::Acknowledge.by([self.acknowledge()])],
+            Cause::GivenUp { msg, attempts, .. } => self.for_dead_letter(msg, attempts),
+            Cause::DeadTwice { .. } => {
                 vec![Kind::DeadLetterHandling.as_advice(), self.single_message_batches()]
             }
-            Problem::Poison { msg, .. } => self.for_failures(msg),
-            Problem::GoesRound { .. } => vec![upgrade(WITH_DEAD_LETTERS)],
-            Problem::BatchFails { .. } => vec![self.single_message_batches()],
-            Problem::Uncommitted { .. }
-            | Problem::Stands { reason: Reason::Uncommitted { .. }, .. } => {
+            Cause::Poison { msg, .. } => self.for_failures(msg),
+            Cause::GoesRound { .. } => vec![upgrade(WITH_DEAD_LETTERS)],
+            Cause::BatchFails { .. } => vec![self.single_message_batches()],
+            Cause::Uncommitted { .. }
+            | Cause::Stands { reason: Reason::Uncommitted { .. }, .. } => {
                 vec![Kind::AutoCommit.by([self.set(GroupSetting::AutoCommit(true))]).or_advice()]
             }
-            Problem::InvisibleTooShort { .. } => vec![
+            Cause::InvisibleTooShort { .. } => vec![
                 self.longer_invisible(),
                 Kind::SingleMessageReceives.by([self.single_message_receives()]),
             ],
@@ -52,35 +52,35 @@ impl Scope<'_> {
         }
     }
 
-    fn for_send_problem(&self, problem: Problem) -> Vec<Candidate> {
+    fn for_send_problem(&self, problem: Cause) -> Vec<Candidate> {
         let run = self.run;
         match problem {
-            Problem::SentLate { .. } => vec![Kind::OneSender.by(self
+            Cause::SentLate { .. } => vec![Kind::OneSender.by(self
                 .sent_in_time()
                 .into_iter()
                 .map(Some)
                 .chain(self.one_sender()))],
-            Problem::CommittedLate { msg } => {
+            Cause::CommittedLate { msg } => {
                 let at_once = scripted(run, msg, |script| {
                     (script.decision, script.after_ms) = (Decision::Commit, 0)
                 });
                 vec![Kind::CommitBeforeNextSend.by([at_once, self.next_send_after_commit()])]
             }
-            Problem::TypeMismatch { .. } => vec![Kind::MatchingTopicType
+            Cause::TypeMismatch { .. } => vec![Kind::MatchingTopicType
                 .by([self.example.and_then(|one| counterfactual::fitting_type(run, one.msg))])],
-            Problem::NegativeKey { .. } => vec![self.keyed_selector()],
-            Problem::SendsFailed { failure: SendFailure::GroupWithDelay, .. } => {
+            Cause::NegativeKey { .. } => vec![self.keyed_selector()],
+            Cause::SendsFailed { failure: SendFailure::GroupWithDelay, .. } => {
                 vec![Kind::NoDelay.by([self.no_delays()])]
             }
-            Problem::SendsFailed { failure: SendFailure::IllegalQueueId, .. }
+            Cause::SendsFailed { failure: SendFailure::IllegalQueueId, .. }
                 if self.has_unread_queues() =>
             {
                 self.for_resize()
             }
-            Problem::SendsFailed { full: Some(_), .. } | Problem::NotPutBack { .. } => {
+            Cause::SendsFailed { full: Some(_), .. } | Cause::NotPutBack { .. } => {
                 vec![Kind::DiskSpace.as_advice()]
             }
-            Problem::SendsFailed { .. } => match self.factor {
+            Cause::SendsFailed { .. } => match self.factor {
                 Some(RootFactor::SendPath { by, is_ongoing, .. }) => {
                     let is_master = matches!(by, Held::Down { party: Party::Broker(_) });
                     let is_proxy = matches!(by, Held::Down { party: Party::Proxy(_) });
@@ -97,7 +97,7 @@ impl Scope<'_> {
                 }
                 _ => vec![Kind::Resend.as_advice()],
             },
-            Problem::Undecided { msg, .. } => {
+            Cause::Undecided { msg, .. } => {
                 let decision = |own| if own == Decision::Unknown { Decision::Commit } else { own };
                 vec![Kind::AnswerChecks.by([scripted(run, msg, |script| {
                     script.checks = vec![decision(script.decision)]
@@ -116,11 +116,11 @@ impl Scope<'_> {
         !has_crashed && self.run.world.masters().count() > 1
     }
 
-    fn for_topic_problem(&self, problem: Problem) -> Vec<Candidate> {
+    fn for_topic_problem(&self, problem: Cause) -> Vec<Candidate> {
         let run = self.run;
         match problem {
-            Problem::Broken { guilt: root_cause, .. } => self.for_root_cause(root_cause),
-            Problem::Lost { .. } => {
+            Cause::Broken { guilt: root_cause, .. } => self.for_root_cause(root_cause),
+            Cause::Lost { .. } => {
                 let deletes = |(_, fact): (u32, Fact)| {
                     matches!(
                         fact,
@@ -133,7 +133,7 @@ impl Scope<'_> {
                 let is_full = self.observer.facts(0, u32::MAX).any(deletes);
                 is_full.then(|| Kind::DiskSpace.as_advice()).into_iter().collect()
             }
-            Problem::OneQueue { queues, .. } | Problem::FewQueues { queues, .. } => {
+            Cause::OneQueue { queues, .. } | Cause::FewQueues { queues, .. } => {
                 let conf = without(
                     run,
                     |c| matches!(c, Command::SetOrderConf { topic, .. } if Some(&**topic) == self.topic_name()),
@@ -147,28 +147,28 @@ impl Scope<'_> {
                 all.push(self.keyed_selector());
                 all
             }
-            Problem::FallsBehind { came, handled, .. } => self.for_lag(came, handled),
+            Cause::FallsBehind { came, handled, .. } => self.for_lag(came, handled),
             // Its rates are those of the limit.
-            Problem::HotGroup { .. } if self.factor.is_some() => self.for_lag(0, 0),
-            Problem::WriteAboveRead { removed: true, .. } => self.for_resize(),
-            Problem::WriteAboveRead { .. } => vec![self.readable_queues()],
+            Cause::HotGroup { .. } if self.factor.is_some() => self.for_lag(0, 0),
+            Cause::WriteAboveRead { removed: true, .. } => self.for_resize(),
+            Cause::WriteAboveRead { .. } => vec![self.readable_queues()],
             _ => Vec::new(),
         }
     }
 
-    fn for_deployment_problem(&self, problem: Problem) -> Vec<Candidate> {
+    fn for_deployment_problem(&self, problem: Cause) -> Vec<Candidate> {
         let run = self.run;
         match problem {
-            Problem::DeadOwner { member: true, .. }
-            | Problem::Stands { reason: Reason::OfAbsentMember { .. }, .. } => {
+            Cause::DeadOwner { member: true, .. }
+            | Cause::Stands { reason: Reason::OfAbsentMember { .. }, .. } => {
                 vec![self.heartbeat_timeout()]
             }
-            Problem::DeadOwner { .. }
-            | Problem::Stands { reason: Reason::LockHeld { gone: true, .. }, .. } => {
+            Cause::DeadOwner { .. }
+            | Cause::Stands { reason: Reason::LockHeld { gone: true, .. }, .. } => {
                 vec![self.graceful_shutdown(), shorter_lease()]
             }
-            Problem::Held { by, .. } => self.for_stall(by),
-            Problem::Subscriptions { .. } => {
+            Cause::Held { by, .. } => self.for_stall(by),
+            Cause::Subscriptions { .. } => {
                 let same = Kind::SameSubscription.by([self.same_subscription()]);
                 // Subscriptions that agree in the end differed only during a deployment.
                 if self.subscriptions_differ() || !self.members_share_a_topic() {
@@ -177,15 +177,15 @@ impl Scope<'_> {
                     vec![same]
                 }
             }
-            Problem::MixedStacks { .. } => vec![Kind::OneClientType.by(self.one_client_type())],
-            Problem::BeginsBehind { group, .. } => {
+            Cause::MixedStacks { .. } => vec![Kind::OneClientType.by(self.one_client_type())],
+            Cause::BeginsBehind { group, .. } => {
                 // The proxy always starts at the maximum offset.
                 let from_first = self
                     .set(GroupSetting::FromWhere(FromWhere::First))
                     .filter(|_| !ownership::is_grpc(run.world, group));
                 vec![Kind::ConsumeFromFirst.by([from_first])]
             }
-            Problem::ResetLost { .. } => vec![Kind::ResetOffset.by([self.repeated_reset()])],
+            Cause::ResetLost { .. } => vec![Kind::ResetOffset.by([self.repeated_reset()])],
             _ => Vec::new(),
         }
     }
