@@ -58,14 +58,6 @@ macro_rules! chapters {
     };
 }
 
-/// Returns the title of a chapter. [`Chapter`] is a closed type that ends with chapter 10.
-pub fn chapter_title(number: usize, locale: Locale) -> &'static str {
-    match number {
-        11 => locale.pick("Broker failures and transactions", "Broker 故障与事务"),
-        _ => Chapter::of(number).name(locale),
-    }
-}
-
 chapters! {
     /// Groups, queues, states.
     1 Basics = "The basics", "基础";
@@ -87,4 +79,6 @@ chapters! {
     9 Scaling = "Scaling and hot spots", "扩容与热点";
     /// Behaviour of other message brokers.
     10 Beyond = "Beyond RocketMQ", "与其他消息系统对比";
+    /// Outages, replication and transactions.
+    11 Brokers = "Broker failures and transactions", "Broker 故障与事务";
 }

@@ -155,6 +155,11 @@ test('ordered and concurrent: the broken order is in the head of its run', async
   await expect(page.locator('.pair-run')).toHaveCount(2);
 });
 
+test('a link compares with 5.5', async ({ page }) => {
+  await beside(page, `s=${POISON}&t=3000&c=model-5.5`, 3_000);
+  await expect(page.locator('.pair-head h2')).toHaveText(['RocketMQ 5.3', 'RocketMQ 5.5']);
+});
+
 test('4.9 beside 5.3', { tag: '@slow' }, async ({ page }) => {
   await beside(page, `s=${POISON}&t=3000&c=model-4.9`, 3_000);
   await expect(page.locator('.pair-head h2')).toHaveText(['RocketMQ 5.3', 'RocketMQ 4.9']);

@@ -1,6 +1,7 @@
 //! The `practice`, `code` and `keywords` lines.
 
 use super::*;
+use lockstep_scenario::{Annotations, Program};
 
 const TEXT: &str = "\
 topic    orders
@@ -24,7 +25,8 @@ fn annotations_are_read_and_leave_the_program_alone() {
     assert_eq!(found.code, "if (failed) { # not a comment\n    return \"x\";\n}");
     assert_eq!(found.keywords, ["stuck", "dead letter", "卡住"]);
     let without = TEXT.split("practice").next().expect("has a start");
-    assert_eq!(load(TEXT), load(without));
+    let rest = Program { annotations: Annotations::default(), ..load(TEXT).unwrap() };
+    assert_eq!(Ok(rest), load(without));
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! The `event`, `label`, `callout`, `control` and `solved` lines, and the parts of `show`.
 
 use super::*;
+use lockstep_scenario::{Annotations, Program};
 
 const RUN: &str = "\
 topic    orders FIFO 2 queues
@@ -111,7 +112,13 @@ fn the_lines_change_neither_the_program_nor_other_translations() {
         format!("{}\n", if in_statement { &line.text } else { &blank })
     });
     let program = load(&text).expect("valid");
-    assert_eq!(Ok(&program), load(&without.collect::<String>()).as_ref());
+    let rest = Program {
+        presentation: Presentation::default(),
+        focuses: Vec::new(),
+        annotations: Annotations::default(),
+        ..program.clone()
+    };
+    assert_eq!(Ok(rest), load(&without.collect::<String>()));
     assert_eq!(program.beats[0].text.get(Lang::Zh), "A1 已存储。");
     assert_eq!(program.goals[0].hints[0].get(Lang::Zh), "看。");
 }

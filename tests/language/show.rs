@@ -1,6 +1,7 @@
 //! `show` lines: the declared focus of a step or question.
 
 use super::*;
+use lockstep_scenario::Program;
 
 const RUN: &str = "\
 topic    orders FIFO 2 queues
@@ -79,8 +80,8 @@ fn errors_have_a_position_and_a_suggestion() {
 #[test]
 fn a_declaration_does_not_change_the_program() {
     let with = load(&format!("{RUN}show charts\nzh 已存储。\n"));
-    assert_eq!(with, load(&format!("{RUN}\nzh 已存储。\n")));
-    assert!(with.is_ok());
+    let rest = Program { focuses: Vec::new(), ..with.unwrap() };
+    assert_eq!(Ok(rest), load(&format!("{RUN}\nzh 已存储。\n")));
 }
 
 #[test]

@@ -234,7 +234,7 @@ fn happen(plan: &Plan, at_ms: Ms, fault: &Fault) -> Vec<(Ms, Command)> {
         ],
         // Every other power loss destroys the disk, unless the run tests `SYNC_FLUSH`.
         Fault::Broker(b, BrokerStop::PowerLoss, ms) if !plan.sync_flush && at_ms % 2 == 0 => vec![
-            (at_ms, Command::StopBroker { broker: Some(broker(b)), how: BrokerStop::DiskLoss }),
+            (at_ms, Command::StopBroker { broker: other(b), how: BrokerStop::DiskLoss }),
             (at_ms + ms, Command::StartBroker { broker: other(b) }),
         ],
         Fault::Broker(b, how, ms) => vec![

@@ -99,7 +99,8 @@ fn layer_violations(crate_dir: &str, layers: &[&str], always_allowed: &[&str]) -
 
 #[test]
 fn simulation_modules_import_only_lower_layers() {
-    let violations = layer_violations("src/core/sim", &SIM_LAYERS, &[]);
+    // `crate::codes` is a macro of `base`.
+    let violations = layer_violations("src/core/sim", &SIM_LAYERS, &["codes"]);
     assert!(violations.is_empty(), "\n{}", violations.join("\n"));
 }
 

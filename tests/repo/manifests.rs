@@ -9,7 +9,7 @@ const REASONS: &str = "docs/dependencies.md";
 
 /// The folder of each package and the paths of its sources.
 const PACKAGES: [(&str, &[&str]); 15] = [
-    ("", &["src/page", "tests", "build.rs"]),
+    ("", &["src/page", "build.rs"]),
     ("src/core", &["src/core/src", "src/core/tests", "src/core/examples"]),
     ("src/core/sim", &["src/core/sim"]),
     ("src/core/scenario", &["src/core/scenario"]),
@@ -21,7 +21,7 @@ const PACKAGES: [(&str, &[&str]); 15] = [
     ("src/js", &["src/js"]),
     ("src/cli", &["src/cli/src", "src/cli/tests"]),
     ("tests", &["tests"]),
-    ("xtask", &["xtask/src", "xtask/tests"]),
+    ("xtask", &["xtask/src"]),
     ("xtask/bindgen", &["xtask/bindgen/src"]),
     ("fuzz", &["fuzz", "tests/fuzz"]),
 ];

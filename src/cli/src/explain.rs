@@ -82,8 +82,8 @@ fn explain(
         let speaker = Speaker { world: &world, locale: console.locale };
         let quoted = |index| scenario.program.quote(&scenario.source, index);
         let until_ms = scenario.program.until_ms;
-        let all = explanations
-            .map(|one| speaker.explanation_within(&session, &run, &one, &quoted, until_ms));
+        let all =
+            explanations.map(|one| speaker.explanation(&session, &run, &one, &quoted, until_ms));
         let all: Vec<Vec<String>> = console.progress(&label, || all.collect());
         all.join(&String::new()).iter().for_each(|line| console.out(line));
     }

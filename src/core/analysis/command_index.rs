@@ -80,6 +80,21 @@ fn keys(command: &Command) -> Vec<CommandKey> {
         | Command::Pop(PopCommand::RunProxy { .. } | PopCommand::FailRequests { .. }) => {
             vec![Key::Faults]
         }
-        _ => Vec::new(),
+        Command::Send { .. }
+        | Command::StopConsumer { .. }
+        | Command::Pop(_)
+        | Command::CreateTopic { .. }
+        | Command::NameMessageGroup { .. }
+        | Command::CreateGroup { .. }
+        | Command::CreateProducer { .. }
+        | Command::SendLoad { .. }
+        | Command::StartConsumer { .. }
+        | Command::Handle(_)
+        | Command::SetDelayLevels { .. }
+        | Command::AddSlave { .. }
+        | Command::ResetOffset { .. }
+        | Command::OwnKey { .. }
+        | Command::SendTransaction { .. }
+        | Command::SetClock { .. } => Vec::new(),
     }
 }

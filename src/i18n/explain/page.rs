@@ -84,28 +84,9 @@ impl Speaker<'_> {
 
     /// Formats a complete explanation. `session` has been run up to the explained time, and `run`
     /// is its state then. The suggestions are those of a diagnosis up to that time.
+    ///
+    /// `quoted` looks up the lines of the scenario, which ends at `until_ms`.
     pub fn explanation(
-        &self,
-        session: &Session,
-        run: &Run<'_>,
-        explanation: &Explanation,
-    ) -> Vec<String> {
-        self.explanation_of(session, run, explanation, &|_| None)
-    }
-
-    /// Like [`Self::explanation`], for a run with scenario source; `quoted` looks up its lines.
-    pub fn explanation_of(
-        &self,
-        session: &Session,
-        run: &Run<'_>,
-        explanation: &Explanation,
-        quoted: Quoted<'_>,
-    ) -> Vec<String> {
-        self.explanation_within(session, run, explanation, quoted, Ms::MAX)
-    }
-
-    /// Like [`Self::explanation_of`], for a scenario that ends at `until_ms`.
-    pub fn explanation_within(
         &self,
         session: &Session,
         run: &Run<'_>,

@@ -70,7 +70,17 @@ impl Speaker<'_> {
                 action.constant(name, &written.parse().map_or(written, number))
             }
             Command::Pop(command) => self.pop_command(command),
-            _ => self.broker_command(command),
+            Command::AddBroker { .. }
+            | Command::StopBroker { .. }
+            | Command::StartBroker { .. }
+            | Command::SetOrderConf { .. }
+            | Command::ResetOffset { .. }
+            | Command::Subscribe { .. }
+            | Command::OwnKey { .. }
+            | Command::SendTransaction { .. }
+            | Command::DropNext { .. }
+            | Command::SetClock { .. }
+            | Command::SetDisk { .. } => self.broker_command(command),
         }
     }
 

@@ -252,7 +252,70 @@ impl Speaker<'_> {
                     CloseCause::Silent => log.closed_as_silent(party, broker),
                 }
             }
-            _ => String::new(),
+            // `Self::fact` has described these.
+            Fact::Pop(_)
+            | Fact::MessageBuilt { .. }
+            | Fact::SendStarted { .. }
+            | Fact::SendCompleted { .. }
+            | Fact::SendFailed { .. }
+            | Fact::MessageStored { .. }
+            | Fact::MessageScheduled { .. }
+            | Fact::MessagePutBack { .. }
+            | Fact::ConsumerStarted { .. }
+            | Fact::ConsumerStopped { .. }
+            | Fact::ConsumerResumed { .. }
+            | Fact::MemberJoined { .. }
+            | Fact::MemberLeft { .. }
+            | Fact::MemberNotified { .. }
+            | Fact::RebalanceStarted { .. }
+            | Fact::RebalanceFinished { .. }
+            | Fact::LockGranted { .. }
+            | Fact::LockRefused { .. }
+            | Fact::LockReleased { .. }
+            | Fact::LockMissing { .. }
+            | Fact::RelockScheduled { .. }
+            | Fact::QueueAdded { .. }
+            | Fact::QueueDropped { .. }
+            | Fact::ReleasePostponed { .. }
+            | Fact::QueueRemoved { .. }
+            | Fact::MessagesPulled { .. }
+            | Fact::PullHeld { .. }
+            | Fact::PullPostponed { .. }
+            | Fact::OffsetCorrected { .. }
+            | Fact::HandlingStarted { .. }
+            | Fact::HandlingEnded { .. }
+            | Fact::MessageAcknowledged { .. }
+            | Fact::ResultDiscarded { .. }
+            | Fact::QueueSuspended { .. }
+            | Fact::TaskYielded { .. }
+            | Fact::SentBack { .. }
+            | Fact::SendBackFailed { .. }
+            | Fact::DeadLettered { .. }
+            | Fact::BrokerStopped { .. }
+            | Fact::BrokerStarted { .. }
+            | Fact::BrokerRegistered { .. }
+            | Fact::BrokerUnregistered { .. }
+            | Fact::RouteChanged { .. }
+            | Fact::ClockJumped { .. }
+            | Fact::SubscriptionReplaced { .. }
+            | Fact::PullRefused { .. }
+            | Fact::MessagesFiltered { .. }
+            | Fact::OffsetReset { .. }
+            | Fact::ResetConsumed { .. }
+            | Fact::OffsetUpdateIgnored { .. }
+            | Fact::ResetReceived { .. }
+            | Fact::MessageDeleted { .. }
+            | Fact::MessageLost { .. }
+            | Fact::SegmentDeleted { .. }
+            | Fact::MinOffsetRaised { .. }
+            | Fact::TransactionPrepared { .. }
+            | Fact::TransactionEnded { .. }
+            | Fact::TransactionChecked { .. }
+            | Fact::TransactionGivenUp { .. }
+            | Fact::WheelGaveUp { .. }
+            | Fact::SentNowhere { .. }
+            | Fact::BroadcastDropped { .. }
+            | Fact::ConsumeTimedOut { .. } => String::new(),
         }
     }
 

@@ -31,7 +31,8 @@ fn every_fact_of_every_lesson_is_a_sentence_in_both_languages() {
                 }
                 _ => None,
             };
-            let say = |locale| Speaker { world: session.world(), locale }.record(record, command);
+            let say =
+                |locale| Speaker { world: session.world(), locale }.fact(&record.fact, command);
             let (en, zh) = (say(Locale::En), say(Locale::Zh));
             assert!(en.ends_with('.') && en.len() > 4, "{:?}: {en}", record.fact);
             assert!(zh.ends_with('。'), "{:?}: {zh}", record.fact);

@@ -66,7 +66,7 @@ fn explained(text: &str, at_ms: i64, subject: &str) -> String {
     world.wait_until(at_ms);
     let run = Run { world: &world, ..Run::of(&session, &index) };
     let speaker = Speaker { world: &world, locale: Locale::En };
-    speaker.explanation(&session, &run, &explanation).join("\n")
+    speaker.explanation(&session, &run, &explanation, &|_| None, i64::MAX).join("\n")
 }
 
 #[track_caller]

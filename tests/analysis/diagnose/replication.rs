@@ -88,7 +88,7 @@ fn strict_locks_are_printed_and_replayed_with_acting_master() {
     let printed = speaker.remedy(&found, &found.remedies[0]).code.unwrap();
     assert_eq!(printed, "enableSlaveActingMaster=true\nlockInStrictMode=true\ntotalReplicas=3");
     let change = format!("{:?}", found.remedies[0].change);
-    assert!(change.contains("enableSlaveActingMaster"), "{change}");
+    assert!(change.contains("kind: ActingMaster, value: 1"), "{change}");
 }
 
 #[test]
@@ -157,7 +157,7 @@ run until 240s
 fn ending_an_incident_changes_no_constant() {
     let waiting = issue(&failover("two-lock-holders"), "message-still-waiting");
     let remedies = format!("{:?}", waiting.remedies);
-    assert!(!remedies.contains("SetConstant"), "{remedies}");
+    assert!(!remedies.contains("BrokerSetting"), "{remedies}");
 }
 
 #[test]

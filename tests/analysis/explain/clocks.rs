@@ -45,7 +45,7 @@ fn explanations_do_not_use_the_broker_clock() {
             let explanation = explain(&session, &fact_index, thing);
             for locale in Locale::ALL {
                 let speaker = Speaker { world: session.world(), locale };
-                for line in speaker.explanation(&session, &run, &explanation) {
+                for line in speaker.explanation(&session, &run, &explanation, &|_| None, i64::MAX) {
                     let hours = line.contains("1:00:") || line.contains("2:00:");
                     assert!(!hours, "{thing} at {at_ms}: {line}");
                 }

@@ -25,7 +25,7 @@ pub(super) fn page(text: &str, at_ms: Ms, subject: &str) -> String {
     let words: Vec<&str> = subject.split(' ').collect();
     let explanation = why(&run, resolve_subject(&run, &words, None).unwrap()[0]).unwrap();
     let speaker = Speaker { world: &world, locale: Locale::En };
-    speaker.explanation(&session, &run, &explanation).join("\n")
+    speaker.explanation(&session, &run, &explanation, &|_| None, i64::MAX).join("\n")
 }
 
 #[track_caller]

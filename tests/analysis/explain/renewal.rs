@@ -14,7 +14,9 @@ fn text_at(path: &str, at_ms: i64, label: &str) -> String {
     let (session, index) = run_to(&scenario(path), at_ms);
     let speaker = Speaker { world: session.world(), locale: Locale::En };
     let explanation = explain(&session, &index, label);
-    speaker.explanation(&session, &Run::of(&session, &index), &explanation).join("\n")
+    speaker
+        .explanation(&session, &Run::of(&session, &index), &explanation, &|_| None, i64::MAX)
+        .join("\n")
 }
 
 #[test]

@@ -1,7 +1,13 @@
 //! Explanations in runs with slaves.
 
+use lockstep_analysis::explain::Rule;
+use lockstep_analysis::guarantee::verdicts;
+use lockstep_analysis::index::FactIndex;
+use lockstep_analysis::violation::violation_report;
+use lockstep_sim::monitor::guarantee::Guarantee;
+
 use super::refinements::{assert_states, page};
-use crate::analysis::helpers::scenario;
+use crate::analysis::helpers::{played, scenario};
 
 fn failover(name: &str) -> String {
     scenario(&format!("tests/data/scenarios/rocketmq/failover-{name}.scn"))
@@ -70,4 +76,14 @@ fn lost_disk_is_not_called_a_power_loss() {
 fn lost_disk_takes_the_messages_that_no_slave_has() {
     let text = failover("lost-disk").replace("s1 of broker", "s1 of broker, lag 20s");
     assert_states(&page(&text, 15_000, "A1"), &["before the message had reached a slave"], &[]);
+}
+
+#[test]
+fn the_report_of_a_loss_with_a_disk_has_the_rule_of_replication() {
+    let session = played(&failover("lost-disk"));
+    let first = verdicts(&session).into_iter().find(|one| one.guarantee == Guarantee::NothingLost);
+    let breach = first.and_then(|verdict| verdict.first).unwrap();
+
+    let report = violation_report(&session, &FactIndex::of(session.facts()), &breach).unwrap();
+    assert_eq!(report.rule, Rule::Replication);
 }

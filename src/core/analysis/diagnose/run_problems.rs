@@ -138,7 +138,7 @@ fn unconfirmed_send(observer: &Observer<'_>, history: &History) -> Option<Attrib
         Fact::SendFailed { reason: SendFailure::TimedOut { awaited_slaves: true }, .. } => {
             let sent = history.all(|fact| matches!(fact, Fact::SendStarted { .. })).next()?;
             let timeout_ms = observer.at_ms(result) - observer.at_ms(sent);
-            let wait_ms = observer.run.world.shared.model.slave_timeout_ms();
+            let wait_ms = observer.run.world.shared.model.slave_timeout_ms;
             let factor =
                 (timeout_ms <= wait_ms).then_some(RootFactor::SendTimeout { timeout_ms, wait_ms });
             let cause = Cause::TimedOutAtSyncMaster { msg };

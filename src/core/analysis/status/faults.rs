@@ -79,7 +79,31 @@ fn begins(run: &Run<'_>, command: &Command, fact: u32) -> bool {
         | Command::Pop(
             PopCommand::RunProxy { up: false, .. } | PopCommand::FailRequests { code: Some(_), .. },
         ) => true,
-        _ => false,
+        Command::Pop(_)
+        | Command::CreateTopic { .. }
+        | Command::UpdateTopic { .. }
+        | Command::NameMessageGroup { .. }
+        | Command::CreateGroup { .. }
+        | Command::SetGroup { .. }
+        | Command::CreateProducer { .. }
+        | Command::Send { .. }
+        | Command::SendLoad { .. }
+        | Command::StartConsumer { .. }
+        | Command::ResumeConsumer { .. }
+        | Command::Handle(_)
+        | Command::Heal { .. }
+        | Command::SetDelayLevels { .. }
+        | Command::AddBroker { .. }
+        | Command::AddSlave { .. }
+        | Command::StartBroker { .. }
+        | Command::SetOrderConf { .. }
+        | Command::ResetOffset { .. }
+        | Command::Subscribe { .. }
+        | Command::OwnKey { .. }
+        | Command::SendTransaction { .. }
+        | Command::SetClock { .. }
+        | Command::Set(_)
+        | Command::SetConstant { .. } => false,
     }
 }
 

@@ -112,7 +112,21 @@ fn sentence(command: &Command) -> String {
         }
         Command::Handle(rule) => handle(rule),
         Command::Pop(command) => faults::pop(command),
-        _ => faults::fault(command),
+        Command::Cut { .. }
+        | Command::Heal { .. }
+        | Command::SetLatency { .. }
+        | Command::SetDelayLevels { .. }
+        | Command::AddBroker { .. }
+        | Command::AddSlave { .. }
+        | Command::StopBroker { .. }
+        | Command::StartBroker { .. }
+        | Command::SetOrderConf { .. }
+        | Command::ResetOffset { .. }
+        | Command::DropNext { .. }
+        | Command::SetClock { .. }
+        | Command::SetDisk { .. }
+        | Command::Set(_)
+        | Command::SetConstant { .. } => faults::fault(command),
     }
 }
 

@@ -8,7 +8,6 @@ pub mod hash;
 pub mod ids;
 pub mod listener;
 pub mod rng;
-pub(crate) mod sparse;
 pub(crate) mod time;
 pub(crate) mod token_table;
 pub(crate) mod work;

@@ -237,6 +237,12 @@ model! {
     scan_not_active_broker_initial_ms = 5, "scanNotActiveBrokerInitial" Milliseconds, "NamesrvController";
     /// Period of the name server's scan for inactive brokers (10 000 in 4.x).
     scan_not_active_broker_interval_ms = 5_000, "scanNotActiveBrokerInterval" Milliseconds, "NamesrvConfig";
+    /// Silence after which the name server removes a broker whose slaves may act as master.
+    broker_not_active_timeout_ms = 10_000, "brokerNotActiveTimeoutMillis" Milliseconds, "BrokerConfig";
+    /// Longest wait of a SYNC_MASTER for its slaves (before 4.9.3, syncFlushTimeout: 5 000).
+    slave_timeout_ms = 3_000, "slaveTimeout" Milliseconds, "MessageStoreConfig";
+    /// Silence after which a master and a slave close their replication connection.
+    ha_housekeeping_interval_ms = 20_000, "haHousekeepingInterval" Milliseconds, "MessageStoreConfig";
     /// Period of the scan of undecided transactions (60 000 before 5.1.1).
     transaction_check_interval_ms = 30_000, "transactionCheckInterval" Milliseconds, "BrokerConfig";
     /// Age above which an undecided transaction is checked.

@@ -67,7 +67,7 @@ const MAY_BE_NEVER: [&str; 9] = [
 
 /// Periods, retry delays and batch sizes. With 0, a task would repeat forever without advancing
 /// virtual time.
-const AT_LEAST_ONE: [&str; 48] = [
+const AT_LEAST_ONE: [&str; 49] = [
     "rocketmq.client.rebalance.lockInterval",
     "rocketmq.client.rebalance.waitInterval",
     "pullTimeDelayMillsWhenException",
@@ -97,6 +97,7 @@ const AT_LEAST_ONE: [&str; 48] = [
     "consumeTimeout",
     "registerNameServerPeriod",
     "scanNotActiveBrokerInterval",
+    "haHousekeepingInterval",
     "transactionCheckInterval",
     "flushIntervalCommitLog",
     "renewSchedulePeriodMillis",

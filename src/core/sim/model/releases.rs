@@ -95,6 +95,7 @@ impl Model {
             m.scan_not_active_broker_interval_ms = 10_000;
         }
         if version < Version(4, 9, 3) {
+            m.slave_timeout_ms = 5_000;
             m.delay_countdown = 1;
         }
         if version < Version(4, 9, 1) {

@@ -1,16 +1,10 @@
-//! The constants of master/slave replication, and their differences between releases. The released
-//! [`Model`] has no fields for them, so a scenario cannot change them.
+//! The fixed timings of master/slave replication, and its differences between releases.
 
 use super::{Model, Version};
 use crate::base::ids::Ms;
 
 /// The pause before a slave connects to its master again. Source: `DefaultHAClient.run`.
 pub(crate) const RECONNECT_MS: Ms = 5_000;
-/// `haHousekeepingInterval`: the silence after which both ends close a replication connection.
-pub(crate) const HOUSEKEEPING_MS: Ms = 20_000;
-/// `brokerNotActiveTimeoutMillis`: the silence after which the name server removes a broker whose
-/// slaves may act as master.
-pub(crate) const NOT_ACTIVE_MS: Ms = 10_000;
 /// The time for which a returning master waits for its slaves to connect before it registers
 /// (`BrokerPreOnlineService`). Recordings of 5.3.3 put it between 5 and 7 s.
 pub(crate) const PRE_ONLINE_MS: Ms = 6_000;
@@ -19,16 +13,6 @@ pub(crate) const PRE_ONLINE_MS: Ms = 6_000;
 pub(crate) const REPEATED_PULL_MS: Ms = 500;
 
 impl Model {
-    /// Returns how long a `SYNC_MASTER` waits for its slaves: `slaveTimeout`, or before 4.9.3
-    /// `syncFlushTimeout`.
-    pub fn slave_timeout_ms(&self) -> Ms {
-        if self.version >= Version(4, 9, 3) {
-            3_000
-        } else {
-            5_000
-        }
-    }
-
     /// Returns the initial delay and the period with which a slave copies its master's consumer
     /// offsets. In 5.x, a task that runs after 10 s and then every 3 s does so if more than 60 s have
     /// passed since the start or the last copy. Source: `BrokerController`,

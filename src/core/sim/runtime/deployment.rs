@@ -1,7 +1,6 @@
 //! The properties of consumers: how they are deployed and how listeners behave.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::hash::{Hash, Hasher};
 
 use crate::base::compact_sort::CompactSort as _;
 use crate::base::ids::{ClientId, GroupId, MessageQueue, Ms};
@@ -21,7 +20,7 @@ struct Started {
 }
 
 /// The properties that differ from the defaults.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Deployment {
     ids: BTreeMap<String, String>,
     strategies: BTreeMap<String, Strategy>,
@@ -31,19 +30,6 @@ pub(crate) struct Deployment {
     listeners: BTreeMap<String, ListenerOptions>,
     started: BTreeMap<ClientId, Started>,
     first_with_id: BTreeMap<(GroupId, String), ClientId>,
-}
-
-/// Adds nothing to the state digest of a run that sets no property.
-impl Hash for Deployment {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.ids.iter().for_each(|entry| entry.hash(state));
-        self.strategies.iter().for_each(|entry| entry.hash(state));
-        self.broadcasting.iter().for_each(|group| group.hash(state));
-        self.idempotent_since.iter().for_each(|entry| entry.hash(state));
-        self.fails_on_interrupt.iter().for_each(|group| group.hash(state));
-        self.listeners.iter().for_each(|entry| entry.hash(state));
-        self.started.iter().for_each(|entry| entry.hash(state));
-    }
 }
 
 impl Names {

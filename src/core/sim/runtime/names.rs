@@ -10,7 +10,6 @@ use crate::base::ids::{
     TopicId,
 };
 use crate::base::listener::{ListenerKind, Outcome};
-use crate::base::sparse::Sparse;
 use crate::base::work;
 use crate::model::Model;
 use crate::protocol::command::{FromWhere, GroupSetting};
@@ -206,7 +205,7 @@ pub struct Names {
     pub clients: Vec<String>,
     /// Client IDs, allocation strategies and message models.
     pub(super) deployment: Deployment,
-    pub(super) replicas: Sparse<Replicas>,
+    pub(super) replicas: Replicas,
 }
 
 /// The schedule topic's id.
@@ -256,7 +255,7 @@ impl Default for Names {
             producers: Vec::new(),
             clients: Vec::new(),
             deployment: Deployment::default(),
-            replicas: Sparse::default(),
+            replicas: Replicas::default(),
         }
     }
 }

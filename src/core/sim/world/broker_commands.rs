@@ -6,7 +6,6 @@ use super::commands::{in_range, unknown, Applied};
 use super::World;
 use crate::base::ids::{BrokerId, Ms, Party, ProxyId};
 use crate::base::time::next_tick;
-use crate::model::replication::NOT_ACTIVE_MS;
 use crate::nodes::broker::Broker;
 use crate::nodes::consumer::process::Process;
 use crate::protocol::command::{Command, Refusal, Unfit};
@@ -131,7 +130,7 @@ impl World {
         }
         let (first_ms, period_ms) =
             (model.scan_not_active_broker_initial_ms, model.scan_not_active_broker_interval_ms);
-        next_tick(first_ms, period_ms, shared.now_ms + NOT_ACTIVE_MS)
+        next_tick(first_ms, period_ms, shared.now_ms + model.broker_not_active_timeout_ms)
     }
 
     fn start_broker(&mut self, name: Option<&str>) -> Applied {

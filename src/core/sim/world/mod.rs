@@ -16,7 +16,6 @@ use std::rc::Rc;
 
 use crate::base::hash::StableHasher;
 use crate::base::ids::{BrokerId, ClientId, Ms, Party, ProxyId};
-use crate::base::sparse::Sparse;
 use crate::base::MAP_ENTRY_BYTES;
 use crate::model::Model;
 use crate::nodes::broker::Broker;
@@ -42,7 +41,7 @@ pub struct World {
     pub proxies: Vec<Rc<Proxy>>,
     /// Producer processes by id.
     pub producers: Vec<Rc<Producer>>,
-    replication: Sparse<replication::Replication>,
+    replication: replication::Replication,
     events: u32,
     /// Time of the last event.
     event_ms: Ms,
@@ -64,7 +63,7 @@ impl World {
             clients: Vec::new(),
             proxies: vec![Rc::new(Proxy::new(ProxyId(0), 0))],
             producers: Vec::new(),
-            replication: Sparse::default(),
+            replication: replication::Replication::default(),
             events: 0,
             event_ms: 0,
             slave: None,

@@ -26,8 +26,6 @@ pub struct Charts {
     pub(super) begun: bool,
     pub(super) buckets: Buckets,
     pub(super) stored_counts: BTreeMap<MessageQueue, StoredCounts>,
-    /// The lag and the stalls, for callers without an index of their own.
-    pub(super) processed: Processed,
     /// Storage time of each unconsumed message.
     pub(super) waiting: BTreeMap<MsgId, Ms>,
     /// Storage time of each message without a successful listener call.
@@ -41,19 +39,6 @@ impl Charts {
     /// `facts` end at the current state of `world`; those before `from_ms` only establish the
     /// initial state.
     pub fn update(
-        &mut self,
-        facts: &[FactRecord],
-        generation: u32,
-        world: &World,
-        group: GroupId,
-        from_ms: Ms,
-    ) {
-        self.update_traffic(facts, generation, world, group, from_ms);
-        self.processed.feed_facts(world, facts);
-    }
-
-    /// Like [`Self::update`], without the lag and the stalls. [`Self::view_with`] adds those.
-    pub fn update_traffic(
         &mut self,
         facts: &[FactRecord],
         generation: u32,

@@ -131,14 +131,9 @@ impl ChartsView {
 }
 
 impl Charts {
-    /// Builds the charts of `queues` at `now_ms`, the current time of `world`. See
-    /// [`Charts::update`].
-    pub fn view(&self, world: &World, queues: &[MessageQueue], now_ms: Ms) -> ChartsView {
-        self.view_with(&self.processed, world, queues, now_ms)
-    }
-
-    /// Like [`Self::view`], with the lag and the stalls of `processed`.
-    pub fn view_with(
+    /// Builds the charts of `queues` at `now_ms`, the current time of `world`. The lag and the
+    /// stalls come from `processed`, and the rest from [`Charts::update`].
+    pub fn view(
         &self,
         processed: &Processed,
         world: &World,

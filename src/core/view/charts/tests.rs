@@ -21,7 +21,9 @@ fn view(session: &Session, charts: &Charts, at_ms: Ms) -> ChartsView {
     let queues: Vec<MessageQueue> = (0..world.shared.names.topics[topic.index()].read_queues)
         .map(|id| MessageQueue { topic, broker, id })
         .collect();
-    charts.view(world, &queues, at_ms)
+    let mut processed = Processed::default();
+    processed.feed_facts(world, session.facts());
+    charts.view(&processed, world, &queues, at_ms)
 }
 
 const POISON: &str = "\

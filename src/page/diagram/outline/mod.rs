@@ -411,3 +411,15 @@ fn entry<T: Clone>(list: &mut Vec<T>, index: usize, filler: T) -> &mut T {
     }
     &mut list[index]
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_lost_disk_is_an_outage() {
+        let program = lockstep_scenario::load("topic t\nat 5s broker loses its disk\n").unwrap();
+        let outline = Outline::of(&lockstep_scenario::play(&program), program.until_ms);
+        assert!(outline.has_broker_outage && outline.has_route_change);
+    }
+}

@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 use lockstep_sim::base::ids::Ms;
 
 use crate::i18n::course::CourseText;
-use crate::i18n::picker::{chapter_title, Chapter};
+use crate::i18n::picker::Chapter;
 use crate::i18n::Locale;
 use crate::state::lesson::released;
 use crate::state::lesson::scenario::Scenario;
@@ -132,7 +132,7 @@ impl LessonPosition {
     pub(crate) fn section_name(&self, locale: Locale) -> &'static str {
         match self.is_core() {
             true => CourseText(locale).core_course(),
-            false => chapter_title(self.chapter_number, locale),
+            false => Chapter::of(self.chapter_number).name(locale),
         }
     }
 }

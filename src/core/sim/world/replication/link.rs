@@ -9,7 +9,7 @@ use std::rc::Rc;
 use super::wake_at;
 use crate::base::ids::{BrokerId, Ms, Party};
 use crate::base::time::next_tick;
-use crate::model::replication::{HOUSEKEEPING_MS, RECONNECT_MS};
+use crate::model::replication::RECONNECT_MS;
 use crate::protocol::fact::BrokerStop;
 use crate::world::World;
 
@@ -121,7 +121,7 @@ impl Link {
         let now_ms = world.shared.now_ms;
         match self.state {
             State::Connected if !is_reachable => {
-                let until_ms = now_ms + HOUSEKEEPING_MS;
+                let until_ms = now_ms + world.shared.model.ha_housekeeping_interval_ms;
                 self.interrupt(State::Silent { until_ms });
                 wake_at(&mut world.shared, self.slave, until_ms);
             }

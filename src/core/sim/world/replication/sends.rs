@@ -67,7 +67,7 @@ impl World {
             end: broker.store.record_count() as u32,
             required_slaves: config.required_slaves,
             // The sender's clock started earlier, so an equal time-out expires there first.
-            until_ms: self.shared.now_ms + self.shared.model.slave_timeout_ms() + 1,
+            until_ms: self.shared.now_ms + self.shared.model.slave_timeout_ms + 1,
         };
         if !is_connected && self.shared.model.version < Version(5, 0, 0) {
             return self.answer_send(&send, Some(SendStatus::SlaveNotAvailable));

@@ -40,8 +40,8 @@ impl Views {
         let summary = Summary::of(session, &FactIndex::of(session.facts()), now_ms);
 
         let mut charts = Charts::default();
-        charts.update_traffic(session.facts(), 0, session.world(), GroupId(0), 0);
-        let charts = charts.view_with(&processed, session.world(), &queues, now_ms);
+        charts.update(session.facts(), 0, session.world(), GroupId(0), 0);
+        let charts = charts.view(&processed, session.world(), &queues, now_ms);
 
         let window = Window {
             from_ms: 0,

@@ -27,20 +27,7 @@ const WITH_CORRECTION_TO_END: Version = Version(4, 9, 4);
 const WITH_TIMERS: Version = Version(5, 3, 3);
 
 impl Scope<'_> {
-    pub(super) fn for_cause(&self, cause: Cause) -> Vec<Candidate> {
-        let tables = [
-            Self::for_problem,
-            Self::for_consumer_cause,
-            Self::for_failure_cause,
-            Self::for_deployment_cause,
-            Self::for_broker_cause,
-            Self::for_delay_cause,
-            Self::for_transaction_cause,
-        ];
-        tables.into_iter().flat_map(|table| table(self, cause)).collect()
-    }
-
-    fn for_consumer_cause(&self, cause: Cause) -> Vec<Candidate> {
+    pub(super) fn for_consumer_cause(&self, cause: Cause) -> Vec<Candidate> {
         match cause {
             Cause::ShutdownDidNotWait { await_ms, .. } => vec![self.await_termination(await_ms)],
             Cause::ConsumerCrashed { .. } => self.idempotence_and(self.graceful_shutdown()),
@@ -85,7 +72,7 @@ impl Scope<'_> {
         }
     }
 
-    fn for_failure_cause(&self, cause: Cause) -> Vec<Candidate> {
+    pub(super) fn for_failure_cause(&self, cause: Cause) -> Vec<Candidate> {
         match cause {
             Cause::BroadcastNotRetried { .. } => {
                 let attempts = |attempts: u8| {
@@ -109,7 +96,7 @@ impl Scope<'_> {
         }
     }
 
-    fn for_deployment_cause(&self, cause: Cause) -> Vec<Candidate> {
+    pub(super) fn for_deployment_cause(&self, cause: Cause) -> Vec<Candidate> {
         let run = self.run;
         match cause {
             Cause::SkippedByReset { .. } => vec![Kind::CheckResetTarget.as_advice()],
@@ -140,7 +127,7 @@ impl Scope<'_> {
         }
     }
 
-    fn for_broker_cause(&self, cause: Cause) -> Vec<Candidate> {
+    pub(super) fn for_broker_cause(&self, cause: Cause) -> Vec<Candidate> {
         match cause {
             Cause::RejectedPolls(polls) => {
                 vec![constant(Kind::PollingSize, "popPollingSize", 2 * i64::from(polls.polls))]
@@ -171,7 +158,7 @@ impl Scope<'_> {
         }
     }
 
-    fn for_delay_cause(&self, cause: Cause) -> Vec<Candidate> {
+    pub(super) fn for_delay_cause(&self, cause: Cause) -> Vec<Candidate> {
         let run = self.run;
         let model = &self.run.world.shared.model;
         match cause {
@@ -206,7 +193,7 @@ impl Scope<'_> {
         }
     }
 
-    fn for_transaction_cause(&self, cause: Cause) -> Vec<Candidate> {
+    pub(super) fn for_transaction_cause(&self, cause: Cause) -> Vec<Candidate> {
         let run = self.run;
         match cause {
             Cause::TransactionMismatch { msg, local } => {

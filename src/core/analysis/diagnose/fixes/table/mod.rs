@@ -3,6 +3,7 @@
 //! and drops an alternative that does not help, but not the first remedy against the cause.
 
 mod causes;
+mod dispatch;
 mod premises;
 mod problems;
 

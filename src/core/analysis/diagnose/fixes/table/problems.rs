@@ -12,17 +12,7 @@ use crate::diagnose::{Cause, Held, RemedyKind as Kind, RootFactor};
 use crate::status::{ownership, Reason};
 
 impl Scope<'_> {
-    pub(super) fn for_problem(&self, problem: Cause) -> Vec<Candidate> {
-        let tables = [
-            Self::for_consumer_problem,
-            Self::for_send_problem,
-            Self::for_topic_problem,
-            Self::for_deployment_problem,
-        ];
-        tables.into_iter().flat_map(|table| table(self, problem)).collect()
-    }
-
-    fn for_consumer_problem(&self, problem: Cause) -> Vec<Candidate> {
+    pub(super) fn for_consumer_problem(&self, problem: Cause) -> Vec<Candidate> {
         match problem {
             Cause::TwoOwners { .. } => vec![self.shorter(&[SHORT_CALL_MS])],
             Cause::Slow { .. } => vec![self.for_stuck_call()],
@@ -52,7 +42,7 @@ impl Scope<'_> {
         }
     }
 
-    fn for_send_problem(&self, problem: Cause) -> Vec<Candidate> {
+    pub(super) fn for_send_problem(&self, problem: Cause) -> Vec<Candidate> {
         let run = self.run;
         match problem {
             Cause::SentLate { .. } => vec![Kind::OneSender.by(self
@@ -116,7 +106,7 @@ impl Scope<'_> {
         !has_crashed && self.run.world.masters().count() > 1
     }
 
-    fn for_topic_problem(&self, problem: Cause) -> Vec<Candidate> {
+    pub(super) fn for_topic_problem(&self, problem: Cause) -> Vec<Candidate> {
         let run = self.run;
         match problem {
             Cause::Broken { guilt: root_cause, .. } => self.for_root_cause(root_cause),
@@ -156,7 +146,7 @@ impl Scope<'_> {
         }
     }
 
-    fn for_deployment_problem(&self, problem: Cause) -> Vec<Candidate> {
+    pub(super) fn for_deployment_problem(&self, problem: Cause) -> Vec<Candidate> {
         let run = self.run;
         match problem {
             Cause::DeadOwner { member: true, .. }

@@ -2,7 +2,6 @@
 //! and a failed concurrent call is not retried.
 
 use std::collections::BTreeMap;
-use std::hash::{Hash, Hasher};
 
 use super::{Call, Client};
 use crate::base::ids::MessageQueue;
@@ -11,19 +10,12 @@ use crate::protocol::fact::Fact;
 use crate::runtime::shared::Shared;
 
 /// The contents of `offsets.json`; None in clustering mode.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(super) struct OffsetFile(Option<BTreeMap<MessageQueue, i64>>);
 
 impl OffsetFile {
     pub(super) fn new(broadcasting: bool) -> Self {
         Self(broadcasting.then(BTreeMap::new))
-    }
-}
-
-/// Adds nothing to the state digest in clustering mode.
-impl Hash for OffsetFile {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.0.iter().for_each(|offsets| offsets.hash(state));
     }
 }
 

@@ -2,7 +2,6 @@
 //! and the queue's consume lock are held throughout, and RocketMQ sees only the last result.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::hash::{Hash, Hasher};
 
 use super::Client;
 use crate::base::ids::Ms;
@@ -15,19 +14,12 @@ const BACK_OFF_INITIAL_MS: Ms = 1_000;
 const BACK_OFF_MAX_MS: Ms = 10_000;
 
 /// The calls that are being retried.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(super) struct ListenerRetries {
     /// The number of failed attempts within each call.
     failures: BTreeMap<u32, u32>,
     /// The calls that are between two attempts.
     backing_off: BTreeSet<u32>,
-}
-
-/// Adds nothing to the state digest of a run without such retries.
-impl Hash for ListenerRetries {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.failures.iter().for_each(|entry| entry.hash(state));
-    }
 }
 
 impl ListenerRetries {

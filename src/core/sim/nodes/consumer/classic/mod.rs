@@ -31,7 +31,6 @@ pub use thread_pool::{Call, PoolTask};
 
 use crate::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, Party, TopicId};
 use crate::base::listener::ListenerKind;
-use crate::base::sparse::Sparse;
 use crate::base::token_table::{HasToken, TokenTable};
 use crate::nodes::consumer::status::Status;
 use crate::protocol::event::{Cached, ClientTimer, Event, Packet, Subscribed};
@@ -150,7 +149,7 @@ pub struct Client {
     pub offsets: BTreeMap<MessageQueue, i64>,
     /// Read queues of each subscribed topic, as the last route poll saw them.
     pub routes: BTreeMap<TopicId, Rc<[MessageQueue]>>,
-    addresses: Sparse<addresses::Addresses>,
+    addresses: addresses::Addresses,
     /// The rebalance thread.
     pub round: Round,
     /// Listener calls that run or are about to begin.
@@ -209,7 +208,7 @@ impl Client {
             queues: BTreeMap::new(),
             offsets: BTreeMap::new(),
             routes: BTreeMap::new(),
-            addresses: Sparse::default(),
+            addresses: addresses::Addresses::default(),
             round: Round::new(shared.now_ms),
             calls: Vec::new(),
             pool_waiting: VecDeque::new(),
