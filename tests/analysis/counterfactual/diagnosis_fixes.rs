@@ -4,13 +4,14 @@
 use std::collections::BTreeSet;
 
 use lockstep_analysis::counterfactual::{attempt, Change, Counterfactual, Effect};
-use lockstep_analysis::diagnose::{Cause, Diagnosis, Symptom};
+use lockstep_analysis::diagnose::{Cause, Diagnosis};
 use lockstep_analysis::explain::{why, About, Run};
 use lockstep_analysis::guarantee::verdicts;
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::ids::Ms;
 
+use crate::analysis::helpers::has_two_owners;
 use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
     changed, fails, found, map_lessons_and_reports, Scenario, SUSPENDED,
@@ -34,7 +35,7 @@ fn longer_invisible_duration_fixes_a_pop_overlap() {
     let program = load(OVERLAP).unwrap();
     let session = play(&program);
     let findings = found(&session, program.until_ms);
-    let one = findings.iter().find(|f| f.category == Some(Symptom::TwoOwners)).unwrap();
+    let one = findings.iter().find(|f| has_two_owners(f)).unwrap();
     let [change @ Change::Instead(_)] = &one.repairs()[..] else { panic!("{:?}", one.repairs()) };
     let repaired = changed(&program, change);
     assert_eq!(session.violations().len(), 1);

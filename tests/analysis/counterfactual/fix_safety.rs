@@ -1,8 +1,7 @@
 //! No fix violates an order or single ownership that holds without it, and a suggested shutdown
 //! wait is long enough.
 
-use lockstep_analysis::diagnose::Cause;
-
+use crate::analysis::helpers::has_two_owners;
 use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{at, find, findings, offered, with};
 
@@ -66,13 +65,13 @@ fn suggested_shutdown_wait_covers_the_running_call() {
     for text in
         [STOPS.to_owned(), STOPS.replace("at 2s", "at 0 billing await-termination 1m\nat 2s")]
     {
-        let two = find(&text, |f| matches!(f.cause, Cause::TwoOwners { .. }));
+        let two = find(&text, has_two_owners);
         let [repair] = &two.repairs()[..] else { panic!("{two:?}") };
         assert!(with(&text, repair).violations().is_empty(), "{repair:?}");
     }
     // A minute is enough for a call with a minute left.
     let short = STOPS.replace("400s", "70s");
-    let two = find(&short, |f| matches!(f.cause, Cause::TwoOwners { .. }));
+    let two = find(&short, has_two_owners);
     assert!(format!("{:?}", two.repairs()).contains("AwaitTerminationMs(60000)"), "{two:?}");
 }
 
@@ -83,7 +82,7 @@ fn no_fix_gets_a_later_statement_rejected() {
                 producer p1\nconsumer c1 in billing\nat 3s p1 sends A1 A2 A3, every 200ms\n\
                 at 3s A2 takes 1m2s once\nat 4s c1 stops\nat 23s c1 starts\nrun until 3m\n";
     let found = findings(text);
-    assert!(found.iter().any(|finding| matches!(finding.cause, Cause::TwoOwners { .. })));
+    assert!(found.iter().any(has_two_owners));
     for change in found.iter().flat_map(|finding| finding.repairs()) {
         assert!(with(text, &change).world().shared.refusals.is_empty(), "{change:?}");
     }

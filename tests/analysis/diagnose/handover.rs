@@ -1,6 +1,7 @@
 //! Queue handover while the old owner's listener is running.
 
 use lockstep_analysis::counterfactual::Change;
+use lockstep_analysis::diagnose::SymptomKind;
 use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding, Held};
 use lockstep_analysis::explain::Reason;
 use lockstep_analysis::guarantee::Missing;
@@ -8,6 +9,7 @@ use lockstep_analysis::index::FactIndex;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 
+use crate::analysis::helpers::has_two_owners;
 use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
     at, changed, find, findings, handled_at, has_cause, load_scenario, map_lessons_and_reports,
@@ -76,7 +78,8 @@ fn stall_caused_by_a_handover_is_diagnosed() {
     }
     // A call that ends while the rebalance waits for it causes no stall.
     let short = JOINS.replace("handles in 3s", "handles in 300ms");
-    assert!(findings(&short).is_empty(), "{:?}", findings(&short));
+    let [only] = &findings(&short)[..] else { panic!("{:?}", findings(&short)) };
+    assert!(only.symptoms.iter().all(|symptom| symptom.kind == SymptomKind::Duplicated));
 }
 
 #[test]
@@ -84,15 +87,18 @@ fn two_owners_get_a_fix_that_fits_the_group_and_the_handover() {
     let counts = map_lessons_and_reports(|scenario| {
         let Scenario { name, program, .. } = scenario;
         let (mut stops, mut rebalances) = (0, 0);
-        for finding in scenario.findings() {
-            let Cause::TwoOwners { from, by } = finding.cause else { continue };
+        let is_handover = |finding: &&Finding| {
+            matches!(finding.cause, Cause::TwoOwners { .. } | Cause::ShutdownDidNotWait { .. })
+        };
+        for finding in scenario.findings().iter().filter(is_handover).filter(|f| has_two_owners(f))
+        {
             let waits = matches!(finding.advice, Some(Missing::AwaitTermination(_)));
             let text = format!("{name}: {finding:?}");
             for change in &finding.repairs() {
                 let again = changed(program, change);
                 let fact_index = FactIndex::of(again.facts());
                 let again = Diagnosis::of(&again, &fact_index, program.until_ms).findings;
-                let same = |f: &Finding| f.cause == Cause::TwoOwners { from, by };
+                let same = |f: &Finding| f.cause == finding.cause && has_two_owners(f);
                 assert!(!again.iter().any(same), "{text}");
             }
             assert!(!finding.repairs().is_empty(), "{text}");

@@ -121,7 +121,6 @@ fn healthy_runs_of_reports_have_no_findings() {
         "R12-one-at-a-time",
         "R17-drained",
         "R21-one-key",
-        "R43-clean",
         "R44-5.3",
         "R49-orderly",
         "R65-stop",

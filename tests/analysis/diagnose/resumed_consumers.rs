@@ -9,6 +9,7 @@ use lockstep_analysis::violation::violation_report;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
 use super::reported_cases::{case, diagnosed};
+use crate::analysis::helpers::has_two_owners;
 use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{find, findings, played, with};
 
@@ -35,7 +36,7 @@ fn resumed_call_on_a_reallocated_queue_is_a_second_owner_everywhere() {
     let fact_index = FactIndex::of(session.facts());
     let reported = violation_report(&session, &fact_index, &first).unwrap();
     assert!(matches!(reported.cause, Some(Cause::TwoOwners { .. })), "{reported:?}");
-    let two = find(BACK, |f| matches!(f.cause, Cause::TwoOwners { .. }));
+    let two = find(BACK, has_two_owners);
     let [repair] = &two.repairs()[..] else { panic!("{two:?}") };
     assert!(with(BACK, repair).violations().is_empty());
 }

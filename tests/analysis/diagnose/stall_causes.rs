@@ -13,6 +13,7 @@ use lockstep_sim::session::Session;
 use super::answers::answer;
 use super::incidents::incident;
 use super::reported_cases::diagnosed;
+use crate::analysis::helpers::word;
 use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{changed, fault, fifo};
 
@@ -327,12 +328,6 @@ at 15s p1 sends A1 A2 A3
 at 20s heal c1 and broker
 run until 200s",
     // A partition that delays nothing.
-    "group billing reads orders orderly, handles in 70s
-consumer c1 in billing
-at 9s p1 sends A1 A2
-at 10s cut c1 from p1
-at 75s heal c1 and p1
-run until 200s",
     "model 5.5
 group billing reads orders fifo, handles in 70s
 consumer c1 in billing grpc push
@@ -358,6 +353,21 @@ consumer c1 in billing
 at 10s p1 sends A1 in a transaction that stays open, checks answered unknown commit
 run until 300s",
 ];
+
+#[test]
+fn a_partition_from_the_producer_is_not_blamed_for_a_long_call() {
+    let program = program(
+        "group billing reads orders orderly, handles in 70s
+consumer c1 in billing
+at 9s p1 sends A1 A2
+at 10s cut c1 from p1
+at 75s heal c1 and p1
+run until 200s",
+    );
+    let findings = found(&play(&program), program.until_ms);
+    let causes: Vec<_> = findings.iter().map(|finding| word(&finding.cause)).collect();
+    assert_eq!(causes, ["CallBlocksQueue"]);
+}
 
 #[test]
 fn similar_healthy_runs_have_no_finding() {

@@ -62,6 +62,7 @@ fn reports_are_traced_to_their_causes() {
         ("R30-batch-10", "BatchFails"),
         ("R33", "InvisibleTooShort"),
         ("R43", "DeadOwner"),
+        ("R43-clean", "ShutdownDidNotWait"),
         ("R49-concurrent", "ConcurrentListener"),
         ("R50-success", "Stands"),
         ("R53-push", "Subscriptions"),
@@ -70,7 +71,7 @@ fn reports_are_traced_to_their_causes() {
         ("R66", "Delays"),
         ("R72-retry-topic", "SentBack"),
         ("R74-slips", "SentLate"),
-        ("R79-no-wait", "TwoOwners"),
+        ("R79-no-wait", "ShutdownDidNotWait"),
     ];
     let faults = map_scenarios(&[REPORTS], move |scenario| {
         let mut faults = Vec::new();

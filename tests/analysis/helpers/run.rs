@@ -3,6 +3,7 @@
 use lockstep_analysis::counterfactual::{
     verified_fixes, verified_fixes_at, Change, Counterfactual,
 };
+use lockstep_analysis::diagnose::SymptomKind;
 use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding};
 use lockstep_analysis::explain::{resolve_subject, why, Explanation, Reason, Run};
 use lockstep_analysis::index::FactIndex;
@@ -15,12 +16,17 @@ use lockstep_sim::session::Session;
 use crate::analysis::helpers::changed;
 
 /// Plays `text` up to `at_ms` and explains the first subject with the given name.
-pub fn at(text: &str, at_ms: Ms, thing: &str) -> (Session, Explanation) {
+pub(crate) fn at(text: &str, at_ms: Ms, thing: &str) -> (Session, Explanation) {
     at_in(text, at_ms, thing, None)
 }
 
 /// Like [`at`], for one consumer group.
-pub fn at_in(text: &str, at_ms: Ms, thing: &str, group: Option<&str>) -> (Session, Explanation) {
+pub(crate) fn at_in(
+    text: &str,
+    at_ms: Ms,
+    thing: &str,
+    group: Option<&str>,
+) -> (Session, Explanation) {
     let program = load(&fifo(text)).unwrap();
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
     session.run_until(at_ms);
@@ -33,37 +39,37 @@ pub fn at_in(text: &str, at_ms: Ms, thing: &str, group: Option<&str>) -> (Sessio
     (session, explanation)
 }
 
-pub fn reason_at(text: &str, at_ms: Ms, thing: &str) -> Reason {
+pub(crate) fn reason_at(text: &str, at_ms: Ms, thing: &str) -> Reason {
     at(text, at_ms, thing).1.headline.reason().unwrap()
 }
 
-pub fn findings(text: &str) -> Vec<Finding> {
+pub(crate) fn findings(text: &str) -> Vec<Finding> {
     let program = load(&fifo(text)).unwrap();
     let session = play(&program);
     Diagnosis::of(&session, &FactIndex::of(session.facts()), program.until_ms).findings
 }
 
 /// Whether any cause matches the predicate.
-pub fn has_cause(
+pub(crate) fn has_cause(
     (session, one): &(Session, Explanation),
     predicate: impl Fn(&Fact) -> bool,
 ) -> bool {
     one.causes.iter().any(|cause| predicate(&session.facts()[cause.fact as usize].fact))
 }
 
-pub fn scenario(path: &str) -> String {
+pub(crate) fn scenario(path: &str) -> String {
     let path = std::path::Path::new(env!("LOCKSTEP_ROOT")).join(path);
     std::fs::read_to_string(path).unwrap()
 }
 
 /// The journal commands among the causes.
-pub fn commands((session, one): &(Session, Explanation)) -> Vec<Command> {
+pub(crate) fn commands((session, one): &(Session, Explanation)) -> Vec<Command> {
     let journal = session.journal();
     one.causes.iter().filter_map(|c| Some(journal[c.command? as usize].1.clone())).collect()
 }
 
 /// A poison message that suspends its queue for a second at a time.
-pub const SUSPENDED: &str = "\
+pub(crate) const SUSPENDED: &str = "\
 topic    orders FIFO 1 queue
 series   A message-group order-1
 group    billing reads orders orderly
@@ -75,7 +81,7 @@ run      until 20s
 ";
 
 /// Adds a one-queue FIFO topic `orders` and a producer `p1` to `text`, unless it declares a topic.
-pub fn fifo(text: &str) -> String {
+pub(crate) fn fifo(text: &str) -> String {
     let word = |line: &str| line.split_whitespace().next().unwrap_or_default().to_owned();
     if text.lines().any(|line| word(line) == "topic") {
         return text.to_owned();
@@ -89,18 +95,18 @@ pub fn fifo(text: &str) -> String {
 }
 
 /// The explanation's verified fixes.
-pub fn offered((session, explanation): &(Session, Explanation)) -> Vec<Counterfactual> {
+pub(crate) fn offered((session, explanation): &(Session, Explanation)) -> Vec<Counterfactual> {
     let kept = verified_fixes_at(session, session.world(), &explanation.counterfactuals);
     kept.into_iter().map(|(one, _)| one).collect()
 }
 
 /// The explanation's candidate fixes, verified or not.
-pub fn possible((_, explanation): &(Session, Explanation)) -> Vec<Counterfactual> {
+pub(crate) fn possible((_, explanation): &(Session, Explanation)) -> Vec<Counterfactual> {
     explanation.counterfactuals.clone()
 }
 
 /// Whether any fix immediately gives a command that matches the predicate.
-pub fn now(offers: &[Counterfactual], predicate: impl Fn(&Command) -> bool) -> bool {
+pub(crate) fn now(offers: &[Counterfactual], predicate: impl Fn(&Command) -> bool) -> bool {
     offers.iter().any(|one| match &one.change {
         Change::Now(commands) => commands.iter().any(&predicate),
         _ => false,
@@ -108,30 +114,30 @@ pub fn now(offers: &[Counterfactual], predicate: impl Fn(&Command) -> bool) -> b
 }
 
 /// The commands that a change removes.
-pub fn left_out(session: &Session, change: &Change) -> Vec<Command> {
+pub(crate) fn left_out(session: &Session, change: &Change) -> Vec<Command> {
     let Change::Without(gone) = change else { panic!("{change:?}") };
     gone.iter().map(|index| session.journal()[*index as usize].1.clone()).collect()
 }
 
 /// Plays `text` to its end.
-pub fn played(text: &str) -> Session {
+pub(crate) fn played(text: &str) -> Session {
     play(&load(&fifo(text)).unwrap_or_else(|found| panic!("{text}{}", found[0])))
 }
 
 /// Plays `text` with a change.
-pub fn with(text: &str, change: &Change) -> Session {
+pub(crate) fn with(text: &str, change: &Change) -> Session {
     changed(&load(&fifo(text)).unwrap(), change)
 }
 
 /// The first finding that matches the predicate.
-pub fn find(text: &str, predicate: impl Fn(&Finding) -> bool) -> Finding {
+pub(crate) fn find(text: &str, predicate: impl Fn(&Finding) -> bool) -> Finding {
     let all = findings(text);
     let found = all.iter().find(|f| predicate(f)).cloned();
     found.unwrap_or_else(|| panic!("{text}{all:?}"))
 }
 
 /// Time at which the message with this label was first handled.
-pub fn handled_at(session: &Session, label: &str) -> Option<Ms> {
+pub(crate) fn handled_at(session: &Session, label: &str) -> Option<Ms> {
     use lockstep_sim::protocol::fact::Fact;
     let of = |msg| session.world().shared.label(msg).to_string();
     let all = session.facts().iter();
@@ -141,7 +147,7 @@ pub fn handled_at(session: &Session, label: &str) -> Option<Ms> {
 }
 
 /// Plays `text` up to `at_ms` and indexes its facts.
-pub fn run_to(text: &str, at_ms: Ms) -> (Session, FactIndex) {
+pub(crate) fn run_to(text: &str, at_ms: Ms) -> (Session, FactIndex) {
     let program = load(&fifo(text)).unwrap();
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
     session.run_until(at_ms);
@@ -150,27 +156,27 @@ pub fn run_to(text: &str, at_ms: Ms) -> (Session, FactIndex) {
 }
 
 /// Explains the first subject with the given name.
-pub fn explain(session: &Session, fact_index: &FactIndex, words: &str) -> Explanation {
+pub(crate) fn explain(session: &Session, fact_index: &FactIndex, words: &str) -> Explanation {
     let run = Run::of(session, fact_index);
     let words: Vec<&str> = words.split(' ').collect();
     let about = resolve_subject(&run, &words, None).unwrap()[0];
     why(&run, about).unwrap()
 }
 
-pub fn reason_of(text: &str, at_ms: Ms, words: &str) -> Reason {
+pub(crate) fn reason_of(text: &str, at_ms: Ms, words: &str) -> Reason {
     let (session, fact_index) = run_to(text, at_ms);
     let explanation = explain(&session, &fact_index, words);
     explanation.headline.reason().unwrap_or_else(|| panic!("{:?}", explanation.headline))
 }
 
 /// The changes of a subject's verified fixes.
-pub fn fix_changes(text: &str, at_ms: Ms, words: &str) -> Vec<Change> {
+pub(crate) fn fix_changes(text: &str, at_ms: Ms, words: &str) -> Vec<Change> {
     let (session, fact_index) = run_to(text, at_ms);
     let explanation = explain(&session, &fact_index, words);
     verified_fixes(&session, &explanation).into_iter().map(|(one, _)| one.change).collect()
 }
 
-pub const POISON: &str = "\
+pub(crate) const POISON: &str = "\
 topic    orders FIFO 1 queue
 series   A message-group order-1
 series   B message-group order-2
@@ -183,7 +189,7 @@ run      until 60s
 ";
 
 /// The problem's variant name; for an order violation, that of its root cause.
-pub fn word(problem: &Cause) -> String {
+pub(crate) fn word(problem: &Cause) -> String {
     let debug = match problem {
         Cause::Broken { guilt: root_cause, .. } => format!("{root_cause:?}"),
         other => format!("{other:?}"),
@@ -191,17 +197,22 @@ pub fn word(problem: &Cause) -> String {
     debug.split([' ', '{']).next().unwrap().to_owned()
 }
 
-pub fn found(session: &Session, until_ms: lockstep_sim::base::ids::Ms) -> Vec<Finding> {
+pub(crate) fn found(session: &Session, until_ms: lockstep_sim::base::ids::Ms) -> Vec<Finding> {
     let fact_index = FactIndex::of(session.facts());
     Diagnosis::of(session, &fact_index, until_ms).findings
 }
 
 /// The failing message of a finding and its consumer group.
-pub fn fails(
+pub(crate) fn fails(
     finding: &Finding,
 ) -> Option<(lockstep_sim::base::ids::MsgId, lockstep_sim::base::ids::GroupId)> {
     match finding.cause {
         Cause::GivenUp { msg, group, .. } | Cause::Poison { msg, group, .. } => Some((msg, group)),
         _ => None,
     }
+}
+
+/// Whether two owners of a queue are among the finding's symptoms.
+pub(crate) fn has_two_owners(finding: &Finding) -> bool {
+    finding.symptoms.iter().any(|symptom| symptom.kind == SymptomKind::TwoOwners)
 }
